@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Writes the table of tempo.yaml's fields from what reflection found in Tempo.
 
-    scripts/config_schema.py FIELDS LEGACY src/tempo/config/config_fields.inc
+    scripts/config_schema.py FIELDS LEGACY src/tempo/schema/tempo_fields.inc
 
 FIELDS is a JSON object, which may be compressed with gzip: for each version ("2.9") a list of {path, type, kind,
 default, own_reader}: every field of Tempo's configuration, "[]" after a list whose items are blocks, "{}" after such a

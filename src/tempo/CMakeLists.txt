@@ -22,29 +22,29 @@ add_room(tempo
     config/start/start_pairs.cpp
     config/start/start_rule.cpp
     config/start/start_scene.cpp
-    config/types/auth_types.cpp
-    config/types/block_fields.cpp
-    config/types/byte_size.cpp
-    config/types/go_case.cpp
-    config/types/go_url.cpp
-    config/types/list_types.cpp
-    config/types/remote_write.cpp
-    config/types/text_types.cpp
-    config/types/type_reader.cpp
+    strict/types/auth_types.cpp
+    strict/types/block_fields.cpp
+    strict/types/byte_size.cpp
+    strict/types/go_case.cpp
+    strict/types/go_url.cpp
+    strict/types/list_types.cpp
+    strict/types/remote_write.cpp
+    strict/types/text_types.cpp
+    strict/types/type_reader.cpp
     values/uuid.cpp
     overrides/any_version.cpp
     overrides/block_reader.cpp
     strict/any_value.cpp
     strict/decoding.cpp
-    strict/field_table.cpp
+    schema/field_table.cpp
     strict/strict_reader.cpp
     config/any_config_version.cpp
     config/config.cpp
     config/config_contents.cpp
-    config/config_fields.cpp
+    schema/tempo_fields.cpp
     config/config_findings.cpp
     config/config_text.cpp
-    config/config_types.cpp
+    config/decoded_config.cpp
     config/config_values.cpp
     config/gone_fields.cpp
     config/unknown_key.cpp
@@ -101,4 +101,4 @@ add_room(tempo
   PUBLIC base yaml
   PRIVATE PkgConfig::re2)
 # tests/budgets/table_size.py measures its object.
-set_source_files_properties(config/config_fields.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(schema/tempo_fields.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

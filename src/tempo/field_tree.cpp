@@ -5,10 +5,10 @@
 #include <set>
 #include <utility>
 
-#include "tempo/config/config_fields.hpp"
 #include "tempo/config/gone_fields.hpp"
-#include "tempo/config/types/type_reader.hpp"
 #include "tempo/schema/schema.hpp"
+#include "tempo/schema/tempo_fields.hpp"
+#include "tempo/strict/types/type_reader.hpp"
 #include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::tempo {

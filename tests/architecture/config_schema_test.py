@@ -30,7 +30,7 @@ class ConfigSchema(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             done, table = write(folder, self.fields)
         self.assertEqual(done.returncode, 0, done.stderr)
-        self.assertEqual(table, (ROOT / "src/tempo/config/config_fields.inc").read_text(encoding="utf-8"))
+        self.assertEqual(table, (ROOT / "src/tempo/schema/tempo_fields.inc").read_text(encoding="utf-8"))
 
     def test_the_order_of_the_versions_is_that_of_release(self):
         as_go_writes_them = dict(sorted(self.fields.items()))

@@ -11,7 +11,7 @@ HASHED = re.compile(r"std::unordered_(?:multi)?(?:map|set)<std::string")
 
 # Tables that are bounded, or whose names are our own.
 ALLOWED = {
-    "src/tempo/config/config_fields.cpp": "the paths of tempo.yaml's fields",
+    "src/tempo/schema/tempo_fields.cpp": "the paths of tempo.yaml's fields",
     "src/tempo/schema/schema.hpp": "the names of Tempo's fields",
     "src/tempo/schema/schema.cpp": "the names of Tempo's fields",
     "src/tempo/findings/report.hpp": "at most a few thousand findings",

@@ -8,7 +8,7 @@ import re
 import subprocess
 import sys
 
-SOURCE = "config/config_fields.cpp"
+SOURCE = "schema/tempo_fields.cpp"
 MOST_BYTES = 256 * 1024  # 228 KB in December 2026, with three versions
 
 

@@ -6,14 +6,14 @@ add_room_test(tempo
     config_examples_test.cpp
     config_starts_test.cpp
     config_warnings_test.cpp
-    config/config_fields_test.cpp
+    schema/tempo_fields_test.cpp
     config/config_findings_test.cpp
     config/config_test.cpp
-    config/config_types_test.cpp
+    config/decoded_config_test.cpp
     config/config_values_test.cpp
     strict/any_value_test.cpp
     strict/decoding_test.cpp
-    strict/field_table_test.cpp
+    schema/field_table_test.cpp
     strict/strict_reader_test.cpp
     declared_examples_test.cpp
     config/rules/changed_defaults_test.cpp
@@ -28,15 +28,15 @@ add_room_test(tempo
     config/start/start_pairs_test.cpp
     config/start/start_rule_test.cpp
     config/start/start_scene_test.cpp
-    config/types/auth_types_test.cpp
-    config/types/block_fields_test.cpp
-    config/types/byte_size_test.cpp
-    config/types/go_case_test.cpp
-    config/types/go_url_test.cpp
-    config/types/list_types_test.cpp
-    config/types/remote_write_test.cpp
-    config/types/text_types_test.cpp
-    config/types/type_reader_test.cpp
+    strict/types/auth_types_test.cpp
+    strict/types/block_fields_test.cpp
+    strict/types/byte_size_test.cpp
+    strict/types/go_case_test.cpp
+    strict/types/go_url_test.cpp
+    strict/types/list_types_test.cpp
+    strict/types/remote_write_test.cpp
+    strict/types/text_types_test.cpp
+    strict/types/type_reader_test.cpp
     values/uuid_test.cpp
     declared/declared_tenants_test.cpp
     declared/name_test.cpp

@@ -5,11 +5,10 @@
 #include <string>
 #include <utility>
 
-#include "tempo/config/config_fields.hpp"
 #include "tempo/config/config_findings.hpp"
 #include "tempo/config/config_text.hpp"
-#include "tempo/config/config_types.hpp"
 #include "tempo/config/config_values.hpp"
+#include "tempo/config/decoded_config.hpp"
 #include "tempo/config/rules/config_rule.hpp"
 #include "tempo/config/start/start_rule.hpp"
 #include "tempo/env/env_findings.hpp"
@@ -17,6 +16,7 @@
 #include "tempo/findings/report.hpp"
 #include "tempo/findings/scoped_edit.hpp"
 #include "tempo/schema/field_value.hpp"
+#include "tempo/schema/tempo_fields.hpp"
 #include "tempo/strict/strict_reader.hpp"
 #include "tempo_admission/yaml/findings.hpp"
 #include "tempo_admission/yaml/go_document.hpp"

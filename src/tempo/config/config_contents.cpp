@@ -7,16 +7,16 @@
 #include <map>
 #include <utility>
 
-#include "tempo/config/config_fields.hpp"
 #include "tempo/config/config_text.hpp"
-#include "tempo/config/config_types.hpp"
+#include "tempo/config/decoded_config.hpp"
 #include "tempo/config/start/start_rule.hpp"
-#include "tempo/config/types/block_fields.hpp"
 #include "tempo/env/env_template.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo/findings/report.hpp"
 #include "tempo/schema/field_value.hpp"
+#include "tempo/schema/tempo_fields.hpp"
 #include "tempo/strict/strict_reader.hpp"
+#include "tempo/strict/types/block_fields.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 

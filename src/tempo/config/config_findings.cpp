@@ -8,11 +8,11 @@
 #include <utility>
 #include <vector>
 
-#include "tempo/config/config_fields.hpp"
 #include "tempo/config/unknown_key.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/schema/schema.hpp"
+#include "tempo/schema/tempo_fields.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/yaml/findings.hpp"
 

@@ -4,8 +4,8 @@
 #include <functional>
 #include <iterator>
 
-#include "tempo/config/config_fields.hpp"
 #include "tempo/schema/field_value.hpp"
+#include "tempo/schema/tempo_fields.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

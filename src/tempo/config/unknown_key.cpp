@@ -7,16 +7,16 @@
 #include <string_view>
 #include <vector>
 
-#include "tempo/config/config_fields.hpp"
 #include "tempo/config/gone_fields.hpp"
-#include "tempo/config/types/type_reader.hpp"
 #include "tempo/findings/foreign_fields.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo/findings/name_contrast.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/schema/retired_fields.hpp"
 #include "tempo/schema/schema.hpp"
+#include "tempo/schema/tempo_fields.hpp"
 #include "tempo/strict/decoding.hpp"
+#include "tempo/strict/types/type_reader.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 
 namespace tempo_admission::tempo {

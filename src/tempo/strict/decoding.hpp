@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "tempo/strict/field_table.hpp"
+#include "tempo/schema/field_table.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/yaml/alias_budget.hpp"
 #include "tempo_admission/yaml/go_document.hpp"

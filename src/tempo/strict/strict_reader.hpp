@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "tempo/findings/path.hpp"
+#include "tempo/schema/field_table.hpp"
 #include "tempo/strict/decoding.hpp"
-#include "tempo/strict/field_table.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 
 namespace tempo_admission::tempo {

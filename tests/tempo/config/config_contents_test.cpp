@@ -4,7 +4,7 @@
 
 #include <map>
 
-#include "tempo/config/config_fields.hpp"
+#include "tempo/schema/tempo_fields.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::tempo::config_contents_test {

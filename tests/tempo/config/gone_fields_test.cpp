@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <string>
 
-#include "tempo/config/config_fields.hpp"
+#include "tempo/schema/tempo_fields.hpp"
 
 namespace tempo_admission::tempo::gone_fields_test {
 namespace {

@@ -4,9 +4,9 @@
 #include <string>
 #include <string_view>
 
-#include "tempo/config/config_fields.hpp"
-#include "tempo/config/config_types.hpp"
 #include "tempo/config/config_values.hpp"
+#include "tempo/config/decoded_config.hpp"
+#include "tempo/schema/tempo_fields.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 
 namespace tempo_admission::tempo {

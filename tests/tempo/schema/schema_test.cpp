@@ -8,9 +8,9 @@
 #include <string>
 
 #include "recorded_text.hpp"
-#include "tempo/config/config_fields.hpp"
 #include "tempo/overrides/block_reader.hpp"
 #include "tempo/recorded.hpp"
+#include "tempo/schema/tempo_fields.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

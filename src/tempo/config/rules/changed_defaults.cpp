@@ -3,11 +3,11 @@
 #include <optional>
 #include <string>
 
-#include "tempo/config/config_fields.hpp"
 #include "tempo/config/rules/config_rule.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/schema/schema.hpp"
+#include "tempo/schema/tempo_fields.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 
 namespace tempo_admission::tempo {

@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "tempo/config/rules/config_rule.hpp"
-#include "tempo/config/types/block_fields.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo/rules/rule.hpp"
 #include "tempo/schema/field_value.hpp"
+#include "tempo/strict/types/block_fields.hpp"
 
 namespace tempo_admission::tempo {
 namespace code {

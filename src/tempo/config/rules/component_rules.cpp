@@ -5,8 +5,8 @@
 #include <string>
 
 #include "tempo/config/rules/config_rule.hpp"
-#include "tempo/config/types/block_fields.hpp"
 #include "tempo/findings/messages.hpp"
+#include "tempo/strict/types/block_fields.hpp"
 #include "tempo/values/values.hpp"
 
 namespace tempo_admission::tempo {

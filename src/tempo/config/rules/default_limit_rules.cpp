@@ -6,10 +6,10 @@
 #include <variant>
 #include <vector>
 
-#include "tempo/config/config_fields.hpp"
 #include "tempo/config/rules/config_rule.hpp"
 #include "tempo/rules/rule.hpp"
 #include "tempo/schema/field_value.hpp"
+#include "tempo/schema/tempo_fields.hpp"
 #include "tempo_admission/tempo/settings.hpp"
 
 namespace tempo_admission::tempo {

@@ -4,11 +4,11 @@
 #include <string_view>
 #include <utility>
 
-#include "tempo/config/config_fields.hpp"
 #include "tempo/config/rules/config_rule.hpp"
 #include "tempo/rules/fatal_values.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/schema/schema.hpp"
+#include "tempo/schema/tempo_fields.hpp"
 #include "tempo/values/values.hpp"
 
 namespace tempo_admission::tempo {

@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "tempo/config/start/start_rule.hpp"
-#include "tempo/config/types/block_fields.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo/schema/field_value.hpp"
+#include "tempo/strict/types/block_fields.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

@@ -6,9 +6,9 @@
 #include <string>
 #include <variant>
 
-#include "tempo/config/config_fields.hpp"
 #include "tempo/config/start/start_rule.hpp"
 #include "tempo/findings/messages.hpp"
+#include "tempo/schema/tempo_fields.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/go_duration.hpp"
 

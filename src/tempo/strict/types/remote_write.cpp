@@ -4,10 +4,10 @@
 #include <string>
 #include <utility>
 
-#include "tempo/config/types/block_fields.hpp"
-#include "tempo/config/types/go_texts.hpp"
-#include "tempo/config/types/own_types.hpp"
 #include "tempo/findings/messages.hpp"
+#include "tempo/strict/types/block_fields.hpp"
+#include "tempo/strict/types/go_texts.hpp"
+#include "tempo/strict/types/own_types.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/ascii.hpp"
 

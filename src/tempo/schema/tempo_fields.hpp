@@ -1,10 +1,10 @@
-// The fields of tempo.yaml, for every known version. Constant data, from config_fields.inc.
+// The fields of tempo.yaml, for every known version. Constant data, from tempo_fields.inc.
 #pragma once
 
 #include <string_view>
 
+#include "tempo/schema/field_table.hpp"
 #include "tempo/schema/schema.hpp"
-#include "tempo/strict/field_table.hpp"
 
 namespace tempo_admission::tempo {
 

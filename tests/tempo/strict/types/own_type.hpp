@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "tempo/config/types/type_reader.hpp"
+#include "tempo/strict/types/type_reader.hpp"
 
 namespace tempo_admission::tempo {
 

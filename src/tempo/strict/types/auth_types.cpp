@@ -5,8 +5,8 @@
 #include <initializer_list>
 #include <utility>
 
-#include "tempo/config/types/block_fields.hpp"
-#include "tempo/config/types/own_types.hpp"
+#include "tempo/strict/types/block_fields.hpp"
+#include "tempo/strict/types/own_types.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/ascii.hpp"
 

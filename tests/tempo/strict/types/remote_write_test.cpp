@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "tempo/config/types/own_type.hpp"
+#include "tempo/strict/types/own_type.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

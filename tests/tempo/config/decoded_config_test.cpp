@@ -1,10 +1,10 @@
-#include "tempo/config/config_types.hpp"
+#include "tempo/config/decoded_config.hpp"
 
 #include <gtest/gtest.h>
 
 #include "tempo/config/read_config.hpp"
 
-namespace tempo_admission::tempo::config_types_test {
+namespace tempo_admission::tempo::decoded_config_test {
 namespace {
 
 TEST(ConfigTypes, ReadTheOverridesInTheScopedForm) {
@@ -89,4 +89,4 @@ TEST(ConfigTypes, DoNotFollowAMergeKeyIntoItself) {
 }
 
 }  // namespace
-}  // namespace tempo_admission::tempo::config_types_test
+}  // namespace tempo_admission::tempo::decoded_config_test

@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "tempo/config/types/own_type.hpp"
+#include "tempo/strict/types/own_type.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

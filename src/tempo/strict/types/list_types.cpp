@@ -5,9 +5,9 @@
 #include <utility>
 #include <variant>
 
-#include "tempo/config/types/own_types.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo/strict/decoding.hpp"
+#include "tempo/strict/types/own_types.hpp"
 #include "tempo/values/values.hpp"
 
 namespace tempo_admission::tempo::own_types {

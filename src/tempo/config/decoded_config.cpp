@@ -1,9 +1,9 @@
-#include "tempo/config/config_types.hpp"
+#include "tempo/config/decoded_config.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "tempo/config/config_fields.hpp"
+#include "tempo/schema/tempo_fields.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 
 namespace tempo_admission::tempo {

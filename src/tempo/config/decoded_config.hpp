@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "tempo/config/types/type_reader.hpp"
 #include "tempo/strict/strict_reader.hpp"
+#include "tempo/strict/types/type_reader.hpp"
 #include "tempo/values/values.hpp"
 
 namespace tempo_admission::tempo {

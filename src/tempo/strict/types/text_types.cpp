@@ -6,10 +6,10 @@
 #include <variant>
 #include <vector>
 
-#include "tempo/config/types/go_texts.hpp"
-#include "tempo/config/types/own_types.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo/schema/field_value.hpp"
+#include "tempo/strict/types/go_texts.hpp"
+#include "tempo/strict/types/own_types.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/nearest_name.hpp"

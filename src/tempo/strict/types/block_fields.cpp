@@ -1,4 +1,4 @@
-#include "tempo/config/types/block_fields.hpp"
+#include "tempo/strict/types/block_fields.hpp"
 
 #include <algorithm>
 #include <cstddef>

@@ -1,4 +1,4 @@
-#include "tempo/config/config_fields.hpp"
+#include "tempo/schema/tempo_fields.hpp"
 
 #include <gtest/gtest.h>
 
@@ -6,7 +6,7 @@
 #include <set>
 #include <string>
 
-namespace tempo_admission::tempo::config_fields_test {
+namespace tempo_admission::tempo::tempo_fields_test {
 namespace {
 
 // Calls `visit` with each block of fields.
@@ -80,4 +80,4 @@ TEST(ConfigFields, TakeLittleMemory) {
 }
 
 }  // namespace
-}  // namespace tempo_admission::tempo::config_fields_test
+}  // namespace tempo_admission::tempo::tempo_fields_test

@@ -1,4 +1,4 @@
-#include "tempo/strict/field_table.hpp"
+#include "tempo/schema/field_table.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,9 +1,9 @@
-#include "tempo/config/types/type_reader.hpp"
+#include "tempo/strict/types/type_reader.hpp"
 
 #include <algorithm>
 #include <array>
 
-#include "tempo/config/types/own_types.hpp"
+#include "tempo/strict/types/own_types.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

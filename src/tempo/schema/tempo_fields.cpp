@@ -1,4 +1,4 @@
-#include "tempo/config/config_fields.hpp"
+#include "tempo/schema/tempo_fields.hpp"
 
 #include <algorithm>
 #include <array>
@@ -16,21 +16,21 @@ namespace {
 // NOLINTBEGIN(readability-identifier-naming)
 enum TypeId : std::uint16_t {
 #define TYPE(id, name, kind, item, key) id,
-#include "tempo/config/config_fields.inc"
+#include "tempo/schema/tempo_fields.inc"
 #undef TYPE
 };
 // NOLINTEND(readability-identifier-naming)
 
 constexpr auto types = std::to_array<GoType>({
 #define TYPE(id, name, kind, item, key) {name, GoKind::kind, item, key},
-#include "tempo/config/config_fields.inc"
+#include "tempo/schema/tempo_fields.inc"
 #undef TYPE
 });
 
 constexpr auto rows = std::to_array<FieldRow>({
 #define FIELD(depth, below, name, type, versions, default_value) \
   {depth, below, name, type, versions, default_value},
-#include "tempo/config/config_fields.inc"
+#include "tempo/schema/tempo_fields.inc"
 #undef FIELD
 });
 

@@ -1,4 +1,4 @@
-#include "tempo/config/types/go_texts.hpp"
+#include "tempo/strict/types/go_texts.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "tempo/config/types/type_reader.hpp"
+#include "tempo/strict/types/type_reader.hpp"
 
 #include <gtest/gtest.h>
 
