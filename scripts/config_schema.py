@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-"""Writes the table of tempo.yaml's fields from what reflection found in Tempo.
+"""Writes the fields of tempo.yaml and of the overrides file from what reflection found in Tempo.
 
-    scripts/config_schema.py FIELDS LEGACY src/tempo/schema/tempo_fields.inc
+    scripts/config_schema.py FIELDS TENANT src/tempo/schema/tempo_fields.inc
 
 FIELDS is a JSON object, which may be compressed with gzip: for each version ("2.9") a list of {path, type, kind,
 default, own_reader}: every field of Tempo's configuration, "[]" after a list whose items are blocks, "{}" after such a
-map. LEGACY is the same for the per-tenant overrides file, of which the flat names are taken. docs/new-tempo-version.md
+map. TENANT has {path, type} for a tenant of the overrides file, "scoped" and "legacy". docs/new-tempo-version.md
 says how to make both.
 The format is checked: what this script does not know stops it with a message.
 """
@@ -34,6 +34,7 @@ ITEM_KINDS = {
     "config.Secret": "string",
     "model.LabelName": "string",
     "spanmetrics.Subprocessor": "int",
+    "tenant": "raw",
 }
 # Fields that reflection does not reach: values of an inline map.
 HEADERS = "metrics_generator.storage.remote_write[].http_headers.<inline map>{}."
@@ -45,7 +46,13 @@ UNREACHED = [
 SIMPLE = {
     "bool": "boolean", "int": "int_", "int32": "int32", "int64": "int64", "uint": "uint", "uint8": "uint8",
     "uint16": "uint16", "uint32": "uint32", "uint64": "uint64", "float64": "float64", "string": "string",
-    "interface": "any", "interface {}": "any", "func": "any", "block": "block", "struct": "block",
+    "interface": "any", "interface {}": "any", "func": "any", "block": "block", "struct": "block", "raw": "raw",
+}
+# Named types of a tenant that are decoded exactly as another type is.
+READ_AS = {
+    "histograms.HistogramMethod": "string",
+    "listtomap.ListToMap": "[]string",
+    "overrides.HistogramMethod": "string",
 }
 LEGACY_BLOCK = "overrides.<legacy>"
 SHARED = ("enable_legacy_overrides", "per_tenant_override_config", "per_tenant_override_period", "user_configurable_overrides")
@@ -108,32 +115,31 @@ def check(row, version):
             fail(f"{version}: {row['path']}: say in NAMED what {name} is")
 
 
-def rows_of(fields, legacy, version):
+def kind_of(name, fields):
+    """Go's kind of a type of a tenant: tempo.yaml has the same types in its defaults."""
+    kinds = (row["kind"] for rows in fields.values() for row in rows if row["type"].lstrip("*") == name)
+    return next(kinds, None) or fail(f"type {name} is in no field of tempo.yaml")
+
+
+def rows_of(fields, tenant, version):
     rows = [dict(row) for row in fields[version]]
     for row in rows:
         check(row, version)
     rows += [row for row in UNREACHED if any(r["path"].startswith(HEADERS.split("<")[0]) for r in rows)]
     shared = [r for r in rows if r["path"].startswith(tuple("overrides." + name for name in SHARED))]
     rows += [{**r, "path": r["path"].replace("overrides.", LEGACY_BLOCK + ".", 1)} for r in shared]
-    for row in legacy[version]["legacy"]:
+    for row in tenant[version]["legacy"]:
         if row["path"].startswith("<inline"):
             continue  # an inline map inside an inlined struct: go-yaml does not see it
-        kind = "slice" if row["type"].startswith("[]") or NAMED.get(row["type"], "").startswith("[]") else row["type"]
-        if row["type"].startswith("map[") or NAMED.get(row["type"], "").startswith("map["):
-            kind = "map"
-        if kind == row["type"]:
-            kind = {"time.Duration": "int64", "model.Duration": "int64", "listtomap.ListToMap": "map"}.get(kind, kind)
-        if kind not in SIMPLE and kind not in ("slice", "map"):
-            kind = "string"
-        rows.append({"path": f"{LEGACY_BLOCK}.{row['path']}", "type": row["type"], "kind": kind})
+        rows.append({"path": f"{LEGACY_BLOCK}.{row['path']}", "type": row["type"], "kind": kind_of(row["type"], fields)})
     return rows
 
 
-def tree_of(fields, legacy):
+def tree_of(fields, tenant):
     """Nested dicts: name -> {"variants": {(type, kind, default): versions}, "children": ...}."""
     root = {"children": {}, "variants": {}}
     for index, version in enumerate(fields):
-        for row in rows_of(fields, legacy, version):
+        for row in rows_of(fields, tenant, version):
             node = root
             for part in re.sub(r"\[\]|\{\}", "", row["path"]).split("."):
                 node = node["children"].setdefault(part, {"children": {}, "variants": {}})
@@ -168,6 +174,74 @@ def write_fields(node, depth, types, out):
     return total
 
 
+def tenant_tree(tenant, form):
+    """Nested {name, path, type, versions, children}, in the order of Go's structs."""
+    root = {"children": []}
+    for index, version in enumerate(tenant):
+        for row in tenant[version][form]:
+            node, parts = root, row["path"].replace("<inline>", "<inline map>").split(".")
+            for depth, part in enumerate(parts, 1):
+                node = child_of(node, part.removesuffix("[]"), 1 << index)
+                node["path"] = ".".join(parts[:depth]).removesuffix("[]")
+            name = READ_AS.get(row["type"], row["type"])
+            if node.setdefault("type", name) != name:
+                fail(f"{version}: {row['path']} was {node['type']} and is {name}: say in READ_AS what both are")
+    return root
+
+
+def child_of(node, name, version_bit):
+    """Marks a child as known to the version. A new one goes behind those that the version has so far."""
+    children = node["children"]
+    child = next((child for child in children if child["name"] == name), None)
+    if child is None:
+        child = {"name": name, "versions": 0, "children": []}
+        known = [place for place, other in enumerate(children, 1) if other["versions"] & version_bit]
+        children.insert(0 if name.startswith("<") else max(known, default=0), child)
+    child["versions"] |= version_bit
+    return child
+
+
+def shape_of(node):
+    return node.get("type"), node["versions"], {child["name"]: shape_of(child) for child in node["children"]}
+
+
+def fields_in_sections(node):
+    for child in node["children"]:
+        yield from [child] if "type" in child else fields_in_sections(child)
+
+
+def in_both_formats(tenant):
+    """The keys of a tenant: the scoped ones, then the flat ones, each with the scoped path that it sets."""
+    scoped = tenant_tree(tenant, "scoped")
+    keys = {child["name"]: {**child, "format": "scoped"} for child in scoped["children"]}
+    for flat in tenant_tree(tenant, "legacy")["children"]:
+        name = flat["name"]
+        twins = [keys[name]] if name in keys else [
+            field for field in fields_in_sections(scoped) if name in (field["name"], field["path"].replace(".", "_"))]
+        if [shape_of(twin) for twin in twins] != [shape_of(flat)]:
+            fail(f"the flat field {name} must have exactly one scoped field with its name, type and versions")
+        keys[name] = {**twins[0], "name": name, "format": "both" if name in keys else "flat"}
+    return list(keys.values())
+
+
+def tenant_rows(node, depth, form, add_type):
+    form = node.get("format", form)
+    below = [row for child in node["children"] for row in tenant_rows(child, depth + 1, form, add_type)]
+    name, path = json.dumps(node["name"]), json.dumps(node["path"])
+    return [f"OVERRIDE({depth}, {len(below)}, {name}, {add_type(node)}, {node['versions']}, {path}, {form})", *below]
+
+
+def overrides_rows(fields, tenant, types):
+    root = {"name": "overrides", "path": "", "versions": (1 << len(tenant)) - 1, "children": in_both_formats(tenant)}
+
+    def add_type(node):
+        if node is root:
+            return types.add("map[string]tenant", "map")
+        return types.add(node["type"], kind_of(node["type"], fields)) if "type" in node else types.add("block", "block")
+
+    return tenant_rows(root, 0, "both", add_type)
+
+
 def read(path):
     """What the file has for each version, in the order of release."""
     data = Path(path).read_bytes()
@@ -178,11 +252,12 @@ def read(path):
 def main():
     if len(sys.argv) != 4:
         sys.exit(__doc__)
-    fields, legacy = read(sys.argv[1]), read(sys.argv[2])
-    if list(fields) != list(legacy):
-        fail(f"the files have different versions: {list(fields)} and {list(legacy)}")
+    fields, tenant = read(sys.argv[1]), read(sys.argv[2])
+    if list(fields) != list(tenant):
+        fail(f"the files have different versions: {list(fields)} and {list(tenant)}")
     types, out = Types(), []
-    write_fields(tree_of(fields, legacy), 0, types, out)
+    write_fields(tree_of(fields, tenant), 0, types, out)
+    overrides = overrides_rows(fields, tenant, types)
     with open(sys.argv[3], "w", encoding="utf-8") as file:
         file.write("// Written by scripts/config_schema.py, which says what it is: do not edit.\n")
         file.write(f"// Versions, from the lowest bit: {' '.join(fields)}.\n")
@@ -191,6 +266,8 @@ def main():
             file.write(f"TYPE({ident}, {json.dumps(name)}, {kind}, {item}, {key})\n")
         file.write("#endif\n#ifdef FIELD  // depth, fields below, name, type, versions, default\n")
         file.write("\n".join(out) + "\n#endif\n")
+        file.write("#ifdef OVERRIDE  // depth, fields below, name, type, versions, scoped path, format\n")
+        file.write("\n".join(overrides) + "\n#endif\n")
 
 
 if __name__ == "__main__":

@@ -1,16 +1,19 @@
-# The table of fields is one file, compiled in unchanged.
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS schema/fields.tsv)
-file(READ schema/fields.tsv TEMPO_FIELDS_TABLE)
-configure_file(schema/fields_table.cpp.in fields_table.cpp @ONLY)
-
 add_room(tempo
   SOURCES
-    ${CMAKE_CURRENT_BINARY_DIR}/fields_table.cpp
+    config/any_config_version.cpp
+    config/config.cpp
+    config/config_contents.cpp
+    config/config_findings.cpp
+    config/config_text.cpp
+    config/config_values.cpp
+    config/decoded_config.cpp
+    config/gone_fields.cpp
     config/rules/changed_defaults.cpp
     config/rules/column_rules.cpp
     config/rules/component_rules.cpp
     config/rules/config_rule.cpp
     config/rules/default_limit_rules.cpp
+    config/rules/fatal_defaults.cpp
     config/rules/release_rules.cpp
     config/rules/storage_rules.cpp
     config/start/start_caches.cpp
@@ -22,6 +25,59 @@ add_room(tempo
     config/start/start_pairs.cpp
     config/start/start_rule.cpp
     config/start/start_scene.cpp
+    config/unknown_key.cpp
+    declared/declared_tenants.cpp
+    declared/label_matchers.cpp
+    declared/name.cpp
+    declared/reader.cpp
+    declared/report.cpp
+    declared/rules.cpp
+    declared/secrets.cpp
+    env/env_findings.cpp
+    env/env_output.cpp
+    env/env_template.cpp
+    env/letters.cpp
+    field_tree.cpp
+    finding_list.cpp
+    findings/foreign_fields.cpp
+    findings/meant_field.cpp
+    findings/name_contrast.cpp
+    findings/report.cpp
+    findings/scoped_edit.cpp
+    findings/unknown_field.cpp
+    findings/wrong_type.cpp
+    overrides/any_version.cpp
+    overrides/decoded_file.cpp
+    overrides/decoded_tenant.cpp
+    overrides/env_expansion.cpp
+    overrides/field_text.cpp
+    overrides/format_edits.cpp
+    overrides/overrides.cpp
+    overrides/scoped_form.cpp
+    overrides/second_document.cpp
+    overrides/tenant_faults.cpp
+    overrides/tenant_name.cpp
+    overrides/tenant_reader.cpp
+    overrides/tenant_values.cpp
+    rules/dedicated_columns.cpp
+    rules/fatal_values.cpp
+    rules/filter_policy_rules.cpp
+    rules/generator_rules.cpp
+    rules/header_rules.cpp
+    rules/limit_rules.cpp
+    rules/rule.cpp
+    rules/validators.cpp
+    schema/entry_cursor.cpp
+    schema/field_table.cpp
+    schema/field_value.cpp
+    schema/retired_fields.cpp
+    schema/schema.cpp
+    schema/tempo_fields.cpp
+    schema/version.cpp
+    strict/any_value.cpp
+    strict/decoding.cpp
+    strict/destination.cpp
+    strict/strict_reader.cpp
     strict/types/auth_types.cpp
     strict/types/block_fields.cpp
     strict/types/byte_size.cpp
@@ -31,73 +87,14 @@ add_room(tempo
     strict/types/remote_write.cpp
     strict/types/text_types.cpp
     strict/types/type_reader.cpp
-    values/uuid.cpp
-    overrides/any_version.cpp
-    overrides/block_reader.cpp
-    strict/any_value.cpp
-    strict/decoding.cpp
-    schema/field_table.cpp
-    strict/strict_reader.cpp
-    config/any_config_version.cpp
-    config/config.cpp
-    config/config_contents.cpp
-    schema/tempo_fields.cpp
-    config/config_findings.cpp
-    config/config_text.cpp
-    config/decoded_config.cpp
-    config/config_values.cpp
-    config/gone_fields.cpp
-    config/unknown_key.cpp
-    declared/name.cpp
-    declared/reader.cpp
-    declared/report.cpp
-    declared/rules.cpp
-    declared/secrets.cpp
-    declared/declared_tenants.cpp
-    rules/dedicated_columns.cpp
     values/duration.cpp
-    schema/entry_cursor.cpp
-    env/env_findings.cpp
-    env/env_output.cpp
-    env/env_template.cpp
-    overrides/env_expansion.cpp
-    env/letters.cpp
-    overrides/field_text.cpp
-    overrides/format_edits.cpp
-    rules/fatal_values.cpp
-    schema/field_value.cpp
-    rules/filter_policy_rules.cpp
-    field_tree.cpp
-    finding_list.cpp
-    findings/foreign_fields.cpp
-    findings/meant_field.cpp
-    schema/retired_fields.cpp
-    rules/generator_rules.cpp
     values/go_number.cpp
-    rules/header_rules.cpp
-    declared/label_matchers.cpp
     values/names.cpp
-    rules/limit_rules.cpp
-    findings/unknown_field.cpp
-    overrides/overrides.cpp
-    findings/report.cpp
-    findings/scoped_edit.cpp
-    rules/rule.cpp
-    overrides/duplicate_names.cpp
-    schema/schema.cpp
-    overrides/scoped_form.cpp
-    overrides/second_document.cpp
     values/quantity.cpp
     values/secret.cpp
     values/tenant_id.cpp
-    overrides/tenant_name.cpp
-    overrides/tenant_reader.cpp
     values/tenant_regexes.cpp
-    findings/wrong_type.cpp
-    rules/validators.cpp
-    schema/version.cpp
-    findings/name_contrast.cpp
-    config/rules/fatal_defaults.cpp
+    values/uuid.cpp
   PUBLIC base yaml
   PRIVATE PkgConfig::re2)
 # tests/budgets/table_size.py measures its object.

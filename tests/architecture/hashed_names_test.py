@@ -13,7 +13,6 @@ HASHED = re.compile(r"std::unordered_(?:multi)?(?:map|set)<std::string")
 ALLOWED = {
     "src/tempo/schema/tempo_fields.cpp": "the paths of tempo.yaml's fields",
     "src/tempo/schema/schema.hpp": "the names of Tempo's fields",
-    "src/tempo/schema/schema.cpp": "the names of Tempo's fields",
     "src/tempo/findings/report.hpp": "at most a few thousand findings",
 }
 

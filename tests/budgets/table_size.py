@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Holds what the table of tempo.yaml's fields adds to the program: table_size.py OBJECT...
+"""Holds what the tables of Tempo's fields add to the program: table_size.py OBJECT...
 
 Counts the bytes of the object file that are loaded, and of the relocations that the dynamic linker applies before
 main(): pages with those are copied, and take memory in each process.
@@ -9,7 +9,7 @@ import subprocess
 import sys
 
 SOURCE = "schema/tempo_fields.cpp"
-MOST_BYTES = 256 * 1024  # 228 KB in December 2026, with three versions
+MOST_BYTES = 288 * 1024  # 258 KB in December 2026, with three versions
 
 
 def sections(path):

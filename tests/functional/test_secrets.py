@@ -2,6 +2,7 @@
 
 import base64
 import itertools
+import gzip
 import json
 import random
 import re
@@ -24,12 +25,17 @@ SHOWN = {"backend", "version", "codec", "limiter_type", "ring_mode", "store", "t
          "parquet_dedicated_columns", "processors", "dimensions", "level", "client_auth_type", "name"}
 
 
+def tenant_fields(*formats):
+    """{path: Go's type}, of all versions."""
+    recorded = json.loads(gzip.decompress((ROOT / "tests/tempo/data/fields.json.gz").read_bytes()))
+    return {row["path"]: row["type"] for version in recorded.values() for name in formats for row in version[name]}
+
+
 def is_shown_in_tenants():
-    """Names of the fields of a tenant whose text the table does not hide."""
-    for line in (ROOT / "src" / "tempo" / "schema" / "fields.tsv").read_text().splitlines():
-        path, legacy, kind = (line.split("\t") + ["", ""])[:3]
-        if kind in ("string", "strings", "texts", "sections", "any") and not line.startswith("#"):
-            yield from (part.removesuffix("[]").rsplit(".", 1)[-1] for part in (path, legacy))
+    """Names of the fields of a tenant whose text is not hidden."""
+    for path, kind in tenant_fields("scoped", "legacy").items():
+        if not kind.endswith(("int", "32", "64", "bool", "Duration", "RemoteWriteHeaders")):
+            yield path.rsplit(".", 1)[-1]
 
 
 SHOWN |= set(is_shown_in_tenants())
@@ -215,11 +221,12 @@ def test_neither_a_diff_nor_a_report_shows_a_credential(marker, flags, wrap, tmp
 
 def limited_fields():
     """(path, a value with TEXT and KEY in it) of the fields of a tenant that are text."""
-    values = {"string": "'TEXT'", "strings": "['TEXT', b]", "texts": "{'KEY': 'TEXT'}", "flags": "{'KEY': true}",
-              "secrets": "{'a': 'TEXT', 'KEY': b}"}
-    for line in (ROOT / "src" / "tempo" / "schema" / "fields.tsv").read_text().splitlines():
-        path, _, kind = (line.split("\t") + ["", ""])[:3]
-        if kind in values and "[]" not in path and not line.startswith("#"):
+    text, texts = "'TEXT'", "['TEXT', b]"
+    values = {"string": text, "histograms.HistogramMethod": text, "overrides.HistogramMethod": text,
+              "[]string": texts, "listtomap.ListToMap": texts, "map[string]string": "{'KEY': 'TEXT'}",
+              "map[string]bool": "{'KEY': true}", "overrides.RemoteWriteHeaders": "{'a': 'TEXT', 'KEY': b}"}
+    for path, kind in tenant_fields("scoped").items():
+        if kind in values and "[]" not in path:
             yield path, values[kind]
 
 

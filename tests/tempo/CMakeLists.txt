@@ -2,32 +2,85 @@ add_room_test(tempo
   SOURCES
     agreement_test.cpp
     cases_test.cpp
-    config_agreement_test.cpp
-    config_examples_test.cpp
-    config_starts_test.cpp
-    config_warnings_test.cpp
-    schema/tempo_fields_test.cpp
+    config/any_config_version_test.cpp
+    config/config_contents_test.cpp
     config/config_findings_test.cpp
     config/config_test.cpp
-    config/decoded_config_test.cpp
+    config/config_text_test.cpp
     config/config_values_test.cpp
-    strict/any_value_test.cpp
-    strict/decoding_test.cpp
-    schema/field_table_test.cpp
-    strict/strict_reader_test.cpp
-    declared_examples_test.cpp
+    config/decoded_config_test.cpp
+    config/gone_fields_test.cpp
     config/rules/changed_defaults_test.cpp
     config/rules/column_rules_test.cpp
     config/rules/component_rules_test.cpp
     config/rules/config_rule_test.cpp
+    config/rules/default_limit_rules_test.cpp
+    config/rules/fatal_defaults_test.cpp
+    config/rules/release_rules_test.cpp
     config/rules/storage_rules_test.cpp
     config/start/start_caches_test.cpp
+    config/start/start_endpoints_test.cpp
     config/start/start_lists_test.cpp
     config/start/start_names_test.cpp
     config/start/start_numbers_test.cpp
+    config/start/start_overrides_test.cpp
     config/start/start_pairs_test.cpp
     config/start/start_rule_test.cpp
     config/start/start_scene_test.cpp
+    config/unknown_key_test.cpp
+    config_agreement_test.cpp
+    config_examples_test.cpp
+    config_starts_test.cpp
+    config_warnings_test.cpp
+    declared/declared_tenants_test.cpp
+    declared/label_matchers_test.cpp
+    declared/name_test.cpp
+    declared/reader_test.cpp
+    declared/report_test.cpp
+    declared/rules_test.cpp
+    declared/secrets_test.cpp
+    declared_examples_test.cpp
+    edits_test.cpp
+    env/env_findings_test.cpp
+    env/env_output_test.cpp
+    env/env_template_test.cpp
+    env/letters_test.cpp
+    field_tree_test.cpp
+    findings/foreign_fields_test.cpp
+    findings/meant_field_test.cpp
+    findings/name_contrast_test.cpp
+    findings/path_test.cpp
+    findings/report_test.cpp
+    findings/scoped_edit_test.cpp
+    findings/wrong_type_test.cpp
+    findings_test.cpp
+    overrides/any_version_test.cpp
+    overrides/decoded_file_test.cpp
+    overrides/decoded_tenant_test.cpp
+    overrides/env_expansion_test.cpp
+    overrides/field_text_test.cpp
+    overrides/format_edits_test.cpp
+    overrides/overrides_test.cpp
+    overrides/scoped_form_test.cpp
+    overrides/second_document_test.cpp
+    overrides/tenant_values_test.cpp
+    overrides_examples_test.cpp
+    planted_test.cpp
+    positions_test.cpp
+    recorded.cpp
+    rules/fatal_values_test.cpp
+    rules/rule_test.cpp
+    schema/entry_cursor_test.cpp
+    schema/field_table_test.cpp
+    schema/field_value_test.cpp
+    schema/retired_fields_test.cpp
+    schema/schema_test.cpp
+    schema/tempo_fields_test.cpp
+    schema/version_test.cpp
+    strict/any_value_test.cpp
+    strict/decoding_test.cpp
+    strict/destination_test.cpp
+    strict/strict_reader_test.cpp
     strict/types/auth_types_test.cpp
     strict/types/block_fields_test.cpp
     strict/types/byte_size_test.cpp
@@ -37,66 +90,14 @@ add_room_test(tempo
     strict/types/remote_write_test.cpp
     strict/types/text_types_test.cpp
     strict/types/type_reader_test.cpp
-    values/uuid_test.cpp
-    declared/declared_tenants_test.cpp
-    declared/name_test.cpp
-    declared/reader_test.cpp
-    declared/report_test.cpp
-    declared/rules_test.cpp
-    declared/secrets_test.cpp
     values/duration_test.cpp
-    edits_test.cpp
-    env/env_output_test.cpp
-    env/env_template_test.cpp
-    overrides/env_expansion_test.cpp
-    env/letters_test.cpp
-    rules/fatal_values_test.cpp
     values/go_number_test.cpp
-    declared/label_matchers_test.cpp
     values/names_test.cpp
-    overrides_examples_test.cpp
-    overrides/any_version_test.cpp
-    overrides/overrides_test.cpp
-    planted_test.cpp
-    field_tree_test.cpp
-    findings_test.cpp
-    positions_test.cpp
-    recorded.cpp
-    findings/report_test.cpp
-    overrides/duplicate_names_test.cpp
-    schema/schema_test.cpp
-    overrides/scoped_form_test.cpp
-    overrides/second_document_test.cpp
+    values/quantity_test.cpp
     values/secret_test.cpp
     values/tenant_id_test.cpp
     values/tenant_regexes_test.cpp
-    schema/version_test.cpp
-    findings/foreign_fields_test.cpp
-    findings/meant_field_test.cpp
-    schema/retired_fields_test.cpp
-    findings/path_test.cpp
-    findings/scoped_edit_test.cpp
-    findings/wrong_type_test.cpp
-    overrides/block_reader_test.cpp
-    schema/entry_cursor_test.cpp
-    schema/field_finder_test.cpp
-    overrides/field_text_test.cpp
-    schema/field_value_test.cpp
-    config/config_text_test.cpp
-    config/gone_fields_test.cpp
-    config/unknown_key_test.cpp
-    config/rules/default_limit_rules_test.cpp
-    config/rules/release_rules_test.cpp
-    config/start/start_endpoints_test.cpp
-    config/start/start_overrides_test.cpp
-    env/env_findings_test.cpp
-    config/any_config_version_test.cpp
-    config/config_contents_test.cpp
-    overrides/format_edits_test.cpp
-    rules/rule_test.cpp
-    values/quantity_test.cpp
-    findings/name_contrast_test.cpp
-    config/rules/fatal_defaults_test.cpp
+    values/uuid_test.cpp
   LINK nlohmann_json::nlohmann_json PkgConfig::zlib)
 
 # A new pair is a new test: ctest lists the tests of the program when it is linked.

@@ -18,7 +18,7 @@ namespace {
 
 constexpr unsigned files = 600;
 
-enum class Fault : unsigned char {
+enum class Mistake : unsigned char {
   unknown_field,
   wrong_type,
   wrong_item,
@@ -26,13 +26,13 @@ enum class Fault : unsigned char {
   null_tenant
 };
 
-std::string_view code_of(Fault fault) {
+std::string_view code_of(Mistake fault) {
   switch (fault) {
-    case Fault::unknown_field:
+    case Mistake::unknown_field:
       return "overrides/unknown-field";
-    case Fault::duplicate_key:
+    case Mistake::duplicate_key:
       return "overrides/duplicate-key";
-    case Fault::null_tenant:
+    case Mistake::null_tenant:
       return "overrides/null-tenant";
     default:
       return "overrides/wrong-type";
@@ -82,7 +82,7 @@ struct Plan {
 // tabs, anchors, wide characters. Remembers where it wrote what it planted.
 class Planter {
  public:
-  Planter(unsigned seed, Fault fault) : random_(seed), fault_(fault) { plan(); }
+  Planter(unsigned seed, Mistake fault) : random_(seed), fault_(fault) { plan(); }
 
   [[nodiscard]] std::string write(bool with_fault) {
     text_.clear();
@@ -91,7 +91,7 @@ class Planter {
     with_fault_ = with_fault;
     write_header();
     for (std::size_t i = 0; i < tenants_.size(); ++i) write_tenant(i);
-    if (with_fault_ && fault_ == Fault::null_tenant) write_null_tenant();
+    if (with_fault_ && fault_ == Mistake::null_tenant) write_null_tenant();
     return text_;
   }
 
@@ -102,7 +102,7 @@ class Planter {
   bool maybe(std::size_t one_in) { return pick(one_in) == 0; }
 
   bool takes_fault(FieldType type) const {
-    if (fault_ != Fault::wrong_item) return type != FieldType::section;
+    if (fault_ != Mistake::wrong_item) return type != FieldType::section;
     return type == FieldType::floats;
   }
 
@@ -113,7 +113,7 @@ class Planter {
       tenants_.push_back(section_plan(Schema::compiled_in().scoped()));
     std::vector<Plan*> candidates;
     for (auto& tenant : tenants_) collect(tenant, candidates);
-    if (fault_ != Fault::null_tenant) candidates.at(pick(candidates.size()))->planted = true;
+    if (fault_ != Mistake::null_tenant) candidates.at(pick(candidates.size()))->planted = true;
   }
 
   Plan section_plan(const FieldSpec& section) {
@@ -206,7 +206,7 @@ class Planter {
   // Writes one entry and, in block style, the end of its line.
   void write_field(const Plan& field, const std::string& indent, bool flow) {
     const bool planted = with_fault_ && field.planted;
-    if (planted && fault_ == Fault::duplicate_key) {
+    if (planted && fault_ == Mistake::duplicate_key) {
       write_entry(field, indent, flow, false);
       put(flow ? ", " : indent);
     }
@@ -215,10 +215,10 @@ class Planter {
 
   void write_entry(const Plan& field, const std::string& indent, bool flow, bool planted) {
     const bool at_key =
-        planted && (fault_ == Fault::unknown_field || fault_ == Fault::duplicate_key);
+        planted && (fault_ == Mistake::unknown_field || fault_ == Mistake::duplicate_key);
     if (at_key) position_ = {line_, column_};
     const std::string name =
-        std::string(field.spec->name) + (planted && fault_ == Fault::unknown_field ? "x" : "");
+        std::string(field.spec->name) + (planted && fault_ == Mistake::unknown_field ? "x" : "");
     put(maybe(5) ? "\"" + name + "\":" : name + ":");
     if (field.spec->type == FieldType::section) {
       const bool was_in_flow = std::exchange(in_flow_, flow);
@@ -231,8 +231,8 @@ class Planter {
   }
 
   void write_value(const Plan& field, const std::string& indent, bool flow, bool planted) {
-    if (planted && fault_ == Fault::wrong_item) return write_bad_list(indent, flow);
-    if (planted && fault_ == Fault::wrong_type) {
+    if (planted && fault_ == Mistake::wrong_item) return write_bad_list(indent, flow);
+    if (planted && fault_ == Mistake::wrong_type) {
       position_ = {line_, column_};
       put(bad_value(field.spec->type));
     } else {
@@ -260,7 +260,7 @@ class Planter {
   }
 
   std::mt19937 random_;
-  Fault fault_;
+  Mistake fault_;
   std::string_view line_end_ = random_() % 3 == 0 ? "\r\n" : "\n";
   std::vector<Plan> tenants_;
   bool with_fault_ = false;
@@ -271,7 +271,7 @@ class Planter {
   Position position_;
 };
 
-class Plants : public testing::TestWithParam<Fault> {};
+class Plants : public testing::TestWithParam<Mistake> {};
 
 TEST_P(Plants, AreFoundAtTheirSpotAndAlone) {
   for (unsigned seed = 0; seed < files; ++seed) {
@@ -289,8 +289,9 @@ TEST_P(Plants, AreFoundAtTheirSpotAndAlone) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Random, Plants,
-                         testing::Values(Fault::unknown_field, Fault::wrong_type, Fault::wrong_item,
-                                         Fault::duplicate_key, Fault::null_tenant));
+                         testing::Values(Mistake::unknown_field, Mistake::wrong_type,
+                                         Mistake::wrong_item, Mistake::duplicate_key,
+                                         Mistake::null_tenant));
 
 }  // namespace
 }  // namespace tempo_admission::tempo

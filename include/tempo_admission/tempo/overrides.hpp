@@ -63,7 +63,7 @@ struct OverridesJudgement {
 [[nodiscard]] bool is_known_section(std::string_view scoped_path);
 // True for one HTTP header of remote_write_headers: such names have no case.
 [[nodiscard]] bool is_header_path(std::string_view scoped_path);
-// All scoped paths except those inside lists, in the order of schema/fields.tsv. Views are valid
+// All scoped paths except those inside lists, in the order of Tempo's structs. Views are valid
 // for the life of the program.
 [[nodiscard]] std::vector<std::string_view> known_fields();
 

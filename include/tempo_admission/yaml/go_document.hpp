@@ -21,6 +21,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/yaml/document.hpp"
@@ -47,6 +48,19 @@ GoDocument read_as_go(Temporary&& text, const Limits& limits = {}) = delete;
 template <std::same_as<std::string> Temporary>
 GoDocument read_as_go_v2(Temporary&& text, const Limits& limits = {}) = delete;
 
+// What a decoder asks of every node, in one call; the members are those of GoNode.
+struct GoView {
+  std::string_view string;  // as_string()
+  std::uint32_t size = 0;   // bytes to read for a scalar's value
+  bool is_null = false;
+  bool is_marked = false;
+  bool is_alias = false;
+  bool is_merge_key = false;
+  bool keeps_old_value = false;
+  bool fits_its_tag = true;
+  bool is_decimal = false;  // a shortcut, as decimal() is: false says nothing
+};
+
 // A two-word handle: cheap to copy, valid while its GoDocument lives. An index must be less than
 // size().
 class GoNode {
@@ -69,41 +83,61 @@ class GoNode {
   [[nodiscard]] std::uint64_t weight() const;  // number of nodes, following aliases and merge keys
   [[nodiscard]] GoNode item(std::size_t index) const;    // of a sequence
   [[nodiscard]] GoEntry entry(std::size_t index) const;  // of a mapping; see GoEntry
-  // The rest is about a document of read_as_go_v2().
+  [[nodiscard]] GoView view() const;
   // v2 keeps the value that was there, without asking the type: null, "~", nothing, !!null, and
   // for their own sake the quoted "null" and "~".
   [[nodiscard]] bool keeps_old_value() const;
   [[nodiscard]] bool is_merge_key() const;  // "<<", not quoted and not an alias
   // False for a scalar whose tag does not fit its text, which makes v2 give up.
   [[nodiscard]] bool fits_its_tag() const;
-  [[nodiscard]] bool is_alias() const;
+  [[nodiscard]] bool is_alias() const;  // never in what v3 writes, which has no tags either
   // Equal for two nodes that are the same one in the file, an alias apart from its target.
   [[nodiscard]] std::uint32_t identity() const { return index_; }
-  // True only if all keys of the whole document are strings and are kept as written: two that are
-  // equal were reported.
-  [[nodiscard]] bool has_keys_as_written() const;
-  // False only if no string of the whole document is "<<": what looks for one can be skipped.
-  [[nodiscard]] bool may_hold_merge_text() const;
+  // True only if no mapping of the whole document merges another, or has two keys that are the same
+  // string to v2: the search for duplicates can be skipped.
+  [[nodiscard]] bool has_distinct_keys() const;
   friend bool operator==(const GoNode&, const GoNode&) = default;
 
  private:
+  friend class DecodingOrder;
   friend class GoDocument;
   friend class StringRewriting;
   friend GoDocument read_as_go(std::string_view text, const Limits& limits);
   GoNode(const DecodedTree* tree, std::uint32_t index);
+  [[nodiscard]] std::uint32_t target() const;
+  [[nodiscard]] GoView unusual_view() const;
+  [[nodiscard]] GoEntry unusual_entry(std::size_t index) const;
+
   const DecodedTree* tree_ = nullptr;
   std::uint32_t index_ = 0;
   NodeKind kind_ = NodeKind::scalar;  // asked for more often than anything else
   bool is_text_key_ = false;          // decoded into a Go string
+  bool is_lost_ = false;              // see GoEntry::value
 };
 
 // Entries are in the order of the file, merged ones after the mapping's own. Keys of one mapping
 // are distinct Go values, but two may be equal as strings (1 and "1"), which go-yaml v2 rejects in
 // strict mode.
 struct GoEntry {
-  GoNode key;  // always a scalar; a plain "<<" (which the user quoted) merges in v2
-  GoNode value;
+  GoNode key;           // always a scalar; a plain "<<" (which the user quoted) merges in v2
+  GoNode value;         // null for the key .nan, which v3 cannot look up in its own map
   bool merged = false;  // added by "<<"
+};
+
+// The indexes of a mapping's entries, in an order that has the same outcome as v2's.
+class DecodingOrder {
+ public:
+  explicit DecodingOrder(GoNode mapping);
+  [[nodiscard]] std::size_t size() const { return size_; }
+  [[nodiscard]] std::size_t operator[](std::size_t place) const {
+    return indexes_.empty() ? place : indexes_[place];
+  }
+
+ private:
+  void sort(GoNode mapping);
+
+  std::size_t size_;
+  std::vector<std::uint32_t> indexes_;  // empty: as they are
 };
 
 // What a string becomes between v3's writing and v2's reading.

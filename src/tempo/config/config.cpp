@@ -16,8 +16,6 @@
 #include "tempo/findings/report.hpp"
 #include "tempo/findings/scoped_edit.hpp"
 #include "tempo/schema/field_value.hpp"
-#include "tempo/schema/tempo_fields.hpp"
-#include "tempo/strict/strict_reader.hpp"
 #include "tempo_admission/yaml/findings.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 #include "tempo_admission/yaml/nested_entries.hpp"
@@ -133,21 +131,12 @@ void report_open_structure(GoNode string, Report& report) {
   });
 }
 
-// Reads the root and reports what is wrong. `leaving` are strings whose references may change other
-// values.
-void read_root(GoNode root, const std::vector<GoNode>& leaving, const ConfigSettings& settings,
-               Decoding& decoding, Report& report) {
-  if (root.is_null()) return report_death(root, {}, report);
-  ConfigTypes types(settings.extensions);
-  for (const auto& string : leaving) decoding.leave_open({.node = string});
-  StrictReader reader(config_fields(), settings.version, types, decoding);
-  reader.read_root(config_fields().root(), config_type(), root);
-  const ConfigValues values(settings.version, reader.stored(), types.has_legacy_overrides());
-  report_faults(decoding.take_faults(), settings, report);
-  if (const auto& open = decoding.left_open(); !open.empty())
-    return report_open_structure(open.front().node, report);
+void check_decoded(const DecodedConfig& config, const ConfigSettings& settings, Report& report) {
+  report_faults(config.faults, settings, report);
+  if (!config.open.empty()) return report_open_structure(config.open.front().node, report);
   // Rules follow merge keys, which is bounded only if the decoder has followed them to their end.
-  if (decoding.is_over()) return;
+  if (config.is_cut_short || settings.yaml.effort->is_spent()) return;
+  const ConfigValues values(settings.version, config.stored, config.has_legacy_overrides);
   const ConfigReading reading(values, settings, report);
   check_changed_defaults(reading);
   if (!report.tempo_rejects()) check_nulls(values, report);
@@ -157,6 +146,18 @@ void read_root(GoNode root, const std::vector<GoNode>& leaving, const ConfigSett
   if (!is_refused || settings.upgraded_from) check_config_start(reading);
   constexpr std::uint64_t for_unlisted = 2'000;  // instructions; judge_config() sees a spent effort
   settings.yaml.effort->spend(steps_of(report.more() * for_unlisted), "describing what is wrong");
+}
+
+// `leaving` are strings whose references may change other values. False if decoding was cut short.
+bool read_root(GoNode root, const std::vector<GoNode>& leaving, const ConfigSettings& settings,
+               Report& report) {
+  if (root.is_null()) {
+    report_death(root, {}, report);
+    return true;
+  }
+  const auto config = decode_config(root, leaving, settings);
+  check_decoded(config, settings, report);
+  return !config.is_cut_short;
 }
 
 std::optional<bool> verdict(const GoDocument& document, const Report& report,
@@ -218,9 +219,9 @@ ConfigJudgement judge_config(std::string_view text, const ConfigSettings& given)
   const auto leaving = expanded.mark_references(document);
   for (auto diagnostic : document.diagnostics()) report.add(std::move(diagnostic));
   const GoNode root = document.root();
-  Decoding decoding(*settings.yaml.effort);
-  if (root && document.outcome() == yaml::GoOutcome::accepted)
-    read_root(root, leaving, settings, decoding, report);
+  const bool is_parsed = root && document.outcome() == yaml::GoOutcome::accepted;
+  const bool is_cut_short = (is_parsed && !read_root(root, leaving, settings, report)) ||
+                            settings.yaml.effort->is_spent();
   if (settings.yaml.effort->is_spent() && !report.holds(yaml::code::too_costly.code))
     report.add(yaml::too_costly(*settings.yaml.effort, {}));
   ConfigJudgement judgement;
@@ -228,7 +229,7 @@ ConfigJudgement judge_config(std::string_view text, const ConfigSettings& given)
   judgement.tempo_runs = report.tempo_ends() ? std::optional(false) : judgement.tempo_accepts;
   judgement.node_count = document.document().node_count();
   // What ends the decoding early is an error in any build: no limit could be checked.
-  if (const auto key = enterprise_key(root); key && !decoding.is_over()) {
+  if (const auto key = enterprise_key(root); key && !is_cut_short) {
     report_enterprise(key, settings, judgement);
     return judgement;
   }

@@ -15,8 +15,8 @@
 #include "tempo/findings/report.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/schema/tempo_fields.hpp"
-#include "tempo/strict/strict_reader.hpp"
 #include "tempo/strict/types/block_fields.hpp"
+#include "tempo/strict/types/type_reader.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 
@@ -136,10 +136,6 @@ FieldValue opaque_value(GoNode node, std::uint64_t digest) {
   value.text = redacted;
   value.position = position_of(node);
   return value;
-}
-
-bool is_secret_type(std::string_view type) {
-  return type == "config.Secret" || type == "flagext.Secret";
 }
 
 FieldType value_type_of(const GoType& type) {
@@ -317,7 +313,7 @@ void add_fields(const std::vector<Stored>& stored, const ConfigSettings& setting
     if (value) {
       if (!effort.spend(steps_of(text_bytes(node) * for_compared_byte), reading_values)) return;
       redact(row, type, path, node, *value);
-      if (value->secret && is_plain_credential(node, is_secret_type(type.name), effort))
+      if (value->secret && is_plain_credential(node, type.is_secret(), effort))
         contents.credentials.push_back({path, position_of(node)});
     } else {
       OpaqueReader reader_of_value(path, effort, contents.credentials);
@@ -402,24 +398,23 @@ std::optional<FieldValue> read_one(const GoType& type, const std::string& text) 
   return node && !node.is_null() ? typed_value(type, node) : std::nullopt;
 }
 
-// What one version makes of a file.
-struct DecodedConfig {
-  Version version;
-  std::size_t fault_count = SIZE_MAX;  // the maximum: go-yaml gave up, as on an alias bomb
-  std::vector<Stored> stored{};
-  std::vector<OpenPlace> open{};
-};
-
-// `leaving` are strings whose references may change other values.
-DecodedConfig decode_as(Version version, GoNode root, const std::vector<GoNode>& leaving,
-                        const ConfigSettings& settings) {
-  ConfigTypes types(settings.extensions);
-  Decoding decoding(*settings.yaml.effort);
-  for (const auto& string : leaving) decoding.leave_open({.node = string});
-  StrictReader reader(config_fields(), version, types, decoding);
-  reader.read_root(config_fields().root(), config_type(), root);
-  if (decoding.is_over()) return {.version = version};
-  return {version, decoding.fault_count(), reader.stored(), decoding.left_open()};
+// As the version that finds the fewest faults; that version goes to `contents`. Nothing is kept of
+// a decoding that go-yaml gives up on, as on an alias bomb.
+DecodedConfig decode_as_nearest(GoNode root, const std::vector<GoNode>& leaving,
+                                ConfigSettings settings, std::vector<Version> versions,
+                                ConfigContents& contents) {
+  versions.push_back(settings.version);
+  DecodedConfig best;
+  std::size_t fewest = SIZE_MAX;
+  for (; !versions.empty() && fewest > 0; versions.pop_back()) {
+    settings.version = versions.back();
+    auto decoded = decode_config(root, leaving, settings);
+    if (decoded.is_cut_short || decoded.faults.size() >= fewest) continue;
+    fewest = std::exchange(decoded.faults, {}).size();
+    best = std::move(decoded);
+    contents.version = settings.version;
+  }
+  return best;
 }
 
 }  // namespace
@@ -441,12 +436,7 @@ ConfigContents config_contents(std::string_view text, const ConfigSettings& give
   const auto leaving = expanded.mark_references(document);
   const GoNode root = document.root();
   if (!root || document.outcome() != yaml::GoOutcome::accepted) return contents;
-  auto best = decode_as(settings.version, root, leaving, settings);
-  for (auto other = others.rbegin(); other != others.rend() && best.fault_count > 0; ++other) {
-    auto decoded = decode_as(*other, root, leaving, settings);
-    if (decoded.fault_count < best.fault_count) best = std::move(decoded);
-  }
-  contents.version = best.version;
+  const auto best = decode_as_nearest(root, leaving, settings, others, contents);
   add_fields(best.stored, settings, contents);
   add_zeroed(best.stored, *settings.yaml.effort, contents);
   add_open_places(best.open, text, *settings.yaml.effort, contents);

@@ -14,7 +14,6 @@
 #include "tempo/schema/schema.hpp"
 #include "tempo/schema/tempo_fields.hpp"
 #include "tempo_admission/base/effort.hpp"
-#include "tempo_admission/yaml/findings.hpp"
 
 namespace tempo_admission::tempo {
 namespace code {
@@ -116,7 +115,7 @@ bool is_limit_with_safe_text(std::string_view path) {
   return limit != nullptr && limit->has_safe_text;
 }
 
-Message wrong_type_words(const Fault& fault) {
+Message wrong_type_words(const ConfigFault& fault) {
   // Whatever the type, a reference that is not expanded has the same hint.
   if (!fault.message.empty() && has_env_syntax(fault.node))
     return {fault.message, wrong_type_message({}, Part::whole, fault.node).hint};
@@ -125,12 +124,12 @@ Message wrong_type_words(const Fault& fault) {
     return {"tempo.yaml must be a mapping of fields", "write 'key: value' lines"};
   FieldSpec spec;
   spec.name = last_of(fault.path);
-  spec.type = field_type(*fault.type);
+  spec.type = field_type(*fault.slot.type);
   spec.has_safe_text = is_limit_with_safe_text(fault.path);
   return wrong_type_message(spec, Part::whole, fault.node);
 }
 
-void report_unknown_field(const Fault& fault, const ConfigSettings& settings, Search search,
+void report_unknown_field(const ConfigFault& fault, const ConfigSettings& settings, Search search,
                           Report& report) {
   // A field that was removed is known: it does not come back by being unknown.
   const bool may_be_new =
@@ -144,50 +143,7 @@ void report_unknown_field(const Fault& fault, const ConfigSettings& settings, Se
   });
 }
 
-void report_yaml(const Fault& fault, std::string_view code, Message words, Report& report) {
-  report.add(Diagnostic{.code = std::string(code),
-                        .message = std::move(words.message),
-                        .path = fault.path,
-                        .position = position_of(fault.node),
-                        .hint = std::move(words.hint),
-                        .tempo_rejects = fault.kind != Fault::Kind::too_deep});
-}
-
-void report_structure(const Fault& fault, Report& report) {
-  switch (fault.kind) {
-    case Fault::Kind::wrong_merge:
-      return report_yaml(fault, yaml::code::merge.code,
-                         {"'<<' must be a mapping or a list of mappings",
-                          "write an alias of a mapping, or a list of them: <<: [*first, *second]"},
-                         report);
-    case Fault::Kind::wrong_tag:
-      return report_yaml(
-          fault, yaml::code::tag.code,
-          {"the value does not match its tag", "remove the tag, or write a value that matches it"},
-          report);
-    case Fault::Kind::wrong_key:
-      return report_yaml(
-          fault, yaml::code::complex_key.code,
-          {"a mapping or a list cannot be a key",
-           "render the template if it is one, or quote a key that starts with '{' or '['"},
-          report);
-    case Fault::Kind::cycle:
-      return report_yaml(fault, yaml::code::alias_cycle.code,
-                         {"this alias is inside the value it refers to",
-                          "refer to a value that ends above this line"},
-                         report);
-    case Fault::Kind::too_many_aliases:
-      return report_yaml(fault, yaml::code::alias_expansion.code,
-                         {"aliases expand this file to many times its size",
-                          "write the values out, or use fewer aliases"},
-                         report);
-    default:
-      return report_yaml(fault, yaml::code::too_deep.code,
-                         {"merge keys are nested too deeply to be read here", ""}, report);
-  }
-}
-
-void report_fault(const Fault& fault, const ConfigSettings& settings, Search search,
+void report_fault(const ConfigFault& fault, const ConfigSettings& settings, Search search,
                   Report& report) {
   const Path path{.name = fault.path};
   const Position position = position_of(fault.node);
@@ -206,13 +162,13 @@ void report_fault(const Fault& fault, const ConfigSettings& settings, Search sea
       return report.add(code::config_invalid_block, position, path,
                         [&] { return Message{fault.message, fault.hint}; });
     default:
-      return report_structure(fault, report);
+      return report.add(yaml_fault(fault, path));
   }
 }
 
 }  // namespace
 
-void report_faults(const std::vector<Fault>& faults, const ConfigSettings& settings,
+void report_faults(const std::vector<ConfigFault>& faults, const ConfigSettings& settings,
                    Report& report) {
   constexpr std::size_t max_searches = 20;
   constexpr std::uint64_t for_limit_search = 1'800'000;  // instructions: as in an overrides file

@@ -3,8 +3,8 @@
 
 #include <vector>
 
+#include "tempo/config/decoded_config.hpp"
 #include "tempo/findings/report.hpp"
-#include "tempo/strict/decoding.hpp"
 #include "tempo_admission/base/finding_info.hpp"
 #include "tempo_admission/tempo/settings.hpp"
 
@@ -14,7 +14,7 @@ namespace code {
 extern const FindingInfo config_newer_field;
 }  // namespace code
 
-void report_faults(const std::vector<Fault>& faults, const ConfigSettings& settings,
+void report_faults(const std::vector<ConfigFault>& faults, const ConfigSettings& settings,
                    Report& report);
 
 [[nodiscard]] FindingList config_fault_findings();

@@ -10,10 +10,6 @@
 namespace tempo_admission::tempo {
 namespace {
 
-bool holds(const FieldRow& block, const FieldRow& row) {
-  return &block <= &row && &row <= &block + block.below;
-}
-
 constexpr std::less<const FieldRow*> is_before;
 
 }  // namespace
@@ -33,7 +29,7 @@ ConfigValues::ConfigValues(Version version, const std::vector<Stored>& stored,
 
 const ConfigValues::Value* ConfigValues::null_of(const FieldRow& row) const {
   const auto last = std::find_if(nulls_.rbegin(), nulls_.rend(),
-                                 [&](const Value& null) { return holds(*null.row, row); });
+                                 [&](const Value& null) { return null.row->holds(row); });
   return last == nulls_.rend() ? nullptr : &*last;
 }
 
@@ -72,7 +68,7 @@ Position ConfigValues::place_for(std::string_view path) const {
 
 bool ConfigValues::mentions(std::string_view path) const {
   const FieldRow* row = find_config_field(path, version_);
-  const auto is_inside = [&](const Value& value) { return holds(*row, *value.row); };
+  const auto is_inside = [&](const Value& value) { return row->holds(*value.row); };
   return row != nullptr && (std::any_of(values_.begin(), values_.end(), is_inside) ||
                             std::any_of(nulls_.begin(), nulls_.end(), is_inside));
 }

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "tempo/config/decoded_config.hpp"
 #include "tempo/schema/field_table.hpp"
-#include "tempo/strict/strict_reader.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 

@@ -1,31 +1,28 @@
 #include "tempo/config/decoded_config.hpp"
 
 #include <algorithm>
+#include <cstdint>
+#include <iterator>
+#include <string_view>
 #include <utility>
 
 #include "tempo/schema/tempo_fields.hpp"
+#include "tempo/strict/decoding.hpp"
+#include "tempo/strict/strict_reader.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 
 namespace tempo_admission::tempo {
+namespace {
 
 using yaml::GoNode;
 
-namespace {
-
-constexpr std::string_view overrides_type = "overrides.Config";
-constexpr std::string_view limits_type = "overrides.Overrides";
-
-// By the place of a type in the table; computed once.
-const OwnType* own_type_of(const GoType& type) {
-  static const auto found = [] {
-    std::vector<const OwnType*> own;
-    for (const auto& known : config_fields().types()) own.push_back(find_own_type(known.name));
-    return own;
-  }();
-  const auto types = config_fields().types();
-  const bool is_in_table = &type >= types.data() && &type < types.data() + types.size();
-  return is_in_table ? found[config_fields().place_of(type)] : nullptr;
-}
+// Instructions, rounded up.
+constexpr Tariff config_tariff{
+    .for_node = 1'100, .for_byte = 30, .doing = "reading the configuration"};
+constexpr std::uint64_t for_described_fault = 20'000;
+constexpr std::uint64_t for_counted_fault = 8'000;
+constexpr std::uint64_t for_path_byte = 50;      // more than it costs: it bounds memory
+constexpr std::size_t described_faults = 2'000;  // about what a report describes, with repetitions
 
 // A key that the form does not have, not even misspelled or in another version.
 bool is_foreign(const Fault& fault) {
@@ -38,7 +35,7 @@ bool is_foreign(const Fault& fault) {
 
 // Which of the two forms the author meant: the one with `defaults`, else the one that has more of
 // the keys. A wrong value says nothing about the form.
-bool is_nearer(const std::vector<Fault>& scoped, const std::vector<Fault>& legacy) {
+bool is_nearer(const std::vector<ConfigFault>& scoped, const std::vector<ConfigFault>& legacy) {
   const auto is_defaults = [](const Fault& fault) {
     return fault.kind == Fault::Kind::unknown_field && fault.node.as_string() == "defaults";
   };
@@ -48,86 +45,99 @@ bool is_nearer(const std::vector<Fault>& scoped, const std::vector<Fault>& legac
   return of_scoped == of_legacy ? scoped.size() <= legacy.size() : of_scoped < of_legacy;
 }
 
-// Types that read themselves follow merge keys without a budget, so the decoder follows them first.
-bool has_sound_merges(GoNode mapping, const Path& path, Decoding& decoding) {
-  const auto faults = decoding.fault_count();
-  for (std::size_t i = 0; i < mapping.size(); ++i) {
-    if (!mapping.entry(i).key.is_merge_key()) continue;
-    read_any(mapping, decoding, path.text());
-    break;
+// Removes what follows the first `count` items, and returns it.
+template <class Item>
+std::vector<Item> split_off(std::vector<Item>& items, std::size_t count) {
+  const auto first = items.begin() + static_cast<std::ptrdiff_t>(count);
+  std::vector<Item> rest(std::make_move_iterator(first), std::make_move_iterator(items.end()));
+  items.resize(count);
+  return rest;
+}
+
+class ConfigDestination final : public Destination {
+ public:
+  explicit ConfigDestination(const ConfigSettings& settings)
+      : settings_(settings), decoding_(*this, *settings.yaml.effort, config_tariff) {}
+
+  DecodedConfig read(GoNode root) {
+    StrictReader(config_fields(), settings_.version, decoding_).read_root(root);
+    config_.is_cut_short = decoding_.is_over();
+    return std::move(config_);
   }
-  return decoding.fault_count() == faults && !decoding.is_over();
+
+  void store(const Slot& slot, GoNode node, const yaml::GoView& view) override {
+    if (!slot.is_in_collection) config_.stored.push_back({slot.row, node, view.is_null});
+  }
+
+  void refuse(Fault&& fault, const Path& path) override {
+    auto& faults = config_.faults;
+    const auto for_fault =
+        faults.size() < described_faults ? for_described_fault : for_counted_fault;
+    faults.push_back({std::move(fault), path.text()});
+    decoding_.effort().spend(steps_of(for_fault + faults.back().path.size() * for_path_byte),
+                             "describing what is wrong");
+  }
+
+  void leave_open(const Opening& opening, const Path& path) override {
+    auto& open = config_.open;
+    if (open.size() < DecodedConfig::max_open)
+      open.push_back({opening, path.text()});
+    else if (open.size() == DecodedConfig::max_open)
+      open.push_back({{.node = opening.node}, {}});
+  }
+
+  bool take_extension(const GoType& block, std::string_view key) override {
+    const auto& known = settings_.extensions;
+    return block.name != "overrides.Overrides" || std::ranges::find(known, key) != known.end();
+  }
+
+  bool read_block(StrictReader& reader, const Slot& slot, GoNode node, const Path& path) override {
+    if (slot.type->name != "overrides.Config") return false;
+    read_overrides(reader, slot, node, path);
+    return true;
+  }
+
+ private:
+  void read_overrides(StrictReader& reader, const Slot& slot, GoNode node, const Path& path);
+
+  const ConfigSettings& settings_;
+  Decoding decoding_;
+  DecodedConfig config_;
+};
+
+// Tempo tries the scoped form, then the flat one, and refuses the block if both fail.
+void ConfigDestination::read_overrides(StrictReader& reader, const Slot& slot, GoNode node,
+                                       const Path& path) {
+  const auto faults = config_.faults.size();
+  const auto stored = config_.stored.size();
+  // Once decoding is over, the reason for that must be reported.
+  const auto is_settled = [&] { return config_.faults.size() == faults || decoding_.is_over(); };
+  const Fields fields = Fields::of(*slot.row);
+  reader.read_as_block(fields, slot, node, path);
+  if (is_settled()) return;
+  auto scoped = split_off(config_.faults, faults);
+  const auto of_scoped = split_off(config_.stored, stored);
+  const Fields flat = Fields::of(*fields.find_any(legacy_overrides));
+  reader.share_maps(fields, flat);
+  reader.read_as_block(flat, slot, node, path);
+  config_.has_legacy_overrides = true;
+  if (is_settled()) return;
+  auto legacy = split_off(config_.faults, faults);
+  config_.has_legacy_overrides = !is_nearer(scoped, legacy);
+  std::ranges::move(config_.has_legacy_overrides ? legacy : scoped,
+                    std::back_inserter(config_.faults));
+  if (config_.has_legacy_overrides) return;
+  config_.stored.resize(stored);
+  config_.stored.insert(config_.stored.end(), of_scoped.begin(), of_scoped.end());
 }
 
 }  // namespace
 
-void ConfigTypes::ask(ReadOwnType type, Fault::Kind kind, GoNode node, const Path& path,
-                      Decoding& decoding) {
-  // Instructions, measured with callgrind, rounded up: a block is asked for dozens of fields.
-  const std::uint64_t for_asking = node.kind() == yaml::NodeKind::mapping ? 6'000 : 1'000;
-  if (!decoding.effort().spend(steps_of(for_asking), "reading the configuration")) return;
-  auto refused = type(node, regexes_);
-  regexes_.charge(decoding.effort());
-  // What a variable holds is not known.
-  if (!refused || refused->node.is_marked()) return;
-  decoding.add({.kind = kind,
-                .node = refused->node ? refused->node : node,
-                .path = path.text(),
-                .message = std::move(refused->message),
-                .hint = std::move(refused->hint)});
-}
-
-TypeReaders::Answer ConfigTypes::read(const GoType& type, GoNode node, const Path& path,
-                                      Decoding& decoding) {
-  const OwnType* own = own_type_of(type);
-  if (own == nullptr || own->read == nullptr) return Answer::by_kind;
-  if (type.kind == GoKind::map && node.kind() == yaml::NodeKind::mapping &&
-      !has_sound_merges(node, path, decoding))
-    return Answer::read;
-  ask(own->read, Fault::Kind::wrong_type, node, path, decoding);
-  return Answer::read;
-}
-
-void ConfigTypes::check(const GoType& type, GoNode node, const Path& path, Decoding& decoding) {
-  const OwnType* own = own_type_of(type);
-  if (own != nullptr && own->check_block != nullptr && !decoding.is_over())
-    ask(own->check_block, Fault::Kind::refused_block, node, path, decoding);
-}
-
-bool ConfigTypes::takes_string(const GoType& type) const {
-  const OwnType* own = own_type_of(type);
-  return own != nullptr && own->read != nullptr;
-}
-
-bool ConfigTypes::refuses_extension(const GoType& block, std::string_view key) const {
-  return block.name == limits_type &&
-         std::find(extensions_.begin(), extensions_.end(), key) == extensions_.end();
-}
-
-// Tempo tries the scoped form, then the flat one, and refuses the block if both fail.
-bool ConfigTypes::read_block(StrictReader& reader, const FieldRow& row, GoNode node,
-                             const Path& path) {
-  if (config_fields().type_of(row).name != overrides_type) return false;
-  const Fields fields = Fields::of(row);
-  Decoding& decoding = reader.decoding();
-  const auto faults = decoding.fault_count();
-  const auto stored = reader.stored().size();
-  reader.read_as_block(fields, config_fields().type_of(row), node, path);
-  if (decoding.fault_count() == faults || decoding.is_over()) return true;
-  auto scoped = decoding.put_aside(faults);
-  const auto of_scoped = reader.take_stored(stored);
-  const Fields flat = Fields::of(*fields.find_any(legacy_overrides));
-  reader.share_maps(fields, flat);
-  reader.read_as_block(flat, legacy_overrides_type(), node, path);
-  has_legacy_overrides_ = decoding.fault_count() == faults;
-  if (has_legacy_overrides_) return true;
-  auto legacy = decoding.put_aside(faults);
-  has_legacy_overrides_ = !is_nearer(scoped, legacy);
-  decoding.bring_back(has_legacy_overrides_ ? std::move(legacy) : std::move(scoped));
-  if (has_legacy_overrides_) return true;
-  reader.take_stored(stored);
-  reader.store_again(of_scoped);
-  return true;
+DecodedConfig decode_config(GoNode root, std::span<const GoNode> leaving,
+                            const ConfigSettings& settings) {
+  ConfigDestination destination(settings);
+  for (const auto& string : leaving) destination.leave_open({.node = string}, {});
+  return destination.read(root);
 }
 
 }  // namespace tempo_admission::tempo

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "tempo/config/decoded_config.hpp"
 #include "tempo/config/gone_fields.hpp"
 #include "tempo/findings/foreign_fields.hpp"
 #include "tempo/findings/messages.hpp"
@@ -77,7 +78,7 @@ Message gone_words(std::string_view name, std::string_view removed, const GoneFi
 }
 
 // A field that another version has, or had.
-std::optional<Message> version_words(const Fault& fault, Version version) {
+std::optional<Message> version_words(const ConfigFault& fault, Version version) {
   const auto name = fault.node.as_string();
   const auto path = without_items(fault.path);
   const bool is_known = !name.starts_with('<') && fault.fields.find_any(name) != nullptr;
@@ -120,7 +121,7 @@ constexpr std::string_view tenants_file =
     "in the value per_tenant_overrides";
 
 // What the per-tenant file would say of this key in one of its sections.
-Message words_in(const FieldSpec& section, const Fault& fault, Version version, Format format,
+Message words_in(const FieldSpec& section, const ConfigFault& fault, Version version, Format format,
                  Search search) {
   const yaml::GoEntry entry{fault.node, fault.value, false};
   const UnknownKey key{section, fault.mapping, entry, version, format, search};
@@ -128,7 +129,7 @@ Message words_in(const FieldSpec& section, const Fault& fault, Version version, 
 }
 
 // Old names of limits in the flat form: what is near to them may do the opposite.
-std::optional<Message> flat_limit_words(const Fault& fault, Version version, Search search) {
+std::optional<Message> flat_limit_words(const ConfigFault& fault, Version version, Search search) {
   const auto name = fault.node.as_string();
   const bool is_flat = fault.fields.find_any("max_bytes_per_trace") != nullptr;
   if (!is_flat || (find_retired_field(name) == nullptr && find_foreign_field(name) == nullptr))
@@ -137,7 +138,7 @@ std::optional<Message> flat_limit_words(const Fault& fault, Version version, Sea
 }
 
 // Limits of the defaults: what the per-tenant file would say of them.
-Message limit_words(const Fault& fault, Version version, Search search) {
+Message limit_words(const ConfigFault& fault, Version version, Search search) {
   static const FieldSpec root = [] {
     FieldSpec spec = Schema::compiled_in().scoped();
     spec.name = "defaults";
@@ -152,7 +153,7 @@ Message limit_words(const Fault& fault, Version version, Search search) {
 }
 
 // The block of overrides has defaults only; people write tenants and limits into it.
-std::optional<Message> overrides_words(const Fault& fault, Version version, Search search) {
+std::optional<Message> overrides_words(const ConfigFault& fault, Version version, Search search) {
   const auto name = fault.node.as_string();
   const auto block = parent_of(fault.path);
   if (name == "per_tenant_overrides")
@@ -225,7 +226,7 @@ std::string other_blocks(std::string_view name, GoNode value, Version version) {
   return found.find('<') == std::string::npos ? found : std::string();
 }
 
-std::vector<std::string_view> names_of(const Fault& fault, Version version) {
+std::vector<std::string_view> names_of(const ConfigFault& fault, Version version) {
   std::vector<std::string_view> names;
   for (auto* row = fault.fields.first(); row != nullptr; row = fault.fields.next(*row))
     if (row->known_to(version) && !row->name.starts_with('<')) names.push_back(row->name);
@@ -233,7 +234,7 @@ std::vector<std::string_view> names_of(const Fault& fault, Version version) {
 }
 
 // The nearest name that takes the value, else the nearest.
-std::optional<std::string_view> nearest_field(const Fault& fault, Version version) {
+std::optional<std::string_view> nearest_field(const ConfigFault& fault, Version version) {
   std::vector<std::string_view> fitting;
   for (auto* row = fault.fields.first(); row != nullptr; row = fault.fields.next(*row))
     if (row->known_to(version) && !row->name.starts_with('<') && takes(*row, fault.value))
@@ -253,7 +254,7 @@ std::string listed(const std::vector<std::string_view>& names) {
 
 }  // namespace
 
-Message unknown_key_words(const Fault& fault, Version version, Search search) {
+Message unknown_key_words(const ConfigFault& fault, Version version, Search search) {
   if (auto words = version_words(fault, version)) return *std::move(words);
   if (auto words = overrides_words(fault, version, search)) return *std::move(words);
   const auto name = fault.node.as_string();

@@ -2,14 +2,14 @@
 // where it belongs, or which one was meant. Knows nothing of codes or positions.
 #pragma once
 
+#include "tempo/config/decoded_config.hpp"
 #include "tempo/findings/meant_field.hpp"
 #include "tempo/findings/report.hpp"
-#include "tempo/strict/decoding.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::tempo {
 
 // `fault` is an unknown field. A thorough search costs about 1e6 instructions.
-[[nodiscard]] Message unknown_key_words(const Fault& fault, Version version, Search search);
+[[nodiscard]] Message unknown_key_words(const ConfigFault& fault, Version version, Search search);
 
 }  // namespace tempo_admission::tempo

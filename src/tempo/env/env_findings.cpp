@@ -136,7 +136,7 @@ Message bad_reference_words(const EnvProblem& problem) {
   return {"'${' starts a reference" + stop + std::string(consequence), hint};
 }
 
-Message words_of(const EnvProblem& problem) {
+Message describe_problem(const EnvProblem& problem) {
   if (problem.code == &code::bad_reference) return bad_reference_words(problem);
   if (problem.code == &code::negative_length)
     return {
@@ -163,7 +163,7 @@ std::string_view without_arguments(std::string_view reference) {
 }
 
 void report_env_problem(const EnvProblem& problem, Report& report) {
-  report.add(*problem.code, problem.position, {}, [&] { return words_of(problem); });
+  report.add(*problem.code, problem.position, {}, [&] { return describe_problem(problem); });
 }
 
 FindingList env_findings() {

@@ -183,8 +183,7 @@ Candidates fields_elsewhere(const UnknownKey& key) {
 }
 
 bool is_mapping(FieldType type) {
-  return type == FieldType::section || type == FieldType::flags || type == FieldType::texts ||
-         type == FieldType::secrets;
+  return type == FieldType::section || is_map(type);
 }
 
 bool is_any_list(FieldType type) {

@@ -90,10 +90,6 @@ class Report {
   }
   [[nodiscard]] bool depends_on_version() const { return depends_on_version_; }
 
-  // Notes that keys are not what was written, so that any may be equal.
-  void note_changed_keys() { has_changed_keys_ = true; }
-  [[nodiscard]] bool has_changed_keys() const { return has_changed_keys_; }
-
   // The regular expression budget is shared by the whole file, as the report is.
   [[nodiscard]] TenantRegexes& regexes() { return regexes_; }
 
@@ -124,7 +120,6 @@ class Report {
   bool tempo_rejects_ = false;
   bool tempo_ends_ = false;
   bool depends_on_version_ = false;
-  bool has_changed_keys_ = false;
   std::size_t more_ = 0;
   std::size_t errors_ = 0;
   std::size_t warnings_ = 0;

@@ -119,7 +119,6 @@ class Expander {
   yaml::Rewritten unescaped(const GoNode& string, std::string_view written, const EnvTemplate& read,
                             bool is_escaped) {
     if (read.eaten.empty()) return {};
-    expansion_.changes_strings = true;
     auto text = read.unescaped(written, 0, written.size());
     if (!is_escaped) return {.text = std::move(text), .is_marked = false};
     if (auto again = yaml::read_double_quoted(text))
@@ -162,7 +161,6 @@ EnvExpansion expand_env(yaml::GoDocument& document, std::string_view text, Effor
 }
 
 void report_env(const EnvExpansion& expansion, Report& report) {
-  if (expansion.changes_strings) report.note_changed_keys();
   for (const auto& problem : expansion.problems) report_env_problem(problem, report);
 }
 

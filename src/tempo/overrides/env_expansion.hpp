@@ -17,7 +17,6 @@ struct EnvExpansion {
   // Where the environment, or syntax in an argument, could change the rest of the file: nothing
   // that was read of it is certain.
   bool may_change_structure = false;
-  bool changes_strings = false;  // so that keys may be equal now
 };
 
 // Puts what expansion makes of the strings into the document: escapes are applied, but for that of

@@ -18,14 +18,7 @@ struct TextTarget {
 TextTarget find_target(std::string_view path) {
   const auto& schema = Schema::compiled_in();
   if (const auto* spec = schema.find(path)) return {spec, Part::whole};
-  for (const auto* row : schema.rows()) {
-    const bool map = row->type == FieldType::flags || row->type == FieldType::texts ||
-                     row->type == FieldType::secrets;
-    const bool below = path.size() > row->path.size() + 1 && path.starts_with(row->path) &&
-                       path[row->path.size()] == '.';
-    if (map && below) return {row, Part::item};
-  }
-  return {};
+  return {path.ends_with('.') ? nullptr : schema.find_map_of(path), Part::item};
 }
 
 // A value read from a text of its own has no place in a file.

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <functional>
-#include <iterator>
-#include <set>
 #include <string>
 #include <utility>
 
@@ -12,19 +10,14 @@
 #include "tempo/findings/path.hpp"
 #include "tempo/findings/report.hpp"
 #include "tempo/overrides/any_version.hpp"
-#include "tempo/overrides/block_reader.hpp"
 #include "tempo/overrides/env_expansion.hpp"
 #include "tempo/overrides/file_checks.hpp"
 #include "tempo/overrides/tenant_reader.hpp"
-#include "tempo/schema/entry_cursor.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/schema/schema.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/finding_info.hpp"
 #include "tempo_admission/base/line_index.hpp"
-#include "tempo_admission/base/nearest_name.hpp"
-#include "tempo_admission/tempo/config_contents.hpp"
-#include "tempo_admission/tempo/secret.hpp"
 #include "tempo_admission/yaml/findings.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 
@@ -53,14 +46,6 @@ namespace {
 using yaml::GoDocument;
 using yaml::GoNode;
 using yaml::GoOutcome;
-using yaml::NodeKind;
-
-constexpr std::string_view root_key = "overrides";
-
-// Instructions per node of a tenant: its field, rules and finding; measured with callgrind, rounded
-// up.
-constexpr std::uint64_t for_tenant_node = 1000;
-constexpr std::uint64_t for_tenant = 4000;
 
 // Paths start at the tenant, without "overrides.".
 void adopt_yaml_faults(const GoDocument& document, Report& report) {
@@ -71,53 +56,6 @@ void adopt_yaml_faults(const GoDocument& document, Report& report) {
       diagnostic.code = code::duplicate_key.code;
     report.add(std::move(diagnostic));
   }
-}
-
-std::string root_hint(std::string_view name, GoNode value) {
-  constexpr std::array<std::string_view, 1> known = {root_key};
-  const auto& schema = Schema::compiled_in();
-  if (name == "defaults")
-    return "set defaults in tempo.yaml under overrides:, or write \"*\" under overrides: here, for "
-           "all "
-           "tenants that are not listed";
-  if (schema.scoped().child(name) != nullptr || schema.legacy().child(name) != nullptr)
-    return "put it under a tenant: overrides: {\"team-a\": {" + std::string(name) + ": ...}}";
-  if (const auto nearest = nearest_name(name, known))
-    return "did you mean '" + std::string(*nearest) + "'?";
-  if (is_config_section(name)) return "this looks like a tempo.yaml: use check --config";
-  return value.kind() == NodeKind::mapping ? "if it is a tenant, put it under overrides:"
-                                           : "the only key of this file is overrides:";
-}
-
-// For a misspelled "overrides" alone: beside another one it would be a duplicate.
-std::optional<yaml::ScalarFix> root_fix(GoNode root, GoNode key, GoNode value) {
-  constexpr std::array<std::string_view, 1> known = {root_key};
-  if (root.size() != 1 || value.kind() != NodeKind::mapping) return std::nullopt;
-  if (!nearest_name(key.as_string(), known)) return std::nullopt;
-  return yaml::ScalarFix{std::string(key.source().text()), std::string(root_key)};
-}
-
-void refuse_root_key(GoNode root, const yaml::GoEntry& entry, Report& report) {
-  const auto key = entry.key;
-  const auto value = entry.value;
-  report.add(code::unknown_field, position_of(key), Path{.name = key.as_string()}, [&] {
-    return Message{"unknown key " + quoted(key.as_string()) + " next to overrides",
-                   root_hint(key.as_string(), value), root_fix(root, key, value)};
-  });
-}
-
-std::string found_instead_of_tenants(GoNode found) {
-  if (found.kind() == NodeKind::sequence) return "a list";
-  const auto text = found.as_string();
-  return is_plain_value(text) ? quoted(text) : "a string";
-}
-
-void refuse_tenants(GoNode tenants, Report& report) {
-  report.add(code::wrong_type, position_of(tenants), Path{.name = root_key}, [&] {
-    return Message{
-        "overrides must be a mapping of tenants, not " + found_instead_of_tenants(tenants),
-        "for example overrides: {\"team-a\": {ingestion: {rate_limit_bytes: 15000000}}}"};
-  });
 }
 
 bool is_inside(std::string_view part, std::string_view whole) {
@@ -146,85 +84,6 @@ void cut_blocks(std::string_view text, GoNode root, std::vector<Tenant>& tenants
   }
 }
 
-bool charge_tenants(const OverridesSettings& settings, GoNode tenants, Report& report) {
-  Effort& effort = *settings.yaml.effort;
-  if (effort.spend(steps_of(tenants.weight() * for_tenant_node + tenants.size() * for_tenant),
-                   "reading the tenants"))
-    return true;
-  auto fault = yaml::too_costly(effort, position_of(tenants));
-  report.add(std::move(fault));
-  return false;
-}
-
-// A quoted "<<" at the root merges more tenants into the same Go map: no name may come twice.
-class MergedTenants {
- public:
-  void refuse_repeats(GoNode tenants, Report& report) {
-    if (last_) add_names(std::exchange(last_, {}));
-    last_ = tenants;
-    if (names_.empty()) return;
-    EntryCursor entries(tenants);
-    while (const auto* entry = entries.next())
-      if (const auto name = entry->key.as_string(); names_.contains(name))
-        refuse_duplicate(report, entry->key, Path{.name = name});
-  }
-  // What is merged from here on, Tempo decodes before the null.
-  void meet_null() {
-    last_ = {};
-    names_.clear();
-    is_emptied_ = true;
-  }
-  [[nodiscard]] bool is_emptied() const { return is_emptied_; }
-
- private:
-  void add_names(GoNode tenants) {
-    EntryCursor entries(tenants);
-    while (const auto* entry = entries.next()) names_.insert(entry->key.as_string());
-  }
-
-  GoNode last_;  // its names are not in names_ yet
-  std::set<std::string_view> names_;
-  bool is_emptied_ = false;
-};
-
-void read_tenants(const OverridesSettings& settings, GoNode tenants, MergedTenants& merged,
-                  Report& report, OverridesJudgement& judgement) {
-  if (tenants.kind() != NodeKind::mapping) return refuse_tenants(tenants, report);
-  if (!charge_tenants(settings, tenants, report)) return;
-  merged.refuse_repeats(tenants, report);
-  TenantReader reader(settings, report);
-  if (merged.is_emptied()) return reader.read_emptied(tenants);
-  auto read = reader.read(tenants);
-  judgement.hides_tenants = judgement.hides_tenants || reader.hides_tenants();
-  if (judgement.tenants.empty())
-    judgement.tenants = std::move(read);
-  else
-    std::move(read.begin(), read.end(), std::back_inserter(judgement.tenants));
-}
-
-void read_root(const OverridesSettings& settings, GoNode root, Report& report,
-               OverridesJudgement& judgement) {
-  if (!root) return;
-  MergedTenants tenants;
-  EntryCursor entries(root);
-  while (const auto* entry = entries.next()) {
-    const auto [key, value, merged] = *entry;
-    if (has_env_reference(key) || has_env_reference(value)) {
-      judgement.hides_tenants = true;
-      continue;
-    }
-    if (key.as_string() != root_key) {
-      refuse_root_key(root, *entry, report);
-      continue;
-    }
-    if (value.kind() == NodeKind::scalar && value.is_null()) {
-      tenants.meet_null();
-    } else {
-      read_tenants(settings, value, tenants, report, judgement);
-    }
-  }
-}
-
 void check_file(std::string_view text, const GoDocument& document, Report& report) {
   if (document.more_documents())
     report.add(code::second_document, find_second_document(text), {}, [] {
@@ -244,7 +103,8 @@ std::optional<bool> verdict(const GoDocument& document, const Report& report,
                             const Effort& effort) {
   if (report.tempo_rejects()) return false;
   if (document.outcome() == GoOutcome::limited || effort.is_spent()) return std::nullopt;
-  if (report.holds(code::newer_field.code)) return std::nullopt;
+  if (report.holds(code::newer_field.code) || report.holds(yaml::code::too_deep.code))
+    return std::nullopt;
   return true;
 }
 
@@ -294,14 +154,14 @@ OverridesJudgement judge_document(std::string_view text, const GoDocument& docum
   report_env(expansion, report);
   OverridesJudgement judgement;
   const bool is_refused_anyway = report.tempo_rejects();
-  read_root(settings, document.root(), report, judgement);
+  if (document.root()) read_tenants(document.root(), settings, report, judgement);
   if (settings.yaml.effort->is_spent() && !report.holds(yaml::code::too_costly.code))
     report.add(yaml::too_costly(*settings.yaml.effort, {}));
   if (document.root()) cut_blocks(text, document.root(), judgement.tenants);
   check_file(text, document, report);
   depends_on_version = report.depends_on_version();
   judgement.tempo_accepts = verdict(document, report, *settings.yaml.effort);
-  judgement.is_complete = is_complete(document, *settings.yaml.effort);
+  judgement.is_complete &= is_complete(document, *settings.yaml.effort);
   const bool is_certain = !expansion.may_change_structure && !has_unknown_key(document.root());
   if (!is_certain && !is_refused_anyway)
     judgement.tempo_accepts = uncertain(judgement.tempo_accepts, expansion);
@@ -322,9 +182,9 @@ OverridesJudgement judge_document(std::string_view text, const GoDocument& docum
 }  // namespace
 
 const Field* Tenant::field(std::string_view path) const {
-  const auto found = std::find_if(fields.begin(), fields.end(),
-                                  [&](const Field& field) { return field.path == path; });
-  return found == fields.end() ? nullptr : &*found;
+  for (const auto& field : fields)
+    if (field.path == path) return &field;
+  return nullptr;
 }
 
 OverridesJudgement judge_overrides(std::string_view text, const OverridesSettings& given) {
@@ -355,14 +215,7 @@ OverridesJudgement judge_overrides_of_any(std::string_view text, const Overrides
 bool is_known_field(std::string_view scoped_path) {
   const auto& schema = Schema::compiled_in();
   if (const auto* spec = schema.find(scoped_path)) return spec->type != FieldType::section;
-  for (const auto* row : schema.rows()) {
-    const bool map = row->type == FieldType::flags || row->type == FieldType::texts ||
-                     row->type == FieldType::secrets;
-    const bool below = scoped_path.size() > row->path.size() + 1 &&
-                       scoped_path.starts_with(row->path) && scoped_path[row->path.size()] == '.';
-    if (map && below) return true;
-  }
-  return false;
+  return !scoped_path.ends_with('.') && schema.find_map_of(scoped_path) != nullptr;
 }
 
 bool is_known_section(std::string_view scoped_path) {

@@ -13,19 +13,11 @@
 namespace tempo_admission::tempo {
 namespace {
 
-bool is_map(FieldType type) {
-  return type == FieldType::flags || type == FieldType::texts || type == FieldType::secrets;
-}
-
 // The spec of a field, or of the map that the field is an entry of.
 const FieldSpec* spec_of(std::string_view path) {
   const auto& schema = Schema::compiled_in();
   if (const auto* spec = schema.find(path)) return spec;
-  for (auto dot = path.rfind('.'); dot != std::string_view::npos && dot > 0;
-       dot = path.rfind('.', dot - 1))
-    if (const auto* spec = schema.find(path.substr(0, dot)); spec != nullptr && is_map(spec->type))
-      return spec;
-  return nullptr;
+  return schema.find_map_of(path);
 }
 
 std::string list_text(const FieldSpec& spec, const std::vector<std::string>& items) {

@@ -117,7 +117,7 @@ overrides:
 namespace {
 
 void check_rewriting(yaml::GoNode key, Report& report, const Path& path) {
-  if (key.has_keys_as_written() || !key.is_plain()) return;
+  if (!key.is_plain()) return;
   const auto written = key.source().text();
   if (key.as_string() == written) return;
   report.add(code::rewritten_tenant, position_of(key), path, [&] {

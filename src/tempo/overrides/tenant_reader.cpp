@@ -7,7 +7,11 @@
 
 #include "tempo/env/env_findings.hpp"
 #include "tempo/findings/messages.hpp"
+#include "tempo/overrides/decoded_file.hpp"
+#include "tempo/overrides/decoded_tenant.hpp"
 #include "tempo/overrides/file_checks.hpp"
+#include "tempo/overrides/tenant_faults.hpp"
+#include "tempo/overrides/tenant_values.hpp"
 #include "tempo/rules/rule.hpp"
 #include "tempo/schema/entry_cursor.hpp"
 #include "tempo/schema/field_value.hpp"
@@ -182,10 +186,6 @@ bool is_written_otherwise(GoNode tenant, const FieldSpec& spec) {
   return false;
 }
 
-bool is_null(GoNode node) {
-  return node.kind() == NodeKind::scalar && node.is_null();
-}
-
 // An alias without a target reads as null; the yaml room has already reported it.
 bool is_broken_alias(GoNode node, Report& report, const Path& path) {
   return node.source().is_alias() &&
@@ -193,136 +193,79 @@ bool is_broken_alias(GoNode node, Report& report, const Path& path) {
           report.locate(yaml::code::alias_cycle, position_of(node), path));
 }
 
-}  // namespace
+// Missing limits without which all spans of a tenant are refused.
+struct MissingLimits {
+  std::string names;  // empty if none is missing
+  std::array<const FieldSpec*, 2> fields{};
+  std::size_t count = 0;             // of `fields`
+  const FieldValue* zero = nullptr;  // the first that is set to 0
+};
 
-bool TenantReader::legacy_refused() const {
-  return settings_.version >= Version::v3_0 && !settings_.legacy_overrides;
-}
+// For one file.
+class TenantReader {
+ public:
+  TenantReader(const OverridesSettings& settings, DecodedFile& file, Report& report)
+      : settings_(settings), file_(file), report_(report), decoded_(settings, file, report) {}
 
-TenantReader::Formats TenantReader::formats_of(GoNode block) {
-  const auto& schema = Schema::compiled_in();
-  Formats formats;
-  if (block.kind() != NodeKind::mapping) return formats;
-  EntryCursor entries(block);
-  while (const auto* entry = entries.next()) {
-    const auto name = entry->key.as_string();
-    const bool scoped = fields_by_name_.find(schema.scoped(), name) != nullptr;
-    if (scoped && formats.first_scoped) continue;
-    const bool legacy = fields_by_name_.find(schema.legacy(), name) != nullptr;
-    if (scoped && !legacy && !formats.first_scoped) formats.first_scoped = entry->key;
-    if (legacy && !scoped && !formats.first_legacy) formats.first_legacy = entry->key;
+  void read(const RawTenant& raw, Tenant& tenant);
+  [[nodiscard]] bool is_cut_short() const { return decoded_.is_cut_short(); }
+
+ private:
+  void check_whole(const RawTenant& raw, const Tenant& tenant, const Path& path);
+  void check_null(GoNode key, const Path& path);
+  void check_reference(GoNode block, const Path& path);
+  void check_format(const Tenant& tenant, const Path& path);
+  void check_rate_limit(const RawTenant& raw, const Tenant& tenant, const Path& path);
+  [[nodiscard]] MissingLimits missing_limits(GoNode block, const Tenant& tenant) const;
+  [[nodiscard]] std::string rate_limit_hint(const MissingLimits& missing, bool has_section) const;
+  [[nodiscard]] std::string unread_fields(const Tenant& tenant) const;
+  [[nodiscard]] bool legacy_refused() const {
+    return settings_.version >= Version::v3_0 && !settings_.legacy_overrides;
   }
-  return formats;
-}
 
-FileFormat TenantReader::format_of(GoNode tenants) {
-  bool scoped = false;
-  bool legacy = false;
-  EntryCursor entries(tenants);
-  while (const auto* entry = entries.next()) {
-    const auto formats = formats_of(entry->value);
-    scoped = scoped || formats.first_scoped;
-    legacy = legacy || formats.first_legacy;
-  }
-  if (scoped && legacy) return FileFormat::mixed;
-  return legacy ? FileFormat::legacy : FileFormat::scoped;
-}
+  const OverridesSettings& settings_;
+  DecodedFile& file_;
+  Report& report_;
+  DecodedTenant decoded_;
+  bool deprecation_told_ = false;
+};
 
-void TenantReader::read_emptied(GoNode tenants) {
-  is_emptied_ = true;
-  block_.empty_all();
-  (void)read(tenants);
-}
-
-std::vector<Tenant> TenantReader::read(GoNode tenants) {
-  format_ = format_of(tenants);
-  const auto repeats = repeated_names(tenants, key_search_);
-  std::vector<Tenant> read;
-  read.reserve(tenants.size());
-  EntryCursor entries(tenants);
-  for (std::size_t i = 0; const auto* entry = entries.next(); ++i) {
-    report_.set_tenant(static_cast<std::uint32_t>(read.size()));
-    if (repeats.contains(i))
-      refuse_duplicate(report_, entry->key, Path{.name = entry->key.as_string()});
-    read.push_back(read_tenant(entry->key, entry->value));
-  }
-  report_.set_no_tenant();
-  return read;
-}
-
-Tenant TenantReader::read_tenant(GoNode key, GoNode block) {
-  Tenant tenant;
-  tenant.name = key.as_string();
-  tenant.position = position_of(key);
-  tenant.block = key.source().text_from();
-  tenant.name_has_placeholder = settings_.expand_env && has_env_reference(key);
-  hides_tenants_ = hides_tenants_ || tenant.name_has_placeholder;
+void TenantReader::read(const RawTenant& raw, Tenant& tenant) {
+  tenant.name = std::string(raw.key.as_string());
+  tenant.position = position_of(raw.key);
+  tenant.block = raw.key.source().text_from();
+  tenant.is_null = raw.is_null;
+  tenant.name_has_placeholder = settings_.expand_env && has_env_reference(raw.key);
   const Path path{.name = tenant.name};
-  if (!tenant.name_has_placeholder) check_tenant_name(key, block, report_, path);
-  if (is_null(block) || loses_value(key)) {
-    tenant.is_null = true;
-    if (!is_emptied_ && !is_broken_alias(block, report_, path)) check_null(key, path);
-    return tenant;
-  }
-  block_.start(tenant.name, format_ == FileFormat::legacy ? Format::legacy : Format::scoped);
-  read_block(block, path);
-  if (is_emptied_) return tenant;
-  check_rate_limit(key, block, path);
-  tenant.fields = block_.take_fields();
-  tenant.written_keys = block_.take_written_keys();
-  tenant.unread_fields = block_.take_unread_fields();
-  tenant.placeholders = block_.take_placeholders();
-  const auto format =
-      format_ == FileFormat::legacy ? WrittenIn::legacy_format : WrittenIn::scoped_format;
-  check_fatal_pairs(tenant, settings_.version, format, path, report_);
-  check_format(block, tenant, path);
-  return tenant;
-}
-
-const FieldSpec* TenantReader::spec_of(std::string_view name) {
-  const auto& schema = Schema::compiled_in();
-  if (const auto* spec = fields_by_name_.find(schema.scoped(), name)) return spec;
-  return fields_by_name_.find(schema.legacy(), name);
-}
-
-// Since 3.0 unknown keys are collected in an inline map, and refused if they are in it at the end.
-bool TenantReader::is_lost(EntryCursor& entries, GoNode key) const {
-  return settings_.version >= Version::v3_0 && (is_emptied_ || entries.is_lost_inline(key));
-}
-
-void TenantReader::read_block(GoNode block, const Path& path) {
-  const auto& schema = Schema::compiled_in();
-  if (settings_.expand_env && has_env_reference(block)) {
-    report_.add(code::whole_tenant, position_of(block), path, [&] {
-      return Message{"tenant " + quoted(path.text()) +
-                         " is only a reference: if it expands to nothing, running pods crash",
-                     "write the tenant's fields here, and references as their values"};
-    });
-    return block_.note_placeholder({}, block);
-  }
-  if (block.kind() != NodeKind::mapping) {
-    report_.add(code::wrong_type, position_of(block), path,
-                [&] { return wrong_type_message(schema.scoped(), Part::whole, block); });
+  if (raw.is_duplicate) refuse_duplicate(report_, raw.key, path);
+  if (!tenant.name_has_placeholder) check_tenant_name(raw.key, raw.block, report_, path);
+  if (raw.is_null) {
+    if (!raw.is_emptied && !is_broken_alias(raw.block, report_, path)) check_null(raw.key, path);
     return;
   }
-  const auto repeats = repeated_names(block, key_search_);
-  EntryCursor entries(block);
-  for (std::size_t i = 0; const auto* entry = entries.next(); ++i) {
-    const bool merged = entries.source() > 0;
-    const auto name = entry->key.as_string();
-    const auto field_path = path.below(name);
-    if (repeats.contains(i) && !merged) refuse_duplicate(report_, entry->key, field_path);
-    if (const auto* spec = spec_of(name)) {
-      block_.note_key(*spec, entry->key);
-      report_.note_field(spec->differs_between_versions);
-      merged ? block_.read_merged_field(*spec, entry->value, field_path)
-             : block_.read_field(*spec, entry->value, field_path);
-    } else if (is_lost(entries, entry->key)) {
-      block_.read_lost_field(schema.scoped(), *entry, field_path);
-    } else {
-      block_.refuse_name(schema.scoped(), block, *entry, field_path);
-    }
-  }
+  if (raw.is_marked) check_reference(raw.block, path);
+  decoded_.decode(raw, path, tenant);
+  if (!raw.is_emptied) add_values(decoded_.values(), settings_, tenant, report_);
+  if (is_cut_short()) return;
+  check_whole(raw, tenant, path);
+}
+
+void TenantReader::check_whole(const RawTenant& raw, const Tenant& tenant, const Path& path) {
+  if (!raw.is_emptied) check_rate_limit(raw, tenant, path);
+  const bool is_flat = decoded_.flat_key() && file_.is_flat();
+  check_fatal_pairs(tenant, settings_.version,
+                    is_flat ? WrittenIn::legacy_format : WrittenIn::scoped_format, path, report_);
+  // Since 3.0 a flat name is first taken for an extension, and only refused if it is there at the
+  // end.
+  if (!raw.is_emptied || settings_.version < Version::v3_0) check_format(tenant, path);
+}
+
+void TenantReader::check_reference(GoNode block, const Path& path) {
+  report_.add(code::whole_tenant, position_of(block), path, [&] {
+    return Message{"tenant " + quoted(path.text()) +
+                       " is only a reference: if it expands to nothing, running pods crash",
+                   "write the tenant's fields here, and references as their values"};
+  });
 }
 
 void TenantReader::check_null(GoNode key, const Path& path) {
@@ -337,18 +280,15 @@ void TenantReader::check_null(GoNode key, const Path& path) {
 // What the tenant's scoped form would lack: nobody should paste it.
 std::string TenantReader::unread_fields(const Tenant& tenant) const {
   std::string names;
-  for (const auto path : known_fields()) {
-    if (!block_.mentions(*Schema::compiled_in().find(path)) || tenant.field(path) != nullptr)
-      continue;
-    names += (names.empty() ? "" : ", ") + std::string(path);
-  }
+  for (const auto& value : decoded_.values())
+    if (tenant.field(value.spec->path) == nullptr)
+      names += (names.empty() ? "" : ", ") + std::string(value.spec->path);
   return names;
 }
 
 // Tempo reads a file in one format. 3.0 refuses the legacy one unless it is enabled.
-void TenantReader::check_format(GoNode block, const Tenant& tenant, const Path& path) {
-  if (format_ == FileFormat::scoped) return;
-  const auto key = formats_of(block).first_legacy;
+void TenantReader::check_format(const Tenant& tenant, const Path& path) {
+  const auto key = decoded_.flat_key();
   if (!key) return;
   const auto add = [&](const FindingInfo& code, const std::string& message, const auto& hint) {
     report_.add(code, position_of(key), path.below(key.as_string()),
@@ -367,7 +307,7 @@ void TenantReader::check_format(GoNode block, const Tenant& tenant, const Path& 
   };
   if (legacy_refused())
     return add(code::legacy_format, belongs("which Tempo " + version + " refuses"), pasteable);
-  if (format_ == FileFormat::mixed)
+  if (file_.format() == FileFormat::mixed)
     return add(code::mixed_formats,
                belongs("but this file also has scoped fields: Tempo reads a file in one format"),
                pasteable);
@@ -377,12 +317,13 @@ void TenantReader::check_format(GoNode block, const Tenant& tenant, const Path& 
   });
 }
 
-TenantReader::MissingLimits TenantReader::missing_limits(GoNode block) const {
+MissingLimits TenantReader::missing_limits(GoNode block, const Tenant& tenant) const {
   MissingLimits missing;
   for (const auto* spec : required_rate_limits()) {
-    const auto* value = block_.value_of(*spec);
+    const auto* field = tenant.field(spec->path);
+    const auto* value = field == nullptr ? nullptr : &field->value;
     const bool is_reported =
-        value == nullptr && (block_.mentions(*spec) || is_written_otherwise(block, *spec));
+        value == nullptr && (decoded_.mentions(*spec) || is_written_otherwise(block, *spec));
     if (is_reported) continue;
     if (value != nullptr && std::get<std::int64_t>(value->value) > 0) continue;
     if (value != nullptr && missing.zero == nullptr) missing.zero = value;
@@ -395,7 +336,7 @@ TenantReader::MissingLimits TenantReader::missing_limits(GoNode block) const {
 // What to write: the section as a whole, or what it lacks.
 std::string TenantReader::rate_limit_hint(const MissingLimits& missing, bool has_section) const {
   const auto& tempo = traits_of(settings_.version);
-  const bool is_flat = format_ == FileFormat::legacy && !legacy_refused();
+  const bool is_flat = file_.is_flat() && !legacy_refused();
   const bool is_whole = missing.count == 2 && !has_section && !is_flat;
   std::string fields;
   for (std::size_t i = 0; i < missing.count; ++i) {
@@ -410,20 +351,41 @@ std::string TenantReader::rate_limit_hint(const MissingLimits& missing, bool has
 }
 
 // A tenant replaces the defaults as a whole: a rate limit that is not set is 0.
-void TenantReader::check_rate_limit(GoNode key, GoNode block, const Path& path) {
+void TenantReader::check_rate_limit(const RawTenant& raw, const Tenant& tenant, const Path& path) {
+  const GoNode block = raw.block;
   if (block.kind() != NodeKind::mapping || !traits_of(settings_.version).tenants_replace_defaults)
     return;
-  const auto missing = missing_limits(block);
+  const auto missing = missing_limits(block, tenant);
   if (missing.names.empty() || holds_tenants(block)) return;
-  const auto section = key_of(block, "ingestion", key);
+  const auto section = key_of(block, "ingestion", raw.key);
   const auto position = missing.zero != nullptr ? missing.zero->position : position_of(section);
   report_.add(code::no_rate_limit, position, path, [&] {
     return Message{"every span of this tenant is refused: " + missing.names +
                        (missing.count == 1 ? " is" : " are") +
                        (missing.zero != nullptr ? " not above 0" : " not set") +
                        ", and tenants do not inherit defaults",
-                   rate_limit_hint(missing, section != key)};
+                   rate_limit_hint(missing, section != raw.key)};
   });
+}
+
+}  // namespace
+
+void read_tenants(GoNode root, const OverridesSettings& settings, Report& report,
+                  OverridesJudgement& judgement) {
+  DecodedFile file(root, settings, report);
+  TenantReader reader(settings, file, report);
+  judgement.hides_tenants = file.hides_tenants();
+  auto& tenants = judgement.tenants;
+  tenants.reserve(file.tenants().size());
+  for (const auto& raw : file.tenants()) {
+    // Emptied tenants come first, and their findings belong to no tenant.
+    if (!raw.is_emptied) report.set_tenant(static_cast<std::uint32_t>(tenants.size()));
+    reader.read(raw, tenants.emplace_back());
+    if (tenants.back().name_has_placeholder) judgement.hides_tenants = true;
+    if (raw.is_emptied) tenants.pop_back();
+  }
+  report.set_no_tenant();
+  judgement.is_complete = !file.is_cut_short() && !reader.is_cut_short();
 }
 
 FindingList tenant_findings() {

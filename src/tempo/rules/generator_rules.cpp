@@ -6,6 +6,7 @@
 
 #include "tempo/findings/messages.hpp"
 #include "tempo/rules/rule.hpp"
+#include "tempo/schema/entry_cursor.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/tempo/secret.hpp"
@@ -228,8 +229,9 @@ void check_label_name(const Reading& reading) {
 }
 
 void check_intrinsic_dimensions(const Reading& reading) {
-  for (std::size_t i = 0; i < reading.node.size(); ++i) {
-    const auto key = reading.node.entry(i).key;
+  EntryCursor entries(reading.node, reading.before);
+  while (const auto* entry = entries.next()) {
+    const auto key = entry->key;
     const auto name = key.as_string();
     const auto& known = intrinsic_dimensions;
     if (std::find(known.begin(), known.end(), name) != known.end()) continue;

@@ -143,7 +143,7 @@ void check_header(const Header& header) {
 }
 
 void check_headers(const Reading& reading) {
-  EntryCursor entries(reading.node);
+  EntryCursor entries(reading.node, reading.before);
   while (const auto* entry = entries.next()) {
     const auto [key, value, merged] = *entry;
     if (value.kind() == yaml::NodeKind::scalar) check_header({reading, key, value});

@@ -253,20 +253,9 @@ std::optional<std::string> cost_label_of(const Reading& reading, const yaml::GoE
   return cost_label(key.as_string(), value.as_string());
 }
 
-SeenLabels labels_before(const Reading& reading) {
-  SeenLabels seen;
-  for (const auto& node : reading.before) {
-    EntryCursor entries(node);
-    while (const auto* entry = entries.next())
-      if (const auto label = cost_label_of(reading, *entry))
-        seen.emplace(*label, entry->key.as_string());
-  }
-  return seen;
-}
-
 void check_cost_dimensions(const Reading& reading) {
-  SeenLabels seen = labels_before(reading);
-  EntryCursor entries(reading.node);
+  SeenLabels seen;
+  EntryCursor entries(reading.node, reading.before);
   while (const auto* entry = entries.next()) {
     const auto key = entry->key;
     const auto known = cost_label_of(reading, *entry);

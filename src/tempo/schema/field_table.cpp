@@ -21,6 +21,11 @@ const FieldRow* Fields::find_any(std::string_view name) const {
   return found;
 }
 
+const FieldRow* Fields::inline_map(Version version) const {
+  const FieldRow* const row = first();
+  return row != nullptr && row->name == "<inline map>" && row->known_to(version) ? row : nullptr;
+}
+
 const FieldRow* FieldTable::find(std::string_view path, Version version) const {
   Fields fields = root();
   while (true) {

@@ -29,7 +29,8 @@ enum class GoKind : std::uint8_t {
   list,      // a slice
   map,
   block,  // a struct
-  any     // interface{}
+  any,    // interface{}
+  raw     // kept as it is and decoded later, as with yaml.Node
 };
 
 struct GoType {
@@ -37,6 +38,10 @@ struct GoType {
   GoKind kind = GoKind::any;
   std::uint16_t item = 0;  // of a list or a map: the type of its values
   std::uint16_t key = 0;   // of a map
+
+  [[nodiscard]] bool is_secret() const {
+    return name == "config.Secret" || name == "flagext.Secret";
+  }
 };
 
 // One field; the rows of its own fields follow it. A list's or a map's fields are those of its
@@ -51,6 +56,10 @@ struct FieldRow {
 
   [[nodiscard]] bool known_to(Version version) const {
     return (versions >> static_cast<unsigned>(version) & 1U) != 0;
+  }
+  // True for this row and those that belong to it. `other` is of the same table.
+  [[nodiscard]] bool holds(const FieldRow& other) const {
+    return this <= &other && &other <= this + below;
   }
 };
 
@@ -68,6 +77,8 @@ struct Fields {
   [[nodiscard]] Found find(std::string_view name, Version version) const;
   // The same in whatever version, the newest preferred.
   [[nodiscard]] const FieldRow* find_any(std::string_view name) const;
+  // The map that collects unknown keys, always the first row; nullptr if the version has none.
+  [[nodiscard]] const FieldRow* inline_map(Version version) const;
   // The row after this one in the block; nullptr at its end.
   [[nodiscard]] const FieldRow* first() const { return rows.empty() ? nullptr : rows.data(); }
   [[nodiscard]] const FieldRow* next(const FieldRow& row) const;
@@ -86,9 +97,6 @@ class FieldTable {
   [[nodiscard]] const GoType& type_of(const FieldRow& row) const { return types_[row.type]; }
   [[nodiscard]] const GoType& item_of(const GoType& type) const { return types_[type.item]; }
   [[nodiscard]] const GoType& key_of(const GoType& type) const { return types_[type.key]; }
-  [[nodiscard]] std::size_t place_of(const GoType& type) const {
-    return static_cast<std::size_t>(&type - types_.data());
-  }
   // "storage.trace.blocklist_poll", without marks of lists; nullptr if the version lacks it.
   [[nodiscard]] const FieldRow* find(std::string_view path, Version version) const;
 

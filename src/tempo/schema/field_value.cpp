@@ -247,13 +247,6 @@ std::optional<FieldValue> read_value(const FieldSpec& spec, GoNode node) {
   return node.kind() == NodeKind::scalar ? read_scalar(spec, node) : std::nullopt;
 }
 
-std::optional<BadItem> bad_item(const FieldSpec& spec, GoNode list) {
-  if (!is_list(spec.type) || list.kind() != NodeKind::sequence) return std::nullopt;
-  for (std::size_t i = 0; i < list.size(); ++i)
-    if (const auto item = list.item(i); !fits_item(spec.type, item)) return BadItem{item, i};
-  return std::nullopt;
-}
-
 std::optional<FieldValue> read_entry(const FieldSpec& spec, GoNode node) {
   if (node.kind() != NodeKind::scalar) return std::nullopt;
   if (spec.type == FieldType::flags)

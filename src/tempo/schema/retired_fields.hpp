@@ -1,4 +1,4 @@
-// Names that a tenant's fields had in Tempo before the oldest version of schema/fields.tsv, and why
+// Names that a tenant's fields had in Tempo before the oldest known version, and why
 // they are gone. Knows nothing of messages.
 #pragma once
 

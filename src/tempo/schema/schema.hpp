@@ -1,13 +1,15 @@
-// The fields of a tenant, for every known version and both formats, from schema/fields.tsv. Knows
-// nothing of files or values. Immutable: any thread may use it.
+// The fields of a tenant as rules, hints and policies see them: an index over overrides_fields().
+// Knows nothing of files or values. Immutable: any thread may use it.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string_view>
 #include <unordered_set>
 #include <vector>
 
+#include "tempo/schema/field_table.hpp"
 #include "tempo_admission/tempo/field.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
@@ -35,6 +37,10 @@ enum class FieldType : std::uint8_t {
   any
 };
 
+[[nodiscard]] constexpr bool is_map(FieldType type) {
+  return type == FieldType::flags || type == FieldType::texts || type == FieldType::secrets;
+}
+
 // One field. Views point into the table.
 struct FieldSpec {
   std::string_view name;         // the last part of its path in its format
@@ -45,9 +51,10 @@ struct FieldSpec {
   Version since = known_versions.front();
   std::optional<Version> removed;  // the first version without it; nullopt: none
   std::uint16_t order = 0;         // in the table
+  bool is_flat = false;            // only the legacy format has this name
   // Some versions do not know the field, or judge its values in another way.
   bool differs_between_versions = false;
-  // Messages may repeat any text that stands here: names of processors, labels, attributes. Of
+  // Messages may repeat any text in this field: names of processors, labels, attributes. Of
   // other fields they repeat plain values only (is_plain_value()).
   bool has_safe_text = false;
   std::vector<FieldSpec> children;  // by name
@@ -64,8 +71,6 @@ class Schema {
  public:
   // The compiled-in table. Valid for the life of the program.
   [[nodiscard]] static const Schema& compiled_in();
-  // Views `table`, which must outlive it. A malformed table terminates the program.
-  explicit Schema(std::string_view table);
 
   [[nodiscard]] const FieldSpec& scoped() const { return scoped_; }
   [[nodiscard]] const FieldSpec& legacy() const { return legacy_; }
@@ -78,17 +83,23 @@ class Schema {
   // By scoped path without list marks ("ingestion.rate_limit_bytes"), including sections; nullptr
   // if unknown.
   [[nodiscard]] const FieldSpec* find(std::string_view scoped_path) const;
+  // The map that has an entry at this path; nullptr if there is none.
+  [[nodiscard]] const FieldSpec* find_map_of(std::string_view entry_path) const;
+  // Of a row of overrides_fields(); scoped() for `overrides` itself, nullptr for the inline map.
+  [[nodiscard]] const FieldSpec* of(const FieldRow& row) const {
+    return by_row_[static_cast<std::size_t>(&row - &tenants_)];
+  }
 
  private:
-  void add_row(std::string_view line, std::uint16_t order);
+  Schema();
+  void index(const FieldRow& row, const FieldSpec& spec);
 
+  const FieldRow& tenants_;
+  std::vector<const FieldSpec*> by_row_;
   FieldSpec scoped_;
   FieldSpec legacy_;
   std::vector<const FieldSpec*> rows_;
   std::unordered_set<std::string_view> names_;
 };
-
-// The content of schema/fields.tsv, compiled in.
-[[nodiscard]] std::string_view fields_table();
 
 }  // namespace tempo_admission::tempo

@@ -34,8 +34,18 @@ constexpr auto rows = std::to_array<FieldRow>({
 #undef FIELD
 });
 
-constexpr GoType whole_file{.name = "app.Config", .kind = GoKind::block};
-constexpr GoType flat_overrides{.name = "overrides.legacyConfig", .kind = GoKind::block};
+constexpr auto overrides_rows = std::to_array<FieldRow>({
+#define OVERRIDE(depth, below, name, type, versions, path, format) \
+  {depth, below, name, type, versions},
+#include "tempo/schema/tempo_fields.inc"
+#undef OVERRIDE
+});
+
+constexpr auto tenant_keys = std::to_array<TenantKey>({
+#define OVERRIDE(depth, below, name, type, versions, path, format) {path, TenantKey::In::format},
+#include "tempo/schema/tempo_fields.inc"
+#undef OVERRIDE
+});
 
 struct HashOfText {
   using is_transparent = void;
@@ -86,12 +96,13 @@ const FieldRow* find_config_field(std::string_view path, Version version) {
   return found == index.end() ? nullptr : found->second;
 }
 
-const GoType& config_type() {
-  return whole_file;
+const FieldTable& overrides_fields() {
+  static constexpr FieldTable table(overrides_rows, types);
+  return table;
 }
 
-const GoType& legacy_overrides_type() {
-  return flat_overrides;
+const TenantKey& tenant_key_of(const FieldRow& row) {
+  return tenant_keys[static_cast<std::size_t>(&row - overrides_rows.data())];
 }
 
 FieldType field_type(const GoType& type) {

@@ -1,6 +1,8 @@
-// The fields of tempo.yaml, for every known version. Constant data, from tempo_fields.inc.
+// The fields of tempo.yaml and of the overrides file, for every known version. Constant data, from
+// tempo_fields.inc.
 #pragma once
 
+#include <cstdint>
 #include <string_view>
 
 #include "tempo/schema/field_table.hpp"
@@ -11,9 +13,19 @@ namespace tempo_admission::tempo {
 [[nodiscard]] const FieldTable& config_fields();
 // config_fields().find(), by an index that the first call makes.
 [[nodiscard]] const FieldRow* find_config_field(std::string_view path, Version version);
-// The whole file, and the block of overrides in the flat form of Tempo 1.x and 2.x.
-[[nodiscard]] const GoType& config_type();
-[[nodiscard]] const GoType& legacy_overrides_type();
+
+// One field, `overrides`: a map of tenants, with the keys of both formats below it. The types are
+// those of config_fields().
+[[nodiscard]] const FieldTable& overrides_fields();
+
+// What a row of overrides_fields() is to a tenant.
+struct TenantKey {
+  enum class In : std::uint8_t { scoped, flat, both };
+  std::string_view path;  // of the scoped field that it sets; list items as "[]"
+  In format = In::both;
+};
+[[nodiscard]] const TenantKey& tenant_key_of(const FieldRow& row);
+
 // The nearest of the types that messages and policies know.
 [[nodiscard]] FieldType field_type(const GoType& type);
 

@@ -16,10 +16,10 @@ using Keys = std::set<std::string>;
 // A walk with a stack of its own: files may nest deeper than ours.
 class AnyReader {
  public:
-  AnyReader(Decoding& decoding, const std::string& path) : decoding_(decoding), path_(path) {}
+  AnyReader(Decoding& decoding, const Path& path) : decoding_(decoding), path_(path) {}
 
   void run(GoNode node) {
-    if (node.kind() != NodeKind::scalar) open(node, false, std::make_shared<Keys>());
+    if (node.kind() != NodeKind::scalar) open(node, {}, std::make_shared<Keys>());
     if (!node.fits_its_tag()) fault(Fault::Kind::wrong_tag, node);
     while (!open_.empty() && !decoding_.is_over()) next();
     // Aliases that were being followed when decoding stopped are never used again.
@@ -29,7 +29,7 @@ class AnyReader {
   struct Open {
     GoNode node;
     std::size_t next = 0;
-    bool is_alias = false;         // to be left at the end
+    yaml::GoView view{};           // to be left at the end
     std::shared_ptr<Keys> keys{};  // of the map that a mapping fills
     bool is_merge_list = false;    // a list under "<<", read from its end
   };
@@ -41,28 +41,20 @@ class AnyReader {
   void merge_mapping(GoNode mapping, const std::shared_ptr<Keys>& keys);
   void set_key(const yaml::GoEntry& entry, Keys& keys);
   void read(GoNode node);
-  void open(GoNode node, bool is_alias, std::shared_ptr<Keys> keys);
-  // Counts a node, and follows it if it is an alias; false if decoding stopped.
-  bool follow(GoNode node);
+  void open(GoNode node, const yaml::GoView& view, std::shared_ptr<Keys> keys);
   void fault(Fault::Kind kind, GoNode node) {
-    decoding_.add({.kind = kind, .node = node, .path = path_});
+    decoding_.refuse({.kind = kind, .node = node}, path_);
   }
 
   Decoding& decoding_;
-  const std::string& path_;
+  const Path& path_;
   std::vector<Open> open_;
 };
-
-bool AnyReader::follow(GoNode node) {
-  if (!decoding_.step(node)) return false;
-  if (!node.is_alias()) return true;
-  return decoding_.enter_alias(node) && decoding_.step(node);
-}
 
 void AnyReader::next() {
   Open& open = open_.back();
   if (open.next == open.node.size()) {
-    if (open.is_alias) decoding_.leave_alias();
+    decoding_.leave(open.view);
     open_.pop_back();
     return;
   }
@@ -74,11 +66,12 @@ void AnyReader::next() {
 void AnyReader::next_entry(Open& open) {
   const auto entry = open.node.entry(open.next++);
   const auto keys = open.keys;  // reading may move `open`
-  if (entry.key.is_merge_key()) return merge(entry.value, keys);
-  if (!follow(entry.key)) return;
-  if (entry.key.is_alias()) decoding_.leave_alias();
+  const auto key = entry.key.view();
+  if (key.is_merge_key) return merge(entry.value, keys);
+  if (!decoding_.enter(entry.key, key)) return;
+  decoding_.leave(key);
   if (entry.key.kind() != NodeKind::scalar) return fault(Fault::Kind::wrong_key, entry.key);
-  if (!entry.key.fits_its_tag()) return fault(Fault::Kind::wrong_tag, entry.key);
+  if (!key.fits_its_tag) return fault(Fault::Kind::wrong_tag, entry.key);
   set_key(entry, *keys);
   read(entry.value);
 }
@@ -89,11 +82,11 @@ void AnyReader::set_key(const yaml::GoEntry& entry, Keys& keys) {
 }
 
 void AnyReader::merge(GoNode value, const std::shared_ptr<Keys>& keys) {
-  if (value.is_marked()) return decoding_.leave_open({.node = value, .path = path_});
+  if (value.is_marked()) return decoding_.destination().leave_open({.node = value}, path_);
   if (value.kind() == NodeKind::mapping) return merge_mapping(value, keys);
   if (value.kind() == NodeKind::scalar || value.is_alias())
     return fault(Fault::Kind::wrong_merge, value);
-  open(value, false, keys);
+  open(value, {}, keys);
   open_.back().is_merge_list = true;
 }
 
@@ -105,23 +98,25 @@ void AnyReader::next_merged(Open& open) {
 }
 
 void AnyReader::merge_mapping(GoNode mapping, const std::shared_ptr<Keys>& keys) {
-  if (follow(mapping)) open(mapping, mapping.is_alias(), keys);
+  const auto view = mapping.view();
+  if (decoding_.enter(mapping, view)) open(mapping, view, keys);
 }
 
 void AnyReader::read(GoNode node) {
-  if (!follow(node)) return;
-  if (node.kind() != NodeKind::scalar) return open(node, node.is_alias(), std::make_shared<Keys>());
-  if (!node.fits_its_tag()) fault(Fault::Kind::wrong_tag, node);
-  if (node.is_alias()) decoding_.leave_alias();
+  const auto view = node.view();
+  if (!decoding_.enter(node, view)) return;
+  if (node.kind() != NodeKind::scalar) return open(node, view, std::make_shared<Keys>());
+  if (!view.fits_its_tag) fault(Fault::Kind::wrong_tag, node);
+  decoding_.leave(view);
 }
 
-void AnyReader::open(GoNode node, bool is_alias, std::shared_ptr<Keys> keys) {
-  open_.push_back({.node = node, .is_alias = is_alias, .keys = std::move(keys)});
+void AnyReader::open(GoNode node, const yaml::GoView& view, std::shared_ptr<Keys> keys) {
+  open_.push_back({.node = node, .view = view, .keys = std::move(keys)});
 }
 
 }  // namespace
 
-void read_any(GoNode node, Decoding& decoding, const std::string& path) {
+void read_any(GoNode node, Decoding& decoding, const Path& path) {
   AnyReader(decoding, path).run(node);
 }
 

@@ -4,9 +4,9 @@
 #include <bit>
 #include <cmath>
 #include <cstdint>
-#include <iterator>
 #include <limits>
 #include <string>
+#include <utility>
 #include <variant>
 
 #include "tempo/values/values.hpp"
@@ -15,14 +15,6 @@
 
 namespace tempo_admission::tempo {
 namespace {
-
-constexpr std::uint64_t for_step = 1'100;      // instructions, rounded up
-constexpr std::uint64_t for_scalar_byte = 30;  // each alias of a string reads it again
-constexpr std::uint64_t for_open_alias = 2;    // compared in enter_alias()
-constexpr std::uint64_t for_described_fault = 20'000;
-constexpr std::uint64_t for_counted_fault = 8'000;
-constexpr std::uint64_t for_path_byte = 50;      // more than it costs: it bounds memory
-constexpr std::size_t described_faults = 2'000;  // about what a report describes, with repetitions
 
 std::string key_of_number(double number, std::uint64_t& unequal_keys) {
   if (std::isnan(number)) return "nan" + std::to_string(++unequal_keys);
@@ -81,54 +73,25 @@ std::string go_key(yaml::GoNode key, GoKind kind, std::uint64_t& unequal_keys) {
   return "s" + std::string(key.as_string());  // v2 leaves timestamps strings
 }
 
-bool Decoding::step(yaml::GoNode node) {
-  const auto cost =
-      for_step + node.text().size() * for_scalar_byte + aliases_.size() * for_open_alias;
-  if (is_over() || !effort_.spend(steps_of(cost), "reading the configuration")) return false;
-  if (budget_.spend(1, !aliases_.empty())) return true;
-  add({.kind = Fault::Kind::too_many_aliases, .node = node});
-  is_over_ = true;
-  return false;
-}
-
-bool Decoding::enter_alias(yaml::GoNode alias) {
-  const auto id = alias.identity();
-  if (std::find(aliases_.begin(), aliases_.end(), id) == aliases_.end()) {
-    aliases_.push_back(id);
-    return true;
+bool Decoding::enter_alias(yaml::GoNode alias, const yaml::GoView& view) {
+  constexpr std::uint64_t for_open_alias = 4;  // instructions
+  if (!charge(aliases_.size() * for_open_alias)) return false;
+  if (std::ranges::find(aliases_, alias.identity()) != aliases_.end()) {
+    give_up(Fault::Kind::cycle, alias, {});
+    return false;
   }
-  add({.kind = Fault::Kind::cycle, .node = alias});
+  aliases_.push_back(alias.identity());
+  return step(alias, view);
+}
+
+void Decoding::refuse(Fault&& fault, const Path& path) {
+  ++fault_count_;
+  destination_.refuse(std::move(fault), path);
+}
+
+void Decoding::give_up(Fault::Kind kind, yaml::GoNode node, const Path& path) {
+  refuse({.kind = kind, .node = node}, path);
   is_over_ = true;
-  return false;
-}
-
-void Decoding::add(Fault fault) {
-  const auto for_fault =
-      faults_.size() < described_faults ? for_described_fault : for_counted_fault;
-  (void)effort_.spend(steps_of(for_fault + fault.path.size() * for_path_byte),
-                      "describing what is wrong");
-  faults_.push_back(std::move(fault));
-}
-
-void Decoding::leave_open(OpenPlace place) {
-  if (open_.size() > max_open) return;
-  if (open_.size() == max_open) place = {.node = place.node};
-  open_.push_back(std::move(place));
-}
-
-std::vector<Fault> Decoding::put_aside(std::size_t count) {
-  if (is_over()) return {};
-  std::vector<Fault> later;
-  if (count < faults_.size()) {
-    const auto from = faults_.begin() + static_cast<std::ptrdiff_t>(count);
-    std::move(from, faults_.end(), std::back_inserter(later));
-    faults_.erase(from, faults_.end());
-  }
-  return later;
-}
-
-void Decoding::bring_back(std::vector<Fault> faults) {
-  std::move(faults.begin(), faults.end(), std::back_inserter(faults_));
 }
 
 bool takes_scalar(GoKind kind, yaml::GoNode node) {

@@ -1,17 +1,19 @@
 #include "tempo/strict/strict_reader.hpp"
 
+#include <cstdint>
+#include <type_traits>
 #include <utility>
-
-#include "tempo/strict/decoding.hpp"
 
 namespace tempo_admission::tempo {
 
 using yaml::GoNode;
+using yaml::GoView;
 using yaml::NodeKind;
 
 namespace {
 
-constexpr std::string_view inline_name = "<inline map>";
+constexpr GoType any_struct{.name = "struct", .kind = GoKind::block};
+constexpr GoType name_of_field{.name = "string", .kind = GoKind::string};
 
 // "{a: 1, b: 2}", as the table has the default of a map.
 std::set<std::string> keys_of_default(std::string_view text) {
@@ -26,83 +28,41 @@ std::set<std::string> keys_of_default(std::string_view text) {
   return keys;
 }
 
-}  // namespace
-
-void StrictReader::fault(Fault::Kind kind, GoNode node, const Path& path) {
-  decoding_.add({.kind = kind, .node = node, .path = path.text()});
+// Names and plain numbers are nearly all scalars of a file.
+inline bool fits(GoKind kind, GoNode scalar, const GoView& view) {
+  return kind == GoKind::string || (kind == GoKind::int_ && view.is_decimal) || view.is_null ||
+         takes_scalar(kind, scalar);
 }
 
-bool StrictReader::wrong_type(const GoType& type, GoNode node, const Path& path) {
-  decoding_.add(
-      {.kind = Fault::Kind::wrong_type, .node = node, .path = path.text(), .type = &type});
+bool has_merge_key(GoNode node) {
+  for (std::size_t i = 0; node.kind() == NodeKind::mapping && i < node.size(); ++i)
+    if (node.entry(i).key.is_merge_key()) return true;
   return false;
 }
 
-void StrictReader::store(const FieldRow& row, GoNode node) {
-  const bool is_null = node.is_null();
-  if (instances_.size() == 1) stored_.push_back({&row, node, is_null});
-  if (is_null) instances_.back().erase(&row);
+}  // namespace
+
+void StrictReader::read_root(GoNode root) {
+  if (!decoding_.enter(root, root.view())) return;
+  if (root.is_marked()) return leave_open(any_struct, root, {});
+  read_as_block(table_.root(), {.type = &any_struct}, root, {});
 }
 
-void StrictReader::read_root(Fields fields, const GoType& type, GoNode root) {
-  if (!decoding_.step(root)) return;
-  read_as_block(fields, type, root, Path{});
+void StrictReader::read_raw(const FieldRow& row, GoNode node, const Path& path) {
+  if (!maps_.empty()) maps_.clear();
+  read_as_block(Fields::of(row), {.row = &row, .type = &any_struct}, node, path);
 }
 
-void StrictReader::read_as_block(Fields fields, const GoType& type, GoNode node, const Path& path) {
-  if (node.is_marked()) return decoding_.leave_open({node, path.text(), true});
+void StrictReader::read_as_block(Fields fields, const Slot& slot, GoNode node, const Path& path) {
   if (node.kind() != NodeKind::mapping) {
-    wrong_type(type, node, path);
+    refuse(Fault::Kind::wrong_type, node, path, slot);
     return;
   }
-  Block block{.fields = fields, .type = type, .inline_map = fields.find(inline_name, version_).row};
-  read_fields(block, node, path);
-  finish_block(block, path);
-}
-
-bool StrictReader::read(const Target& target, GoNode node, const Path& path) {
-  if (!decoding_.step(node)) return false;
-  if (!node.is_alias()) return read_value(target, node, path);
-  if (!decoding_.enter_alias(node)) return false;
-  const bool good = decoding_.step(node) && read_value(target, node, path);
-  decoding_.leave_alias();
-  return good;
-}
-
-bool StrictReader::read_value(const Target& target, GoNode node, const Path& path) {
-  const std::size_t faults = decoding_.fault_count();
-  if (target.is_field) store(target.row, node);
-  if (node.is_marked()) return leave_open(target.type, node, path);
-  if (node.keeps_old_value()) return read_by_kind(target, node, path);
-  if (node.kind() == NodeKind::scalar && !node.fits_its_tag()) {
-    fault(Fault::Kind::wrong_tag, node, path);
-    return false;
-  }
-  if (types_.read(target.type, node, path, decoding_) == TypeReaders::Answer::read)
-    return decoding_.fault_count() == faults;
-  const bool good = read_by_kind(target, node, path);
-  if (target.type.kind == GoKind::block && decoding_.fault_count() == faults)
-    types_.check(target.type, node, path, decoding_);
-  return good;
-}
-
-// What a marked string will be is unknown: a scalar is taken for a good one.
-bool StrictReader::leave_open(const GoType& type, GoNode marked, const Path& path) {
-  const bool is_structure =
-      type.kind == GoKind::block || type.kind == GoKind::list || type.kind == GoKind::map;
-  if (is_structure && !types_.takes_string(type)) decoding_.leave_open({marked, path.text(), true});
-  return true;
-}
-
-std::vector<Stored> StrictReader::take_stored(std::size_t count) {
-  const auto first = stored_.begin() + static_cast<std::ptrdiff_t>(count);
-  std::vector<Stored> taken(first, stored_.end());
-  stored_.erase(first, stored_.end());
-  return taken;
-}
-
-void StrictReader::store_again(const std::vector<Stored>& taken) {
-  stored_.insert(stored_.end(), taken.begin(), taken.end());
+  Block block{.slot = slot, .fields = fields};
+  read_entries(block, node, path);
+  for (const auto& entry : block.extensions)
+    if (!decoding_.destination().take_extension(*slot.type, entry.name.string))
+      refuse_name(block, entry, path.below(entry.name.string));
 }
 
 void StrictReader::share_maps(Fields from, Fields to) {
@@ -110,201 +70,237 @@ void StrictReader::share_maps(Fields from, Fields to) {
     const FieldRow* const same =
         row->known_to(version_) ? from.find(row->name, version_).row : nullptr;
     if (same == nullptr) continue;
-    if (const auto keys = instances_.back().find(same); keys != instances_.back().end())
-      instances_.back()[row] = keys->second;
+    if (const auto keys = maps_.find(same); keys != maps_.end()) maps_[row] = keys->second;
     share_maps(Fields::of(*same), Fields::of(*row));
   }
 }
 
-bool StrictReader::read_by_kind(const Target& target, GoNode node, const Path& path) {
-  if (node.kind() == NodeKind::scalar) return read_scalar(target.type, node, path);
-  switch (target.type.kind) {
-    case GoKind::any:
-      read_any(node, decoding_, path.text());
-      return true;
-    case GoKind::list:
-      return node.kind() == NodeKind::sequence ? read_list(target, node, path)
-                                               : wrong_type(target.type, node, path);
-    case GoKind::map:
-      return node.kind() == NodeKind::mapping ? read_map(target, node, path)
-                                              : wrong_type(target.type, node, path);
-    case GoKind::block:
-      return read_block(target, node, path);
-    default:
-      return wrong_type(target.type, node, path);
-  }
+bool StrictReader::read(const Slot& slot, GoNode node, const Path& path) {
+  const GoView view = node.view();
+  if (!decoding_.enter(node, view)) return false;
+  decoding_.destination().store(slot, node, view);
+  const bool good = slot.type->kind == GoKind::raw || read_value(slot, node, view, path);
+  decoding_.leave(view);
+  return good;
 }
 
-bool StrictReader::read_scalar(const GoType& type, GoNode node, const Path& path) {
-  if (!node.fits_its_tag()) {
-    fault(Fault::Kind::wrong_tag, node, path);
-    return false;
-  }
-  if (node.is_null() || takes_scalar(type.kind, node)) return true;
-  return wrong_type(type, node, path);
-}
-
-bool StrictReader::read_list(const Target& target, GoNode node, const Path& path) {
-  const Target item{target.row, table_.item_of(target.type), false};
-  for (std::size_t i = 0; i < node.size() && !decoding_.is_over(); ++i) {
-    instances_.emplace_back();
-    read(item, node.item(i), path.at(i));
-    instances_.pop_back();
-  }
-  return true;
-}
-
-bool StrictReader::read_map(const Target& target, GoNode node, const Path& path) {
-  if (!target.is_field) {
-    std::set<std::string> keys;
-    read_map_entries(target, node, path, keys);
+inline bool StrictReader::read_value(const Slot& slot, GoNode node, const GoView& view,
+                                     const Path& path) {
+  if (view.is_null && slot.of == Slot::Of::field) forget_maps(*slot.row);
+  if (view.is_marked) {
+    leave_open(*slot.type, node, path);
     return true;
   }
-  auto [found, is_new] = instances_.back().try_emplace(&target.row);
-  if (is_new) found->second = keys_of_default(target.row.default_value);
-  std::set<std::string> keys = std::move(found->second);
-  read_map_entries(target, node, path, keys);
-  instances_.back()[&target.row] = std::move(keys);
+  if (!view.fits_its_tag) return refuse(Fault::Kind::wrong_tag, node, path);
+  const OwnType* const own = view.keeps_old_value ? nullptr : own_types_.find(*slot.type);
+  return own != nullptr ? read_by_type(*own, slot, node, view, path)
+                        : read_by_kind(slot, node, view, path);
+}
+
+bool StrictReader::read_by_type(const OwnType& own, const Slot& slot, GoNode node,
+                                const GoView& view, const Path& path) {
+  const std::size_t faults = decoding_.fault_count();
+  const auto is_sound = [&] { return decoding_.fault_count() == faults && !decoding_.is_over(); };
+  if (own.read == nullptr) {
+    const bool good = read_by_kind(slot, node, view, path);
+    if (is_sound()) ask(own.check_block, Fault::Kind::refused_block, slot, node, path);
+    return good;
+  }
+  // Types follow merge keys without a budget, so the decoder follows them first.
+  if (slot.type->kind == GoKind::map && has_merge_key(node)) read_any(node, decoding_, path);
+  if (is_sound()) ask(own.read, Fault::Kind::wrong_type, slot, node, path);
+  return is_sound();
+}
+
+inline bool StrictReader::read_by_kind(const Slot& slot, GoNode node, const GoView& view,
+                                       const Path& path) {
+  const GoKind kind = slot.type->kind;
+  if (node.kind() == NodeKind::scalar)
+    return fits(kind, node, view) || refuse(Fault::Kind::wrong_type, node, path, slot);
+  const bool is_mapping = node.kind() == NodeKind::mapping;
+  if (kind == GoKind::block && is_mapping) {
+    if (!decoding_.destination().read_block(*this, slot, node, path))
+      read_as_block(Fields::of(*slot.row), slot, node, path);
+  } else if (kind == GoKind::map && is_mapping) {
+    read_map(slot, node, path);
+  } else if (kind == GoKind::list && !is_mapping) {
+    read_list(slot, node, path);
+  } else if (kind == GoKind::any) {
+    read_any(node, decoding_, path);
+  } else {
+    return refuse(Fault::Kind::wrong_type, node, path, slot);
+  }
   return true;
 }
 
-bool StrictReader::read_map_key(const GoType& map, GoNode key, const Path& path) {
-  if (!decoding_.step(key)) return false;
-  if (key.is_alias() && !decoding_.step(key)) return false;
-  const GoType& type = table_.key_of(map);
-  if (key.kind() == NodeKind::scalar) return read_scalar(type, key, path);
-  if (type.kind != GoKind::any) return wrong_type(type, key, path);
-  fault(Fault::Kind::wrong_key, key, path);
+inline bool StrictReader::read_key(const GoType& type, const Entry& entry, const Path& path) {
+  if (!decoding_.enter(entry.key, entry.name)) return false;
+  decoding_.leave(entry.name);
+  if (!entry.name.fits_its_tag) return refuse(Fault::Kind::wrong_tag, entry.key, path);
+  if (entry.key.kind() == NodeKind::scalar && fits(type.kind, entry.key, entry.name)) return true;
+  const auto kind = type.kind == GoKind::any ? Fault::Kind::wrong_key : Fault::Kind::wrong_type;
+  return refuse(kind, entry.key, path, {.type = &type});
+}
+
+// Each struct in a list or a map is a new one.
+bool StrictReader::read_element(const Slot& slot, GoNode node, const Path& path) {
+  if (slot.type->kind != GoKind::block) return read(slot, node, path);
+  auto outer = std::exchange(maps_, {});
+  const bool good = read(slot, node, path);
+  maps_ = std::move(outer);
+  return good;
+}
+
+void StrictReader::read_list(const Slot& slot, GoNode node, const Path& path) {
+  const Slot item{slot.row, &table_.item_of(*slot.type), Slot::Of::item, true, node};
+  for (std::size_t i = 0, size = node.size(); i < size && !decoding_.is_over(); ++i)
+    read_element(item, node.item(i), path.at(i));
+}
+
+void StrictReader::read_map(const Slot& slot, GoNode node, const Path& path) {
+  Keys of_element;
+  Map map{slot, &of_element};
+  if (slot.row->default_value.empty() && node.has_distinct_keys()) {
+    map.keys = nullptr;
+  } else if (slot.of == Slot::Of::field) {
+    const auto [found, is_new] = maps_.try_emplace(slot.row);
+    if (is_new) found->second = keys_of_default(slot.row->default_value);
+    map.keys = &found->second;
+  }
+  read_entries(map, node, path);
+}
+
+template <class Into>
+void StrictReader::read_entries(Into& into, GoNode mapping, const Path& path) {
+  const yaml::DecodingOrder order(mapping);
+  Names done;
+  for (std::size_t i = 0; i < order.size() && !decoding_.is_over(); ++i) {
+    const auto [key, value, merged] = mapping.entry(order[i]);
+    const Entry entry{mapping, key, value, key.view()};
+    if (entry.name.is_merge_key)
+      merge(into, value, path);
+    else
+      read_entry(into, entry, done, path);
+  }
+}
+
+// Where the key is; of a list, the last item first, so that earlier ones win.
+template <class Into>
+void StrictReader::merge(Into& into, GoNode value, const Path& path) {
+  if (value.is_marked()) return leave_open(any_struct, value, path);
+  if (value.kind() != NodeKind::sequence || value.is_alias())
+    return merge_mapping(into, value, path);
+  for (std::size_t i = value.size(); i-- > 0 && !decoding_.is_over();)
+    merge_mapping(into, value.item(i), path);
+}
+
+template <class Into>
+void StrictReader::merge_mapping(Into& into, GoNode mapping, const Path& path) {
+  if (mapping.kind() != NodeKind::mapping) {
+    refuse(Fault::Kind::wrong_merge, mapping, path);
+    return;
+  }
+  const GoView view = mapping.view();
+  if (!decoding_.enter(mapping, view)) return;
+  if (merge_depth_ == Decoding::max_merges)
+    return decoding_.give_up(Fault::Kind::too_deep, mapping, path);
+  if constexpr (std::is_same_v<Into, Block>) {  // each mapping starts the inline map anew
+    into.extensions.clear();
+    into.extension_names.clear();
+  }
+  ++merge_depth_;
+  read_entries(into, mapping, path);
+  --merge_depth_;
+  decoding_.leave(view);
+}
+
+inline void StrictReader::read_entry(Map& map, const Entry& entry, Names& /*done*/,
+                                     const Path& path) {
+  const GoType& key = table_.key_of(*map.slot.type);
+  const GoType& item = table_.item_of(*map.slot.type);
+  if (!read_key(key, entry, path)) return;
+  const auto name = entry.name.string;
+  const Path below = path.below(item.is_secret() ? redacted_header_name(name) : name);
+  const bool good =
+      read_element({map.slot.row, &item, Slot::Of::entry, true, entry.key}, entry.value, below);
+  if (good && map.keys != nullptr &&
+      !map.keys->insert(go_key(entry.key, key.kind, decoding_.unequal_keys)).second)
+    refuse(Fault::Kind::duplicate_key, entry.key, below, map.slot);
+}
+
+inline void StrictReader::read_entry(Block& block, const Entry& entry, Names& done,
+                                     const Path& path) {
+  if (entry.name.is_marked)
+    return decoding_.destination().leave_open({entry.key, false, block.slot.row, entry.value},
+                                              path);
+  if (!read_key(name_of_field, entry, path)) return;
+  const auto name = entry.name.string;
+  const Path below = path.below(name);
+  const auto [row, place] =
+      name.starts_with('<') ? Fields::Found{} : block.fields.find(name, version_);
+  if (row == nullptr) return read_unknown(block, entry, below);
+  const Slot slot{row, &table_.type_of(*row), Slot::Of::field, block.slot.is_in_collection,
+                  entry.key};
+  if (done[place]) {  // go-yaml skips the value; whoever keeps it wants to know its faults
+    refuse(Fault::Kind::duplicate_field, entry.key, below, slot);
+    forget_maps(*row);
+  }
+  done[place] = true;
+  read(slot, entry.value, below);
+}
+
+void StrictReader::read_unknown(Block& block, const Entry& entry, const Path& path) {
+  const FieldRow* const row = block.fields.inline_map(version_);
+  if (row == nullptr) return refuse_name(block, entry, path);
+  const GoType& item = table_.item_of(table_.type_of(*row));
+  read_element({row, &item, Slot::Of::entry, true, entry.key}, entry.value, path);
+  if (block.extension_names.insert(entry.name.string).second)
+    block.extensions.push_back(entry);
+  else
+    refuse(Fault::Kind::duplicate_key, entry.key, path, block.slot);
+}
+
+void StrictReader::ask(ReadOwnType type, Fault::Kind kind, const Slot& slot, GoNode node,
+                       const Path& path) {
+  // A type costs as much as a node; a block is asked for dozens of fields.
+  if (!decoding_.charge_nodes(node.kind() == NodeKind::mapping ? 6 : 1)) return;
+  auto refused = type(node, regexes_);
+  regexes_.charge(decoding_.effort());
+  // What a variable holds is not known.
+  if (!refused || refused->node.is_marked()) return;
+  decoding_.refuse({.kind = kind,
+                    .node = refused->node ? refused->node : node,
+                    .slot = slot,
+                    .message = std::move(refused->message),
+                    .hint = std::move(refused->hint)},
+                   path);
+}
+
+// What a marked string will be is unknown: a scalar is taken for a good one.
+void StrictReader::leave_open(const GoType& type, GoNode marked, const Path& path) {
+  const OwnType* const own = own_types_.find(type);
+  if (own != nullptr && own->read != nullptr) return;
+  if (type.kind == GoKind::block || type.kind == GoKind::list || type.kind == GoKind::map)
+    decoding_.destination().leave_open({marked, true}, path);
+}
+
+void StrictReader::forget_maps(const FieldRow& row) {
+  maps_.erase(maps_.lower_bound(&row), maps_.upper_bound(&row + row.below));
+}
+
+bool StrictReader::refuse(Fault::Kind kind, GoNode node, const Path& path, const Slot& slot) {
+  decoding_.refuse({.kind = kind, .node = node, .slot = slot}, path);
   return false;
 }
 
-void StrictReader::read_map_entries(const Target& target, GoNode node, const Path& path,
-                                    std::set<std::string>& keys) {
-  const Target item{target.row, table_.item_of(target.type), false};
-  const GoKind key_kind = table_.key_of(target.type).kind;
-  for (std::size_t i = 0; i < node.size() && !decoding_.is_over(); ++i) {
-    const auto entry = node.entry(i);
-    if (entry.key.is_merge_key()) {
-      merge(entry.value, path,
-            [&](GoNode merged) { read_map_entries(target, merged, path, keys); });
-      continue;
-    }
-    if (!read_map_key(target.type, entry.key, path)) continue;
-    const Path below = path.below(entry.key.as_string());
-    instances_.emplace_back();
-    const bool good = read(item, entry.value, below);
-    instances_.pop_back();
-    if (good && !keys.insert(go_key(entry.key, key_kind, decoding_.unequal_keys)).second)
-      fault(Fault::Kind::duplicate_key, entry.key, below);
-  }
-}
-
-bool StrictReader::read_block(const Target& target, GoNode node, const Path& path) {
-  if (target.is_field && types_.read_block(*this, target.row, node, path)) return true;
-  if (node.kind() != NodeKind::mapping) return wrong_type(target.type, node, path);
-  read_as_block(Fields::of(target.row), target.type, node, path);
-  return true;
-}
-
-void StrictReader::read_fields(Block& block, GoNode node, const Path& path) {
-  block.extensions.clear();
-  block.extension_names.clear();
-  std::vector<bool> done(FieldTable::max_names);
-  for (std::size_t i = 0; i < node.size() && !decoding_.is_over(); ++i) {
-    block.mapping = node;
-    const auto entry = node.entry(i);
-    if (entry.key.is_merge_key())
-      merge(entry.value, path, [&](GoNode merged) { read_fields(block, merged, path); });
-    else
-      read_entry(block, entry, done, path);
-  }
-}
-
-// The name of a field is decoded into a string.
-bool StrictReader::read_name(GoNode key, const Path& path) {
-  static constexpr GoType name{.name = "string", .kind = GoKind::string};
-  if (!decoding_.step(key)) return false;
-  if (key.is_alias() && !decoding_.step(key)) return false;
-  if (key.kind() != NodeKind::scalar) return wrong_type(name, key, path);
-  return read_scalar(name, key, path);
-}
-
-void StrictReader::read_entry(Block& block, const yaml::GoEntry& entry, std::vector<bool>& done,
-                              const Path& path) {
-  if (entry.key.is_marked()) return decoding_.leave_open({.node = entry.key, .path = path.text()});
-  if (!read_name(entry.key, path)) return;
-  const auto name = entry.key.as_string();
-  const Path below = path.below(name);
-  const auto found = name.starts_with('<') ? Fields::Found{} : block.fields.find(name, version_);
-  if (found.row == nullptr && block.inline_map != nullptr)
-    return read_extension(block, entry, below);
-  if (found.row == nullptr) {
-    decoding_.add({.kind = Fault::Kind::unknown_field,
-                   .node = entry.key,
-                   .path = below.text(),
-                   .type = &block.type,
-                   .fields = block.fields,
-                   .mapping = block.mapping,
-                   .value = entry.value});
-    return;
-  }
-  if (done[found.place]) return fault(Fault::Kind::duplicate_field, entry.key, below);
-  done[found.place] = true;
-  read({*found.row, table_.type_of(*found.row)}, entry.value, below);
-}
-
-void StrictReader::read_extension(Block& block, const yaml::GoEntry& entry, const Path& path) {
-  const FieldRow& row = *block.inline_map;
-  instances_.emplace_back();
-  read({row, table_.item_of(table_.type_of(row)), false}, entry.value, path);
-  instances_.pop_back();
-  if (!block.extension_names.insert(entry.key.as_string()).second)
-    return fault(Fault::Kind::duplicate_key, entry.key, path);
-  block.extensions.push_back(entry);
-}
-
-void StrictReader::finish_block(Block& block, const Path& path) {
-  for (const auto& entry : block.extensions) {
-    if (!types_.refuses_extension(block.type, entry.key.as_string())) continue;
-    decoding_.add({.kind = Fault::Kind::unknown_field,
-                   .node = entry.key,
-                   .path = path.below(entry.key.as_string()).text(),
-                   .type = &block.type,
-                   .fields = block.fields,
-                   .mapping = block.mapping,
-                   .value = entry.value});
-  }
-}
-
-template <class ReadMapping>
-void StrictReader::merge_mapping(GoNode mapping, const Path& path,
-                                 const ReadMapping& read_mapping) {
-  if (!decoding_.step(mapping)) return;
-  if (mapping.is_alias() && (!decoding_.enter_alias(mapping) || !decoding_.step(mapping))) return;
-  if (++merge_depth_ > Decoding::max_merges) {
-    fault(Fault::Kind::too_deep, mapping, path);
-    decoding_.stop();
-  } else {
-    read_mapping(mapping);
-  }
-  --merge_depth_;
-  if (mapping.is_alias()) decoding_.leave_alias();
-}
-
-// Where the mapping is written; of a list, the last item first, so that earlier ones win.
-template <class ReadMapping>
-void StrictReader::merge(GoNode value, const Path& path, const ReadMapping& read_mapping) {
-  if (value.is_marked()) return decoding_.leave_open({value, path.text(), true});
-  if (value.kind() == NodeKind::mapping) return merge_mapping(value, path, read_mapping);
-  if (value.kind() == NodeKind::scalar || value.is_alias())
-    return fault(Fault::Kind::wrong_merge, value, path);
-  for (std::size_t i = value.size(); i-- > 0 && !decoding_.is_over();) {
-    const GoNode item = value.item(i);
-    if (item.kind() == NodeKind::mapping)
-      merge_mapping(item, path, read_mapping);
-    else
-      fault(Fault::Kind::wrong_merge, item, path);
-  }
+void StrictReader::refuse_name(const Block& block, const Entry& entry, const Path& path) {
+  decoding_.refuse({.kind = Fault::Kind::unknown_field,
+                    .node = entry.key,
+                    .slot = block.slot,
+                    .fields = block.fields,
+                    .mapping = entry.mapping,
+                    .value = entry.value},
+                   path);
 }
 
 }  // namespace tempo_admission::tempo

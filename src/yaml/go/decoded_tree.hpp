@@ -33,6 +33,7 @@ struct DecodedNode {
   bool was_checked : 1 = false;  // its keys were checked for duplicates
   bool has_entries : 1 = false;  // its entries differ from those written
   bool is_marked : 1 = false;    // by a Rewriter
+  bool is_decimal : 1 = false;   // known to be a short_decimal()
 };
 
 // The text of a Rewriting::new_plain or new_text.
@@ -66,8 +67,8 @@ struct DecodedTree {
   std::vector<EntryList> lists;  // by record, ascending
   std::vector<DecodedEntry> entries;
   bool has_root = false;
-  bool has_keys_as_written = false;  // as GoNode::has_keys_as_written()
-  bool may_hold_merge_text = true;   // as GoNode::may_hold_merge_text()
+  bool has_keys_as_written = false;  // all are strings; no aliases, merges or marks
+  bool may_hold_merge_text = true;   // false only if no string is "<<"
   bool is_direct = false;            // of read_as_go_v2(): `nodes` has only the texts of !!binary
   GoOutcome outcome = GoOutcome::accepted;
   Diagnostics diagnostics;

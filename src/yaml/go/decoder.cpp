@@ -132,6 +132,7 @@ bool Decoder::decode_as_written() {
     if (written.kind == RecordKind::scalar) {
       const Rewriting rewriting = obvious_rewriting(written.style, tree_.text_of(written));
       out_.nodes[record].rewriting = rewriting;
+      if (rewriting == Rewriting::plain) out_.nodes[record].is_decimal = true;
       if (rewriting == Rewriting::none) decode_scalar(record);
     } else if (written.kind == RecordKind::alias || !note_collection(record)) {
       for (DecodedNode& node : out_.nodes) node.cost = node.height = 0;

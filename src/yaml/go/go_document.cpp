@@ -144,19 +144,24 @@ GoNode::GoNode(const DecodedTree* tree, std::uint32_t index) : tree_(tree), inde
   if (target != no_record) kind_ = kind_of(tree->written().records[target].kind);
 }
 
+// The record that has the value; no_record if it is null for want of one.
+inline std::uint32_t GoNode::target() const {
+  return is_lost_ ? no_record : tree_->target_of(index_);
+}
+
 Node GoNode::source() const {
   return TreeAccess::node(tree_->document, index_);
 }
 
 bool GoNode::is_null() const {
-  const std::uint32_t target = tree_->target_of(index_);
+  const std::uint32_t target = this->target();
   if (target == no_record) return true;
   if (tree_->is_direct) return is_null_for_v2(tree_->written(), target);
   return !is_text_key_ && tree_->nodes[target].rewriting == Rewriting::null;
 }
 
 bool GoNode::is_plain() const {
-  const std::uint32_t target = tree_->target_of(index_);
+  const std::uint32_t target = this->target();
   if (target == no_record) return true;
   if (tree_->is_direct) return is_implicit(tree_->written(), target);
   const Rewriting rewriting = tree_->nodes[target].rewriting;
@@ -169,14 +174,15 @@ bool GoNode::is_plain() const {
 
 std::string_view GoNode::text() const {
   if (tree_->is_direct) return written_text(*tree_, index_);
-  const std::uint32_t target = tree_->target_of(index_);
+  const std::uint32_t target = this->target();
   if (target == no_record) return "null";
   if (!is_text_key_ && tree_->nodes[target].rewriting == Rewriting::null) return "null";
   return string_of(*tree_, target, is_text_key_);
 }
 
 std::optional<std::int64_t> GoNode::decimal() const {
-  if (is_text_key_ || tree_->nodes[index_].rewriting != Rewriting::plain) return std::nullopt;
+  if (is_text_key_ || is_lost_ || tree_->nodes[index_].rewriting != Rewriting::plain)
+    return std::nullopt;
   return short_decimal(tree_->written().text_of(tree_->written().records[index_]));
 }
 
@@ -186,7 +192,7 @@ Scalar GoNode::value() const {
   const auto written = as_string();
   ScalarSource source{.tag = {}, .style = ScalarStyle::plain, .text = written};
   if (tree_->is_direct) {
-    source = source_of(tree_->written(), tree_->target_of(index_));
+    source = source_of(tree_->written(), target());
   } else if (!is_plain()) {
     return std::string(written);
   }
@@ -195,7 +201,7 @@ Scalar GoNode::value() const {
 }
 
 std::string_view GoNode::as_string() const {
-  const std::uint32_t target = tree_->target_of(index_);
+  const std::uint32_t target = this->target();
   if (target == no_record) return {};
   if (!tree_->is_direct) return string_of(*tree_, target, is_text_key_);
   if (tree_->nodes[target].rewriting == Rewriting::new_text) return tree_->new_text_of(target);
@@ -203,26 +209,48 @@ std::string_view GoNode::as_string() const {
 }
 
 bool GoNode::is_marked() const {
-  const std::uint32_t target = tree_ == nullptr ? no_record : tree_->target_of(index_);
+  const std::uint32_t target = tree_ == nullptr ? no_record : this->target();
   // no_record is beyond any; a document that v2 reads itself has no such notes.
   return tree_ != nullptr && target < tree_->nodes.size() && tree_->nodes[target].is_marked;
 }
 
-bool GoNode::has_keys_as_written() const {
-  return tree_->has_keys_as_written;
+bool GoNode::has_distinct_keys() const {
+  return tree_->has_keys_as_written && !tree_->may_hold_merge_text && tree_->diagnostics.empty();
 }
 
-bool GoNode::may_hold_merge_text() const {
-  return tree_->may_hold_merge_text;
+[[gnu::flatten]] GoView GoNode::view() const {
+  if (!tree_->has_keys_as_written) return unusual_view();
+  if (kind_ != NodeKind::scalar) return {};
+  const DecodedNode node = tree_->nodes[index_];
+  if (node.rewriting > Rewriting::plain) return unusual_view();
+  const Record& scalar = tree_->written().records[index_];
+  const auto string = tree_->written().text_of(scalar);
+  return {.string = string,
+          .size = scalar.count,
+          .is_merge_key = string == "<<",
+          .is_decimal = node.is_decimal};
+}
+
+[[gnu::noinline]] GoView GoNode::unusual_view() const {
+  if (kind_ != NodeKind::scalar) return {.string = {}, .is_alias = is_alias()};
+  const auto size = static_cast<std::uint32_t>(text().size());
+  return {.string = as_string(),
+          .size = size,
+          .is_null = is_null(),
+          .is_marked = is_marked(),
+          .is_alias = is_alias(),
+          .is_merge_key = size == 2 && is_merge_key(),
+          .keeps_old_value = keeps_old_value(),
+          .fits_its_tag = fits_its_tag()};
 }
 
 std::uint64_t GoNode::weight() const {
-  const std::uint32_t target = tree_->target_of(index_);
+  const std::uint32_t target = this->target();
   return target == no_record ? 1 : 1 + std::uint64_t{tree_->nodes[target].cost};
 }
 
 std::size_t GoNode::size() const {
-  const std::uint32_t target = tree_->target_of(index_);
+  const std::uint32_t target = this->target();
   if (target == no_record) return 0;
   if (const EntryList* list = list_of(*tree_, target)) return list->count;
   return size_of(tree_->written().records[target]);
@@ -230,20 +258,32 @@ std::size_t GoNode::size() const {
 
 GoNode GoNode::item(std::size_t index) const {
   const auto& written = tree_->written();
-  return {tree_, written.children[written.records[tree_->target_of(index_)].first + index]};
+  return {tree_, written.children[written.records[target()].first + index]};
 }
 
 [[gnu::flatten]] GoEntry GoNode::entry(std::size_t index) const {
-  const std::uint32_t target = tree_->target_of(index_);
-  if (const EntryList* list = list_of(*tree_, target)) {
-    const DecodedEntry& entry = tree_->entries[list->first + index];
-    GoNode key{tree_, entry.key};
-    key.is_text_key_ = entry.key_is_text;
-    return {key, {tree_, entry.value}, entry.merged};
-  }
+  if (!tree_->has_keys_as_written) return unusual_entry(index);
   const auto& written = tree_->written();
-  const auto* child = &written.children[written.records[target].first + 2 * index];
+  const auto* child = &written.children[written.records[index_].first + 2 * index];
   return {{tree_, child[0]}, {tree_, child[1]}, false};
+}
+
+[[gnu::noinline]] GoEntry GoNode::unusual_entry(std::size_t index) const {
+  GoEntry entry;
+  if (const EntryList* list = list_of(*tree_, target())) {
+    const DecodedEntry& decoded = tree_->entries[list->first + index];
+    entry = {{tree_, decoded.key}, {tree_, decoded.value}, decoded.merged};
+    entry.key.is_text_key_ = decoded.key_is_text;
+  } else {
+    const auto& written = tree_->written();
+    const auto* child = &written.children[written.records[target()].first + 2 * index];
+    entry = {{tree_, child[0]}, {tree_, child[1]}, false};
+  }
+  if (!tree_->is_direct && entry.key.as_string() == ".nan" && entry.key.is_plain()) {
+    entry.value.is_lost_ = true;
+    entry.value.kind_ = NodeKind::scalar;
+  }
+  return entry;
 }
 
 GoDocument::GoDocument(std::unique_ptr<DecodedTree> tree) : tree_(std::move(tree)) {}
@@ -274,17 +314,19 @@ GoNode GoDocument::root() const {
 }
 
 bool GoNode::is_alias() const {
-  return tree_->written().records[index_].kind == RecordKind::alias;
+  return tree_->is_direct && tree_->written().records[index_].kind == RecordKind::alias;
 }
 
 bool GoNode::is_merge_key() const {
+  if (!tree_->is_direct) return tree_->may_hold_merge_text && as_string() == "<<";
   const auto& written = tree_->written();
   if (written.records[index_].kind != RecordKind::scalar || text() != "<<") return false;
   return is_implicit(written, index_) || written.tag_of(index_) == "tag:yaml.org,2002:merge";
 }
 
 bool GoNode::keeps_old_value() const {
-  const std::uint32_t target = tree_->target_of(index_);
+  if (!tree_->is_direct) return is_null();
+  const std::uint32_t target = this->target();
   if (target == no_record) return true;
   const auto& written = tree_->written();
   if (written.records[target].kind != RecordKind::scalar) return false;
@@ -295,7 +337,8 @@ bool GoNode::keeps_old_value() const {
 }
 
 bool GoNode::fits_its_tag() const {
-  const std::uint32_t target = tree_->target_of(index_);
+  if (!tree_->is_direct) return true;
+  const std::uint32_t target = this->target();
   if (target == no_record) return true;
   const auto& written = tree_->written();
   const Record& record = written.records[target];

@@ -14,15 +14,15 @@ namespace tempo_admission::tempo {
 struct ReadConfig {
   explicit ReadConfig(std::string_view text, Version version = Version::v3_0)
       : document(yaml::read_as_go_v2(text)), values(version, {}, false) {
-    ConfigTypes types;
     Effort effort(1'000'000);
-    Decoding decoding(effort);
-    StrictReader reader(config_fields(), version, types, decoding);
-    reader.read_root(config_fields().root(), config_type(), document.root());
-    values = ConfigValues(version, reader.stored(), types.has_legacy_overrides());
-    faults = decoding.take_faults();
+    ConfigSettings settings;
+    settings.version = version;
+    settings.yaml.effort = &effort;
+    const auto config = decode_config(document.root(), {}, settings);
+    values = ConfigValues(version, config.stored, config.has_legacy_overrides);
+    faults = config.faults;
   }
-  // A line for each: kind as a number, path.
+  // A line for each.
   [[nodiscard]] std::string fault_paths() const {
     std::string all;
     for (const auto& fault : faults) all += fault.path + "\n";
@@ -31,7 +31,7 @@ struct ReadConfig {
 
   yaml::GoDocument document;
   ConfigValues values;
-  std::vector<Fault> faults;
+  std::vector<ConfigFault> faults;
 };
 
 }  // namespace tempo_admission::tempo

@@ -63,23 +63,6 @@ TEST(FieldValues, KeepTheirUnitAndPosition) {
   EXPECT_EQ(value->position, (Position{1, 4}));
 }
 
-TEST(BadItem, IsTheFirstThatDoesNotFit) {
-  const auto document = yaml::read_as_go("k: [a, [b], {c: d}]");
-  const auto bad = bad_item(spec_at("forwarders"), document.root().entry(0).value);
-  ASSERT_TRUE(bad);
-  EXPECT_EQ(bad->item, 1U);
-}
-
-TEST(BadItem, IsNoneWhereAllFit) {
-  EXPECT_FALSE(
-      bad_item(spec_at("forwarders"), yaml::read_as_go("k: [a, b]").root().entry(0).value));
-}
-
-TEST(BadItem, IsNoneInWhatIsNotAList) {
-  const auto document = yaml::read_as_go("k: a");
-  EXPECT_FALSE(bad_item(spec_at("forwarders"), document.root().entry(0).value));
-}
-
 class EnvReference : public testing::TestWithParam<std::pair<std::string_view, bool>> {};
 
 TEST_P(EnvReference, IsAVariableInBraces) {

@@ -8,7 +8,6 @@
 #include <string>
 
 #include "recorded_text.hpp"
-#include "tempo/overrides/block_reader.hpp"
 #include "tempo/recorded.hpp"
 #include "tempo/schema/tempo_fields.hpp"
 
@@ -44,18 +43,19 @@ const std::map<std::string, FieldType> go_types = {
     {"interface {}", FieldType::any},
 };
 
-using Fields = std::map<std::string, FieldType>;  // by path in its format
+using FieldTypes = std::map<std::string, FieldType>;  // by path in its format
 
-Fields recorded_fields(Version version, const std::string& format) {
+FieldTypes recorded_fields(Version version, const std::string& format) {
   static const auto recorded = nlohmann::json::parse(recorded_text("tempo/data/fields.json.gz"));
-  Fields fields;
+  FieldTypes fields;
   for (const auto& field : recorded.at(std::string(to_string(version))).at(format))
     if (field.at("path") != "<inline>")  // registered extensions; there are none
       fields.emplace(field.at("path"), go_types.at(field.at("type")));
   return fields;
 }
 
-void collect(const FieldSpec& section, Version version, const std::string& prefix, Fields& fields) {
+void collect(const FieldSpec& section, Version version, const std::string& prefix,
+             FieldTypes& fields) {
   for (const auto& child : section.children) {
     if (!child.known_to(version)) continue;
     const auto path = prefix + std::string(child.name);
@@ -67,30 +67,30 @@ void collect(const FieldSpec& section, Version version, const std::string& prefi
 class TableOfFields : public testing::TestWithParam<Version> {};
 
 TEST_P(TableOfFields, IsTheScopedStructsOfTheVersion) {
-  Fields fields;
+  FieldTypes fields;
   collect(Schema::compiled_in().scoped(), GetParam(), "", fields);
   EXPECT_EQ(fields, recorded_fields(GetParam(), "scoped"));
 }
 
 TEST_P(TableOfFields, IsTheLegacyStructOfTheVersion) {
-  Fields fields;
+  FieldTypes fields;
   collect(Schema::compiled_in().legacy(), GetParam(), "", fields);
   EXPECT_EQ(fields, recorded_fields(GetParam(), "legacy"));
 }
 
-void collect_defaults(const tempo::Fields& block, Version version, const std::string& prefix,
+void collect_defaults(const Fields& block, Version version, const std::string& prefix,
                       std::set<std::string>& paths) {
   for (const auto* row = block.first(); row != nullptr; row = block.next(*row)) {
     if (!row->known_to(version) || row->name.starts_with('<')) continue;
     const auto path = prefix + std::string(row->name);
     if (config_fields().type_of(*row).kind != GoKind::block) paths.insert(path);
-    collect_defaults(tempo::Fields::of(*row), version, path + ".", paths);
+    collect_defaults(Fields::of(*row), version, path + ".", paths);
   }
 }
 
-// Two tables list the same structs of Tempo: one for each file.
+// Reflection has listed the same structs of Tempo twice: once for each file.
 TEST_P(TableOfFields, IsThatOfTheDefaultsInTempoYaml) {
-  Fields fields;
+  FieldTypes fields;
   collect(Schema::compiled_in().scoped(), GetParam(), "", fields);
   std::set<std::string> of_tenants;
   for (const auto& field : fields) {
@@ -102,7 +102,7 @@ TEST_P(TableOfFields, IsThatOfTheDefaultsInTempoYaml) {
   const auto* const defaults = config_fields().find("overrides.defaults", GetParam());
   ASSERT_NE(defaults, nullptr);
   std::set<std::string> of_defaults;
-  collect_defaults(tempo::Fields::of(*defaults), GetParam(), "", of_defaults);
+  collect_defaults(Fields::of(*defaults), GetParam(), "", of_defaults);
   EXPECT_EQ(of_tenants, of_defaults);
 }
 
@@ -113,15 +113,10 @@ INSTANTIATE_TEST_SUITE_P(EveryVersion, TableOfFields, testing::ValuesIn(known_ve
                            return name;
                          });
 
-std::size_t widest(const FieldSpec& section) {
-  std::size_t most = section.children.size();
-  for (const auto& child : section.children) most = std::max(most, widest(child));
-  return most;
-}
-
-TEST(Schema, FitsIntoTheReadersSets) {
-  EXPECT_LE(Schema::compiled_in().rows().size(), BlockReader::max_fields);
-  EXPECT_LE(widest(Schema::compiled_in().legacy()), BlockReader::max_fields);
+TEST(Schema, FitsIntoTheReadersSetOfNames) {
+  const auto& schema = Schema::compiled_in();
+  EXPECT_LT(schema.scoped().children.size() + schema.legacy().children.size(),
+            FieldTable::max_names);
 }
 
 TEST(Schema, FindsAFieldByItsScopedPath) {

@@ -70,8 +70,6 @@ TEST(ConfigFields, IncludeTheFlatFormOfOverrides) {
   const auto* legacy = Fields::of(*overrides).find_any(legacy_overrides);
   ASSERT_NE(legacy, nullptr);
   EXPECT_NE(Fields::of(*legacy).find("ingestion_rate_limit_bytes", Version::v3_0).row, nullptr);
-  EXPECT_EQ(legacy_overrides_type().name, "overrides.legacyConfig");
-  EXPECT_EQ(config_type().name, "app.Config");
 }
 
 TEST(ConfigFields, TakeLittleMemory) {

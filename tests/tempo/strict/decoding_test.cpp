@@ -4,43 +4,17 @@
 #include <string>
 #include <vector>
 
+#include "tempo/strict/small_table.hpp"
+
 namespace tempo_admission::tempo::decoding_test {
 namespace {
 
-TEST(Decoding, KeepsEveryFault) {
-  Effort effort(100'000'000);
-  Decoding decoding(effort);
-  for (int i = 0; i < 1500; ++i) decoding.add({});
-  EXPECT_EQ(decoding.fault_count(), 1500U);
-  EXPECT_EQ(decoding.take_faults().size(), 1500U);
-}
-
-TEST(Decoding, PutsLaterFaultsAsideAndBringsThemBack) {
-  Effort effort(100'000'000);
-  Decoding decoding(effort);
-  decoding.add({.node = {}, .path = "a"});
-  decoding.add({.node = {}, .path = "b"});
-  auto later = decoding.put_aside(1);
-  EXPECT_EQ(decoding.fault_count(), 1U);
-  ASSERT_EQ(later.size(), 1U);
-  EXPECT_EQ(later.front().path, "b");
-  decoding.bring_back(std::move(later));
-  EXPECT_EQ(decoding.take_faults().size(), 2U);
-}
-
-TEST(Decoding, TakesTooManyOpenPlacesForTheWholeFile) {
-  Effort effort(100'000'000);
-  Decoding decoding(effort);
-  for (int i = 0; i < 1500; ++i) decoding.leave_open({.node = {}, .path = "a"});
-  ASSERT_EQ(decoding.left_open().size(), Decoding::max_open + 1);
-  EXPECT_EQ(decoding.left_open().front().path, "a");
-  EXPECT_EQ(decoding.left_open().back().path, "");
-}
-
-TEST(Decoding, IsOverWhenTheEffortIsSpent) {
+TEST(Decoding, IsOverWhenTheBytesOfAScalarSpendTheEffort) {
+  const auto document = yaml::read_as_go_v2("abcdef");
+  Transcript transcript;
   Effort effort(5);
-  Decoding decoding(effort);
-  EXPECT_FALSE(decoding.step(yaml::read_as_go_v2("a").root()));
+  Decoding decoding(transcript, effort, {.for_byte = 100, .doing = "reading"});
+  EXPECT_FALSE(decoding.enter(document.root(), document.root().view()));
   EXPECT_TRUE(decoding.is_over());
 }
 
@@ -96,13 +70,6 @@ INSTANTIATE_TEST_SUITE_P(
         KindCase{GoKind::time, {"2001-01-01"}, {"x"}}, KindCase{GoKind::any, {"x"}, {}},
         KindCase{GoKind::block, {}, {"x", "1"}}, KindCase{GoKind::list, {}, {"x"}},
         KindCase{GoKind::map, {}, {"''"}}));
-
-TEST(Decoding, IsOverBeforeItsFaultsFillTheMemory) {
-  Effort effort(steps_of(100'000'000));
-  Decoding decoding(effort);
-  for (int i = 0; i < 30; ++i) decoding.add({.node = {}, .path = std::string(100'000, 'k')});
-  EXPECT_TRUE(decoding.is_over());
-}
 
 }  // namespace
 

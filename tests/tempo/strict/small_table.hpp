@@ -48,22 +48,6 @@ inline constexpr auto small_rows = std::to_array<FieldRow>({
 });
 inline constexpr FieldTable small_table(small_rows, small_types);
 
-// Every type does what its kind says.
-class KindsOnly : public TypeReaders {
- public:
-  Answer read(const GoType&, yaml::GoNode, const Path&, Decoding&) override {
-    return Answer::by_kind;
-  }
-  void check(const GoType&, yaml::GoNode, const Path&, Decoding&) override {}
-  bool read_block(StrictReader&, const FieldRow&, yaml::GoNode, const Path&) override {
-    return false;
-  }
-  [[nodiscard]] bool takes_string(const GoType&) const override { return false; }
-  [[nodiscard]] bool refuses_extension(const GoType&, std::string_view) const override {
-    return false;
-  }
-};
-
 inline std::string word_of(Fault::Kind kind) {
   constexpr std::array<std::string_view, 11> words = {
       "unknown", "duplicate", "duplicate key", "type",    "refused", "merge",
@@ -71,21 +55,33 @@ inline std::string word_of(Fault::Kind kind) {
   return std::string(words[static_cast<std::size_t>(kind)]);
 }
 
-// "type block.size 2:3", a line for each fault.
-inline std::string faults_of(std::string_view yaml, Version version = Version::v3_0) {
-  const auto document = yaml::read_as_go_v2(yaml);
-  KindsOnly types;
-  Effort effort(10'000'000);
-  Decoding decoding(effort);
-  StrictReader reader(small_table, version, types, decoding);
-  reader.read_root(small_table.root(), small_types[block], document.root());
-  std::string all;
-  for (const auto& fault : decoding.take_faults()) {
-    const auto position = fault.node.source().written_at();
-    all += word_of(fault.kind) + " " + fault.path + " " + std::to_string(position.line) + ":" +
-           std::to_string(position.column) + "\n";
+// Writes down what the reader tells it, a line for each call.
+class Transcript : public Destination {
+ public:
+  void store(const Slot& slot, yaml::GoNode /*node*/, const yaml::GoView& view) override {
+    stored += std::string(slot.row->name) + "=" + std::string(view.string) + "\n";
   }
-  return all;
+  void refuse(Fault&& fault, const Path& path) override {
+    const auto position = fault.node.source().written_at();
+    faults += word_of(fault.kind) + " " + path.text() + " " + std::to_string(position.line) + ":" +
+              std::to_string(position.column) + "\n";
+  }
+  void leave_open(const Opening& /*opening*/, const Path& /*path*/) override {}
+
+  void read(const yaml::GoDocument& document, Version version = Version::v3_0) {
+    Effort effort(10'000'000);
+    Decoding decoding(*this, effort, {.for_node = 1000, .doing = "reading"});
+    StrictReader(small_table, version, decoding).read_root(document.root());
+  }
+
+  std::string stored;  // "size=1"
+  std::string faults;  // "type block.size 2:3"
+};
+
+inline std::string faults_of(std::string_view yaml, Version version = Version::v3_0) {
+  Transcript transcript;
+  transcript.read(yaml::read_as_go_v2(yaml), version);
+  return transcript.faults;
 }
 
 }  // namespace tempo_admission::tempo

@@ -78,6 +78,47 @@ INSTANTIATE_TEST_SUITE_P(Aliases, StrictRead,
                                          ReadCase{"block: {name: &a b, size: *a}",
                                                   "type block.size 1:27\n"}));
 
+INSTANTIATE_TEST_SUITE_P(
+    Repeats, StrictRead,
+    testing::Values(
+        ReadCase{"block: {size: 1, size: x}", "duplicate block.size 1:18\ntype block.size 1:24\n"},
+        ReadCase{"block: {flags: {a: on}}\nblock: {flags: {a: on}}", "duplicate block 2:1\n"},
+        ReadCase{"<<: [{block: ~}, {block: {flags: {a: on}}}]\nblock: {flags: {a: on}}", ""}));
+
+// The same reader on what go-yaml v3 has rewritten, as the overrides file is.
+class StrictReadAfterV3 : public testing::TestWithParam<ReadCase> {};
+
+TEST_P(StrictReadAfterV3, RefusesWhatGoYamlDoes) {
+  Transcript transcript;
+  transcript.read(yaml::read_as_go(GetParam().yaml));
+  EXPECT_EQ(transcript.faults, GetParam().faults) << GetParam().yaml;
+}
+
+INSTANTIATE_TEST_SUITE_P(
+    Keys, StrictReadAfterV3,
+    testing::Values(ReadCase{"block: {flags: {1: true, 1.0: true}}",
+                             "duplicate key block.flags.1 1:26\n"},
+                    ReadCase{"block: {flags: {1: true, 0x1: true}}", ""},
+                    ReadCase{"block: {flags: {a: true, <<: {a: true}}}", ""},
+                    ReadCase{"block: {flags: {a: true, '<<': {a: true}}}",
+                             "duplicate key block.flags.a 1:17\n"},
+                    ReadCase{"block: {flags: {.nan: [x]}}", ""},
+                    ReadCase{"any: [{a: {1: x, 1.0: y}}]", "duplicate key any 1:18\n"},
+                    ReadCase{"any: {0: x, -0.0: y}", "duplicate key any 1:13\n"},
+                    ReadCase{"any: {.nan: x, .NaN: y}", ""}));
+
+TEST(StrictReader, StoresAMergeWhereItIsWritten) {
+  Transcript transcript;
+  transcript.read(yaml::read_as_go_v2("{byte: 1, <<: [{byte: 2}, {byte: 3}]}"));
+  EXPECT_EQ(transcript.stored, "byte=1\nbyte=3\nbyte=2\n");
+}
+
+TEST(StrictReader, StoresAMergeFirstOnceV3HasSortedTheKeys) {
+  Transcript transcript;
+  transcript.read(yaml::read_as_go("{byte: 1, '<<': [{byte: 2}, {byte: 3}]}"));
+  EXPECT_EQ(transcript.stored, "byte=3\nbyte=2\nbyte=1\n");
+}
+
 TEST(StrictReader, TakesTheTypeOfTheVersion) {
   EXPECT_EQ(faults_of("changed: x", Version::v2_10), "");
   EXPECT_EQ(faults_of("changed: x", Version::v3_0), "type changed 1:10\n");

@@ -88,7 +88,7 @@ INSTANTIATE_TEST_SUITE_P(
         DecodeCase{"k: {0123: x, 1e3: y, ~: z}", "{'k': {83: 'x', 1000: 'y', null: 'z'}}"},
         DecodeCase{"k: {1: a, 0x1: b}", "{'k': {1: 'b'}}"},
         DecodeCase{"k: {1: a, 1.0: b}", "{'k': {1: 'a', 1: 'b'}}"},
-        DecodeCase{"k: {.nan: a, .NaN: b}", "{'k': {.nan: 'a', .nan: 'b'}}"},
+        DecodeCase{"k: {.nan: a, .NaN: b}", "{'k': {.nan: null, .nan: null}}"},
         DecodeCase{"a: &x k\nb: {*x : 1, c: 2}", "{'a': 'k', 'b': {'k': 1, 'c': 2}}"},
         DecodeCase{"k: {\"<<\": {a: 1}}", "{'k': {<<: {'a': 1}}}"}));
 

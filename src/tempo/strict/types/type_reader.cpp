@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <array>
+#include <vector>
 
+#include "tempo/schema/tempo_fields.hpp"
 #include "tempo/strict/types/own_types.hpp"
 
 namespace tempo_admission::tempo {
@@ -49,6 +51,15 @@ const OwnType* find_own_type(std::string_view go_type) {
       rows.begin(), rows.end(), go_type,
       [](const OwnType& row, std::string_view name) { return row.go_type < name; });
   return found != rows.end() && found->go_type == go_type ? found : nullptr;
+}
+
+OwnTypes::OwnTypes() : types_(config_fields().types().data()) {
+  static const auto of_each = [] {
+    std::vector<const OwnType*> own;
+    for (const auto& type : config_fields().types()) own.push_back(find_own_type(type.name));
+    return own;
+  }();
+  own_ = of_each;
 }
 
 }  // namespace tempo_admission::tempo

@@ -1,12 +1,16 @@
-// The types of tempo.yaml that decode themselves, or check themselves once their fields are
+// The types of Tempo that decode themselves, or check themselves once their fields are
 // decoded, found by their Go name. Knows nothing of the fields that have these types, and nothing
 // of how findings are reported.
 #pragma once
 
+#include <cstddef>
+#include <functional>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
+#include "tempo/schema/field_table.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 
@@ -19,7 +23,7 @@ struct ValueFault {
   std::string hint;     // may be empty
 };
 
-// `node` is of read_as_go_v2(), and not keeps_old_value(): go-yaml v2 would not ask the type.
+// `node` is not keeps_old_value(): go-yaml v2 would not ask the type.
 // `regexes` is the budget of the file.
 using ReadOwnType = std::optional<ValueFault> (*)(yaml::GoNode node, TenantRegexes& regexes);
 
@@ -36,5 +40,21 @@ struct OwnType {
 
 // The row of a type ("*" in front is ignored); null where go-yaml decodes the type by its kind.
 [[nodiscard]] const OwnType* find_own_type(std::string_view go_type);
+
+// find_own_type() in constant time, for the types of Tempo's tables. Any thread may use it.
+class OwnTypes {
+ public:
+  OwnTypes();
+  // nullptr also for a type of another table.
+  [[nodiscard]] const OwnType* find(const GoType& type) const {
+    constexpr std::less<const GoType*> precedes;
+    if (precedes(&type, types_) || !precedes(&type, types_ + own_.size())) return nullptr;
+    return own_[static_cast<std::size_t>(&type - types_)];
+  }
+
+ private:
+  const GoType* types_;
+  std::span<const OwnType* const> own_;  // of each of them
+};
 
 }  // namespace tempo_admission::tempo

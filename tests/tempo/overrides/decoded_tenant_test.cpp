@@ -1,59 +1,15 @@
-#include "tempo/overrides/block_reader.hpp"
+#include "tempo/overrides/decoded_tenant.hpp"
 
 #include <gtest/gtest.h>
 
 #include <string>
-#include <variant>
 
 #include "tempo/judged.hpp"
 
 namespace tempo_admission::tempo {
 namespace {
 
-TEST(BlockReader, HoldsFieldsInSchemaOrder) {
-  const auto judgement = judge_overrides(
-      "overrides:\n  t:\n    global: {max_bytes_per_trace: 5}\n"
-      "    ingestion: {burst_size_bytes: 0x10, rate_limit_bytes: 15e6}\n",
-      {});
-  EXPECT_EQ(fields_of(judgement.tenants.at(0)),
-            "ingestion.rate_limit_bytes=15000000\ningestion.burst_size_bytes=16\n"
-            "global.max_bytes_per_trace=5\n");
-}
-
-TEST(BlockReader, HoldsTypedValuesWithUnits) {
-  const auto judgement = judge_overrides(
-      "overrides: {t: {ingestion: {rate_limit_bytes: 5}, compaction: {block_retention: 14d}}}", {});
-  const auto& tenant = judgement.tenants.at(0);
-  const auto* rate = tenant.field("ingestion.rate_limit_bytes");
-  ASSERT_NE(rate, nullptr);
-  EXPECT_EQ(rate->value.unit, FieldValue::Unit::bytes);
-  EXPECT_EQ(std::get<std::int64_t>(rate->value.value), 5);
-  EXPECT_EQ(rate->value.position, (Position{1, 47}));
-  const auto* retention = tenant.field("compaction.block_retention");
-  ASSERT_NE(retention, nullptr);
-  EXPECT_EQ(retention->value.unit, FieldValue::Unit::duration);
-  EXPECT_EQ(std::get<std::int64_t>(retention->value.value), 14LL * 24 * 3600 * 1'000'000'000);
-  EXPECT_EQ(retention->value.text, "14d");
-}
-
-TEST(BlockReader, HoldsMapsByTheirKeysAndEachEntry) {
-  const auto judgement =
-      judge_overrides("overrides: {t: {cost_attribution: {dimensions: {b: x, a.b: y}}}}", {});
-  EXPECT_EQ(fields_of(judgement.tenants.at(0)),
-            "cost_attribution.dimensions=b,a.b\ncost_attribution.dimensions.b=x\n"
-            "cost_attribution.dimensions.a.b=y\n");
-}
-
-TEST(BlockReader, RedactsHeaders) {
-  const auto judgement = judge_overrides(
-      "overrides: {t: {metrics_generator: {remote_write_headers: {A: sesame}}}}", {});
-  const auto* header = judgement.tenants.at(0).field("metrics_generator.remote_write_headers.A");
-  ASSERT_NE(header, nullptr);
-  EXPECT_TRUE(header->value.secret);
-  EXPECT_EQ(header->value.text, "<redacted>");
-}
-
-TEST(BlockReader, DoesNotHoldWhatIsNull) {
+TEST(DecodedTenant, DoesNotHoldWhatIsNull) {
   EXPECT_EQ(judge_overrides("overrides: {t: {global: {max_bytes_per_trace: ~}}}", {})
                 .tenants.at(0)
                 .fields.size(),
@@ -157,7 +113,7 @@ INSTANTIATE_TEST_SUITE_P(
     [](const auto& instance) { return "Number" + std::to_string(instance.index); });
 
 // Since 3.0 unknown keys are collected in an inline map, which each merge starts anew.
-TEST(BlockReader, ReadsWhatAQuotedMergeTakesOutOfTheInlineMapAndNoMore) {
+TEST(DecodedTenant, ReadsWhatAQuotedMergeTakesOutOfTheInlineMapAndNoMore) {
   const auto accepts = [](std::string_view block, Version version) {
     OverridesSettings settings;
     settings.version = version;
@@ -170,7 +126,7 @@ TEST(BlockReader, ReadsWhatAQuotedMergeTakesOutOfTheInlineMapAndNoMore) {
   EXPECT_EQ(accepts("{'-x': {0: a, -0.0: b}, '<<': {}}", Version::v3_0), false);
 }
 
-TEST(BlockReader, HoldsTheWholeOfAMergedMap) {
+TEST(DecodedTenant, HoldsTheWholeOfAMergedMap) {
   const auto judgement = judge_overrides(
       "overrides: {t: {cost_attribution: {dimensions: {a: x}}, "
       "'<<': {cost_attribution: {dimensions: {b: y}}}}}",

@@ -1,0 +1,142 @@
+#include "tempo/overrides/decoded_file.hpp"
+
+#include <algorithm>
+#include <array>
+#include <string>
+#include <string_view>
+
+#include "tempo/findings/messages.hpp"
+#include "tempo/overrides/tenant_faults.hpp"
+#include "tempo/schema/entry_cursor.hpp"
+#include "tempo/schema/field_value.hpp"
+#include "tempo/schema/schema.hpp"
+#include "tempo/schema/tempo_fields.hpp"
+#include "tempo/strict/strict_reader.hpp"
+#include "tempo_admission/base/nearest_name.hpp"
+#include "tempo_admission/tempo/config_contents.hpp"
+#include "tempo_admission/tempo/secret.hpp"
+#include "tempo_admission/yaml/findings.hpp"
+
+namespace tempo_admission::tempo {
+namespace {
+
+using yaml::GoNode;
+using yaml::NodeKind;
+
+constexpr std::string_view root_key = "overrides";
+
+// Instructions per node of a tenant: its field, rules and finding; measured with callgrind, rounded
+// up.
+constexpr std::uint64_t for_tenant_node = 900;
+constexpr std::uint64_t for_tenant = 4000;
+
+std::string root_hint(std::string_view name, GoNode value) {
+  constexpr std::array<std::string_view, 1> known = {root_key};
+  const auto& schema = Schema::compiled_in();
+  if (name == "defaults")
+    return "set defaults in tempo.yaml under overrides:, or write \"*\" under overrides: here, for "
+           "all tenants that are not listed";
+  if (schema.scoped().child(name) != nullptr || schema.legacy().child(name) != nullptr)
+    return "put it under a tenant: overrides: {\"team-a\": {" + std::string(name) + ": ...}}";
+  if (const auto nearest = nearest_name(name, known))
+    return "did you mean '" + std::string(*nearest) + "'?";
+  if (is_config_section(name)) return "this looks like a tempo.yaml: use check --config";
+  return value.kind() == NodeKind::mapping ? "if it is a tenant, put it under overrides:"
+                                           : "the only key of this file is overrides:";
+}
+
+// For a misspelled "overrides" alone: beside another one it would be a duplicate.
+std::optional<yaml::ScalarFix> root_fix(GoNode root, GoNode key, GoNode value) {
+  constexpr std::array<std::string_view, 1> known = {root_key};
+  if (root.size() != 1 || value.kind() != NodeKind::mapping) return std::nullopt;
+  if (!nearest_name(key.as_string(), known)) return std::nullopt;
+  return yaml::ScalarFix{std::string(key.source().text()), std::string(root_key)};
+}
+
+void refuse_root_key(GoNode root, GoNode key, GoNode value, Report& report) {
+  report.add(code::unknown_field, position_of(key), Path{.name = key.as_string()}, [&] {
+    return Message{"unknown key " + quoted(key.as_string()) + " next to overrides",
+                   root_hint(key.as_string(), value), root_fix(root, key, value)};
+  });
+}
+
+std::string found_instead_of_tenants(GoNode found) {
+  if (found.kind() == NodeKind::sequence) return "a list";
+  const auto text = found.as_string();
+  return is_plain_value(text) ? quoted(text) : "a string";
+}
+
+void refuse_tenants(GoNode tenants, Report& report) {
+  report.add(code::wrong_type, position_of(tenants), Path{.name = root_key}, [&] {
+    return Message{
+        "overrides must be a mapping of tenants, not " + found_instead_of_tenants(tenants),
+        "for example overrides: {\"team-a\": {ingestion: {rate_limit_bytes: 15000000}}}"};
+  });
+}
+
+// True if a key of the tenant exists in the first format only.
+bool has_key_of(const FieldSpec& format, const FieldSpec& other, GoNode tenant, Version version) {
+  if (tenant.kind() != NodeKind::mapping) return false;
+  EntryCursor entries(tenant);
+  while (const auto* entry = entries.next()) {
+    const auto* const spec = format.child(entry->key.as_string());
+    if (spec != nullptr && spec->known_to(version) && other.child(spec->name) == nullptr)
+      return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+DecodedFile::DecodedFile(GoNode root, const OverridesSettings& settings, Report& report)
+    : settings_(settings), report_(report), root_(root) {
+  Decoding decoding(*this, *settings.yaml.effort, tenants_tariff);
+  StrictReader(overrides_fields(), settings.version, decoding).read_root(root);
+  is_cut_short_ = decoding.is_over();
+}
+
+FileFormat DecodedFile::format() {
+  if (format_) return *format_;
+  const auto has_any = [&](const FieldSpec& format, const FieldSpec& other) {
+    return std::ranges::any_of(tenants_, [&](const RawTenant& tenant) {
+      return has_key_of(format, other, tenant.block, settings_.version);
+    });
+  };
+  const auto& schema = Schema::compiled_in();
+  if (!has_any(schema.legacy(), schema.scoped())) return format_.emplace(FileFormat::scoped);
+  return format_.emplace(has_any(schema.scoped(), schema.legacy()) ? FileFormat::mixed
+                                                                   : FileFormat::legacy);
+}
+
+void DecodedFile::store(const Slot& slot, GoNode node, const yaml::GoView& view) {
+  if (slot.of == Slot::Of::entry)
+    return tenants_.push_back({slot.owner, node, view.is_null, view.is_marked});
+  while (view.is_null && emptied_ < tenants_.size()) tenants_[emptied_++].is_emptied = true;
+  if (node.kind() != NodeKind::mapping) return;
+  Effort& effort = *settings_.yaml.effort;
+  if (!effort.spend(steps_of(node.weight() * for_tenant_node + node.size() * for_tenant),
+                    tenants_tariff.doing))
+    return report_.add(yaml::too_costly(effort, position_of(node)));
+  if (tenants_.empty()) tenants_.reserve(node.size());
+}
+
+void DecodedFile::refuse(Fault&& fault, const Path& path) {
+  switch (fault.kind) {
+    case Fault::Kind::unknown_field:
+      if (has_env_reference(fault.value)) return leave_open({.node = fault.value}, path);
+      return refuse_root_key(root_, fault.node, fault.value, report_);
+    case Fault::Kind::wrong_type:
+      return refuse_tenants(fault.node, report_);
+    case Fault::Kind::duplicate_key:
+      tenants_.back().is_duplicate = true;
+      return;
+    default:
+      return refuse_structure(report_, fault, path);
+  }
+}
+
+void DecodedFile::leave_open(const Opening& /*opening*/, const Path& /*path*/) {
+  hides_tenants_ = true;
+}
+
+}  // namespace tempo_admission::tempo

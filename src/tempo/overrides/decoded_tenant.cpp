@@ -1,0 +1,166 @@
+#include "tempo/overrides/decoded_tenant.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <variant>
+
+#include "tempo/schema/field_value.hpp"
+#include "tempo/schema/tempo_fields.hpp"
+
+namespace tempo_admission::tempo {
+
+using yaml::GoNode;
+using yaml::NodeKind;
+
+namespace {
+
+// Instructions. A short anchor can bring a long string to every tenant, which copies it and
+// searches it for credentials.
+constexpr std::uint64_t for_kept_byte = 100;
+constexpr std::size_t paid_key_bytes = 16;        // by the price of a node
+constexpr std::uint64_t for_worded_fault = 3000;  // by a type that reads itself
+
+bool has_entries(const FieldSpec& spec) {
+  return spec.type == FieldType::section || spec.type == FieldType::sections || is_map(spec.type);
+}
+
+}  // namespace
+
+DecodedTenant::DecodedTenant(const OverridesSettings& settings, DecodedFile& file, Report& report)
+    : settings_(settings),
+      file_(file),
+      report_(report),
+      faults_(settings, report),
+      decoding_(*this, *settings.yaml.effort, tenants_tariff),
+      reader_(overrides_fields(), settings.version, decoding_) {}
+
+void DecodedTenant::decode(const RawTenant& raw, const Path& path, Tenant& tenant) {
+  tenant_ = &tenant;
+  is_emptied_ = raw.is_emptied;
+  values_.clear();
+  flat_key_ = {};
+  if (!raw.is_marked)
+    reader_.read_raw(*overrides_fields().root().first(), raw.block, path);
+  else if (charge_strings(raw.block))
+    tenant.placeholders.push_back(placeholder({}, raw.block));
+}
+
+bool DecodedTenant::mentions(const FieldSpec& spec) const {
+  return std::ranges::any_of(values_,
+                             [&](const auto& value) { return value.spec->order == spec.order; });
+}
+
+void DecodedTenant::store(const Slot& slot, GoNode node, const yaml::GoView& view) {
+  const FieldSpec* const spec = schema_.of(*slot.row);
+  if (spec == nullptr) return;  // only an extension knows its fields
+  report_.note_field(spec->differs_between_versions);
+  if (!slot.is_in_collection) store_field(*spec, slot, node, view);
+  if (slot.of == Slot::Of::field) refused_list_ = {};
+  // A reference among the scalars of a list or a map is a part of its value.
+  if (view.is_marked && (slot.of == Slot::Of::field || spec->type == FieldType::sections))
+    tenant_->placeholders.push_back(placeholder(spec->path, node));
+}
+
+inline void DecodedTenant::store_field(const FieldSpec& spec, const Slot& slot, GoNode node,
+                                       const yaml::GoView& view) {
+  if (spec.is_flat && !flat_key_) flat_key_ = slot.owner;
+  if (has_entries(spec) || view.is_null)
+    tenant_->written_keys.push_back(
+        {spec.path, position_of(has_entries(spec) ? slot.owner : node)});
+  if (view.is_null) {
+    std::erase_if(values_, [&](const WrittenValue& value) { return slot.row->holds(*value.row); });
+    return;
+  }
+  if (view.size > 0 && !decoding_.charge(view.size * for_kept_byte)) return;
+  if (spec.type != FieldType::section && (node.kind() == NodeKind::scalar || charge_strings(node)))
+    keep(spec, *slot.row, node);
+}
+
+inline void DecodedTenant::keep(const FieldSpec& spec, const FieldRow& row, GoNode node) {
+  if (values_.empty() || values_.back().spec->order < spec.order)
+    return values_.push_back({&spec, &row, node});
+  const auto kept = std::ranges::lower_bound(values_, spec.order, {},
+                                             [](const auto& value) { return value.spec->order; });
+  if (kept->spec->order != spec.order) {
+    values_.insert(kept, {&spec, &row, node});
+    return;
+  }
+  if (is_map(spec.type) && kept->node.kind() == NodeKind::mapping) {
+    if (node.kind() != NodeKind::mapping) return;
+    kept->before.push_back(kept->node);
+  }
+  *kept = {&spec, &row, node, std::move(kept->before)};
+}
+
+void DecodedTenant::refuse(Fault&& fault, const Path& path) {
+  const FieldSpec* const spec = fault.slot.row == nullptr ? nullptr : schema_.of(*fault.slot.row);
+  if (spec != nullptr && fault.kind == Fault::Kind::wrong_type)
+    return refuse_value(*spec, fault, path);
+  if (spec != nullptr && fault.kind == Fault::Kind::unknown_field)
+    return faults_.refuse_name(*spec, file_.is_flat() ? Format::legacy : Format::scoped, fault,
+                               path);
+  // A map that is written twice is one mistake: its entries are not compared with their copies.
+  if (fault.kind == Fault::Kind::duplicate_field)
+    std::erase_if(values_, [&](const WrittenValue& value) {
+      return is_map(value.spec->type) && fault.slot.row->holds(*value.row);
+    });
+  refuse_structure(report_, fault, path);
+}
+
+void DecodedTenant::refuse_value(const FieldSpec& spec, const Fault& fault, const Path& path) {
+  if (!fault.message.empty() && !decoding_.charge(for_worded_fault)) return;
+  const Slot& slot = fault.slot;
+  const bool is_of_scalars = slot.of == Slot::Of::item && spec.type != FieldType::sections;
+  if (is_of_scalars && std::exchange(refused_list_, slot.owner) == slot.owner) return;
+  faults_.refuse_value(spec, fault, path);
+  if (spec.path.empty() || spec.path.find('[') != std::string_view::npos) return;
+  if (slot.of == Slot::Of::entry)
+    tenant_->unread_fields.push_back(std::string(spec.path) + "." + std::string(path.name));
+  else if (slot.of == Slot::Of::field || is_of_scalars)
+    tenant_->unread_fields.emplace_back(spec.path);
+}
+
+// What a marked key brings is a part of what is unknown: with another value, it is another change.
+void DecodedTenant::leave_open(const Opening& opening, const Path& /*path*/) {
+  constexpr std::uint64_t for_shown_node = 1000;  // instructions
+  if (!opening.value || !decoding_.charge(opening.value.weight() * for_shown_node)) return;
+  if (!charge_strings(opening.node) || !charge_strings(opening.value)) return;
+  Field field = placeholder(schema_.of(*opening.block)->path, opening.node);
+  std::get<std::string>(field.value.value) += ": " + flow_text(opening.value);
+  tenant_->placeholders.push_back(std::move(field));
+}
+
+// Tempo looks at the inline map once the whole file is decoded.
+bool DecodedTenant::take_extension(const GoType& /*block*/, std::string_view key) {
+  const auto& known = settings_.extensions;
+  if (std::ranges::find(known, key) == known.end()) return is_emptied_;
+  tenant_->unread_fields.emplace_back(key);
+  return true;
+}
+
+// At any depth. The walk itself was paid for with the tenants.
+bool DecodedTenant::charge_strings(GoNode value) {
+  std::uint64_t bytes = 0;
+  std::vector<GoNode> open;
+  const auto visit = [&](GoNode node) {
+    if (node.kind() == NodeKind::scalar)
+      bytes += node.as_string().size();
+    else
+      open.push_back(node);
+  };
+  for (visit(value); !open.empty();) {
+    const GoNode node = open.back();
+    open.pop_back();
+    const bool is_mapping = node.kind() == NodeKind::mapping;
+    for (std::size_t i = 0, size = node.size(); i < size; ++i) {
+      const auto entry = is_mapping ? node.entry(i) : yaml::GoEntry{{}, node.item(i)};
+      if (is_mapping && entry.key.as_string().size() > paid_key_bytes) visit(entry.key);
+      visit(entry.value);
+    }
+  }
+  return decoding_.charge(bytes * for_kept_byte);
+}
+
+}  // namespace tempo_admission::tempo
