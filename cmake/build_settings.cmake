@@ -9,6 +9,7 @@ set(TEMPO_ADMISSION_SANITIZE "" CACHE STRING "address;undefined | thread | empty
 option(TEMPO_ADMISSION_WERROR "Warnings are errors (the CI presets)" OFF)
 option(TEMPO_ADMISSION_UNITY "Compile the sources of a room in batches: the headers once for each" ON)
 option(TEMPO_ADMISSION_PCH "Read the standard library's headers, and those of the tests, once for all sources (GCC)" ON)
+option(TEMPO_ADMISSION_ISOLATE_TESTS "A process for each unit test, not for each room: three times as slow" ON)
 option(TEMPO_ADMISSION_CCACHE "Compile through ccache where it is installed" ON)
 
 if(TEMPO_ADMISSION_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
@@ -76,10 +77,9 @@ elseif(CMAKE_BUILD_TYPE MATCHES "Rel")
   target_link_options(build_settings INTERFACE -Wl,--build-id=sha1)
 endif()
 
-# For tests, besides build_settings. -O2 takes longer than the test runs. At -O0 the linker takes the tests' unoptimized
-# copies of the standard library's templates for the rooms as well.
+# For tests, besides build_settings. Optimizing a test takes longer than running it.
 add_library(test_settings INTERFACE)
-target_compile_options(test_settings INTERFACE $<$<CONFIG:Release>:-Og>)
+target_compile_options(test_settings INTERFACE $<$<CONFIG:Release>:-O0>)
 
 if(TEMPO_ADMISSION_FUZZ)
   if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang")

@@ -5,9 +5,10 @@ endif()
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 # The one source that knows where the checkout lies: the others compile to the same bytes everywhere, which ccache needs.
-# Beside it the readers of what was recorded.
+# Beside it the readers of what was recorded: optimized, and with them the JSON parser of all tests.
 add_library(test_data STATIC cases.cpp recorded_reviews.cpp recorded_text.cpp test_data.cpp)
-target_link_libraries(test_data PRIVATE build_settings test_settings nlohmann_json::nlohmann_json PkgConfig::zlib)
+target_link_libraries(test_data PRIVATE build_settings nlohmann_json::nlohmann_json PkgConfig::zlib)
+compile_in_batches(test_data 40)
 set_source_files_properties(test_data.cpp PROPERTIES COMPILE_DEFINITIONS
   "TEMPO_ADMISSION_TEST_DATA=\"${CMAKE_CURRENT_SOURCE_DIR}\"")
 

@@ -6,6 +6,8 @@ add_room(app
     check/checker.cpp
     check/closeness.cpp
     check/config_file.cpp
+    check/creation.cpp
+    check/entry.cpp
     check/excerpt.cpp
     check/helm_values.cpp
     check/joined_files.cpp
@@ -13,19 +15,12 @@ add_room(app
     check/manifests.cpp
     check/overrides_file.cpp
     check/release.cpp
-    check/entry.cpp
-    check/creation.cpp
     check/scraped_twice.cpp
     check/shown_lines.cpp
     check/strings_only.cpp
     check/tempo_processes.cpp
     check/text_check.cpp
-    check_command.cpp
-    endpoints/endpoint_table.cpp
-    endpoints/endpoints.cpp
-    explain/explain_command.cpp
-    explain/finding_index.cpp
-    explain/finding_page.cpp
+    check/unfinished_fixes.cpp
     files/file_groups.cpp
     files/file_search.cpp
     files/input_groups.cpp
@@ -36,7 +31,28 @@ add_room(app
     fix/fix_files.cpp
     fix/line_diff.cpp
     fix/replace_file.cpp
+    fix/upgrade_plan.cpp
     input_file.cpp
+    report/report.cpp
+    report/text_report.cpp
+    serve/admission_endpoint.cpp
+    serve/decision_log.cpp
+    serve/json_line.cpp
+    serve/log.cpp
+    serve/worker_metrics.cpp
+    terminal_text.cpp
+  COLD
+    check_command.cpp
+    command_line.cpp
+    endpoints/endpoint_table.cpp
+    endpoints/endpoints.cpp
+    explain/explain_command.cpp
+    explain/finding_index.cpp
+    explain/finding_page.cpp
+    flag_values.cpp
+    health_command.cpp
+    manual/completion.cpp
+    manual/man_page.cpp
     output.cpp
     policy_command.cpp
     policy_source.cpp
@@ -45,40 +61,24 @@ add_room(app
     report/json_report.cpp
     report/junit_report.cpp
     report/markdown_report.cpp
-    report/report.cpp
     report/sarif_report.cpp
-    report/text_report.cpp
     report/upgrade_report.cpp
     run.cpp
     schema/json_schema.cpp
-    serve/admission_endpoint.cpp
     serve/configuration.cpp
     serve/control_loop.cpp
-    serve/decision_log.cpp
-    serve/json_line.cpp
-    serve/log.cpp
     serve/metric_family.cpp
     serve/metrics.cpp
     serve/registration_check.cpp
     serve/reloader.cpp
+    serve/serve_command.cpp
     serve/server_events.cpp
-    serve/worker_metrics.cpp
     signals.cpp
-    terminal_text.cpp
     webhooks/configuration_json.cpp
     webhooks/registered_webhooks.cpp
     webhooks/webhooks_command.cpp
     webhooks/yaml_text.cpp
-    check/unfinished_fixes.cpp
-    fix/upgrade_plan.cpp
-    # These include CLI11: in one batch, it is compiled once.
-    command_line.cpp
-    flag_values.cpp
-    health_command.cpp
-    manual/completion.cpp
-    manual/man_page.cpp
-    serve/serve_command.cpp
   PUBLIC policy server helm
   PRIVATE CLI11::CLI11 nlohmann_json::nlohmann_json spdlog::spdlog prometheus-cpp::core
           OpenSSL::Crypto)
-target_include_directories(app PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated)
+target_include_directories(app_cold PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated)

@@ -18,6 +18,7 @@ class SignalsDeathTest : public testing::Test {
 
 TEST_F(SignalsDeathTest, OneEndsACommand) {
   const auto end = [](int signal) {
+    std::signal(signal, SIG_DFL);  // a shell has its background jobs ignore SIGINT
     end_on_signals();
     std::raise(signal);
     ::_exit(0);

@@ -22,8 +22,10 @@ ALLOWED = Path(__file__).with_name("mirror.toml")
 
 def has_logic(path, text):
     """True for every .cpp, and for a header with a function that decides something; one without a branch is data."""
+    if path.suffix == ".cpp":
+        return True
     functions = lizard.analyze_file.analyze_source_code(str(path), text).function_list
-    return path.suffix == ".cpp" or any(function.cyclomatic_complexity > 1 for function in functions)
+    return any(function.cyclomatic_complexity > 1 for function in functions)
 
 
 def subject_of(path):

@@ -81,6 +81,6 @@ set_tests_properties(policy_schema PROPERTIES ENVIRONMENT PYTHONDONTWRITEBYTECOD
 # A second opinion on references to environment variables: what a rule allows, it allows whatever they become.
 add_executable(env_judge env_judge_main.cpp)
 target_include_directories(env_judge PRIVATE ${PROJECT_SOURCE_DIR}/tests)
-target_link_libraries(env_judge PRIVATE policy build_settings test_settings nlohmann_json::nlohmann_json)
+target_link_libraries(env_judge PRIVATE policy build_settings nlohmann_json::nlohmann_json)
 add_test(NAME go_env_rules COMMAND ${PROJECT_SOURCE_DIR}/tests/go_yaml/run.sh rules $<TARGET_FILE:env_judge> 4000)
 set_tests_properties(go_env_rules PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900)

@@ -9,6 +9,8 @@
 
 namespace tempo_admission {
 
+inline constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
+
 // One decoded character, or one byte that is not valid UTF-8.
 struct CodePoint {
   char32_t value = 0;

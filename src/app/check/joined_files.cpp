@@ -6,11 +6,10 @@
 #include <utility>
 
 #include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/base/utf8.hpp"
 
 namespace tempo_admission::app {
 namespace {
-
-constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
 
 void shift(Edit& edit, std::uint32_t lines) {
   edit.begin.line -= lines;

@@ -4,12 +4,12 @@
 #include <array>
 
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/utf8.hpp"
 
 namespace tempo_admission::yaml {
 namespace {
 
 constexpr std::string_view blanks = " \t";
-constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
 constexpr std::string_view hidden_byte_order_mark = "\xEF\xBB\xBE";  // U+FEFE, which is unassigned
 
 // How many bytes go-yaml looks ahead for the next comment line.

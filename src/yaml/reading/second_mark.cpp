@@ -19,7 +19,7 @@ constexpr std::size_t nowhere = std::string_view::npos;
 // What is left of go-yaml's first buffer after the first mark.
 constexpr std::string_view mark = "\xEF\xBB\xBF";
 constexpr std::size_t buffer_bytes = 512 - mark.size();
-constexpr std::string_view blanks = "    ";
+constexpr std::string_view padding = "    ";
 
 constexpr std::uint64_t for_byte = 300;  // instructions, to scan it once
 
@@ -123,7 +123,7 @@ std::optional<std::size_t> skip_first_columns(std::string& text, Effort& effort)
     const auto* end =
         std::find_if_not(text.data() + done + 1, text.data() + text.size(), is_inside);
     const auto width = static_cast<std::size_t>(end - text.data()) - done;
-    text.replace(done, width, width == mark.size() ? mark : blanks.substr(0, width));
+    text.replace(done, width, width == mark.size() ? mark : padding.substr(0, width));
     if (follows_scalar(text, done)) return done;
   }
   return std::nullopt;
