@@ -7,6 +7,7 @@
 #include <variant>
 
 #include "helm/texts.hpp"
+#include "tempo_admission/base/go_flag.hpp"
 
 namespace tempo_admission::helm {
 namespace {
@@ -14,13 +15,7 @@ namespace {
 using yaml::find_member;
 using yaml::Value;
 
-// What an argument sets -config.expand-env to, as Go reads it; nullopt if it is another flag.
-std::optional<bool> expansion_by(std::string_view argument) {
-  constexpr std::array<std::string_view, 7> on{"", "=1", "=t", "=T", "=true", "=TRUE", "=True"};
-  const auto name = argument.substr(0, argument.find('='));
-  if (name != "-config.expand-env" && name != "--config.expand-env") return std::nullopt;
-  return std::ranges::find(on, argument.substr(name.size())) != on.end();
-}
+constexpr std::string_view expand_env_flag = "config.expand-env";
 
 // The chart `tempo` writes "-KEY=VALUE", or only "-KEY" for an empty value, and that includes
 // false.
@@ -34,9 +29,9 @@ std::optional<bool> expansion_in(const Value* arguments) {
   std::optional<bool> last;
   if (arguments == nullptr) return last;
   for (const Value& item : arguments->items)
-    if (const auto expands = expansion_by(text_at(item, ""))) last = expands;
+    if (const auto expands = go_bool_flag(text_at(item, ""), expand_env_flag)) last = expands;
   for (const yaml::Member& member : arguments->members)
-    if (const auto expands = expansion_by(argument_of(member))) last = expands;
+    if (const auto expands = go_bool_flag(argument_of(member), expand_env_flag)) last = expands;
   return last;
 }
 

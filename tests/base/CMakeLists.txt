@@ -15,4 +15,5 @@ add_room_test(base
     ascii_test.cpp
     diagnostic_test.cpp
     utf8_test.cpp
-    words_test.cpp)
+    words_test.cpp
+    go_flag_test.cpp)

@@ -1,12 +1,12 @@
 #include "app/check/tempo_processes.hpp"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <string_view>
 #include <utility>
 
 #include "app/check/closeness.hpp"
+#include "tempo_admission/base/go_flag.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::app {
@@ -30,19 +30,6 @@ std::string release_of(const kube::Object& object) {
   return std::string(name) + '/' + std::string(instance);
 }
 
-// "-target" of "-target=all", "--target=all" and "--target"; empty if it is not a flag.
-std::string_view flag_name(std::string_view argument) {
-  if (!argument.starts_with('-')) return {};
-  argument.remove_prefix(argument.starts_with("--") ? 2 : 1);
-  return argument.substr(0, argument.find('='));
-}
-
-// Go's strconv.ParseBool, for what it takes as true.
-bool is_true(std::string_view text) {
-  constexpr std::array<std::string_view, 6> words = {"1", "t", "T", "true", "TRUE", "True"};
-  return std::find(words.begin(), words.end(), text) != words.end();
-}
-
 // The arguments of a process, read as Go's flag package does. Kubernetes runs `command`, then
 // `args`.
 class Arguments {
@@ -55,7 +42,7 @@ class Arguments {
   // The last value, in the same argument or the next one; empty if it is not set.
   [[nodiscard]] std::string_view text(std::string_view name) const {
     for (std::size_t i = all_.size(); i-- > 0;) {
-      if (flag_name(all_[i]) != name) continue;
+      if (go_flag_name(all_[i]) != name) continue;
       const auto equals = all_[i].find('=');
       if (equals != std::string_view::npos) return all_[i].substr(equals + 1);
       return i + 1 < all_.size() ? all_[i + 1] : std::string_view();
@@ -65,11 +52,9 @@ class Arguments {
 
   // A flag without a value is true; the next argument never is its value.
   [[nodiscard]] bool flag(std::string_view name) const {
-    const auto last = std::find_if(all_.rbegin(), all_.rend(),
-                                   [&](auto argument) { return flag_name(argument) == name; });
-    if (last == all_.rend()) return false;
-    const auto equals = last->find('=');
-    return equals == std::string_view::npos || is_true(last->substr(equals + 1));
+    bool last = false;
+    for (const auto argument : all_) last = go_bool_flag(argument, name).value_or(last);
+    return last;
   }
 
  private:
