@@ -246,18 +246,20 @@ void Search::note_config(const Value& values, const Context& context) {
   const bool is_own_root = context.is_root && context.chart.name.empty();
   if (config == values.members.end() || !is_own_root) return;
   if (std::get<std::string>(config->value.scalar).find(':') == std::string::npos) return;
-  unread_.push_back({.path = context.path + config->key,
-                     .position = texts_.place(config->written, config->value.text),
-                     .reason = "nothing says that it is Tempo's; name the chart with --chart",
-                     .is_secret = context.is_secret});
+  note_unclaimed(*config, "name the chart with --chart", context);
 }
 
 // A typo can hide the one setting that would show them to be Tempo's.
 void Search::note_overrides(const Member& overrides, const Context& context) {
   if (!context.is_root || !context.is_chart_unknown || is_below_other_database(context)) return;
-  unread_.push_back({.path = context.path + overrides.key,
-                     .position = texts_.place(overrides.written, overrides.value.text),
-                     .reason = "nothing says that it is Tempo's; check what helm template prints",
+  note_unclaimed(overrides, "check what helm template prints", context);
+}
+
+void Search::note_unclaimed(const Member& member, const std::string& advice,
+                            const Context& context) {
+  unread_.push_back({.path = context.path + member.key,
+                     .position = texts_.place(member.written, member.value.text),
+                     .reason = "nothing says that it is Tempo's; " + advice,
                      .is_secret = context.is_secret});
 }
 

@@ -80,6 +80,8 @@ class Search {
   void note_unread(const yaml::Value& string, const Context& context, Diagnostic why);
   void note_overrides(const yaml::Member& overrides, const Context& context);
   void note_config(const yaml::Value& values, const Context& context);
+  void note_unclaimed(const yaml::Member& member, const std::string& advice,
+                      const Context& context);
 
   Texts& texts_;
   ChartReference chart_;

@@ -43,6 +43,11 @@ ReportedFinding reported(Diagnostic diagnostic, policy::Mode mode, Excerpts& exc
 
 }  // namespace
 
+bool has_denial(const CheckResult& result) {
+  return std::ranges::any_of(
+      result.findings, [](const ReportedFinding& found) { return policy::denies(found.finding); });
+}
+
 CheckResult check_config(const CheckCommand& command, const std::string& text,
                          const LineIndex& lines) {
   const auto settings = settings_of(command);
@@ -65,8 +70,7 @@ CheckResult check_config(const CheckCommand& command, const std::string& text,
   Excerpts excerpts(lines);
   for (Diagnostic& diagnostic : judgement.diagnostics)
     result.findings.push_back(reported(std::move(diagnostic), mode, excerpts));
-  result.allowed = std::ranges::none_of(
-      result.findings, [](const ReportedFinding& found) { return policy::denies(found.finding); });
+  result.allowed = !has_denial(result);
   return result;
 }
 

@@ -13,4 +13,7 @@ namespace tempo_admission::app {
 [[nodiscard]] CheckResult check_config(const CheckCommand& command, const std::string& text,
                                        const LineIndex& lines);
 
+// True if one of the findings denies the object.
+[[nodiscard]] bool has_denial(const CheckResult& result);
+
 }  // namespace tempo_admission::app

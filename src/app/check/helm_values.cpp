@@ -124,8 +124,7 @@ CheckResult check_part(CheckCommand command, std::string_view installed, const T
   }
   auto result = version ? check_part_for(command, *version, file, lines)
                         : check_part_for_any(command, file, lines);
-  result.allowed = std::ranges::none_of(
-      result.findings, [](const ReportedFinding& found) { return policy::denies(found.finding); });
+  result.allowed = !has_denial(result);
   return result;
 }
 

@@ -201,11 +201,14 @@ std::vector<FatalField> fatal_pairs(const Tenant& tenant, Version version) {
 
 }  // namespace
 
-std::vector<std::string_view> fatal_paths() {
-  std::vector paths = {histogram_mode, trace_id_label, classic_buckets[0], classic_buckets[1]};
-  for (const auto& row : fatal_values)
-    if (std::ranges::find(paths, row.path) == paths.end()) paths.push_back(row.path);
-  return paths;
+const std::vector<std::string_view>& fatal_paths() {
+  static const auto all = [] {
+    std::vector paths = {histogram_mode, trace_id_label, classic_buckets[0], classic_buckets[1]};
+    for (const auto& row : fatal_values)
+      if (std::ranges::find(paths, row.path) == paths.end()) paths.push_back(row.path);
+    return paths;
+  }();
+  return all;
 }
 
 std::vector<FatalField> fatal_fields(const Tenant& tenant, Version version) {

@@ -16,7 +16,7 @@ struct FatalField {
 };
 
 // The scoped paths of all fields that fatal_fields() looks at, each once.
-[[nodiscard]] std::vector<std::string_view> fatal_paths();
+[[nodiscard]] const std::vector<std::string_view>& fatal_paths();
 
 // The fields that are fatal, alone or in combination.
 [[nodiscard]] std::vector<FatalField> fatal_fields(const Tenant& tenant, Version version);
