@@ -71,6 +71,7 @@ std::optional<std::string_view> nearest_name(std::string_view written,
 }
 
 bool is_one_slip(std::string_view a, std::string_view b) {
+  if (std::max(a.size(), b.size()) > std::min(a.size(), b.size()) + 1) return false;
   const auto same = [](char x, char y) { return to_lower(x) == to_lower(y); };
   while (!a.empty() && !b.empty() && same(a.front(), b.front())) {
     a.remove_prefix(1);
@@ -80,7 +81,7 @@ bool is_one_slip(std::string_view a, std::string_view b) {
     a.remove_suffix(1);
     b.remove_suffix(1);
   }
-  if (a.size() <= 1 && b.size() <= 1) return true;
+  if (std::max(a.size(), b.size()) <= 1) return true;
   return a.size() == 2 && b.size() == 2 && same(a[0], b[1]) && same(a[1], b[0]);
 }
 

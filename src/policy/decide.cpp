@@ -37,6 +37,7 @@ constexpr std::size_t max_searched_bytes = 4096;
 
 // A word that was cut may be a part of a credential, which nothing would recognize.
 void redact(std::string& text) {
+  if (text.empty()) return;
   const bool is_cut = text.size() > max_searched_bytes;
   if (is_cut) text.resize(text.find_last_of(" \n", max_searched_bytes) + 1);
   text = tempo::without_credentials(text);

@@ -6,6 +6,8 @@
 #include <string>
 #include <utility>
 
+#include "tempo_admission/base/ascii.hpp"
+
 namespace tempo_admission::yaml {
 namespace {
 
@@ -15,6 +17,11 @@ std::uint32_t indent_of(std::string_view line) {
   return static_cast<std::uint32_t>(std::min(line.find_first_not_of(' '), line.size()));
 }
 
+bool is_key_syntax(char c) {
+  constexpr std::string_view signs = " {}[]&*!|>\"'#";
+  return !is_letter_or_digit(c) && signs.find(c) != signs.npos;
+}
+
 // The bytes of the key that a line starts with, quotes included; 0 if it is not simple.
 std::size_t key_bytes(std::string_view content) {
   if (content.starts_with('"') || content.starts_with('\'')) {
@@ -22,7 +29,8 @@ std::size_t key_bytes(std::string_view content) {
     return end == content.npos || !content.substr(end + 1).starts_with(':') ? 0 : end + 1;
   }
   const auto end = content.find(':');
-  return end == content.npos || content.find_first_of(" {}[]&*!|>\"'#") < end ? 0 : end;
+  return end == content.npos || std::ranges::any_of(content.substr(0, end), is_key_syntax) ? 0
+                                                                                           : end;
 }
 
 void put_line(std::string& text, std::uint32_t indent, std::string_view content) {
@@ -42,7 +50,7 @@ bool put_entry(std::string& text, const LineIndex& lines, const BlockEntry& entr
     }
     const auto bytes = key_bytes(line);
     if (bytes == 0) return false;
-    put_line(text, indent, std::string(name) + std::string(line.substr(bytes)));
+    text.append(indent, ' ').append(name).append(line.substr(bytes)) += '\n';
   }
   return true;
 }

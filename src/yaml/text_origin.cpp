@@ -42,13 +42,15 @@ std::optional<TextOrigin> one_line_origin(const Node& scalar, const LineIndex& f
 }
 
 // The lines after the first are as far to the right as the string is in the file.
-std::string indented(const std::string& replacement, std::uint32_t columns) {
+std::string indented(std::string_view replacement, std::uint32_t columns) {
+  if (columns == 0) return std::string(replacement);
   std::string text;
-  for (std::size_t i = 0; i < replacement.size(); ++i) {
-    text += replacement[i];
-    const bool is_before_blank = i + 1 < replacement.size() && replacement[i + 1] == '\n';
-    if (replacement[i] == '\n' && !is_before_blank) text.append(columns, ' ');
+  for (auto end = replacement.find('\n'); end != replacement.npos; end = replacement.find('\n')) {
+    text += replacement.substr(0, end + 1);
+    replacement.remove_prefix(end + 1);
+    if (!replacement.starts_with('\n')) text.append(columns, ' ');
   }
+  text += replacement;
   return text;
 }
 

@@ -4,6 +4,16 @@
 #include <utility>
 
 namespace tempo_admission::app {
+namespace {
+
+void append_with_crlf(std::string& text, std::string_view lines) {
+  for (const char c : lines) {
+    if (c == '\n') text += '\r';
+    text += c;
+  }
+}
+
+}  // namespace
 
 bool EditedText::overlaps(const Changes& others, std::size_t begin, const Change& one) const {
   const auto next = others.lower_bound(begin);
@@ -16,12 +26,16 @@ bool EditedText::add(const std::vector<Edit>& edits) {
   for (const Edit& edit : edits) {
     const auto begin = lines_.offset_of(edit.begin);
     Change change{lines_.offset_of(edit.end), edit.replacement};
-    const auto taken = changes_.find(begin);
-    if (taken != changes_.end() && taken->second == change) continue;
-    if (overlaps(changes_, begin, change) || overlaps(own, begin, change)) return false;
+    // Most edits come in the order of the text, and need no search.
+    if (!changes_.empty() && begin <= changes_.rbegin()->second.end) {
+      const auto taken = changes_.find(begin);
+      if (taken != changes_.end() && taken->second == change) continue;
+      if (overlaps(changes_, begin, change)) return false;
+    }
+    if (overlaps(own, begin, change)) return false;
     own.emplace(begin, std::move(change));
   }
-  changes_.merge(own);
+  while (!own.empty()) changes_.insert(changes_.end(), own.extract(own.begin()));
   return true;
 }
 
@@ -29,16 +43,18 @@ std::string EditedText::result() const {
   const auto first_end = text_.find('\n');
   const bool has_crlf = first_end != 0 && first_end != text_.npos && text_[first_end - 1] == '\r';
   std::string text;
+  text.reserve(text_.size());
   std::size_t done = 0;
   for (const auto& [begin, change] : changes_) {
     text += text_.substr(done, begin - done);
-    for (const char c : change.replacement) {
-      if (c == '\n' && has_crlf) text += '\r';
-      text += c;
-    }
+    if (has_crlf)
+      append_with_crlf(text, change.replacement);
+    else
+      text += change.replacement;
     done = change.end;
   }
-  return text += text_.substr(done);
+  text += text_.substr(done);
+  return text;
 }
 
 }  // namespace tempo_admission::app

@@ -136,7 +136,7 @@ void fix_batch(const CheckCommand& command, std::vector<NamedText> texts, const 
     notes.push_back(before.front().file + ": " + counted(fixed.count, "finding") +
                     (command.fix == FixMode::diff ? " can be fixed" : " fixed"));
   const auto comments = marks_in(fixed.texts);
-  if (comments > marks_in(before))
+  if (comments > 0 && comments > marks_in(before))
     notes.push_back(before.front().file + ": decide what to do at each \"# tempo-admission:\" (" +
                     counted(comments - marks_in(before), "comment") + ')');
   if (!is_sealed(before))

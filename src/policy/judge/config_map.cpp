@@ -54,11 +54,18 @@ std::vector<std::size_t> in_order_of_weight(const std::vector<TextRule>& rules) 
   return order;
 }
 
+void move_findings(std::vector<Finding> from, std::vector<Finding>& to) {
+  if (to.empty())
+    to = std::move(from);
+  else
+    std::ranges::move(from, std::back_inserter(to));
+}
+
 // Appends the judgements of single rules, in policy order.
 void append(std::map<std::size_t, Decision>& by_rule, Decision& decision) {
   for (auto& [rule, part] : by_rule) {
     decision.rules.push_back(part.rules.front());
-    std::move(part.findings.begin(), part.findings.end(), std::back_inserter(decision.findings));
+    move_findings(std::move(part.findings), decision.findings);
     std::move(part.suppressed.begin(), part.suppressed.end(),
               std::back_inserter(decision.suppressed));
     decision.suppressed_count += part.suppressed_count;
@@ -179,7 +186,7 @@ void judge_config_map(const Review& review, Decision& decision) {
     auto& verdict = verdicts[static_cast<std::size_t>(rule.format)];
     kind_of(rule.format).judge(config_map, findings, verdict, part);
     note_spent_effort(config_map, findings);
-    for (auto& finding : findings.take()) part.findings.push_back(std::move(finding));
+    move_findings(findings.take(), part.findings);
     findings.suppressor().hand_over(part);
     if (config_map.was_selected && judges_deletion(rule) && gains_owner(request))
       judge_new_owner(config_map, part);

@@ -56,23 +56,27 @@ bool is_negation_of(std::string_view negated, std::string_view word) {
              prefixes.end();
 }
 
+// Does not search for the spaces, because that would stop at every word.
+bool is_on_side(std::string_view word, std::string_view side) {
+  for (auto at = side.find(word); at != side.npos; at = side.find(word, at + 1))
+    if (side[at - 1] == ' ' && side[at + word.size()] == ' ') return true;
+  return false;
+}
+
 // "" if the words are not known to differ in meaning.
 std::string_view caveat_for(const std::string& a, const std::string& b) {
   if (is_negation_of(a, b) || is_negation_of(b, a)) return opposite;
-  const auto spaced_a = ' ' + a + ' ';
-  const auto spaced_b = ' ' + b + ' ';
   const auto are_in = [&](std::string_view of_a, std::string_view of_b) {
-    return of_a.find(spaced_a) != std::string_view::npos &&
-           of_b.find(spaced_b) != std::string_view::npos;
+    return is_on_side(a, of_a) && is_on_side(b, of_b);
   };
   for (const auto& [one, other, caveat] : contrasts)
     if (are_in(one, other) || are_in(other, one)) return caveat;
   return {};
 }
 
-std::vector<std::string> words_only_in(std::string_view name, std::string_view other) {
-  auto words = words_of(name);
-  for (const auto& shared : words_of(other)) std::erase(words, shared);
+std::vector<std::string> words_not_in(const std::vector<std::string>& others,
+                                      std::vector<std::string> words) {
+  for (const auto& shared : others) std::erase(words, shared);
   return words;
 }
 
@@ -93,8 +97,10 @@ std::vector<std::string> words_of(std::string_view name) {
 }
 
 std::optional<std::string> contrast_hint(std::string_view written, std::string_view field) {
-  const auto ours = words_only_in(written, field);
-  const auto theirs = words_only_in(field, written);
+  const auto of_written = words_of(written);
+  const auto of_field = words_of(field);
+  const auto ours = words_not_in(of_field, of_written);
+  const auto theirs = words_not_in(of_written, of_field);
   for (std::size_t i = 0; i < std::min(ours.size(), theirs.size()); ++i)
     if (const auto caveat = caveat_for(ours[i], theirs[i]); !caveat.empty())
       return "the closest field is '" + std::string(field) + "', but " + std::string(caveat);
