@@ -17,6 +17,7 @@
 #include "app/files/input_groups.hpp"
 #include "app/files/ordered_work.hpp"
 #include "app/files/progress.hpp"
+#include "app/fix/fix.hpp"
 #include "app/fix/fix_files.hpp"
 #include "app/fix/upgrade_plan.hpp"
 #include "app/input_file.hpp"
@@ -93,8 +94,10 @@ class GroupJudge {
     auto endpoints = judged.objects.endpoints();
     note_double_scrapes(endpoints, judged.report);
     judged.releases.check(checker, judged.report);
-    for (CheckResult& result : judged.report.results)
+    for (CheckResult& result : judged.report.results) {
       hide_values(result.patch, policy_.file_of_value);
+      if (command_.fix != FixMode::none) sum_up_bare_findings(result);
+    }
     if (!command_.lists_endpoints) endpoints.clear();
     return {.files = group.size(),
             .report = std::move(judged.report),

@@ -124,6 +124,32 @@ def test_all_tenants_change_their_format_or_none(file):
     assert kept.read_text() == before
 
 
+def many_tenants(block, count):
+    return "overrides:\n" + "".join(f"  t{n}:\n{block}" for n in range(count))
+
+
+@pytest.mark.parametrize("block", [
+    "    global: {max_bytes_per_trace: 5MB}\n",
+    "    global: {max_bytes_per_traces: 5MB}\n",
+    "    ingestion:\n      rate_limit_bytes: 1\n      max_bytes_per_trace: 5\n",
+    "    global:\n      max_search_bytes_per_trace: 5\n",
+    "    metrics_generator: {processors: [span-metrics, local-blocks]}\n",
+    "    block_retention: 2 days\n",
+], ids=["unit", "left", "misplaced", "obsolete", "processor", "flat"])
+def test_findings_that_are_not_described_are_fixed_like_the_first(block):
+    def fixed(count):
+        command = ("check", "--fix", "--tempo-version", "3.0", "--overrides", "-")
+        return run(*command, stdin=many_tenants(block, count).encode()).stdout.decode()
+
+    assert fixed(150) == many_tenants(fixed(1).removeprefix(many_tenants("", 1)), 150)
+
+
+def test_what_is_left_is_counted_after_100_findings_of_a_code(file):
+    result = run("check", "--fix", "--overrides", file(many_tenants("", 150)))
+    assert result.returncode == 1
+    assert b":102:3: error: 50 more findings with this code, starting here [overrides/null-tenant]" in result.stdout
+
+
 def test_the_mode_of_a_file_is_kept(file):
     path = file(SERVICE)
     path.chmod(0o640)

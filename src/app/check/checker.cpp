@@ -13,6 +13,7 @@
 #include "app/check/excerpt.hpp"
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
+#include "tempo_admission/tempo/bare_findings.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -213,20 +214,20 @@ class Locator {
         file_(file),
         of_file_(file, subject.line) {}
 
-  ReportedFinding locate(const policy::Finding& finding) {
-    const auto in_file = position_in_file(finding, subject_);
+  ReportedFinding locate(policy::Finding&& unlocated) {
+    ReportedFinding found{.finding = std::move(unlocated), .in_file = {}, .excerpt = {}};
+    const policy::Finding& finding = found.finding;
     const auto text = data_.find(finding.key).value_or(std::string_view{});
-    const auto key = subject_.keys.find(finding.key);
-    const auto lines = finding.what.edits.empty()
-                           ? lines_of_keys_.end()
-                           : lines_of_keys_.try_emplace(finding.key, text).first;
-    return {.finding = finding,
-            .in_file = in_file,
-            .excerpt = is_secret_ ? Excerpt() : excerpt_of(finding, in_file, text),
-            .edits_in_file = lines == lines_of_keys_.end()
-                                 ? std::vector<std::optional<Edit>>()
-                                 : edits_in_file(finding, lines->second, subject_, file_),
-            .key_in_file = key == subject_.keys.end() ? std::nullopt : std::optional(key->second)};
+    found.in_file = position_in_file(finding, subject_);
+    if (!is_secret_ && !tempo::is_bare(finding.what))
+      found.excerpt = excerpt_of(finding, found.in_file, text);
+    if (!finding.what.edits.empty()) {
+      const auto& lines = lines_of_keys_.try_emplace(finding.key, text).first->second;
+      found.edits_in_file = edits_in_file(finding, lines, subject_, file_);
+    }
+    if (const auto key = subject_.keys.find(finding.key); key != subject_.keys.end())
+      found.key_in_file = key->second;
+    return found;
   }
 
  private:
@@ -253,20 +254,23 @@ auto identity_of(const policy::Finding& finding) {
 }
 
 // What both phases find about a Service is reported once.
-void add_findings(CheckResult& result, const policy::Decision& decision, Locator locator) {
+void add_findings(CheckResult& result, policy::Decision decision, Locator locator) {
   // `known` borrows from these, so they must not move.
   result.findings.reserve(result.findings.size() + decision.findings.size());
   std::set<decltype(identity_of({}))> known;
   for (const ReportedFinding& found : result.findings) known.insert(identity_of(found.finding));
-  for (const policy::Finding& finding : decision.findings)
-    if (known.insert(identity_of(finding)).second)
-      result.findings.push_back(locator.locate(finding));
-  for (const policy::SuppressedFinding& one : decision.suppressed) {
+  for (policy::Finding& finding : decision.findings) {
+    if (known.contains(identity_of(finding))) continue;
+    result.findings.push_back(locator.locate(std::move(finding)));
+    known.insert(known.end(), identity_of(result.findings.back().finding));
+  }
+  for (policy::SuppressedFinding& one : decision.suppressed) {
     const bool is_known =
         std::ranges::any_of(result.suppressed, [&](const SuppressedReport& other) {
           return identity_of(other.reported.finding) == identity_of(one.finding);
         });
-    if (!is_known) result.suppressed.push_back({locator.locate(one.finding), one.reason});
+    if (!is_known)
+      result.suppressed.push_back({locator.locate(std::move(one.finding)), one.reason});
   }
   result.suppressed_count = std::max(result.suppressed.size(), decision.suppressed_count);
 }
@@ -374,7 +378,7 @@ void Checker::judge(kube::Phase phase, const kube::AdmissionRequest& request,
     note_helm_values(subject, request, checked.not_judged);
   }
   for (const auto& [flags, policy] : policies_for(request, subject)) {
-    const auto decision = policy::decide(policy, phase, request, now_);
+    auto decision = policy::decide(policy, phase, request, now_);
     if (decision.rules.empty()) return;
     auto& result = checked.result;
     if (!result) {
@@ -387,7 +391,7 @@ void Checker::judge(kube::Phase phase, const kube::AdmissionRequest& request,
     result->upgraded_from = oldest_of(result->upgraded_from, flags.upgraded_from);
     if (!decision.patch.empty() && subject.annotations)
       result->patch_edits = {edit_that_adds(annotations_in(decision.patch), *subject.annotations)};
-    add_findings(*result, decision, Locator(request, subject, file));
+    add_findings(*result, std::move(decision), Locator(request, subject, file));
   }
 }
 

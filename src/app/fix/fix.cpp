@@ -6,10 +6,12 @@
 #include <set>
 #include <span>
 #include <string>
+#include <string_view>
 #include <tuple>
 #include <utility>
 
 #include "app/fix/edited_text.hpp"
+#include "tempo_admission/tempo/bare_findings.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -22,19 +24,24 @@ bool may_be_edited(const CheckResult& result) {
   return result.kind != "Secret";
 }
 
-// nullopt if there is nothing to apply, or if it cannot be written in the file.
-std::optional<std::vector<Edit>> edits_of(const ReportedFinding& found) {
+// False if there is nothing to apply, or if it cannot be written in the file.
+bool can_be_applied(const ReportedFinding& found) {
+  return !found.edits_in_file.empty() &&
+         std::ranges::all_of(found.edits_in_file,
+                             [](const auto& edit) { return edit.has_value(); });
+}
+
+std::vector<Edit> edits_of(const ReportedFinding& found) {
   std::vector<Edit> edits;
-  for (const auto& edit : found.edits_in_file) {
-    if (!edit) return std::nullopt;
-    edits.push_back(*edit);
-  }
-  return edits.empty() ? std::nullopt : std::optional(std::move(edits));
+  edits.reserve(found.edits_in_file.size());
+  for (const auto& edit : found.edits_in_file)
+    if (edit) edits.push_back(*edit);
+  return edits;
 }
 
 // What belongs together: the edits of one finding, or the annotations of one Service.
 struct Proposal {
-  std::string file;
+  std::string_view file;
   std::vector<Edit> edits;
 };
 
@@ -44,14 +51,14 @@ std::vector<Proposal> proposals_in(const Judged& judged) {
     if (!may_be_edited(result)) continue;
     if (!result.patch_edits.empty()) proposals.push_back({result.file, result.patch_edits});
     for (const ReportedFinding& found : result.findings)
-      if (auto edits = edits_of(found))
-        proposals.push_back({file_of(result, found), *std::move(edits)});
+      if (can_be_applied(found)) proposals.push_back({file_of(result, found), edits_of(found)});
   }
   return proposals;
 }
 
-using Object = std::pair<std::string, std::string>;  // its file and name
-using Fault = std::tuple<Object, std::string, std::string>;
+// These borrow from a report.
+using Object = std::pair<std::string_view, std::string_view>;          // its file and name
+using Fault = std::tuple<std::string_view, std::string_view, Object>;  // with path and code
 
 Object object_of(const CheckResult& result) {
   return {result.file, result.name};
@@ -72,9 +79,9 @@ std::multiset<Fault> errors_in(const Judged& judged, bool is_after,
     const bool was_refused = refused.contains(object_of(result));
     for (const ReportedFinding& found : result.findings) {
       const auto& what = found.finding.what;
-      const bool is_next = is_after && edits_of(found).has_value();  // for the next round
+      const bool is_next = is_after && can_be_applied(found);  // for the next round
       if (what.severity == Severity::error && !is_next && (what.tempo_rejects || !was_refused))
-        errors.emplace(object_of(result), what.code, what.path);
+        errors.emplace(what.path, what.code, object_of(result));
     }
   }
   return errors;
@@ -127,7 +134,7 @@ class Round {
 
   // Edits that overlap wait for the next round.
   bool apply() {
-    std::map<std::string, EditedText> edited;
+    std::map<std::string_view, EditedText> edited;
     for (const NamedText& one : before_.texts) edited.emplace(one.file, one.text);
     Fixed next{.texts = {}, .judged = {}, .count = before_.count};
     for (const Proposal* one : taken_) {
@@ -167,6 +174,24 @@ Fixed fix(std::vector<NamedText> texts, const Judge& judge) {
     fixed = *std::move(next);
   }
   return fixed;
+}
+
+void sum_up_bare_findings(CheckResult& result) {
+  using Kind = std::tuple<std::string_view, std::string_view, std::string_view, Severity>;
+  std::map<Kind, std::vector<Diagnostic*>> by_kind;
+  for (ReportedFinding& found : result.findings)
+    if (Diagnostic& what = found.finding.what; tempo::is_bare(what))
+      by_kind[{found.finding.rule, found.finding.key, what.code, what.severity}].push_back(&what);
+  for (const auto& [kind, all] : by_kind) {
+    all.front()->message = counted(all.size(), "more finding") + " with this code, starting here";
+    all.front()->hint = "fix the other findings first, or look up the code";
+  }
+  const auto is_bare = [](const ReportedFinding& found) {
+    return tempo::is_bare(found.finding.what);
+  };
+  std::erase_if(result.findings, is_bare);
+  std::erase_if(result.suppressed,
+                [&](const SuppressedReport& one) { return is_bare(one.reported); });
 }
 
 }  // namespace tempo_admission::app

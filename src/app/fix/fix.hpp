@@ -24,4 +24,8 @@ struct Fixed {
 // edits that uncover or cause an error are taken back.
 [[nodiscard]] Fixed fix(std::vector<NamedText> texts, const Judge& judge);
 
+// Bare findings cannot be shown. Keeps the first of each kind, with their number as its message, so
+// that the verdict stays the same.
+void sum_up_bare_findings(CheckResult& result);
+
 }  // namespace tempo_admission::app

@@ -32,6 +32,8 @@ extern const FindingInfo wrong_type;
 enum class Part : std::uint8_t { whole, item };  // the value itself, or an item or entry of it
 
 [[nodiscard]] Message wrong_type_message(const FieldSpec& spec, Part part, yaml::GoNode found);
+// The same for Part::whole, without the words.
+[[nodiscard]] Message wrong_type_repair(const FieldSpec& spec, yaml::GoNode found);
 [[nodiscard]] Message duplicate_message(yaml::GoNode key);
 
 // True for a tenant in the scoped format, whatever it is called: sections, and the fields beside

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/tempo/bare_findings.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 #include "tempo_admission/yaml/block_lines.hpp"
 
@@ -40,6 +41,25 @@ UnlistedFinding unlisted_form(const Diagnostic& diagnostic, std::string_view cod
           .tempo_fatal = diagnostic.tempo_fatal};
 }
 
+UnlistedFinding unlisted_form(const FindingInfo& code, Position position) {
+  return {.code = code.code,
+          .position = position,
+          .tempo_rejects = is_refused(code.effect),
+          .tempo_fatal = fatal_of(code.effect)};
+}
+
+Diagnostic bare_form(const FindingInfo& code, Position position, const Path& path) {
+  return {.code = std::string(code.code),
+          .severity = severity_of(code.effect),
+          .message = {},
+          .path = path.text(),
+          .position = position,
+          .hint = {},
+          .tempo_rejects = is_refused(code.effect),
+          .tempo_fatal = fatal_of(code.effect),
+          .cause = code.cause};
+}
+
 }  // namespace
 
 bool Report::has_place(Severity severity, bool refused, Fatal fatal) const {
@@ -53,6 +73,8 @@ bool Report::has_place(Severity severity, bool refused, Fatal fatal) const {
 void Report::note_unlisted(const UnlistedFinding& finding) {
   tempo_rejects_ = tempo_rejects_ || finding.tempo_rejects;
   tempo_ends_ = tempo_ends_ || finding.tempo_fatal != Fatal::never;
+  if (unlisted_.empty() || unlisted_.back().code != finding.code)
+    unlisted_codes_.insert(finding.code);
   unlisted_.push_back(finding);
   unlisted_.back().tenant = tenant_;
 }
@@ -62,6 +84,44 @@ bool Report::admits(Severity severity, const UnlistedFinding& finding) {
   ++more_;
   note_unlisted(finding);
   return false;
+}
+
+Report::Form Report::admit(const FindingInfo& code, Position position) {
+  const auto unlisted = unlisted_form(code, position);
+  if (!admits(severity_of(code.effect), unlisted)) return Form::unlisted;
+  const Form form = allows_bare_ ? form_among_bare(code, position) : Form::described;
+  if (form == Form::unlisted) {
+    ++repeats_;
+    note_unlisted(unlisted);
+  }
+  return form;
+}
+
+// Only words distinguish two findings with one code and position, so the second is never bare. If
+// the first is a bare one of another tenant, an alias repeats it.
+Report::Form Report::form_among_bare(const FindingInfo& code, Position position) {
+  if (++counts_[&code] <= described_per_code) return Form::described;
+  Form form = Form::bare;
+  for (auto [entry, end] = by_position_.equal_range(key_of(position)); entry != end; ++entry) {
+    const Diagnostic& other = diagnostics_[entry->second];
+    if (other.code != code.code) continue;
+    if (is_bare(other) && origins_[entry->second].tenant != tenant_) return Form::unlisted;
+    form = Form::described;
+  }
+  return form;
+}
+
+void Report::keep_described(const FindingInfo& code, Position position, const Path& path,
+                            Message words) {
+  auto diagnostic = bare_form(code, position, path);
+  diagnostic.message = std::move(words.message);
+  diagnostic.hint = words.is_obsolete ? words.hint : std::move(words.hint);
+  keep(std::move(diagnostic), unlisted_form(code, position), std::move(words));
+}
+
+void Report::keep_bare(const FindingInfo& code, Position position, const Path& path,
+                       Message repair) {
+  list(bare_form(code, position, path), code.code, std::move(repair));
 }
 
 void Report::add(Diagnostic diagnostic) {
@@ -78,17 +138,21 @@ void Report::keep(Diagnostic diagnostic, const UnlistedFinding& unlisted, Messag
     if (std::exchange(seen->second, tenant_) != tenant_) note_unlisted(unlisted);
     return;
   }
+  list(std::move(diagnostic), unlisted.code, std::move(repair));
+}
+
+void Report::list(Diagnostic&& diagnostic, std::string_view code, Message&& repair) {
   ++(diagnostic.severity == Severity::error ? errors_ : warnings_);
   tempo_rejects_ = tempo_rejects_ || diagnostic.tempo_rejects;
   tempo_ends_ = tempo_ends_ || diagnostic.tempo_fatal != Fatal::never;
   by_position_.emplace(key_of(diagnostic.position), diagnostics_.size());
-  origins_.push_back({tenant_, unlisted.code, std::move(repair)});
+  origins_.push_back({tenant_, code, std::move(repair)});
   diagnostics_.push_back(std::move(diagnostic));
 }
 
 bool Report::holds(std::string_view code) const {
-  const auto has_code = [&](const auto& finding) { return finding.code == code; };
-  return std::ranges::any_of(diagnostics_, has_code) || std::ranges::any_of(unlisted_, has_code);
+  return unlisted_codes_.contains(code) ||
+         std::ranges::find(diagnostics_, code, &Diagnostic::code) != diagnostics_.end();
 }
 
 bool Report::locate(const FindingInfo& code, Position position, const Path& path) {
@@ -133,7 +197,7 @@ void Report::move_or_comment_out(const LineIndex& lines) {
     for (Edit& edit : found.edits) edit.may_have_secrets = shows_secrets;
     if (!is_obsolete || !found.edits.empty()) continue;
     obsolete.push_back(i);
-    entries.push_back({found.position, found.hint});
+    entries.push_back({found.position, hint});
   }
   if (entries.empty()) return;
   auto edits = blocks->comment_out(entries);
@@ -159,14 +223,16 @@ Report::Listed Report::take(std::string_view text) {
     return diagnostics_[a].position < diagnostics_[b].position;
   });
   Listed listed;
+  listed.diagnostics.reserve(kept.size());
   for (const auto i : kept) {
     // A key may hold a credential, too: "password:hunter2" lacks a blank.
     for (auto* shown : {&diagnostics_[i].message, &diagnostics_[i].path, &diagnostics_[i].hint})
-      *shown = without_credentials(*shown);
+      if (!shown->empty()) *shown = without_credentials(*shown);
     listed.diagnostics.push_back(std::move(diagnostics_[i]));
     listed.tenants.push_back(origins_[i].tenant);
   }
-  diagnostics_.clear();
+  diagnostics_ = Diagnostics();
+  origins_.clear();
   by_position_.clear();
   return listed;
 }

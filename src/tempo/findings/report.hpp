@@ -4,7 +4,10 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <deque>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -46,27 +49,23 @@ class Report {
 
   explicit Report(std::size_t max_diagnostics) : max_diagnostics_(max_diagnostics) {}
 
+  // From now on, findings are bare once `described_per_code` with their code were described.
+  void allow_bare_findings() { allows_bare_ = true; }
+
   // `make_message` returns the Message and is called only if the finding will be kept.
   template <class MakeMessage>
   void add(const FindingInfo& code, Position position, const Path& path,
            MakeMessage&& make_message) {
-    const auto severity = severity_of(code.effect);
-    const bool refused = is_refused(code.effect);
-    const auto fatal = fatal_of(code.effect);
-    const UnlistedFinding unlisted{
-        .code = code.code, .position = position, .tempo_rejects = refused, .tempo_fatal = fatal};
-    if (!admits(severity, unlisted)) return;
-    Message message = make_message();
-    Diagnostic diagnostic{.code = std::string(code.code),
-                          .severity = severity,
-                          .message = std::move(message.message),
-                          .path = path.text(),
-                          .position = position,
-                          .hint = std::move(message.hint),
-                          .tempo_rejects = refused,
-                          .tempo_fatal = fatal,
-                          .cause = code.cause};
-    keep(std::move(diagnostic), unlisted, std::move(message));
+    add(code, position, path, make_message, make_message);
+  }
+
+  // For costly words: a bare finding calls `make_repair`, whose Message may lack them.
+  template <class MakeMessage, class MakeRepair>
+  void add(const FindingInfo& code, Position position, const Path& path, MakeMessage&& make_message,
+           MakeRepair&& make_repair) {
+    const Form form = admit(code, position);
+    if (form == Form::described) keep_described(code, position, path, make_message());
+    if (form == Form::bare) keep_bare(code, position, path, make_repair());
   }
 
   // True if a finding has this code, listed or not.
@@ -110,6 +109,14 @@ class Report {
   [[nodiscard]] Listed take(std::string_view text);
 
  private:
+  enum class Form : std::uint8_t { unlisted, bare, described };
+
+  // How the finding will be kept; an unlisted one is noted here.
+  Form admit(const FindingInfo& code, Position position);
+  Form form_among_bare(const FindingInfo& code, Position position);
+  void keep_described(const FindingInfo& code, Position position, const Path& path, Message words);
+  void keep_bare(const FindingInfo& code, Position position, const Path& path, Message repair);
+  void list(Diagnostic&& diagnostic, std::string_view code, Message&& repair);
   void make_edits(std::string_view text);
   void move_or_comment_out(const LineIndex& lines);
   [[nodiscard]] bool has_place(Severity severity, bool refused, Fatal fatal) const;
@@ -121,6 +128,8 @@ class Report {
 
   std::size_t max_diagnostics_;
   TenantRegexes regexes_;
+  bool allows_bare_ = false;
+  std::map<const FindingInfo*, std::size_t> counts_;  // only if allows_bare_
   bool tempo_rejects_ = false;
   bool tempo_ends_ = false;
   bool depends_on_version_ = false;
@@ -136,10 +145,11 @@ class Report {
   struct Origin {
     std::uint32_t tenant = UnlistedFinding::no_tenant;
     std::string_view code;  // a literal; empty for YAML errors
-    Message repair;         // without its words
+    Message repair;         // of its words, only the hint of an obsolete entry is used
   };
-  std::vector<Origin> origins_;  // of diagnostics_
+  std::deque<Origin> origins_;  // of diagnostics_
   std::vector<UnlistedFinding> unlisted_;
+  std::set<std::string_view> unlisted_codes_;
 };
 
 }  // namespace tempo_admission::tempo

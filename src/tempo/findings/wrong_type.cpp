@@ -329,6 +329,10 @@ Message wrong_type_message(const FieldSpec& spec, Part part, GoNode found) {
   return words;
 }
 
+Message wrong_type_repair(const FieldSpec& spec, GoNode found) {
+  return {{}, {}, value_fix(spec, found)};
+}
+
 Message duplicate_message(GoNode key) {
   return {"duplicate key " + quoted(key.as_string()) + " (written differently above)",
           "keep one of them; quote keys that look like numbers"};

@@ -6,6 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "tempo_admission/tempo/bare_findings.hpp"
+
 namespace tempo_admission::tempo {
 namespace {
 
@@ -59,7 +61,7 @@ AnyVersion::AnyVersion(Version newest, OverridesJudgement judgement)
     : combined_(std::move(judgement)) {
   versions_.push_back(newest);
   stopping_versions_ += combined_.tempo_runs == false ? 1 : 0;
-  add_diagnostics(newest, combined_);
+  take_diagnostics(newest, combined_);
 }
 
 void AnyVersion::add(Version version, OverridesJudgement judgement) {
@@ -68,25 +70,29 @@ void AnyVersion::add(Version version, OverridesJudgement judgement) {
   combined_.tempo_accepts = joint(combined_.tempo_accepts, judgement.tempo_accepts);
   combined_.tempo_runs = joint(combined_.tempo_runs, judgement.tempo_runs);
   combined_.is_complete = combined_.is_complete && judgement.is_complete;
-  add_diagnostics(version, judgement);
+  take_diagnostics(version, judgement);
   add_unlisted(judgement.unlisted, combined_.unlisted);
   add_fields(judgement);
 }
 
-AnyVersion::Location AnyVersion::location_of(const Diagnostic& what) {
-  return {what.position, what.path};
+AnyVersion::Entry& AnyVersion::entry_for(Diagnostic&& what, std::uint32_t tenant) {
+  const auto known = by_location_.find({what.position, what.path});
+  if (known != by_location_.end())
+    for (Entry* entry : known->second.entries)
+      if (entry->what.code == what.code) return *entry;
+  Entry& entry = entries_.emplace_back(Entry{std::move(what), tenant});
+  entry.here = &by_location_.try_emplace(known, {entry.what.position, entry.what.path})->second;
+  entry.here->entries.push_back(&entry);
+  return entry;
 }
 
-void AnyVersion::add_diagnostics(Version version, const OverridesJudgement& judgement) {
-  for (std::size_t i = 0; i < judgement.diagnostics.size(); ++i) {
-    const auto& what = judgement.diagnostics[i];
-    auto location = location_of(what);
-    if (what.stops_tempo()) stopped_[location].insert(version);
-    const auto [known, is_new] =
-        index_.try_emplace({std::move(location), what.code}, entries_.size());
-    if (is_new) entries_.push_back({what, judgement.diagnostic_tenants[i], {}});
-    auto& versions = entries_[known->second].versions;
-    if (versions.empty() || versions.back() != version) versions.push_back(version);
+void AnyVersion::take_diagnostics(Version version, OverridesJudgement& judgement) {
+  auto diagnostics = std::exchange(judgement.diagnostics, {});
+  for (std::size_t i = 0; i < diagnostics.size(); ++i) {
+    const bool stops_tempo = diagnostics[i].stops_tempo();
+    Entry& entry = entry_for(std::move(diagnostics[i]), judgement.diagnostic_tenants[i]);
+    entry.versions.set(static_cast<std::size_t>(version));
+    if (stops_tempo) entry.here->stopped.set(static_cast<std::size_t>(version));
   }
 }
 
@@ -104,19 +110,27 @@ void AnyVersion::add_fields(OverridesJudgement& judgement) {
   }
 }
 
+// "Tempo 2.9 and 2.10 refuse this: "; a bare finding stays bare.
+std::string AnyVersion::prefix_of(const Entry& entry) {
+  if (is_bare(entry.what)) return {};
+  std::vector<Version> versions;
+  for (const Version version : known_versions)
+    if (entry.versions[static_cast<std::size_t>(version)]) versions.push_back(version);
+  return "Tempo " + list_of(versions) + effect_of(entry.what, versions.size());
+}
+
 // Leaves an entry without a code if another one says the same.
 void AnyVersion::settle(Entry& entry, bool is_stopped_by_all) const {
   auto& what = entry.what;
-  const bool is_of_newest = entry.versions.front() == versions_.front();
+  const bool is_of_newest = entry.versions[static_cast<std::size_t>(versions_.front())];
   if (what.stops_tempo() && is_stopped_by_all) {
-    const bool is_common = stopped_.at(location_of(what)).size() == versions_.size();
+    const bool is_common = entry.here->stopped.count() == versions_.size();
     if (is_common && !is_of_newest) return what.code.clear();
     if (is_common || (!has_common_stop_ && is_of_newest)) return;
   }
   const bool is_ours = what.severity == Severity::error && !what.stops_tempo();  // no version's
-  if (is_ours || (entry.versions.size() == versions_.size() && !what.stops_tempo())) return;
-  const std::vector oldest_first(entry.versions.rbegin(), entry.versions.rend());
-  what.message.insert(0, "Tempo " + list_of(oldest_first) + effect_of(what, oldest_first.size()));
+  if (is_ours || (entry.versions.count() == versions_.size() && !what.stops_tempo())) return;
+  what.message.insert(0, prefix_of(entry));
   what.severity = Severity::warning;
   what.tempo_rejects = false;
   what.tempo_fatal = Fatal::never;
@@ -125,19 +139,20 @@ void AnyVersion::settle(Entry& entry, bool is_stopped_by_all) const {
 
 OverridesJudgement AnyVersion::take() {
   const bool is_stopped_by_all = stopping_versions_ == versions_.size();
-  has_common_stop_ = std::any_of(stopped_.begin(), stopped_.end(), [&](const auto& stop) {
-    return stop.second.size() == versions_.size();
+  has_common_stop_ = std::ranges::any_of(entries_, [&](const Entry& entry) {
+    return entry.here->stopped.count() == versions_.size();
   });
-  for (auto& entry : entries_) settle(entry, is_stopped_by_all);
-  std::erase_if(entries_, [](const Entry& entry) { return entry.what.code.empty(); });
-  std::stable_sort(entries_.begin(), entries_.end(), [](const Entry& a, const Entry& b) {
-    return a.what.position < b.what.position;
-  });
-  combined_.diagnostics.clear();
-  combined_.diagnostic_tenants.clear();
+  std::vector<Entry*> kept;
   for (auto& entry : entries_) {
-    combined_.diagnostics.push_back(std::move(entry.what));
-    combined_.diagnostic_tenants.push_back(entry.tenant);
+    settle(entry, is_stopped_by_all);
+    if (!entry.what.code.empty()) kept.push_back(&entry);
+  }
+  std::ranges::stable_sort(kept, {}, [](const Entry* entry) { return entry->what.position; });
+  combined_.diagnostics.reserve(kept.size());
+  combined_.diagnostic_tenants.clear();
+  for (Entry* entry : kept) {
+    combined_.diagnostics.push_back(std::move(entry->what));
+    combined_.diagnostic_tenants.push_back(entry->tenant);
   }
   if (!is_stopped_by_all) {
     for (auto& finding : combined_.unlisted) {

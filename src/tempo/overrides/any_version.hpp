@@ -2,8 +2,11 @@
 // nothing of the file.
 #pragma once
 
+#include <bitset>
+#include <cstddef>
+#include <cstdint>
+#include <deque>
 #include <map>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -22,22 +25,29 @@ class AnyVersion {
   [[nodiscard]] OverridesJudgement take();
 
  private:
-  using Location = std::pair<Position, std::string>;  // with the path
+  using Location = std::pair<Position, std::string_view>;  // with the path of an entry
+  using VersionSet = std::bitset<known_versions.size()>;   // indexed by Version
+  struct Entry;
+  struct Findings {               // at one location
+    std::vector<Entry*> entries;  // one for each code
+    VersionSet stopped;
+  };
   struct Entry {
     Diagnostic what;
     std::uint32_t tenant;
-    std::vector<Version> versions;  // descending
+    VersionSet versions = {};
+    Findings* here = nullptr;
   };
 
-  static Location location_of(const Diagnostic& what);
-  void add_diagnostics(Version version, const OverridesJudgement& judgement);
+  Entry& entry_for(Diagnostic&& what, std::uint32_t tenant);
+  void take_diagnostics(Version version, OverridesJudgement& judgement);
+  [[nodiscard]] static std::string prefix_of(const Entry& entry);
   void add_fields(OverridesJudgement& judgement);
   void settle(Entry& entry, bool is_stopped_by_all) const;
 
   OverridesJudgement combined_;
-  std::vector<Entry> entries_;
-  std::map<std::pair<Location, std::string>, std::size_t> index_;  // by location and code
-  std::map<Location, std::set<Version>> stopped_;
+  std::deque<Entry> entries_;  // never moved: by_location_ borrows from them
+  std::map<Location, Findings> by_location_;
   std::vector<Version> versions_;
   std::size_t stopping_versions_ = 0;
   bool has_common_stop_ = false;

@@ -323,8 +323,10 @@ void BlockReader::refuse_value(const FieldSpec& spec, GoNode node, const Path& p
   note_unread(spec);
   const auto bad = bad_item(spec, node);
   if (!bad) {
-    report_.add(code::wrong_type, position_of(node), path,
-                [&] { return wrong_type_message(spec, Part::whole, node); });
+    report_.add(
+        code::wrong_type, position_of(node), path,
+        [&] { return wrong_type_message(spec, Part::whole, node); },
+        [&] { return wrong_type_repair(spec, node); });
     return;
   }
   // Reported at the list, or at the item if that is on another line.

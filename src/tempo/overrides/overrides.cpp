@@ -23,6 +23,7 @@
 #include "tempo_admission/base/finding_info.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
+#include "tempo_admission/tempo/bare_findings.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 #include "tempo_admission/yaml/findings.hpp"
@@ -290,6 +291,7 @@ OverridesJudgement judge_document(std::string_view text, const GoDocument& docum
                                   const EnvExpansion& expansion, const OverridesSettings& settings,
                                   bool& depends_on_version) {
   Report report(settings.max_diagnostics);
+  if (settings.max_diagnostics == all_to_fix) report.allow_bare_findings();
   adopt_yaml_faults(document, report);
   report_env(expansion, report);
   OverridesJudgement judgement;

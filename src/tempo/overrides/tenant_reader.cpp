@@ -351,8 +351,9 @@ void TenantReader::check_format(GoNode block, const Tenant& tenant, const Path& 
   const auto key = formats_of(block).first_legacy;
   if (!key) return;
   const auto add = [&](const FindingInfo& code, const std::string& message, const auto& hint) {
-    report_.add(code, position_of(key), path.below(key.as_string()),
-                [&] { return Message{message, hint()}; });
+    report_.add(
+        code, position_of(key), path.below(key.as_string()),
+        [&] { return Message{message, hint()}; }, [] { return Message{}; });
   };
   const auto version = std::string(to_string(settings_.version));
   const auto pasteable = [&] {

@@ -85,5 +85,18 @@ TEST(Fix, LeavesSecretsAlone) {
   EXPECT_EQ(fix({{"f", "aaa"}}, judge_secret).texts.front().text, "aaa");
 }
 
+TEST(SumUpBareFindings, KeepsOneOfEachCodeAndSeverity) {
+  CheckResult result;
+  for (const char* code : {"a", "b", "a", "a", "a"})
+    result.findings.emplace_back().finding.what.code = code;
+  result.findings[0].finding.what.message = "described";
+  result.findings[2].finding.what.severity = Severity::warning;
+  sum_up_bare_findings(result);
+  ASSERT_THAT(result.findings, SizeIs(4));
+  EXPECT_EQ(result.findings[0].finding.what.message, "described");
+  EXPECT_EQ(result.findings[3].finding.what.message,
+            "2 more findings with this code, starting here");
+}
+
 }  // namespace
 }  // namespace tempo_admission::app::fix_test

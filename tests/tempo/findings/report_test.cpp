@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "tempo_admission/tempo/bare_findings.hpp"
+
 namespace tempo_admission::tempo {
 namespace {
 
@@ -106,6 +108,53 @@ TEST(Report, SetsThePathOfWhatAnotherRoomFound) {
   EXPECT_TRUE(report.locate(code::duplicate_key, {4, 2}, tenant));
   EXPECT_FALSE(report.locate(code::duplicate_key, {5, 2}, tenant));
   EXPECT_EQ(report.take("").diagnostics.front().path, "t");
+}
+
+TEST(Report, HoldsTheCodesOfUnlistedFindings) {
+  Report report(0);
+  add(report, regret, 1);
+  EXPECT_TRUE(report.holds(regret.code));
+  EXPECT_FALSE(report.holds(refusal.code));
+}
+
+// Line 1 is free, and the next refusal is bare.
+Report tired_of_refusals() {
+  Report report(all_to_fix);
+  report.allow_bare_findings();
+  for (std::uint32_t i = 0; i < described_per_code; ++i) add(report, refusal, i + 2);
+  return report;
+}
+
+TEST(Report, GivesABareFindingItsPathAndEdit) {
+  auto report = tired_of_refusals();
+  report.add(refusal, {1, 1}, tenant, [] { return Message{"message", "hint", {{"a", "b"}}}; });
+  const auto found = report.take("a").diagnostics.front();
+  EXPECT_TRUE(is_bare(found));
+  EXPECT_EQ(found.path, "t");
+  EXPECT_EQ(found.edits, (std::vector{Edit{{1, 1}, {1, 2}, "b"}}));
+}
+
+TEST(Report, DescribesTheFirstFindingsOfEachCode) {
+  auto report = tired_of_refusals();
+  add(report, fatality, 1);
+  EXPECT_TRUE(std::ranges::none_of(report.take("").diagnostics, is_bare));
+}
+
+TEST(Report, ListsABareFindingOnceIfAnAliasRepeatsIt) {
+  auto report = tired_of_refusals();
+  for (const std::uint32_t index : {0U, 1U}) {
+    report.set_tenant(index);
+    add(report, refusal, 1);
+  }
+  EXPECT_EQ(report.take("").diagnostics.size(), described_per_code + 1);
+  EXPECT_EQ(report.take_unlisted().size(), 1U);
+}
+
+TEST(Report, KeepsAnotherFindingAtThePositionOfABareOne) {
+  auto report = tired_of_refusals();
+  add(report, refusal, 1);
+  report.add(refusal, {1, 1}, tenant, [] { return Message{"another", ""}; });
+  EXPECT_EQ(report.take("").diagnostics.at(1).message, "another");
 }
 
 }  // namespace
