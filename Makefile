@@ -53,8 +53,9 @@ suites: ## Third-party suites: JSON, JSON Patch and YAML corpora, TLS scanners, 
 COST_SECONDS ?= 60
 cost: ## Count the instructions of a review of every costly shape: none above 1.6e9; look for others for COST_SECONDS (60)
 	@scripts/setup.sh build test
-	@$(MAKE) --no-print-directory build TARGETS='pure_path counted_reviews counted_reviews_planted'
+	@$(MAKE) --no-print-directory build TARGETS='pure_path counted_reviews counted_reviews_planted tempo-admission'
 	@tests/budgets/instruction_shapes.py $(BUILD)/bench/pure_path/pure_path
+	@tests/budgets/fix_ratio.py $(BUILD)/tempo-admission
 	@tests/budgets/cost_fuzzer.py $(BUILD) $(COST_SECONDS)
 
 bench: ## Measure the pure path, and load over TLS next to the limit server (BENCH_RUNS=1 BENCH_SECONDS=1: minutes)
