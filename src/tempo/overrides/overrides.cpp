@@ -18,6 +18,7 @@
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/finding_info.hpp"
 #include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/tempo/bare_findings.hpp"
 #include "tempo_admission/yaml/findings.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 
@@ -150,14 +151,17 @@ OverridesJudgement judge_document(std::string_view text, const GoDocument& docum
                                   const EnvExpansion& expansion, const OverridesSettings& settings,
                                   bool& depends_on_version) {
   Report report(settings.max_diagnostics);
+  if (settings.max_diagnostics == all_to_fix) report.allow_bare_findings();
   adopt_yaml_faults(document, report);
   report_env(expansion, report);
   OverridesJudgement judgement;
   const bool is_refused_anyway = report.tempo_rejects();
-  if (document.root()) read_tenants(document.root(), settings, report, judgement);
+  if (const auto root = document.root()) {
+    read_tenants(root, settings, report, judgement);
+    cut_blocks(text, root, judgement.tenants);
+  }
   if (settings.yaml.effort->is_spent() && !report.holds(yaml::code::too_costly.code))
     report.add(yaml::too_costly(*settings.yaml.effort, {}));
-  if (document.root()) cut_blocks(text, document.root(), judgement.tenants);
   check_file(text, document, report);
   depends_on_version = report.depends_on_version();
   judgement.tempo_accepts = verdict(document, report, *settings.yaml.effort);

@@ -56,9 +56,11 @@ void TenantFaults::refuse_value(const FieldSpec& spec, const Fault& fault, const
   if (is_part && fault.slot.of == Slot::Of::item)
     if (const auto list = position_of(fault.slot.owner); list.line == position.line)
       position = list;
-  report_.add(code::wrong_type, position, path, [&] {
+  const auto words = [&] {
     return wrong_type_message(spec, is_part ? Part::item : Part::whole, fault.node);
-  });
+  };
+  report_.add(code::wrong_type, position, path, words,
+              [&] { return is_part ? words() : wrong_type_repair(spec, fault.node); });
 }
 
 }  // namespace tempo_admission::tempo

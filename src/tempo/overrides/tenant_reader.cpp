@@ -291,8 +291,9 @@ void TenantReader::check_format(const Tenant& tenant, const Path& path) {
   const auto key = decoded_.flat_key();
   if (!key) return;
   const auto add = [&](const FindingInfo& code, const std::string& message, const auto& hint) {
-    report_.add(code, position_of(key), path.below(key.as_string()),
-                [&] { return Message{message, hint()}; });
+    report_.add(
+        code, position_of(key), path.below(key.as_string()),
+        [&] { return Message{message, hint()}; }, [] { return Message{}; });
   };
   const auto version = std::string(to_string(settings_.version));
   const auto pasteable = [&] {
