@@ -121,7 +121,10 @@ void Report::keep_described(const FindingInfo& code, Position position, const Pa
 
 void Report::keep_bare(const FindingInfo& code, Position position, const Path& path,
                        Message repair) {
-  list(bare_form(code, position, path), code.code, std::move(repair));
+  if (repair.has_edit() || severity_of(code.effect) == Severity::error)
+    return list(bare_form(code, position, path), code.code, std::move(repair));
+  ++more_;  // as a check does with it
+  note_unlisted(unlisted_form(code, position));
 }
 
 void Report::add(Diagnostic diagnostic) {
@@ -166,9 +169,8 @@ bool Report::locate(const FindingInfo& code, Position position, const Path& path
 }
 
 void Report::make_edits(std::string_view text) {
-  const bool has_edits = std::ranges::any_of(origins_, [](const Origin& origin) {
-    return origin.repair.fix || origin.repair.move || origin.repair.is_obsolete;
-  });
+  const bool has_edits =
+      std::ranges::any_of(origins_, [](const Origin& origin) { return origin.repair.has_edit(); });
   if (!has_edits) return;
   const LineIndex lines(text);
   for (std::size_t i = 0; i < diagnostics_.size(); ++i) {

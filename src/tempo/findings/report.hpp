@@ -38,6 +38,8 @@ struct Message {
   bool shows_secrets = true;  // of `move`: nobody knows what the entry's values are
   // Tempo has no place for the entry whose key this is: it can become a comment, with the hint.
   bool is_obsolete = false;
+
+  [[nodiscard]] bool has_edit() const { return fix || move || is_obsolete; }
 };
 
 // Not thread-safe: one report per judgement.

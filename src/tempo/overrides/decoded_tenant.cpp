@@ -63,8 +63,9 @@ void DecodedTenant::store(const Slot& slot, GoNode node, const yaml::GoView& vie
     tenant_->placeholders.push_back(placeholder(spec->path, node));
 }
 
-inline void DecodedTenant::store_field(const FieldSpec& spec, const Slot& slot, GoNode node,
-                                       const yaml::GoView& view) {
+[[gnu::always_inline]] inline void DecodedTenant::store_field(const FieldSpec& spec,
+                                                              const Slot& slot, GoNode node,
+                                                              const yaml::GoView& view) {
   if (spec.is_flat && !flat_key_) flat_key_ = slot.owner;
   if (has_entries(spec) || view.is_null)
     tenant_->written_keys.push_back(

@@ -82,7 +82,8 @@ class FormatEdits {
   [[nodiscard]] std::vector<Edit> edits_of(const std::set<std::uint32_t>& tenants,
                                            std::string& obstacle) const {
     // Another error may be about a field that the scoped form lacks.
-    if (!judgement_.unlisted.empty() || faulty_.contains(UnlistedFinding::no_tenant)) {
+    if (std::ranges::any_of(judgement_.unlisted, &UnlistedFinding::tempo_rejects) ||
+        faulty_.contains(UnlistedFinding::no_tenant)) {
       obstacle = "the file has other errors";
       return {};
     }

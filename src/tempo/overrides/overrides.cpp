@@ -59,6 +59,16 @@ void adopt_yaml_faults(const GoDocument& document, Report& report) {
   }
 }
 
+// What is known before any field is decoded.
+Report report_of_reading(const GoDocument& document, const EnvExpansion& expansion,
+                         std::size_t max_diagnostics) {
+  Report report(max_diagnostics);
+  if (max_diagnostics == all_to_fix) report.allow_bare_findings();
+  adopt_yaml_faults(document, report);
+  report_env(expansion, report);
+  return report;
+}
+
 bool is_inside(std::string_view part, std::string_view whole) {
   const std::less_equal<> precedes;  // holds for pointers into different arrays, too
   return precedes(whole.data(), part.data()) &&
@@ -147,13 +157,11 @@ void forget_tenants(OverridesJudgement& judgement) {
   std::for_each(judgement.unlisted.begin(), judgement.unlisted.end(), forget);
 }
 
+// Of several versions, only the newest one's edits are used.
 OverridesJudgement judge_document(std::string_view text, const GoDocument& document,
                                   const EnvExpansion& expansion, const OverridesSettings& settings,
-                                  bool& depends_on_version) {
-  Report report(settings.max_diagnostics);
-  if (settings.max_diagnostics == all_to_fix) report.allow_bare_findings();
-  adopt_yaml_faults(document, report);
-  report_env(expansion, report);
+                                  Version newest, bool& depends_on_version) {
+  Report report = report_of_reading(document, expansion, settings.max_diagnostics);
   OverridesJudgement judgement;
   const bool is_refused_anyway = report.tempo_rejects();
   if (const auto root = document.root()) {
@@ -176,7 +184,7 @@ OverridesJudgement judge_document(std::string_view text, const GoDocument& docum
   judgement.diagnostic_tenants = std::move(listed.tenants);
   judgement.more_diagnostics = report.more();
   judgement.unlisted = report.take_unlisted();
-  add_format_edits(text, settings.max_diagnostics, judgement);
+  if (settings.version == newest) add_format_edits(text, settings.max_diagnostics, judgement);
   if (judgement.tempo_accepts == false) forget_later_deaths(judgement);
   if (!is_certain) forget_tenants(judgement);
   judgement.node_count = document.document().node_count();
@@ -204,14 +212,16 @@ OverridesJudgement judge_overrides_of_any(std::string_view text, const Overrides
   const auto expansion =
       settings.expand_env ? expand_env(document, text, *settings.yaml.effort) : EnvExpansion{};
   bool depends_on_version = false;
-  auto newest = judge_document(text, document, expansion, settings, depends_on_version);
+  auto newest =
+      judge_document(text, document, expansion, settings, given.version, depends_on_version);
   // Most files say the same to every version.
   if (others.empty() || (newest.tempo_runs == true && !depends_on_version)) return newest;
   AnyVersion any(settings.version, std::move(newest));
   settings.is_newer = false;
   for (auto other = others.rbegin(); other != others.rend(); ++other) {
     settings.version = *other;
-    any.add(*other, judge_document(text, document, expansion, settings, depends_on_version));
+    any.add(*other,
+            judge_document(text, document, expansion, settings, given.version, depends_on_version));
   }
   return any.take();
 }

@@ -360,13 +360,14 @@ void TenantReader::check_rate_limit(const RawTenant& raw, const Tenant& tenant, 
   if (missing.names.empty() || holds_tenants(block)) return;
   const auto section = key_of(block, "ingestion", raw.key);
   const auto position = missing.zero != nullptr ? missing.zero->position : position_of(section);
-  report_.add(code::no_rate_limit, position, path, [&] {
+  const auto words = [&] {
     return Message{"every span of this tenant is refused: " + missing.names +
                        (missing.count == 1 ? " is" : " are") +
                        (missing.zero != nullptr ? " not above 0" : " not set") +
                        ", and tenants do not inherit defaults",
                    rate_limit_hint(missing, section != raw.key)};
-  });
+  };
+  report_.add(code::no_rate_limit, position, path, words, [] { return Message{}; });
 }
 
 }  // namespace

@@ -234,7 +234,7 @@ void check_number(const FieldSpec& spec, const Reading& reading) {
   if (is_negative(reading.value)) warn_of_negative(reading);
   if (type == FieldType::go_duration)
     check_bare_duration(reading);
-  else if (reading.node.text() != reading.value.text)
+  else if (reading.node.as_string() != reading.value.text)
     check_cut(reading);
 }
 

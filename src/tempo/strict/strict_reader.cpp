@@ -133,7 +133,8 @@ inline bool StrictReader::read_by_kind(const Slot& slot, GoNode node, const GoVi
   return true;
 }
 
-inline bool StrictReader::read_key(const GoType& type, const Entry& entry, const Path& path) {
+[[gnu::always_inline]] inline bool StrictReader::read_key(const GoType& type, const Entry& entry,
+                                                          const Path& path) {
   if (!decoding_.enter(entry.key, entry.name)) return false;
   decoding_.leave(entry.name);
   if (!entry.name.fits_its_tag) return refuse(Fault::Kind::wrong_tag, entry.key, path);

@@ -262,6 +262,16 @@ std::size_t end_of_credential(std::string_view text, std::size_t start) {
   return last == text.npos ? text.size() : last + dashes.size();
 }
 
+// "a.b" of "a.b[12]".
+std::string_view without_last_index(std::string_view path) {
+  constexpr std::size_t max_digits = 3;
+  if (!path.ends_with(']')) return path;
+  const auto open = path.find_last_not_of("0123456789", path.size() - 2);
+  const bool is_index =
+      open != path.npos && path[open] == '[' && path.size() - open <= max_digits + 2;
+  return is_index ? path.substr(0, open) : path;
+}
+
 }  // namespace
 
 std::optional<std::size_t> find_secret(std::string_view text) {
@@ -287,8 +297,9 @@ bool is_credential_name(std::string_view name) {
 
 std::string without_credentials(std::string_view text) {
   // A name or a path: the audit record repeats those of thousands of tenants.
-  if (std::none_of(text.begin(), text.end(), is_separator))
-    return std::string(has_known_prefix(text) ? redacted_text : text);
+  const auto name = without_last_index(text);
+  if (std::ranges::none_of(name, [](char c) { return is_separator(c); }) && !has_known_prefix(name))
+    return std::string(text);
   using Search = std::optional<std::size_t> (*)(std::string_view text);
   constexpr std::array<Search, 4> searches = {find_private_key, find_url_password,
                                               find_certain_word, find_value_in_key};

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <numeric>
 #include <utility>
 
 #include "yaml/document.hpp"
@@ -183,7 +184,11 @@ std::string_view GoNode::text() const {
 std::optional<std::int64_t> GoNode::decimal() const {
   if (is_text_key_ || is_lost_ || tree_->nodes[index_].rewriting != Rewriting::plain)
     return std::nullopt;
-  return short_decimal(tree_->written().text_of(tree_->written().records[index_]));
+  const auto text = tree_->written().text_of(tree_->written().records[index_]);
+  if (!tree_->nodes[index_].is_decimal) return short_decimal(text);
+  return std::accumulate(
+      text.begin(), text.end(), std::int64_t{0},
+      [](std::int64_t number, char digit) { return number * 10 + (digit - '0'); });
 }
 
 Scalar GoNode::value() const {
@@ -261,11 +266,17 @@ GoNode GoNode::item(std::size_t index) const {
   return {tree_, written.children[written.records[target()].first + index]};
 }
 
+// The usual file has no aliases, and only strings as keys.
 [[gnu::flatten]] GoEntry GoNode::entry(std::size_t index) const {
   if (!tree_->has_keys_as_written) return unusual_entry(index);
   const auto& written = tree_->written();
   const auto* child = &written.children[written.records[index_].first + 2 * index];
-  return {{tree_, child[0]}, {tree_, child[1]}, false};
+  GoEntry entry;
+  entry.key.tree_ = entry.value.tree_ = tree_;
+  entry.key.index_ = child[0];
+  entry.value.index_ = child[1];
+  entry.value.kind_ = kind_of(written.records[child[1]].kind);
+  return entry;
 }
 
 [[gnu::noinline]] GoEntry GoNode::unusual_entry(std::size_t index) const {

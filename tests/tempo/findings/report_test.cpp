@@ -134,6 +134,13 @@ TEST(Report, GivesABareFindingItsPathAndEdit) {
   EXPECT_EQ(found.edits, (std::vector{Edit{{1, 1}, {1, 2}, "b"}}));
 }
 
+TEST(Report, OnlyCountsFurtherWarningsThatHaveNoEdit) {
+  Report report(all_to_fix);
+  report.allow_bare_findings();
+  for (std::uint32_t line = 1; line <= described_per_code + 5; ++line) add(report, regret, line);
+  EXPECT_EQ(report.more(), 5U);
+}
+
 TEST(Report, DescribesTheFirstFindingsOfEachCode) {
   auto report = tired_of_refusals();
   add(report, fatality, 1);
