@@ -1,4 +1,4 @@
-# How many instructions the pure path may take. Counted by callgrind: deterministic where a clock is not, so that CI
+# How many instructions the pure path may take. Counted by valgrind: deterministic where a clock is not, so that CI
 # sees a regression. Only the build that ships has a budget: optimized, GCC, no sanitizer.
 find_program(TEMPO_ADMISSION_VALGRIND valgrind)
 if(NOT CMAKE_BUILD_TYPE STREQUAL "Release" OR NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU" OR TEMPO_ADMISSION_SANITIZE

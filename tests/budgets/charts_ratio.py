@@ -4,10 +4,10 @@
 Counted in instructions. What more files cost more is compared, so the program's start cancels out.
 """
 import pathlib
-import re
-import subprocess
 import sys
 import tempfile
+
+from counting import instructions
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
 from recordings import CHARTS, lines  # noqa: E402
@@ -25,15 +25,6 @@ def write(directory, count):
         while len(text) < SIZE:
             text += renders[(number + len(text)) % len(renders)]
         (directory / f"{number}.yaml").write_text(text.replace("namespace: default", f"namespace: team-{number}"))
-
-
-def instructions(*command):
-    run = subprocess.run(["valgrind", "--tool=callgrind", "--callgrind-out-file=/dev/null", *map(str, command)],
-                         capture_output=True, text=True)
-    collected = re.search(r"Collected : (\d+)", run.stderr)
-    if run.returncode != 0 or not collected:
-        sys.exit(f"callgrind could not count:\n{run.stderr}")
-    return int(collected.group(1))
 
 
 def main():

@@ -12,10 +12,12 @@ import tempfile
 import textwrap
 from typing import NamedTuple
 
+from counting import COUNT, COUNTER
+
 MOST = 2.0
-# These miss the aim. A check only counts warnings after the first 100, so it costs little more than that of a clean file.
-# --fix reads the file twice, and must keep every finding.
-MOST_INSTRUCTIONS = {"removed-processor": 2.4, "one-typo-many-warnings": 2.6}
+# This misses the aim. A check only counts its warnings, so it costs little more than that of a clean file. --fix judges
+# the file twice, and makes an edit of each warning.
+MOST_INSTRUCTIONS = {"removed-processor": 2.2}
 FILE_BYTES = 1 << 20
 FOR_TEMPO_3 = ("--tempo-version", "3.0", "--overrides")
 
@@ -128,8 +130,7 @@ def measure(tool, figure, command, shape):
 
 
 def cost_of(command, shape):
-    cachegrind = ["valgrind", "--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=/dev/null"]
-    return Cost(measure(cachegrind, r"I +refs: +([\d,]+)", command, shape),
+    return Cost(measure(COUNTER, COUNT, command, shape),
                 measure(["time", "--format=peak: %M"], r"peak: (\d+)", command, shape))
 
 

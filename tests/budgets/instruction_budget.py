@@ -2,10 +2,11 @@
 """Holds the instructions of one admission against its budget: instruction_budget.py PURE_PATH REVIEW [--set]"""
 import pathlib
 import re
-import subprocess
 import sys
 import tempfile
 import tomllib
+
+from counting import instructions
 
 HERE = pathlib.Path(__file__).resolve().parent
 BUDGETS = HERE / "instructions.toml"
@@ -14,23 +15,13 @@ sys.path.insert(0, str(HERE.parent.parent / "bench"))
 import workload  # noqa: E402
 
 
-def instructions(pure_path, file, count, what="admit"):
-    run = subprocess.run(
-        ["valgrind", "--tool=callgrind", "--callgrind-out-file=/dev/null", pure_path, what, file, str(count)],
-        capture_output=True, text=True)
-    collected = re.search(r"Collected : (\d+)", run.stderr)
-    if run.returncode != 0 or not collected:
-        sys.exit(f"callgrind could not count:\n{run.stderr}")
-    return int(collected.group(1))
-
-
 def instructions_each(pure_path, name):
     """Of one admission once memory is warm: what more admissions cost more, start and load cancel out."""
     few, many = (2, 4) if name == workload.CONFIG_MAP else (10, 110)
     with tempfile.TemporaryDirectory() as directory:
         workload.write(directory)
         review = f"{directory}/{name}.json"
-        return (instructions(pure_path, review, many) - instructions(pure_path, review, few)) // (many - few)
+        return (instructions(pure_path, "admit", review, many) - instructions(pure_path, "admit", review, few)) // (many - few)
 
 
 def set_budget(name, counted):

@@ -8,12 +8,11 @@ the budget has stopped the larger one.
 import concurrent.futures
 import json
 import pathlib
-import re
-import subprocess
 import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
+import counting  # noqa: E402
 import shapes  # noqa: E402
 
 MOST = 1_600_000_000
@@ -57,14 +56,7 @@ def instructions(pure_path, body, policy=None):
         file.flush()
         rules.write(policy or "")
         rules.flush()
-        run = subprocess.run(
-            ["valgrind", "--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=/dev/null", pure_path, "answer",
-             file.name, "1", *([rules.name] if policy else [])],
-            capture_output=True, text=True)
-    collected = re.search(r"I +refs: +([\d,]+)", run.stderr)
-    if run.returncode != 0 or not collected:
-        sys.exit(f"cachegrind could not count:\n{run.stderr}")
-    return int(collected.group(1).replace(",", ""))
+        return counting.instructions(pure_path, "answer", file.name, 1, *([rules.name] if policy else []))
 
 
 def all_names():

@@ -1,22 +1,22 @@
 #!/usr/bin/env python3
 """Holds what judging a file costs against a bare libyaml pass over it: libyaml_ratio.py PURE_PATH NAME
 
-Both are counted in instructions by callgrind, once memory is warm. The bounds are in of_libyaml.toml.
+Both are counted in instructions, once memory is warm. The bounds are in of_libyaml.toml.
 """
 import pathlib
 import sys
 import tempfile
 import tomllib
 
+from counting import instructions
+from instruction_budget import workload
+
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE))
-import instruction_budget  # noqa: E402
-from instruction_budget import workload  # noqa: E402
 
 
 def each(pure_path, what, path):
     few, many = 3, 9
-    counted = [instruction_budget.instructions(pure_path, path, count, what) for count in (few, many)]
+    counted = [instructions(pure_path, what, path, count) for count in (few, many)]
     return (counted[1] - counted[0]) // (many - few)
 
 
