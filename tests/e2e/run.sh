@@ -12,5 +12,19 @@ cd "$(dirname "$0")"
 ../../scripts/setup.sh e2e
 ./tools.sh
 mkdir -p ../../build/e2e
+rm -f ../../build/e2e/*-results.xml
 # Debian's Python: it is the one that python3-pytest belongs to.
-exec /usr/bin/python3 -m pytest --junitxml=../../build/e2e/e2e-results.xml "$@"
+readonly pytest=(/usr/bin/python3 -m pytest) results=../../build/e2e
+if (($# > 0)); then exec "${pytest[@]}" --junitxml=$results/e2e-results.xml "$@"; fi
+
+# These mostly wait, for scrapes and timeouts: they run beside the others, with an API server of their own.
+readonly waiting=(test_dashboard.py test_prometheus.py test_failures.py)
+"${pytest[@]}" --junitxml=$results/waiting-results.xml "${waiting[@]}" >$results/waiting.log 2>&1 &
+readonly beside=$!
+trap 'kill "$beside" 2>/dev/null || true; wait' EXIT
+status=0
+"${pytest[@]}" --junitxml=$results/e2e-results.xml "${waiting[@]/#/--ignore=}" || status=$?
+wait "$beside" || status=$?
+trap - EXIT
+cat $results/waiting.log
+exit "$status"

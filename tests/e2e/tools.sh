@@ -34,7 +34,7 @@ fingerprint() {
 }
 
 find_go() {
-    export GOTOOLCHAIN=local GOFLAGS="-buildvcs=false -p=${JOBS:-$(nproc)}"
+    export GOGC=400 GOTOOLCHAIN=local GOFLAGS="-buildvcs=false -p=${JOBS:-$(nproc)}"
     go=$(../../scripts/find-go.sh "$go_needed" "$cache/go")
 }
 
@@ -74,17 +74,18 @@ fetch_kubernetes() {
 build_all() {
     local packages=(github.com/yannh/kubeconform/cmd/kubeconform ./load ./discovery)
     local version=k8s.io/component-base/version named="-s -w"
+    local quickly="-gcflags=all=-dwarf=false -l" # without debug information and inlining: half the time
     $fetched || packages+=(helm.sh/helm/v3/cmd/helm)
     if [[ -z ${KUBEBUILDER_ASSETS:-} ]] && ! $fetched; then
         packages+=(go.etcd.io/etcd/server/v3 k8s.io/kubernetes/cmd/kube-apiserver k8s.io/kubernetes/cmd/kubectl)
         named+=" -X $version.gitVersion=v$wanted -X $version.gitMajor=1 -X $version.gitMinor=$(cut -d. -f2 <<<"$wanted")"
     fi
     echo "e2e: building $($fetched || echo "Kubernetes $wanted, Helm and ")the tests' tools; the first time this takes minutes"
-    saying_so "$go" build -ldflags "$named" -o "$bin/" "${packages[@]}"
+    saying_so "$go" build "$quickly" -ldflags "$named" -o "$bin/" "${packages[@]}"
     [[ ! -f $bin/server ]] || mv "$bin/server" "$bin/etcd"
     mv "$bin/load" "$bin/admission-load"
     mv "$bin/discovery" "$bin/kubernetes-discovery"
-    saying_so "$go" test -c -ldflags "-s -w" -o "$bin/dispatcher-test" ./dispatcher
+    saying_so "$go" test -c -vet=off "$quickly" -ldflags "-s -w" -o "$bin/dispatcher-test" ./dispatcher
     cert_manager_crds
 }
 

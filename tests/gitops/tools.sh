@@ -39,7 +39,7 @@ build() {
     mkdir -p "$built/bin"
     echo "gitops: building ${*##*/}; the first time this takes minutes"
     patch_kwok
-    "$go" build -modfile="$built/go.mod" -ldflags "-s -w" -o "$built/bin/" "$@"
+    "$go" build -modfile="$built/go.mod" "-gcflags=all=-dwarf=false -l" -ldflags "-s -w" -o "$built/bin/" "$@"
     [[ ! -f $built/bin/helm ]] || mv "$built/bin/helm" "$built/bin/helm4"
     mv "$built"/bin/* "$bin"
 }
