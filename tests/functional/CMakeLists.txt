@@ -12,4 +12,6 @@ endforeach()
 
 # The schemas that the program prints take what Tempo loads.
 add_test(NAME go_schema COMMAND ${PROJECT_SOURCE_DIR}/tests/go_yaml/run.sh schema $<TARGET_FILE:tempo-admission>)
-set_tests_properties(go_schema PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900)
+# Tempo holds the same values after --fix has changed the format.
+add_test(NAME go_fixes COMMAND ${PROJECT_SOURCE_DIR}/tests/go_yaml/run.sh fixes $<TARGET_FILE:tempo-admission>)
+set_tests_properties(go_schema go_fixes PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900)

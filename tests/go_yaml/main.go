@@ -8,6 +8,7 @@
 //	go_yaml -of env -from path/to/env_dump [-seed N] [-count N]
 //	go_yaml -of rules -from path/to/env_judge [-seed N] [-count N]
 //	go_yaml -of values -from path/to/helm_render [-seed N] [-count N]
+//	go_yaml -of fixes -from path/to/tempo-admission
 //	go_yaml -of json: the recorded files, for schema_check.py
 package main
 
@@ -35,7 +36,7 @@ type opinion interface {
 }
 
 func main() {
-	of := flag.String("of", "yaml", "what is compared: yaml, config, types, overrides, env, rules, values or json")
+	of := flag.String("of", "yaml", "what is compared: yaml, config, types, overrides, env, rules, values, fixes or json")
 	from := flag.String("from", "", "the program that gives our answers")
 	seed := flag.Int64("seed", 1, "of the generator")
 	count := flag.Int("count", 20000, "random texts")
@@ -61,6 +62,9 @@ func main() {
 }
 
 func run(of, from string, seed int64, count int, all bool, limit int) (int, int, error) {
+	if of == "fixes" {
+		return compareFixes(from)
+	}
 	seeds, err := readSeeds(seedFolder)
 	if err != nil {
 		return 0, 0, err

@@ -52,10 +52,7 @@ type tempos struct {
 
 // newTempos rebuilds every version and lets it answer what the real one was asked.
 func newTempos(folder string, seed int64, seeds []string) (*tempos, error) {
-	fields := map[string]formats{}
-	err := readLines(filepath.Join(folder, "fields.json.gz"), func(line []byte) error {
-		return json.Unmarshal(line, &fields)
-	})
+	fields, err := readFormats(folder)
 	if err != nil {
 		return nil, err
 	}
@@ -64,6 +61,15 @@ func newTempos(folder string, seed int64, seeds []string) (*tempos, error) {
 		all.known = append(all.known, newTempo(version, fields[version]))
 	}
 	return all, readLines(filepath.Join(folder, "cases.jsonl.gz"), all.standFor)
+}
+
+// readFormats returns the recorded fields, by version.
+func readFormats(folder string) (map[string]formats, error) {
+	fields := map[string]formats{}
+	err := readLines(filepath.Join(folder, "fields.json.gz"), func(line []byte) error {
+		return json.Unmarshal(line, &fields)
+	})
+	return fields, err
 }
 
 // standFor fails where a recorded answer is not ours: no opinion is worth more than its model.
@@ -163,7 +169,13 @@ func newTempo(version string, fields formats) tempo {
 type setOfStrings map[string]struct{}
 
 func (s *setOfStrings) UnmarshalYAML(unmarshal func(any) error) error {
-	return unmarshal(new([]string))
+	var items []string
+	err := unmarshal(&items)
+	*s = setOfStrings{}
+	for _, item := range items {
+		(*s)[item] = struct{}{}
+	}
+	return err
 }
 
 // A secret, as Prometheus declares it.
@@ -270,30 +282,34 @@ func (t tempo) load(text []byte) (err error) {
 			err = fmt.Errorf("panic: %v", fault)
 		}
 	}()
+	all, err := t.decode(text)
+	if err != nil || !all.IsValid() {
+		return err
+	}
+	for tenants := all.MapRange(); tenants.Next(); {
+		if err := t.validate(tenants.Value().Elem()); err != nil {
+			return fmt.Errorf("%s: %w", tenants.Key(), err)
+		}
+	}
+	return nil
+}
+
+// decode returns the map of tenants; it is not valid if the file is empty.
+func (t tempo) decode(text []byte) (reflect.Value, error) {
 	generic := map[string]any{}
 	if err := yaml3.Unmarshal(text, &generic); err != nil {
-		return err
+		return reflect.Value{}, err
 	}
 	if generic == nil {
 		generic = map[string]any{}
 	}
 	rewritten, err := yaml3.Marshal(generic)
 	if err != nil {
-		return err
+		return reflect.Value{}, err
 	}
 	decoder := yaml2.NewDecoder(strings.NewReader(string(rewritten)))
 	decoder.SetStrict(true)
 	read := root{tempo: t}
-	if err := decoder.Decode(&read); err != nil {
-		return err
-	}
-	if !read.tenants.IsValid() {
-		return nil
-	}
-	for tenants := read.tenants.MapRange(); tenants.Next(); {
-		if err := t.validate(tenants.Value().Elem()); err != nil {
-			return fmt.Errorf("%s: %w", tenants.Key(), err)
-		}
-	}
-	return nil
+	err = decoder.Decode(&read)
+	return read.tenants, err
 }
