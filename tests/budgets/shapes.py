@@ -140,6 +140,15 @@ SHAPES = {
         "  t{n}:\n    ingestion:\n      rate_limit_bytes: 15000000\n      burst_size_bytes: 20000000\n",
         "  a: &a {" + LIMITS + "}\n"),
     "tenants in flow form": of_lines("  t{n}: {" + LIMITS + "}\n"),
+    "aliases of a long key beside a quoted merge": lambda size: overrides(
+        repeat(size // 3, "  t{n}: *a\n", "  a: &a {'<<': {}, ? " + "1" * (size // 2) + "x : 1}\n")),
+    "aliases of a long tenant name": lambda size: overrides("  '<<': [&a {? " + "k" * (size - 1000) + " : {}}" + ", *a" * 180 + "]\n"),
+    "aliases of wrong entries": lambda size: overrides(repeat(
+        size // 4, "k{n}: x, ", "  a: &a {metrics_generator: {processor: {span_metrics: {intrinsic_dimensions: {", "}}}}}\n")
+        + "".join(f"  t{n}: *a\n" for n in range(8))),
+    "one entry merged again and again": lambda size: overrides(
+        repeat(size // 3, "{a: 1}, ", "  a: {cost_attribution: {dimensions: {'<<': [", "]}}}\n")),
+    "one tenant merged again and again": lambda size: overrides(repeat(size // 3, "{a: {}}, ", "  '<<': [", "]\n")),
     "nest of lists": nest,
     "nest of lists as deep as may be": lambda size: overrides(repeat(size, "[" * 98 + "]" * 98 + ",", "  a: [", "]\n")),
     "nest of lists on lines": lambda size: nest(size, "[\n"),

@@ -129,6 +129,8 @@ class DecodingOrder {
  public:
   explicit DecodingOrder(GoNode mapping);
   [[nodiscard]] std::size_t size() const { return size_; }
+  // Of the keys that had to be compared: what it took to find the order.
+  [[nodiscard]] std::size_t sorted_bytes() const { return sorted_bytes_; }
   [[nodiscard]] std::size_t operator[](std::size_t place) const {
     return indexes_.empty() ? place : indexes_[place];
   }
@@ -137,6 +139,7 @@ class DecodingOrder {
   void sort(GoNode mapping);
 
   std::size_t size_;
+  std::size_t sorted_bytes_ = 0;
   std::vector<std::uint32_t> indexes_;  // empty: as they are
 };
 

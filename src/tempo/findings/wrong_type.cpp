@@ -334,7 +334,7 @@ Message wrong_type_repair(const FieldSpec& spec, GoNode found) {
 }
 
 Message duplicate_message(GoNode key) {
-  return {"duplicate key " + quoted(key.as_string()) + " (written differently above)",
+  return {"duplicate key " + quoted(key.as_string()) + " (merged in, or written differently)",
           "keep one of them; quote keys that look like numbers"};
 }
 

@@ -4,6 +4,7 @@
 #include <array>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "tempo/findings/messages.hpp"
 #include "tempo/overrides/tenant_faults.hpp"
@@ -74,14 +75,34 @@ void refuse_tenants(GoNode tenants, Report& report) {
   });
 }
 
+bool is_only_in(const FieldSpec& format, const FieldSpec& other, GoNode key, Version version) {
+  const auto* const spec = format.child(key.as_string());
+  return spec != nullptr && spec->known_to(version) && other.child(spec->name) == nullptr;
+}
+
 // True if a key of the tenant exists in the first format only.
 bool has_key_of(const FieldSpec& format, const FieldSpec& other, GoNode tenant, Version version) {
   if (tenant.kind() != NodeKind::mapping) return false;
   EntryCursor entries(tenant);
-  while (const auto* entry = entries.next()) {
-    const auto* const spec = format.child(entry->key.as_string());
-    if (spec != nullptr && spec->known_to(version) && other.child(spec->name) == nullptr)
-      return true;
+  while (const auto* entry = entries.next())
+    if (is_only_in(format, other, entry->key, version)) return true;
+  return false;
+}
+
+// Since 3.0 a flat name lands in the tenant's inline map, and counts only if it is there at the
+// end. Each merged mapping starts that map anew, and the first of a list is merged last.
+bool has_flat_key(const RawTenant& tenant, Version version) {
+  const auto& schema = Schema::compiled_in();
+  if (version < Version::v3_0)
+    return has_key_of(schema.legacy(), schema.scoped(), tenant.block, version);
+  for (GoNode next = tenant.block; !tenant.is_emptied && next.kind() == NodeKind::mapping;) {
+    const GoNode mapping = std::exchange(next, {});
+    for (std::size_t i = 0; i < mapping.size(); ++i) {
+      const auto entry = mapping.entry(i);
+      if (is_only_in(schema.legacy(), schema.scoped(), entry.key, version)) return true;
+      if (entry.key.is_merge_key()) next = entry.value;
+    }
+    if (next.kind() == NodeKind::sequence && next.size() > 0) next = next.item(0);
   }
   return false;
 }
@@ -97,15 +118,22 @@ DecodedFile::DecodedFile(GoNode root, const OverridesSettings& settings, Report&
 
 FileFormat DecodedFile::format() {
   if (format_) return *format_;
-  const auto has_any = [&](const FieldSpec& format, const FieldSpec& other) {
-    return std::ranges::any_of(tenants_, [&](const RawTenant& tenant) {
-      return has_key_of(format, other, tenant.block, settings_.version);
-    });
-  };
   const auto& schema = Schema::compiled_in();
-  if (!has_any(schema.legacy(), schema.scoped())) return format_.emplace(FileFormat::scoped);
-  return format_.emplace(has_any(schema.scoped(), schema.legacy()) ? FileFormat::mixed
+  const auto has_flat = [&](const RawTenant& tenant) {
+    return has_flat_key(tenant, settings_.version);
+  };
+  const auto has_scoped = [&](const RawTenant& tenant) {
+    return has_key_of(schema.scoped(), schema.legacy(), tenant.block, settings_.version);
+  };
+  if (std::ranges::none_of(tenants_, has_flat)) return format_.emplace(FileFormat::scoped);
+  return format_.emplace(std::ranges::any_of(tenants_, has_scoped) ? FileFormat::mixed
                                                                    : FileFormat::legacy);
+}
+
+// Without merges no key is lost, so the format need not be known.
+Fields DecodedFile::tenant_fields() {
+  const bool is_scoped = !root_.has_distinct_keys() && format() == FileFormat::scoped;
+  return is_scoped ? scoped_tenant_fields() : Fields::of(*overrides_fields().root().first());
 }
 
 void DecodedFile::store(const Slot& slot, GoNode node, const yaml::GoView& view) {

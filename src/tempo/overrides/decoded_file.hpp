@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "tempo/findings/report.hpp"
@@ -17,6 +18,17 @@ namespace tempo_admission::tempo {
 
 // go-yaml v3 has counted the nodes, so DecodedFile pays for them before any is read.
 inline constexpr Tariff tenants_tariff{.for_byte = 3, .doing = "reading the tenants"};
+
+// Instructions. A short alias can bring a long string to every tenant, which copies it and searches
+// it for credentials.
+inline constexpr std::uint64_t for_kept_byte = 100;
+inline constexpr std::uint64_t for_tenant_fault = 3000;
+
+// The price of a node covers a key of ordinary length.
+[[nodiscard]] constexpr std::size_t unpaid_bytes(std::string_view key) {
+  constexpr std::size_t paid = 40;
+  return key.size() > paid ? key.size() - paid : 0;
+}
 
 // A tenant whose fields are not decoded yet.
 struct RawTenant {
@@ -43,9 +55,11 @@ class DecodedFile final : private Destination {
   [[nodiscard]] bool hides_tenants() const { return hides_tenants_; }
   // True if one of our limits ended the decoding.
   [[nodiscard]] bool is_cut_short() const { return is_cut_short_; }
-  // The first call looks at the keys of all tenants; a good scoped file is never asked.
+  // The first call looks at the keys of all tenants.
   [[nodiscard]] FileFormat format();
   [[nodiscard]] bool is_flat() { return format() == FileFormat::legacy; }
+  // What the tenants are decoded into. A file in both formats is read in both, to explain it.
+  [[nodiscard]] Fields tenant_fields();
 
  private:
   void store(const Slot& slot, yaml::GoNode node, const yaml::GoView& view) override;

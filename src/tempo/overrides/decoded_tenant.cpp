@@ -16,14 +16,15 @@ using yaml::NodeKind;
 
 namespace {
 
-// Instructions. A short anchor can bring a long string to every tenant, which copies it and
-// searches it for credentials.
-constexpr std::uint64_t for_kept_byte = 100;
-constexpr std::size_t paid_key_bytes = 16;        // by the price of a node
-constexpr std::uint64_t for_worded_fault = 3000;  // by a type that reads itself
-
 bool has_entries(const FieldSpec& spec) {
   return spec.type == FieldType::section || spec.type == FieldType::sections || is_map(spec.type);
+}
+
+// An unknown name has a price of its own, and a refused field saves what its rules would cost.
+bool is_paid_for(const Fault& fault) {
+  return fault.kind == Fault::Kind::unknown_field ||
+         (fault.kind == Fault::Kind::wrong_type && fault.slot.of == Slot::Of::field &&
+          fault.message.empty());
 }
 
 }  // namespace
@@ -32,6 +33,8 @@ DecodedTenant::DecodedTenant(const OverridesSettings& settings, DecodedFile& fil
     : settings_(settings),
       file_(file),
       report_(report),
+      row_(*overrides_fields().root().first()),
+      fields_(file.tenant_fields()),
       faults_(settings, report),
       decoding_(*this, *settings.yaml.effort, tenants_tariff),
       reader_(overrides_fields(), settings.version, decoding_) {}
@@ -42,7 +45,7 @@ void DecodedTenant::decode(const RawTenant& raw, const Path& path, Tenant& tenan
   values_.clear();
   flat_key_ = {};
   if (!raw.is_marked)
-    reader_.read_raw(*overrides_fields().root().first(), raw.block, path);
+    reader_.read_raw(row_, fields_, raw.block, path);
   else if (charge_strings(raw.block))
     tenant.placeholders.push_back(placeholder({}, raw.block));
 }
@@ -96,6 +99,7 @@ inline void DecodedTenant::keep(const FieldSpec& spec, const FieldRow& row, GoNo
 }
 
 void DecodedTenant::refuse(Fault&& fault, const Path& path) {
+  if (!is_paid_for(fault) && !decoding_.charge(for_tenant_fault)) return;
   const FieldSpec* const spec = fault.slot.row == nullptr ? nullptr : schema_.of(*fault.slot.row);
   if (spec != nullptr && fault.kind == Fault::Kind::wrong_type)
     return refuse_value(*spec, fault, path);
@@ -111,7 +115,6 @@ void DecodedTenant::refuse(Fault&& fault, const Path& path) {
 }
 
 void DecodedTenant::refuse_value(const FieldSpec& spec, const Fault& fault, const Path& path) {
-  if (!fault.message.empty() && !decoding_.charge(for_worded_fault)) return;
   const Slot& slot = fault.slot;
   const bool is_of_scalars = slot.of == Slot::Of::item && spec.type != FieldType::sections;
   if (is_of_scalars && std::exchange(refused_list_, slot.owner) == slot.owner) return;
@@ -124,6 +127,7 @@ void DecodedTenant::refuse_value(const FieldSpec& spec, const Fault& fault, cons
 }
 
 // What a marked key brings is a part of what is unknown: with another value, it is another change.
+// store() has seen marked values, and go-yaml v3 refuses one after "<<".
 void DecodedTenant::leave_open(const Opening& opening, const Path& /*path*/) {
   constexpr std::uint64_t for_shown_node = 1000;  // instructions
   if (!opening.value || !decoding_.charge(opening.value.weight() * for_shown_node)) return;
@@ -157,7 +161,7 @@ bool DecodedTenant::charge_strings(GoNode value) {
     const bool is_mapping = node.kind() == NodeKind::mapping;
     for (std::size_t i = 0, size = node.size(); i < size; ++i) {
       const auto entry = is_mapping ? node.entry(i) : yaml::GoEntry{{}, node.item(i)};
-      if (is_mapping && entry.key.as_string().size() > paid_key_bytes) visit(entry.key);
+      if (is_mapping) bytes += unpaid_bytes(entry.key.as_string());
       visit(entry.value);
     }
   }

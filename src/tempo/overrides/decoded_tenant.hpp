@@ -51,6 +51,8 @@ class DecodedTenant final : private Destination {
   DecodedFile& file_;
   Report& report_;
   const Schema& schema_ = Schema::compiled_in();
+  const FieldRow& row_;  // of all tenants
+  Fields fields_;
   TenantFaults faults_;
   Decoding decoding_;
   StrictReader reader_;

@@ -12,9 +12,10 @@ namespace tempo_admission::tempo {
 using yaml::GoNode;
 
 void refuse_duplicate(Report& report, GoNode key, const Path& path) {
+  const auto position = position_of(key);
   // If the keys are equal as written, the yaml room has already reported them.
-  if (report.locate(code::duplicate_key, position_of(key), path)) return;
-  report.add(code::duplicate_key, position_of(key), path, [&] { return duplicate_message(key); });
+  if (report.locate(code::duplicate_key, position, path)) return;
+  report.add(code::duplicate_key, position, path, [&] { return duplicate_message(key); });
 }
 
 void refuse_structure(Report& report, const Fault& fault, const Path& path) {

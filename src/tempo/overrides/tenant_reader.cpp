@@ -218,7 +218,7 @@ class TenantReader {
   void check_rate_limit(const RawTenant& raw, const Tenant& tenant, const Path& path);
   [[nodiscard]] MissingLimits missing_limits(GoNode block, const Tenant& tenant) const;
   [[nodiscard]] std::string rate_limit_hint(const MissingLimits& missing, bool has_section) const;
-  [[nodiscard]] std::string unread_fields(const Tenant& tenant) const;
+  [[nodiscard]] std::string left_out_fields(const Tenant& tenant) const;
   [[nodiscard]] bool legacy_refused() const {
     return settings_.version >= Version::v3_0 && !settings_.legacy_overrides;
   }
@@ -232,6 +232,9 @@ class TenantReader {
 
 void TenantReader::read(const RawTenant& raw, Tenant& tenant) {
   tenant.name = std::string(raw.key.as_string());
+  if (const auto extra =
+          unpaid_bytes(tenant.name) * for_kept_byte + (raw.is_duplicate ? for_tenant_fault : 0))
+    settings_.yaml.effort->spend(steps_of(extra), tenants_tariff.doing);
   tenant.position = position_of(raw.key);
   tenant.block = raw.key.source().text_from();
   tenant.is_null = raw.is_null;
@@ -255,9 +258,7 @@ void TenantReader::check_whole(const RawTenant& raw, const Tenant& tenant, const
   const bool is_flat = decoded_.flat_key() && file_.is_flat();
   check_fatal_pairs(tenant, settings_.version,
                     is_flat ? WrittenIn::legacy_format : WrittenIn::scoped_format, path, report_);
-  // Since 3.0 a flat name is first taken for an extension, and only refused if it is there at the
-  // end.
-  if (!raw.is_emptied || settings_.version < Version::v3_0) check_format(tenant, path);
+  check_format(tenant, path);
 }
 
 void TenantReader::check_reference(GoNode block, const Path& path) {
@@ -278,7 +279,7 @@ void TenantReader::check_null(GoNode key, const Path& path) {
 }
 
 // What the tenant's scoped form would lack: nobody should paste it.
-std::string TenantReader::unread_fields(const Tenant& tenant) const {
+std::string TenantReader::left_out_fields(const Tenant& tenant) const {
   std::string names;
   for (const auto& value : decoded_.values())
     if (tenant.field(value.spec->path) == nullptr)
@@ -297,7 +298,7 @@ void TenantReader::check_format(const Tenant& tenant, const Path& path) {
   };
   const auto version = std::string(to_string(settings_.version));
   const auto pasteable = [&] {
-    const auto unread = unread_fields(tenant);
+    const auto unread = left_out_fields(tenant);
     // Nothing but the name would be `{}`, which refuses every span.
     if (!unread.empty() || tenant.fields.empty())
       return "fix " + (unread.empty() ? "its values" : unread) + ", then write the scoped format";
@@ -380,6 +381,7 @@ void read_tenants(GoNode root, const OverridesSettings& settings, Report& report
   auto& tenants = judgement.tenants;
   tenants.reserve(file.tenants().size());
   for (const auto& raw : file.tenants()) {
+    if (settings.yaml.effort->is_spent()) break;
     // Emptied tenants come first, and their findings belong to no tenant.
     if (!raw.is_emptied) report.set_tenant(static_cast<std::uint32_t>(tenants.size()));
     reader.read(raw, tenants.emplace_back());

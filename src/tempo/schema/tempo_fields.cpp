@@ -105,6 +105,12 @@ const TenantKey& tenant_key_of(const FieldRow& row) {
   return tenant_keys[static_cast<std::size_t>(&row - overrides_rows.data())];
 }
 
+Fields scoped_tenant_fields() {
+  constexpr auto first_flat =
+      std::ranges::find(tenant_keys, TenantKey::In::flat, &TenantKey::format) - tenant_keys.begin();
+  return {{overrides_rows.begin() + 1, overrides_rows.begin() + first_flat}};
+}
+
 FieldType field_type(const GoType& type) {
   constexpr std::array<std::pair<GoKind, FieldType>, 13> nearest = {{
       {GoKind::boolean, FieldType::bool_},

@@ -26,6 +26,9 @@ struct TenantKey {
 };
 [[nodiscard]] const TenantKey& tenant_key_of(const FieldRow& row);
 
+// The keys of a tenant without those that only the flat format has.
+[[nodiscard]] Fields scoped_tenant_fields();
+
 // The nearest of the types that messages and policies know.
 [[nodiscard]] FieldType field_type(const GoType& type);
 

@@ -12,6 +12,7 @@ using yaml::NodeKind;
 
 namespace {
 
+constexpr std::uint64_t for_sorted_byte = 20;  // instructions
 constexpr GoType any_struct{.name = "struct", .kind = GoKind::block};
 constexpr GoType name_of_field{.name = "string", .kind = GoKind::string};
 
@@ -48,9 +49,10 @@ void StrictReader::read_root(GoNode root) {
   read_as_block(table_.root(), {.type = &any_struct}, root, {});
 }
 
-void StrictReader::read_raw(const FieldRow& row, GoNode node, const Path& path) {
+void StrictReader::read_raw(const FieldRow& row, Fields fields, GoNode node, const Path& path) {
+  if (decoding_.is_over()) return;
   if (!maps_.empty()) maps_.clear();
-  read_as_block(Fields::of(row), {.row = &row, .type = &any_struct}, node, path);
+  read_as_block(fields, {.row = &row, .type = &any_struct}, node, path);
 }
 
 void StrictReader::read_as_block(Fields fields, const Slot& slot, GoNode node, const Path& path) {
@@ -174,6 +176,7 @@ void StrictReader::read_map(const Slot& slot, GoNode node, const Path& path) {
 template <class Into>
 void StrictReader::read_entries(Into& into, GoNode mapping, const Path& path) {
   const yaml::DecodingOrder order(mapping);
+  if (order.sorted_bytes() > 0 && !decoding_.charge(order.sorted_bytes() * for_sorted_byte)) return;
   Names done;
   for (std::size_t i = 0; i < order.size() && !decoding_.is_over(); ++i) {
     const auto [key, value, merged] = mapping.entry(order[i]);
@@ -237,6 +240,7 @@ inline void StrictReader::read_entry(Block& block, const Entry& entry, Names& do
   if (!read_key(name_of_field, entry, path)) return;
   const auto name = entry.name.string;
   const Path below = path.below(name);
+  // Rows such as "<inline map>" are not fields.
   const auto [row, place] =
       name.starts_with('<') ? Fields::Found{} : block.fields.find(name, version_);
   if (row == nullptr) return read_unknown(block, entry, below);

@@ -29,8 +29,8 @@ class StrictReader {
 
   // Decodes a file into a new struct with the fields at the top of the table.
   void read_root(yaml::GoNode root);
-  // Decodes a value of GoKind::raw into a new struct with the fields of its row.
-  void read_raw(const FieldRow& row, yaml::GoNode node, const Path& path);
+  // Decodes a value of GoKind::raw into a new struct with these fields, which are below its row.
+  void read_raw(const FieldRow& row, Fields fields, yaml::GoNode node, const Path& path);
 
   // For Destination::read_block(): a mapping's entries as fields of a struct; anything else is of
   // the wrong type.

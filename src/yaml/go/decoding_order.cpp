@@ -59,6 +59,7 @@ void DecodingOrder::sort(GoNode mapping) {
   if (later.empty()) return;
   for (std::uint32_t i = 0; i < size_; ++i) {
     const GoNode key = mapping.entry(i).key;
+    sorted_bytes_ += key.as_string().size();
     if (!key.is_merge_key()) (is_written_before_merge(key) ? indexes_ : later).push_back(i);
   }
   indexes_.insert(indexes_.end(), later.begin(), later.end());

@@ -18,6 +18,19 @@ TEST(DecodedFile, HasOneFormatForAllThatIsMerged) {
     EXPECT_EQ(judge_overrides(tenants, settings).tempo_accepts, false) << tenants;
 }
 
+TEST(DecodedFile, LosesAFlatLimitWithTheInlineMap) {
+  const auto judgement =
+      judge_overrides("overrides: {a: {'<<': [{}, {max_bytes_per_trace: 10}]}}", {});
+  EXPECT_EQ(judgement.tempo_accepts, true);
+  EXPECT_EQ(fields_of(judgement.tenants.at(0)), "");
+}
+
+TEST(DecodedFile, IsFlatByWhatIsMergedLast) {
+  EXPECT_EQ(
+      judge_overrides("overrides: {a: {'<<': [{max_bytes_per_trace: 10}, {}]}}", {}).tempo_accepts,
+      false);
+}
+
 TEST(DecodedFile, BlamesAMergedTenantForItsOwnFaults) {
   const auto judgement = judge_overrides("overrides: {a: 1}\n'<<': {overrides: {b: 1}}", {});
   ASSERT_EQ(judgement.diagnostics.size(), 2U);
