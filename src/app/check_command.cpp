@@ -96,7 +96,7 @@ class GroupJudge {
     judged.releases.check(checker, judged.report);
     for (CheckResult& result : judged.report.results) {
       hide_values(result.patch, policy_.file_of_value);
-      if (command_.fix != FixMode::none) sum_up_bare_findings(result);
+      if (command_.fix != FixMode::none) describe_bare_findings(result);
     }
     if (!command_.lists_endpoints) endpoints.clear();
     return {.files = group.size(),

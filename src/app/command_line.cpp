@@ -268,9 +268,8 @@ void add_upgrade(CLI::App& sub, CheckCommand& check) {
 
 // Whoever corrects a file, or plans to, wants all of it.
 void lift_cap_to_fix(CheckCommand& check) {
-  constexpr std::size_t all = 1'000'000;
   if (check.fix != FixMode::none) check.tempo.max_findings = tempo::all_to_fix;
-  if (check.plans_upgrade) check.tempo.max_findings = all;
+  if (check.plans_upgrade) check.tempo.max_findings = tempo::all_described;
 }
 
 void judge_for_upgrade(CheckCommand& check) {

@@ -1,4 +1,4 @@
-"""The table of tempo.yaml's fields is what scripts/config_schema.py writes from the recorded fields."""
+"""The tables of Tempo's fields are what scripts/config_schema.py writes from the recorded fields."""
 
 import gzip
 import json

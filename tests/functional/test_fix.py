@@ -144,10 +144,50 @@ def test_findings_that_are_not_described_are_fixed_like_the_first(block):
     assert fixed(150) == many_tenants(fixed(1).removeprefix(many_tenants("", 1)), 150)
 
 
-def test_what_is_left_is_counted_after_100_findings_of_a_code(file):
-    result = run("check", "--fix", "--overrides", file(many_tenants("", 150)))
-    assert result.returncode == 1
-    assert b":102:3: error: 50 more findings with this code, starting here [overrides/null-tenant]" in result.stdout
+def test_what_is_left_is_counted_as_a_check_counts_it(file):
+    assert b"150 errors" in run("check", "--fix", "--overrides", file(many_tenants("", 150))).stdout
+
+
+TYPO = "    ingestion: {max_traces_per_usr: 1}\n"
+NEGATIVE = "{ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1, max_traces_per_user: -1}}"
+POLICY_WITH = """apiVersion: tempo-admission.io/v1alpha1
+kind: Policy
+mode: enforce
+tenants: [{name: o, selector: {}, key: overrides.yaml, format: overrides}]
+"""
+
+
+def fix_for_tempo_3(text, *flags):
+    return run("check", "--fix", "--tempo-version", "3.0", *flags, "--overrides", "-", stdin=text.encode())
+
+
+@pytest.mark.parametrize("before", [
+    many_tenants("    metrics_generator: {generate_native_histogram: zzz}\n", 60),
+    many_tenants("    global: {max_bytes_per_trac: 1, max_byte_per_trace: 2}\n", 130),
+    f"overrides:\n  a: &a {NEGATIVE}\n" + "".join(f"  t{n}: *a\n" for n in range(1100)),
+], ids=["bad edits", "rival edits", "aliases"])
+def test_other_findings_do_not_keep_typos_from_being_fixed_in_one_run(before):
+    typos = "".join(f"  z{n}:\n{TYPO}" for n in range(11))
+    assert fix_for_tempo_3(before + typos).stdout.decode() == before + typos.replace("usr", "user")
+
+
+def test_a_flat_tenant_is_left_if_a_section_of_another_would_replace_its_limits():
+    text = "overrides:\n  a: &a\n    max_traces_per_user: 5\n  b:\n    <<: *a\n    ingestion: {rate_limit_bytes: 1}\n"
+    assert fix_for_tempo_3(text).stdout.decode() == text
+
+
+def test_an_error_by_policy_is_not_taken_for_a_new_one_behind_100_others(file):
+    policy = file(POLICY_WITH + "severity: {overrides/unknown-processor: error}\n")
+    text = many_tenants("    metrics_generator: {processors: [host-info, local-blocks]}\n", 100)
+    text += "  z: {metrics_generator: {processors: [zzz]}}\n"
+    assert fix_for_tempo_3(text, "--policy", policy).stdout.decode() == text.replace(", local-blocks", "")
+
+
+@pytest.mark.parametrize("flags", [(), ("--fix",)])
+def test_suppressed_aliases_hide_no_other_warning(file, flags):
+    policy = file(POLICY_WITH + "suppressions: [{code: overrides/negative-number, tenants: ['t*'], reason: x}]\n")
+    text = "overrides:\n" + "".join(f"  t{n}: &a{n} {NEGATIVE}\n  tt{n}: *a{n}\n" for n in range(110)) + f"  z: {NEGATIVE}\n"
+    assert run("check", *flags, "--policy", policy, "--fail-on", "warning", "--overrides", "-", stdin=text.encode()).returncode == 1
 
 
 def test_the_mode_of_a_file_is_kept(file):

@@ -6,6 +6,7 @@
 
 #include "app/fix/fix.hpp"
 #include "fuzz/invariant.hpp"
+#include "tempo_admission/tempo/bare_findings.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 
@@ -16,7 +17,9 @@ using fuzz::expect;
 
 std::pair<std::optional<bool>, Diagnostics> findings_in(const std::string& text) {
   if (text.starts_with("overrides")) {
-    auto judgement = tempo::judge_overrides(text, {});
+    tempo::OverridesSettings settings;
+    settings.max_diagnostics = tempo::all_to_fix;
+    auto judgement = tempo::judge_overrides(text, settings);
     return {judgement.tempo_accepts, std::move(judgement.diagnostics)};
   }
   auto judgement = tempo::judge_config(text, {});

@@ -9,9 +9,10 @@
 
 namespace tempo_admission::tempo {
 
-// As max_diagnostics: all findings are listed, but in an overrides file only the first
-// `described_per_code` of each code are described. The others are bare; warnings without an edit
-// are only counted.
+// As max_diagnostics: every finding is listed and described.
+inline constexpr std::size_t all_described = 1'000'000;
+// The same, but in an overrides file only the first `described_per_code` of each code are
+// described. The others are bare; warnings without an edit are only counted.
 inline constexpr std::size_t all_to_fix = std::numeric_limits<std::size_t>::max();
 inline constexpr std::size_t described_per_code = 100;
 

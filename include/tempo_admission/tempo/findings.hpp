@@ -25,6 +25,7 @@ struct UnlistedFinding {
   std::uint32_t tenant = no_tenant;  // index into OverridesJudgement::tenants
   bool tempo_rejects = false;
   Fatal tempo_fatal = Fatal::never;
+  bool is_repeat = false;  // of a listed finding, by an alias: it is not counted again
 
   // As Diagnostic::stops_tempo().
   [[nodiscard]] bool stops_tempo() const { return tempo_rejects || tempo_fatal != Fatal::never; }

@@ -1,6 +1,7 @@
 #include "app/fix/fix.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <optional>
 #include <set>
@@ -12,6 +13,7 @@
 
 #include "app/fix/edited_text.hpp"
 #include "tempo_admission/tempo/bare_findings.hpp"
+#include "tempo_admission/tempo/findings.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -43,6 +45,7 @@ std::vector<Edit> edits_of(const ReportedFinding& found) {
 struct Proposal {
   std::string_view file;
   std::vector<Edit> edits;
+  std::string_view path = {};  // of the finding
 };
 
 std::vector<Proposal> proposals_in(const Judged& judged) {
@@ -51,7 +54,8 @@ std::vector<Proposal> proposals_in(const Judged& judged) {
     if (!may_be_edited(result)) continue;
     if (!result.patch_edits.empty()) proposals.push_back({result.file, result.patch_edits});
     for (const ReportedFinding& found : result.findings)
-      if (can_be_applied(found)) proposals.push_back({file_of(result, found), edits_of(found)});
+      if (can_be_applied(found))
+        proposals.push_back({file_of(result, found), edits_of(found), found.finding.what.path});
   }
   return proposals;
 }
@@ -87,10 +91,23 @@ std::multiset<Fault> errors_in(const Judged& judged, bool is_after,
   return errors;
 }
 
-bool is_worse(const Judged& after, const Judged& before) {
-  if (after.failures.size() > before.failures.size()) return true;
+// The paths of the errors that only `after` has.
+std::set<std::string> new_errors(const Judged& after, const Judged& before) {
   const auto errors = errors_in(after, true, refused_in(before));
-  return !errors.empty() && !std::ranges::includes(errors_in(before, false, {}), errors);
+  if (errors.empty()) return {};
+  std::vector<Fault> added;
+  std::ranges::set_difference(errors, errors_in(before, false, {}), std::back_inserter(added));
+  std::set<std::string> paths;
+  for (const Fault& fault : added) paths.emplace(std::get<0>(fault));
+  return paths;
+}
+
+// True if one of the errors is in the block that has the proposal's field.
+bool is_near(const Proposal& one, const std::set<std::string>& errors) {
+  const std::string block(one.path.substr(0, one.path.rfind('.') + 1));
+  if (block.empty()) return false;  // the whole file says nothing
+  const auto next = errors.lower_bound(block);
+  return next != errors.end() && next->starts_with(block);
 }
 
 // One proposal may fix many errors: all tenants leave the flat format at once.
@@ -105,24 +122,37 @@ class Round {
   Round(const Fixed& before, const Judge& judge)
       : before_(before), judge_(judge), max_judgements_(judgements_for(before.texts)) {}
 
-  // Halves what makes it worse until the cause is alone, so that one bad edit does not cost the
-  // others.
-  void take(std::span<const Proposal> proposals) {
-    if (proposals.empty() || judgements_ == max_judgements_) return;
-    const auto old_size = taken_.size();
-    for (const Proposal& one : proposals) taken_.push_back(&one);
-    if (apply()) return;
-    taken_.resize(old_size);
-    if (proposals.size() == 1) return;
-    const auto half = proposals.size() / 2;
-    take(proposals.first(half));
-    take(proposals.subspan(half));
+  // One bad edit must not cost the others. Those near a new error are the suspects, and are tried
+  // only if there is time for each of them: a second run would go on where this one stopped.
+  void take(std::vector<Proposal>& proposals) {
+    if (take_all(proposals)) return;
+    const auto suspects = std::ranges::stable_partition(
+        proposals, [&](const Proposal& one) { return !is_near(one, caused_); });
+    take_halving({proposals.begin(), suspects.begin()});
+    if (suspects.size() > max_judgements_ - judgements_) return;
+    for (const Proposal& one : suspects) take_all({&one, 1});
   }
 
   // The texts with what was taken.
   std::optional<Fixed> result() { return std::move(best_); }
 
  private:
+  bool take_all(std::span<const Proposal> proposals) {
+    const auto old_size = taken_.size();
+    for (const Proposal& one : proposals) taken_.push_back(&one);
+    if (proposals.empty() || apply()) return true;
+    taken_.resize(old_size);
+    return false;
+  }
+
+  // Halves what makes it worse until the cause is alone.
+  void take_halving(std::span<const Proposal> proposals) {
+    if (judgements_ == max_judgements_ || take_all(proposals) || proposals.size() == 1) return;
+    const auto half = proposals.size() / 2;
+    take_halving(proposals.first(half));
+    take_halving(proposals.subspan(half));
+  }
+
   // Looking for the cause in a large text would take long.
   static std::size_t judgements_for(const std::vector<NamedText>& texts) {
     constexpr std::size_t most = 40;
@@ -146,7 +176,9 @@ class Round {
     if (next.texts == before_.texts) return false;
     ++judgements_;
     next.judged = judge_(next.texts);
-    if (is_worse(next.judged, before_.judged)) return false;
+    caused_ = new_errors(next.judged, before_.judged);
+    if (!caused_.empty() || next.judged.failures.size() > before_.judged.failures.size())
+      return false;
     next.count = std::max(next.count, before_.count + errors_fixed(next.judged, before_.judged));
     best_ = std::move(next);
     return true;
@@ -156,6 +188,7 @@ class Round {
   const Judge& judge_;
   std::vector<const Proposal*> taken_;
   std::optional<Fixed> best_;
+  std::set<std::string> caused_;  // by the last attempt
   std::size_t max_judgements_;
   std::size_t judgements_ = 0;
 };
@@ -166,7 +199,7 @@ Fixed fix(std::vector<NamedText> texts, const Judge& judge) {
   Fixed fixed{.texts = std::move(texts), .judged = {}};
   fixed.judged = judge(fixed.texts);
   for (std::size_t rounds = 0; rounds < max_rounds; ++rounds) {
-    const auto proposals = proposals_in(fixed.judged);
+    auto proposals = proposals_in(fixed.judged);
     Round round(fixed, judge);
     round.take(proposals);
     auto next = round.result();
@@ -176,22 +209,18 @@ Fixed fix(std::vector<NamedText> texts, const Judge& judge) {
   return fixed;
 }
 
-void sum_up_bare_findings(CheckResult& result) {
-  using Kind = std::tuple<std::string_view, std::string_view, std::string_view, Severity>;
-  std::map<Kind, std::vector<Diagnostic*>> by_kind;
-  for (ReportedFinding& found : result.findings)
-    if (Diagnostic& what = found.finding.what; tempo::is_bare(what))
-      by_kind[{found.finding.rule, found.finding.key, what.code, what.severity}].push_back(&what);
-  for (const auto& [kind, all] : by_kind) {
-    all.front()->message = counted(all.size(), "more finding") + " with this code, starting here";
-    all.front()->hint = "fix the other findings first, or look up the code";
+void describe_bare_findings(CheckResult& result) {
+  static const auto meanings = [] {
+    std::map<std::string_view, std::string_view> by_code;
+    for (const FindingInfo* info : tempo::finding_list()) by_code[info->code] = info->meaning;
+    return by_code;
+  }();
+  for (ReportedFinding& found : result.findings) {
+    Diagnostic& what = found.finding.what;
+    if (!tempo::is_bare(what)) continue;
+    const auto meaning = meanings.find(what.code);
+    what.message = meaning == meanings.end() ? what.code : std::string(meaning->second);
   }
-  const auto is_bare = [](const ReportedFinding& found) {
-    return tempo::is_bare(found.finding.what);
-  };
-  std::erase_if(result.findings, is_bare);
-  std::erase_if(result.suppressed,
-                [&](const SuppressedReport& one) { return is_bare(one.reported); });
 }
 
 }  // namespace tempo_admission::app

@@ -24,8 +24,7 @@ struct Fixed {
 // edits that uncover or cause an error are taken back.
 [[nodiscard]] Fixed fix(std::vector<NamedText> texts, const Judge& judge);
 
-// Bare findings cannot be shown. Keeps the first of each kind, with their number as its message, so
-// that the verdict stays the same.
-void sum_up_bare_findings(CheckResult& result);
+// Gives each bare finding the meaning of its code as its message, so that it can be shown.
+void describe_bare_findings(CheckResult& result);
 
 }  // namespace tempo_admission::app

@@ -33,7 +33,7 @@ std::string_view why_left(const CheckCommand& command, const CheckResult& result
   if (result.kind == "Secret") return "a Secret is never edited";
   const bool is_mapped =
       std::ranges::all_of(found.edits_in_file, [](const auto& edit) { return edit.has_value(); });
-  if (is_mapped) return "the edit would cause another error";
+  if (is_mapped) return "this edit, or one near it, would cause another error";
   return command.input == InputKind::helm_values
              ? "in Helm values, only names and single values are corrected"
              : "the text is packed, folded or escaped there";

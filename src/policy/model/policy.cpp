@@ -6,6 +6,7 @@
 
 #include "policy/model/model.hpp"
 #include "tempo_admission/policy/tempo_flags.hpp"
+#include "tempo_admission/tempo/bare_findings.hpp"
 
 namespace tempo_admission::policy {
 
@@ -35,6 +36,10 @@ Policy with_flags(const Policy& policy, const TempoFlags& flags) {
   model.tempo.targets = flags.targets;
   model.tempo.upgraded_from = flags.upgraded_from;
   model.tempo.max_findings = flags.max_findings;
+  // With these, only the policy knows which findings matter.
+  if (flags.max_findings == tempo::all_to_fix &&
+      (!model.severities.empty() || !model.suppressions.empty()))
+    model.tempo.max_findings = tempo::all_described;
   if (const auto version = tempo::parse_version(flags.image_tag)) model.tempo.from_image = *version;
   return Policy(std::make_shared<const Model>(std::move(model)));
 }

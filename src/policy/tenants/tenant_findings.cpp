@@ -105,7 +105,7 @@ void TenantFindings::note_unlisted(
   std::size_t suppressed = 0;
   for (const auto& finding : unlisted) {
     if (is_affordable && suppressor_.takes(finding, tenant_of(finding)))
-      ++suppressed;
+      suppressed += finding.is_repeat ? 0 : 1;
     else if (severity_of(model_, finding) == Severity::error && !is_old(finding))
       note_unlisted_error(key, finding.code, finding.position);
   }
@@ -153,7 +153,8 @@ std::vector<Finding> TenantFindings::take() {
     keep(key, {.code = std::string(code::more_findings.code),
                .severity = Severity::warning,
                .message = is_cut_ ? "and more findings"
-                                  : "and " + std::to_string(more_) + " more findings",
+                                  : "and " + std::to_string(more_) +
+                                        (more_ == 1 ? " more finding" : " more findings"),
                .path = {},
                .position = {},
                .hint = "fix these first"});

@@ -153,7 +153,8 @@ void report_fault(const ConfigFault& fault, const ConfigSettings& settings, Sear
     case Fault::Kind::duplicate_field:
     case Fault::Kind::duplicate_key:
       return report.add(code::config_duplicate_key, position, path, [&] {
-        return Message{"duplicate key " + quoted(fault.node.as_string()), "keep one of them"};
+        return Message{"duplicate key " + quoted(fault.node.as_string()),
+                       "combine them, or keep one"};
       });
     case Fault::Kind::wrong_type:
       return report.add(code::config_wrong_type, position, path,

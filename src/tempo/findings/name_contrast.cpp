@@ -101,9 +101,14 @@ std::optional<std::string> contrast_hint(std::string_view written, std::string_v
   const auto of_field = words_of(field);
   const auto ours = words_not_in(of_field, of_written);
   const auto theirs = words_not_in(of_written, of_field);
+  const auto hint = [&](std::string_view caveat) {
+    return "the closest field is '" + std::string(field) + "', but " + std::string(caveat);
+  };
   for (std::size_t i = 0; i < std::min(ours.size(), theirs.size()); ++i)
-    if (const auto caveat = caveat_for(ours[i], theirs[i]); !caveat.empty())
-      return "the closest field is '" + std::string(field) + "', but " + std::string(caveat);
+    if (const auto caveat = caveat_for(ours[i], theirs[i]); !caveat.empty()) return hint(caveat);
+  const bool loses_unit = theirs.empty() && ours.size() == 1 &&
+                          (is_on_side(ours[0], time_units) || is_on_side(ours[0], scaled_sizes));
+  if (loses_unit) return hint(other_unit);
   return std::nullopt;
 }
 

@@ -48,6 +48,11 @@ UnlistedFinding unlisted_form(const FindingInfo& code, Position position) {
           .tempo_fatal = fatal_of(code.effect)};
 }
 
+UnlistedFinding repeat_of(UnlistedFinding finding) {
+  finding.is_repeat = true;
+  return finding;
+}
+
 Diagnostic bare_form(const FindingInfo& code, Position position, const Path& path) {
   return {.code = std::string(code.code),
           .severity = severity_of(code.effect),
@@ -63,11 +68,12 @@ Diagnostic bare_form(const FindingInfo& code, Position position, const Path& pat
 }  // namespace
 
 bool Report::has_place(Severity severity, bool refused, Fatal fatal) const {
-  if (severity == Severity::warning) return warnings_ < max_diagnostics_ && repeats_ <= max_repeats;
+  const bool repeats_little = repeats_ <= std::max(max_diagnostics_, max_repeats);
+  if (severity == Severity::warning) return warnings_ < max_diagnostics_ && repeats_little;
   // The first of each kind is always kept: a verdict must show its reason.
   const bool is_first =
       errors_ == 0 || (refused && !tempo_rejects_) || (fatal != Fatal::never && !tempo_ends_);
-  return is_first || (errors_ < std::max(max_diagnostics_, max_errors) && repeats_ <= max_repeats);
+  return is_first || (errors_ < std::max(max_diagnostics_, max_errors) && repeats_little);
 }
 
 void Report::note_unlisted(const UnlistedFinding& finding) {
@@ -92,7 +98,7 @@ Report::Form Report::admit(const FindingInfo& code, Position position) {
   const Form form = allows_bare_ ? form_among_bare(code, position) : Form::described;
   if (form == Form::unlisted) {
     ++repeats_;
-    note_unlisted(unlisted);
+    note_unlisted(repeat_of(unlisted));
   }
   return form;
 }
@@ -138,7 +144,7 @@ void Report::keep(Diagnostic diagnostic, const UnlistedFinding& unlisted, Messag
   const auto [seen, is_new] = seen_.try_emplace(identity(diagnostic), tenant_);
   if (!is_new) {
     ++repeats_;
-    if (std::exchange(seen->second, tenant_) != tenant_) note_unlisted(unlisted);
+    if (std::exchange(seen->second, tenant_) != tenant_) note_unlisted(repeat_of(unlisted));
     return;
   }
   list(std::move(diagnostic), unlisted.code, std::move(repair));

@@ -14,11 +14,10 @@
 namespace tempo_admission::tempo {
 namespace {
 
-bool is_about_format(const Diagnostic& diagnostic) {
-  return diagnostic.code == code::legacy_format.code ||
-         diagnostic.code == code::mixed_formats.code ||
-         diagnostic.code == code::legacy_deprecated.code;
-}
+constexpr auto is_about_format = [](const auto& finding) {
+  return finding.code == code::legacy_format.code || finding.code == code::mixed_formats.code ||
+         finding.code == code::legacy_deprecated.code;
+};
 
 // The block is a whole entry of a block mapping, and its text holds nothing but keys and values.
 bool can_be_rewritten(std::string_view line_before, std::string_view block) {
@@ -73,6 +72,9 @@ class FormatEdits {
       if (first == nullptr) first = &found;
       written_flat.insert(judgement_.diagnostic_tenants[i]);
     }
+    for (const auto& found : judgement_.unlisted)
+      if (found.stops_tempo())
+        (is_about_format(found) ? written_flat : faulty_).insert(found.tenant);
     if (first->code == code::legacy_deprecated.code)  // which is said once for all of them
       for (std::uint32_t i = 0; i < judgement_.tenants.size(); ++i) written_flat.insert(i);
     first->edits = edits_of(written_flat, first->no_edits_because);
@@ -82,8 +84,7 @@ class FormatEdits {
   [[nodiscard]] std::vector<Edit> edits_of(const std::set<std::uint32_t>& tenants,
                                            std::string& obstacle) const {
     // Another error may be about a field that the scoped form lacks.
-    if (std::ranges::any_of(judgement_.unlisted, &UnlistedFinding::tempo_rejects) ||
-        faulty_.contains(UnlistedFinding::no_tenant)) {
+    if (faulty_.contains(UnlistedFinding::no_tenant)) {
       obstacle = "the file has other errors";
       return {};
     }

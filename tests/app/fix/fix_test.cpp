@@ -85,17 +85,11 @@ TEST(Fix, LeavesSecretsAlone) {
   EXPECT_EQ(fix({{"f", "aaa"}}, judge_secret).texts.front().text, "aaa");
 }
 
-TEST(SumUpBareFindings, KeepsOneOfEachCodeAndSeverity) {
+TEST(BareFindings, GetTheMeaningOfTheirCode) {
   CheckResult result;
-  for (const char* code : {"a", "b", "a", "a", "a"})
-    result.findings.emplace_back().finding.what.code = code;
-  result.findings[0].finding.what.message = "described";
-  result.findings[2].finding.what.severity = Severity::warning;
-  sum_up_bare_findings(result);
-  ASSERT_THAT(result.findings, SizeIs(4));
-  EXPECT_EQ(result.findings[0].finding.what.message, "described");
-  EXPECT_EQ(result.findings[3].finding.what.message,
-            "2 more findings with this code, starting here");
+  result.findings.emplace_back().finding.what.code = "overrides/null-tenant";
+  describe_bare_findings(result);
+  EXPECT_THAT(result.findings[0].finding.what.message, testing::StartsWith("an empty tenant"));
 }
 
 }  // namespace

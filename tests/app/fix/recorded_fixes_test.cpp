@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <sstream>
 #include <string>
 
@@ -28,12 +29,14 @@ class Fixer {
       : command_(command_for(input, version)),
         checker_(load_chosen_policy(command_.policy).value().policy, std::nullopt, {}) {}
 
+  Judged judge(const std::vector<NamedText>& texts) {
+    Judged judged;
+    check_texts(command_, texts, checker_, judged);
+    return judged;
+  }
+
   Fixed fix(const std::string& text) {
-    return app::fix({{"f", text}}, [this](const std::vector<NamedText>& texts) {
-      Judged judged;
-      check_texts(command_, texts, checker_, judged);
-      return judged;
-    });
+    return app::fix({{"f", text}}, [this](const auto& texts) { return judge(texts); });
   }
 
  private:
@@ -41,10 +44,15 @@ class Fixer {
   Checker checker_;
 };
 
-bool is_refused(const Judged& judged) {
-  return std::ranges::any_of(judged.report.results, [](const CheckResult& result) {
-    return result.tempo_accepts == false;
-  });
+// In a file that Tempo refuses, errors of other kinds may be hidden.
+std::multiset<std::string> error_codes(const Judged& judged, bool only_refusals) {
+  std::multiset<std::string> codes;
+  for (const CheckResult& result : judged.report.results)
+    for (const ReportedFinding& found : result.findings)
+      if (const auto& what = found.finding.what;
+          only_refusals ? what.tempo_rejects : what.severity == Severity::error)
+        codes.insert(what.code);
+  return codes;
 }
 
 struct Recording {
@@ -74,7 +82,10 @@ TEST_P(RecordedFixes, AreDoneOnceAndBreakNothing) {
     const Fixed twice = fixer.fix(fixed);
     ASSERT_EQ(twice.texts.front().text, fixed) << "from:\n" << text;
     const bool was_refused = recorded["tempo"][GetParam().version] != "accept";
-    ASSERT_TRUE(was_refused || !is_refused(once.judged)) << text << "became\n" << fixed;
+    ASSERT_TRUE(std::ranges::includes(error_codes(fixer.judge({{"f", text}}), was_refused),
+                                      error_codes(once.judged, was_refused)))
+        << text << "became\n"
+        << fixed;
   }
   EXPECT_GT(changed, 100U);
 }

@@ -58,7 +58,7 @@ INSTANTIATE_TEST_SUITE_P(
                   "config/wrong-type: tempo.yaml must be a mapping of fields | write 'key: value' "
                   "lines\n"},
         WordsCase{"target: all\ntarget: all\n",
-                  "config/duplicate-key: duplicate key 'target' | keep one of them\n"},
+                  "config/duplicate-key: duplicate key 'target' | combine them, or keep one\n"},
         WordsCase{"server: {<<: 1}\n",
                   "yaml/merge: '<<' must be a mapping or a list of mappings | write an alias of a "
                   "mapping, or a list of them: <<: [*first, *second]\n"},

@@ -29,6 +29,7 @@ TEST(NameContrast, KeepsALimitFromBeingRenamed) {
 TEST(NameContrast, KeepsAFieldOfTempoYamlFromBeingRenamed) {
   constexpr std::pair<const char*, const char*> rows[] = {
       {"live_store: {max_block_mbytes: 5}", "convert the value"},
+      {"server: {http_server_read_timeout_ms: 500}", "convert the value"},
       {"server: {https_listen_port: 3443}", "something else"},
       {"storage: {trace: {s3: {secure: true}}}", "the opposite"},
       {"usage_report: {reporting_disabled: true}", "the opposite"},
