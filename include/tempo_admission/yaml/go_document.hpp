@@ -87,7 +87,7 @@ class GoNode {
   // v2 keeps the value that was there, without asking the type: null, "~", nothing, !!null, and
   // for their own sake the quoted "null" and "~".
   [[nodiscard]] bool keeps_old_value() const;
-  [[nodiscard]] bool is_merge_key() const;  // "<<", not quoted and not an alias
+  [[nodiscard]] bool is_merge_key() const;  // "<<", unless v2 sees it quoted or as an alias
   // False for a scalar whose tag does not fit its text, which makes v2 give up.
   [[nodiscard]] bool fits_its_tag() const;
   [[nodiscard]] bool is_alias() const;  // never in what v3 writes, which has no tags either

@@ -119,6 +119,7 @@ void DecodedTenant::refuse_value(const FieldSpec& spec, const Fault& fault, cons
   const bool is_of_scalars = slot.of == Slot::Of::item && spec.type != FieldType::sections;
   if (is_of_scalars && std::exchange(refused_list_, slot.owner) == slot.owner) return;
   faults_.refuse_value(spec, fault, path);
+  // Neither the tenant itself nor a field inside a list has a path that a policy could name.
   if (spec.path.empty() || spec.path.find('[') != std::string_view::npos) return;
   if (slot.of == Slot::Of::entry)
     tenant_->unread_fields.push_back(std::string(spec.path) + "." + std::string(path.name));

@@ -232,9 +232,9 @@ class TenantReader {
 
 void TenantReader::read(const RawTenant& raw, Tenant& tenant) {
   tenant.name = std::string(raw.key.as_string());
-  if (const auto extra =
-          unpaid_bytes(tenant.name) * for_kept_byte + (raw.is_duplicate ? for_tenant_fault : 0))
-    settings_.yaml.effort->spend(steps_of(extra), tenants_tariff.doing);
+  const auto unpaid =
+      unpaid_bytes(tenant.name) * for_kept_byte + (raw.is_duplicate ? for_tenant_fault : 0);
+  if (unpaid > 0) settings_.yaml.effort->spend(steps_of(unpaid), tenants_tariff.doing);
   tenant.position = position_of(raw.key);
   tenant.block = raw.key.source().text_from();
   tenant.is_null = raw.is_null;
@@ -249,8 +249,7 @@ void TenantReader::read(const RawTenant& raw, Tenant& tenant) {
   if (raw.is_marked) check_reference(raw.block, path);
   decoded_.decode(raw, path, tenant);
   if (!raw.is_emptied) add_values(decoded_.values(), settings_, tenant, report_);
-  if (is_cut_short()) return;
-  check_whole(raw, tenant, path);
+  if (!is_cut_short()) check_whole(raw, tenant, path);
 }
 
 void TenantReader::check_whole(const RawTenant& raw, const Tenant& tenant, const Path& path) {
