@@ -115,6 +115,11 @@ std::string_view LineIndex::line(std::uint32_t number) const {
   return line;
 }
 
+std::string_view LineIndex::rest_of_line(Position position) const {
+  const auto whole = line(position.line);
+  return whole.substr(std::min(offset_of(position) - offset_of_line(position.line), whole.size()));
+}
+
 Position LineIndex::end_of_line(std::uint32_t number) const {
   return position(offset_of_line(number) + line(number).size());
 }

@@ -11,7 +11,7 @@ namespace {
 
 // What may follow a scalar that ends here; after a quote, another one would be part of it.
 bool ends_scalar(std::string_view rest) {
-  return rest.empty() || rest.find_first_of(" \t,:]}\r") == 0;
+  return rest.empty() || std::string_view(" \t,:]}\r").find(rest.front()) != rest.npos;
 }
 
 // The bytes of the scalar as written, with its quotes; 0 if it is not written literally.
@@ -105,7 +105,7 @@ std::optional<Edit> remove_block_item(const LineIndex& lines, Position end, std:
 // `line` is the one at `position`, and `bytes` of it from there on are the item.
 std::optional<Edit> remove_item(const LineIndex& lines, Position position, std::size_t bytes) {
   const auto line = lines.line(position.line);
-  const auto start = line.size() - skip_code_points(line, position.column - 1).size();
+  const auto start = line.size() - lines.rest_of_line(position).size();
   const auto before = line.substr(0, start);
   const auto after = line.substr(start + bytes);
   const auto indent = blanks_before(before);
@@ -125,7 +125,7 @@ std::optional<Edit> remove_item(const LineIndex& lines, Position position, std::
 std::optional<Edit> replace_scalar(const LineIndex& lines, Position position,
                                    const ScalarFix& fix) {
   if (!position.known()) return std::nullopt;
-  const auto line = skip_code_points(lines.line(position.line), position.column - 1);
+  const auto line = lines.rest_of_line(position);
   const auto bytes = written_bytes(line, fix.written);
   if (bytes == 0) return std::nullopt;
   if (fix.replacement.empty()) return remove_item(lines, position, bytes);

@@ -33,7 +33,7 @@ std::optional<TextOrigin> literal_origin(const Node& scalar, const LineIndex& fi
 std::optional<TextOrigin> one_line_origin(const Node& scalar, const LineIndex& file) {
   const Position start = scalar.position();
   const std::uint32_t quote = scalar.style() == ScalarStyle::plain ? 0 : 1;
-  const std::string_view rest = skip_code_points(file.line(start.line), start.column - 1 + quote);
+  const std::string_view rest = skip_code_points(file.rest_of_line(start), quote);
   if (!rest.starts_with(scalar.text())) return std::nullopt;
   return TextOrigin{.lines = start.line - 1,
                     .columns = start.column - 1 + quote,
@@ -91,11 +91,10 @@ std::optional<Edit> edit_in_file(const Edit& edit, const LineIndex& string,
   if (!begin) return std::nullopt;
   const bool is_one_line = edit.begin.line == edit.end.line;
   const auto width = edit.end.column - edit.begin.column;
-  auto replaced = skip_code_points(string.line(edit.begin.line), edit.begin.column - 1);
+  auto replaced = string.rest_of_line(edit.begin);
   if (is_one_line)
     replaced = replaced.substr(0, replaced.size() - skip_code_points(replaced, width).size());
-  const auto written = skip_code_points(file.line(begin->line), begin->column - 1);
-  if (!written.starts_with(replaced)) return std::nullopt;
+  if (!file.rest_of_line(*begin).starts_with(replaced)) return std::nullopt;
   Edit mapped = edit;
   mapped.begin = *begin;
   mapped.replacement = indented(edit.replacement, origin.columns);

@@ -73,6 +73,17 @@ TEST(LineIndex, BringsEveryCharacterBackToItsOffset) {
   }
 }
 
+TEST(LineIndex, GivesTheRestOfALineFromAnyColumn) {
+  for (const std::string_view text :
+       {"ab\r\n\ncd", "\xEF\xBB\xBFgr\xC3\xBC\xC3\x9F\n\xC3\xA4 x\n"}) {
+    const LineIndex lines(text);
+    for (std::uint32_t line = 0; line < 5; ++line)
+      for (std::uint32_t column = 1; column < 12; ++column)
+        EXPECT_EQ(lines.rest_of_line({line, column}),
+                  skip_code_points(lines.line(line), column - 1));
+  }
+}
+
 TEST(TakeLine, TakesLinesOneByOne) {
   std::string_view text = "a\r\nb\r\rc";
   EXPECT_EQ(take_line(text), "a");

@@ -30,6 +30,8 @@ class LineIndex {
   }
   // Line `number`, counted from 1, without its line break; empty if there is no such line.
   [[nodiscard]] std::string_view line(std::uint32_t number) const;
+  // The line from `position` on; empty behind its end. The cost does not grow with the column.
+  [[nodiscard]] std::string_view rest_of_line(Position position) const;
   // The position behind the last character of line `number`, which must exist.
   [[nodiscard]] Position end_of_line(std::uint32_t number) const;
   // The offset of the first byte of line `number`; the size of the text if there is no such line.

@@ -16,7 +16,7 @@ constexpr std::uint32_t step = 2;  // columns, as kubectl indents
 
 bool has_braces(const Node& mapping, const LineIndex& lines) {
   const auto [line, column] = mapping.position();
-  return skip_code_points(lines.line(line), column - 1).starts_with('{');
+  return lines.rest_of_line({line, column}).starts_with('{');
 }
 
 // Below the key of this mapping, or behind its brace.
