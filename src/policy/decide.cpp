@@ -32,21 +32,10 @@ void note_would_deny(const Policy& policy, Decision& decision) {
                                  });
 }
 
-// A value can be as long as the file, and many findings can repeat it: this bounds the search.
-constexpr std::size_t max_searched_bytes = 4096;
-
-// A word that was cut may be a part of a credential, which nothing would recognize.
-void redact(std::string& text) {
-  if (text.empty()) return;
-  const bool is_cut = text.size() > max_searched_bytes;
-  if (is_cut) text.resize(text.find_last_of(" \n", max_searched_bytes) + 1);
-  text = tempo::without_credentials(text);
-  if (is_cut) text += "...";
-}
-
 // Whoever made the message: denials, warnings, the audit record, the log and reports repeat it.
 void redact(Finding& finding) {
-  for (auto* text : {&finding.what.message, &finding.what.path, &finding.what.hint}) redact(*text);
+  for (auto* text : {&finding.what.message, &finding.what.path, &finding.what.hint})
+    tempo::redact(*text);
 }
 
 void conclude(const Policy& policy, const kube::AdmissionRequest& request, Decision& decision) {

@@ -18,14 +18,15 @@ import shapes  # noqa: E402
 MOST = 1_600_000_000
 FASTEST = 1.3
 SIZES = (64_000, 256_000, 1_024_000)
-SMALL = {"four nests": (20_000, 80_000, 320_000), "as deep as may be": SIZES, "nest": (2_500, 10_000, 40_000),
-         "much in the deep": (5_000, 20_000, 80_000),
-         "tempo.yaml:": (32_000, 128_000, 512_000)}  # with more, the limit of nodes ends the reading early
+OTHER_SIZES = {"four nests": (20_000, 80_000, 320_000), "as deep as may be": SIZES, "nest": (2_500, 10_000, 40_000),
+               "colons in": (128_000, 512_000, 2_048_000),  # as large as gzip lets a text be
+               "much in the deep": (5_000, 20_000, 80_000),
+               "tempo.yaml:": (32_000, 128_000, 512_000)}  # with more, the limit of nodes ends the reading early
 CAPPED = 300_000_000  # the budget stops a text; whatever takes more may be one of those
 
 
 def sizes_of(name):
-    return next((sizes for part, sizes in SMALL.items() if part in name), SIZES)
+    return next((sizes for part, sizes in OTHER_SIZES.items() if part in name), SIZES)
 
 
 def config_map(content, generation):

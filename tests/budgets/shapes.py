@@ -188,6 +188,12 @@ SHAPES = {
     "credentials in a flat tenant": lambda size: overrides(
         "  t:\n    ingestion_rate_limit_bytes: 1\n    forwarders: ['" + "Bearer abc " * (size // 22) + "a:b " * (size // 8)
         + "']\n"),
+    "colons in a flat tenant": lambda size: overrides(
+        "  t:\n    ingestion_rate_limit_bytes: 1\n    forwarders: ['a" + ":b" * (size // 2) + "']\n"),
+    "colons in many flat tenants": lambda size: overrides(repeat(
+        size, "  t{n}:\n    ingestion_rate_limit_bytes: 1\n    forwarders: ['a" + ":abcde" * 333 + "']\n")),
+    "colons in lists without brackets": lambda size: overrides(repeat(
+        size, "  t{n}:\n    forwarders: 'a" + ",b:c" * 500 + "'\n")),
     "long quoted scalar": lambda size: overrides('  a: "' + "x\\n" * (size // 3) + '"\n'),
     "long scalar of many words": lambda size: overrides("  a: '" + "y " * (size // 2) + "'\n"),
     "long scalar of many lines": lambda size: overrides("  a: '" + "y\n    " * (size // 6) + "'\n"),
@@ -353,6 +359,8 @@ CONFIGS = {
     "empty caches": ("cache: {caches: [", "{}, ", "]}"),
     "unknown receivers": ("distributor: {receivers: {", "zipki{n}: , ", "}}"),
     "aliases of a long URL": (REMOTE_WRITE + "&a {url: 'http://a/" + "x" * 20_000 + "'}, ", "*a, ", "]}}"),
+    "colons in a duration": ("querier: {extra_query_delay: 'a", ",b:c", "'}"),
+    "colons in a TLS version": (REMOTE_WRITE + "{url: 'http://a', oauth2: {tls_config: {max_version: 'a", ",b:c", "'}}}]}}"),
     "columns": ("storage: {trace: {block: {parquet_dedicated_columns: [", "{name: c{n}, type: string, scope: span}, ", "]}}}"),
     "remote writes": (REMOTE_WRITE, "{url: 'http://a/{n}', name: n{n}}, ", "]}}"),
     "headers": (REMOTE_WRITE + "{url: 'http://a', headers: {", "H{n}: v, ", "}}]}}"),

@@ -37,6 +37,9 @@ inline constexpr std::array<std::string_view, 16> credential_names = {
 // "Bearer" or in a URL, or stuck to the name of one ("password:hunter2", a key in YAML). Random
 // words stay: names of tenants may be random.
 [[nodiscard]] std::string without_credentials(std::string_view text);
+// The same in place, for the words of a finding. What is over `max_bytes` is cut at a blank and
+// ends in "...": a value can be as long as the file, and many findings can repeat it.
+void redact(std::string& text, std::size_t max_bytes = 4096);
 // True if nothing in the text is a credential, for certain or by its looks. Ask before a message
 // has the text in another spelling, which without_credentials() would not recognize.
 [[nodiscard]] bool may_repeat(std::string_view text);

@@ -22,15 +22,34 @@ struct Path {
   [[nodiscard]] Path at(std::size_t index) const { return {this, {}, index}; }
   // "team-a.storage.parquet_dedicated_columns[2].name"; each name is cut at 256 bytes.
   [[nodiscard]] std::string text() const;
+
+ private:
+  void append_to(std::string& text) const;
 };
 
 inline std::string Path::text() const {
+  constexpr std::size_t usual_bytes = 55;
+  std::string text;
+  text.reserve(usual_bytes);
+  append_to(text);
+  return text;
+}
+
+inline void Path::append_to(std::string& text) const {
   // No identifier that Tempo accepts is longer, and shortened paths are not looked up again.
   constexpr std::size_t max_name_bytes = 256;
-  auto text = parent != nullptr ? parent->text() : std::string();
-  if (item != no_item) return text + "[" + std::to_string(item) + "]";
-  if (parent != nullptr && !text.empty()) text += ".";
-  return text + shortened_to_bytes(name, max_name_bytes);
+  if (parent != nullptr) parent->append_to(text);
+  if (item != no_item) {
+    text += '[';
+    text += std::to_string(item);
+    text += ']';
+    return;
+  }
+  if (!text.empty()) text += '.';
+  if (name.size() <= max_name_bytes)
+    text += name;
+  else
+    text += shortened_to_bytes(name, max_name_bytes);
 }
 
 // Of a path as text: "a.b" and "c" of "a.b.c"; a name alone has no parent.

@@ -95,7 +95,9 @@ bool Report::admits(Severity severity, const UnlistedFinding& finding) {
 Report::Form Report::admit(const FindingInfo& code, Position position) {
   const auto unlisted = unlisted_form(code, position);
   if (!admits(severity_of(code.effect), unlisted)) return Form::unlisted;
-  const Form form = allows_bare_ ? form_among_bare(code, position) : Form::described;
+  const bool is_late = allows_bare_ && ++counts_[&code] > described_per_code;
+  if (!is_late && repeats_ <= max_repeats) return Form::described;
+  const Form form = form_among_many(code, position, is_late ? Form::bare : Form::described);
   if (form == Form::unlisted) {
     ++repeats_;
     note_unlisted(repeat_of(unlisted));
@@ -103,18 +105,20 @@ Report::Form Report::admit(const FindingInfo& code, Position position) {
   return form;
 }
 
-// Only words distinguish two findings with one code and position, so the second is never bare. If
-// the first is a bare one of another tenant, an alias repeats it.
-Report::Form Report::form_among_bare(const FindingInfo& code, Position position) {
-  if (++counts_[&code] <= described_per_code) return Form::described;
-  Form form = Form::bare;
+// Only words distinguish two findings with one code and position, so the second is never bare. It
+// is taken for a repeat if the first is a bare one of another tenant, or if there were many
+// repeats.
+Report::Form Report::form_among_many(const FindingInfo& code, Position position, Form form) const {
   for (auto [entry, end] = by_position_.equal_range(key_of(position)); entry != end; ++entry) {
     const Diagnostic& other = diagnostics_[entry->second];
     if (other.code != code.code) continue;
-    if (is_bare(other) && origins_[entry->second].tenant != tenant_) return Form::unlisted;
+    if (repeats_ > max_repeats || (is_bare(other) && origins_[entry->second].tenant != tenant_))
+      return Form::unlisted;
     form = Form::described;
   }
-  return form;
+  const auto counted = only_counted_.find({key_of(position), code.code});
+  const bool is_repeat = counted != only_counted_.end() && counted->second != tenant_;
+  return is_repeat ? Form::unlisted : form;
 }
 
 void Report::keep_described(const FindingInfo& code, Position position, const Path& path,
@@ -130,6 +134,7 @@ void Report::keep_bare(const FindingInfo& code, Position position, const Path& p
   if (repair.has_edit() || severity_of(code.effect) == Severity::error)
     return list(bare_form(code, position, path), code.code, std::move(repair));
   ++more_;  // as a check does with it
+  only_counted_.try_emplace(only_counted_.end(), {key_of(position), code.code}, tenant_);
   note_unlisted(unlisted_form(code, position));
 }
 
@@ -227,19 +232,21 @@ Report::Listed Report::take(std::string_view text) {
     unlisted_.push_back(unlisted_form(diagnostics_[i], origins_[i].code));
     unlisted_.back().tenant = origins_[i].tenant;
   }
-  std::stable_sort(kept.begin(), kept.end(), [&](std::size_t a, std::size_t b) {
-    return diagnostics_[a].position < diagnostics_[b].position;
-  });
+  const auto position_of = [&](std::size_t i) { return diagnostics_[i].position; };
+  if (!std::ranges::is_sorted(kept, {}, position_of))
+    std::ranges::stable_sort(kept, {}, position_of);
   Listed listed;
   listed.diagnostics.reserve(kept.size());
   for (const auto i : kept) {
-    // A key may hold a credential, too: "password:hunter2" lacks a blank.
-    for (auto* shown : {&diagnostics_[i].message, &diagnostics_[i].path, &diagnostics_[i].hint})
-      if (!shown->empty()) *shown = without_credentials(*shown);
-    listed.diagnostics.push_back(std::move(diagnostics_[i]));
+    Diagnostic& found = listed.diagnostics.emplace_back(std::move(diagnostics_[i]));
+    redact(found.message);
+    redact(found.hint);
+    // A key may hold a credential, too: "password:hunter2" lacks a blank. Paths are compared later,
+    // so they are not cut.
+    redact(found.path, found.path.size());
     listed.tenants.push_back(origins_[i].tenant);
   }
-  diagnostics_ = Diagnostics();
+  diagnostics_.clear();
   origins_.clear();
   by_position_.clear();
   return listed;

@@ -11,6 +11,7 @@
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 #include "tempo/findings/path.hpp"
@@ -111,7 +112,8 @@ class Report {
 
   // How the finding will be kept; an unlisted one is noted here.
   Form admit(const FindingInfo& code, Position position);
-  Form form_among_bare(const FindingInfo& code, Position position);
+  // Returns `form` for the first finding with this code and position.
+  [[nodiscard]] Form form_among_many(const FindingInfo& code, Position position, Form form) const;
   void keep_described(const FindingInfo& code, Position position, const Path& path, Message words);
   void keep_bare(const FindingInfo& code, Position position, const Path& path, Message repair);
   void list(Diagnostic&& diagnostic, std::string_view code, Message&& repair);
@@ -138,7 +140,9 @@ class Report {
   std::uint32_t tenant_ = UnlistedFinding::no_tenant;
   std::unordered_map<std::string, std::uint32_t> seen_;              // with the last tenant of each
   std::unordered_multimap<std::uint64_t, std::size_t> by_position_;  // of diagnostics_
-  Diagnostics diagnostics_;
+  // Bare warnings without an edit, by position and code, with the first tenant of each.
+  std::map<std::pair<std::uint64_t, std::string_view>, std::uint32_t> only_counted_;
+  std::deque<Diagnostic> diagnostics_;
   struct Origin {
     std::uint32_t tenant = UnlistedFinding::no_tenant;
     std::string_view code;  // a literal; empty for YAML errors

@@ -24,12 +24,6 @@ inline constexpr Tariff tenants_tariff{.for_byte = 3, .doing = "reading the tena
 inline constexpr std::uint64_t for_kept_byte = 100;
 inline constexpr std::uint64_t for_tenant_fault = 3000;
 
-// The price of a node covers a key of ordinary length.
-[[nodiscard]] constexpr std::size_t unpaid_bytes(std::string_view key) {
-  constexpr std::size_t paid = 40;
-  return key.size() > paid ? key.size() - paid : 0;
-}
-
 // A tenant whose fields are not decoded yet.
 struct RawTenant {
   yaml::GoNode key;

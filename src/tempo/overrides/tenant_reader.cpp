@@ -228,6 +228,7 @@ class TenantReader {
   Report& report_;
   DecodedTenant decoded_;
   bool deprecation_told_ = false;
+  std::size_t repeated_bytes_ = 0;  // of the tenants that hints show in the scoped format
 };
 
 void TenantReader::read(const RawTenant& raw, Tenant& tenant) {
@@ -301,7 +302,12 @@ void TenantReader::check_format(const Tenant& tenant, const Path& path) {
     // Nothing but the name would be `{}`, which refuses every span.
     if (!unread.empty() || tenant.fields.empty())
       return "fix " + (unread.empty() ? "its values" : unread) + ", then write the scoped format";
-    return "write it in the scoped format:\n" + scoped_form(tenant);
+    // Hints are searched for credentials, which is too slow for a second copy of a large file.
+    constexpr std::size_t max_repeated_bytes = 128U << 10;
+    if (repeated_bytes_ > max_repeated_bytes) return std::string("write it in the scoped format");
+    const auto form = scoped_form(tenant);
+    repeated_bytes_ += form.size();
+    return "write it in the scoped format:\n" + form;
   };
   const auto belongs = [&](const std::string& consequence) {
     return quoted(key.as_string()) + " belongs to the old flat format, " + consequence;

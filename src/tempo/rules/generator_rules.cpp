@@ -158,22 +158,33 @@ constexpr std::array processors = {
 constexpr std::array<std::string_view, 5> intrinsic_dimensions = {
     "service", "span_name", "span_kind", "status_code", "status_message"};
 
-Message processor_words(std::string_view name, Version version) {
-  const auto* const other = std::find_if(processors.begin(), processors.end(),
-                                         [&](const Processor& p) { return p.name == name; });
-  if (other != processors.end() && other->removed && *other->removed <= version)
-    return {"processor " + quoted(name) + " was removed in Tempo " +
-                std::string(to_string(*other->removed)) + ": Tempo logs it and ignores it",
-            "remove it; TraceQL metrics work without it", yaml::ScalarFix{std::string(name), ""}};
-  if (other != processors.end())
-    return {"processor " + quoted(name) + " needs Tempo " + std::string(to_string(other->since)) +
-                ": older versions log it and ignore it",
-            "remove it, or upgrade first"};
+std::vector<std::string_view> processors_of(Version version) {
   std::vector<std::string_view> names;
   for (const auto& processor : processors)
     if (processor.known_to(version)) names.push_back(processor.name);
-  return {"unknown processor " + quoted(name) + ": Tempo logs it and ignores it",
-          did_you_mean(name, names), nearest_fix(name, names)};
+  return names;
+}
+
+// `name` is one that this version does not know.
+std::optional<yaml::ScalarFix> processor_fix(std::string_view name, Version version) {
+  const auto* const other = std::ranges::find(processors, name, &Processor::name);
+  if (other == processors.end()) return nearest_fix(name, processors_of(version));
+  if (version < other->since) return std::nullopt;
+  return yaml::ScalarFix{std::string(name), ""};
+}
+
+Message processor_words(std::string_view name, Version version) {
+  const auto* const other = std::ranges::find(processors, name, &Processor::name);
+  if (other == processors.end())
+    return {"unknown processor " + quoted(name) + ": Tempo logs it and ignores it",
+            did_you_mean(name, processors_of(version)), processor_fix(name, version)};
+  if (other->removed && *other->removed <= version)
+    return {"processor " + quoted(name) + " was removed in Tempo " +
+                std::string(to_string(*other->removed)) + ": Tempo logs it and ignores it",
+            "remove it; TraceQL metrics work without it", processor_fix(name, version)};
+  return {"processor " + quoted(name) + " needs Tempo " + std::string(to_string(other->since)) +
+              ": older versions log it and ignore it",
+          "remove it, or upgrade first"};
 }
 
 void check_processors(const Reading& reading) {
@@ -185,8 +196,10 @@ void check_processors(const Reading& reading) {
     });
     const auto item = reading.node.item(i);
     if (known || has_env_reference(item)) continue;
-    reading.report.add(code::unknown_processor, position_of(item), reading.path.at(i),
-                       [&] { return processor_words(names[i], version); });
+    reading.report.add(
+        code::unknown_processor, position_of(item), reading.path.at(i),
+        [&] { return processor_words(names[i], version); },
+        [&] { return Message{{}, {}, processor_fix(names[i], version)}; });
   }
 }
 
@@ -220,7 +233,8 @@ void check_label_name(const Reading& reading) {
   const auto& name = std::get<std::string>(reading.value.value);
   if (name.empty() || is_label_name(name)) return;
   reading.report.add(code::label_name, reading.value.position, reading.path, [&] {
-    if (!may_repeat(name))
+    constexpr std::size_t max_corrected_bytes = 256;
+    if (name.size() > max_corrected_bytes || !may_repeat(name))
       return Message{"this is not a valid Prometheus label or metric name",
                      "write letters, digits and '_'"};
     return Message{quoted(name) + " is not a valid Prometheus label or metric name",

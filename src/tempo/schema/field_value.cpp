@@ -148,16 +148,19 @@ bool needs_escape(std::uint32_t point) {
          point == 0xfeff || point == 0xfffe || point == 0xffff;
 }
 
-std::string escaped(const CodePoint& point, std::string_view written) {
+void append_escaped(std::string& text, const CodePoint& point, std::string_view written) {
   constexpr std::string_view digits = "0123456789abcdef";
-  if (written == "\"" || written == "\\") return "\\" + std::string(written);
-  if (written == "\n") return "\\n";
-  if (written == "\t") return "\\t";
-  if (!point.valid || !needs_escape(point.value)) return std::string(written);
-  std::string text = point.value < 0x100 ? "\\x" : "\\u";
-  for (auto shift = point.value < 0x100 ? 8U : 16U; shift > 0; shift -= 4)
-    text += digits[(point.value >> (shift - 4U)) & 15U];
-  return text;
+  const char first = written.front();
+  if (first == '"' || first == '\\') text += '\\';
+  if (first == '\n' || first == '\t') {
+    text += first == '\n' ? "\\n" : "\\t";
+  } else if (!point.valid || !needs_escape(point.value)) {
+    for (const char byte : written) text += byte;
+  } else {
+    text += point.value < 0x100 ? "\\x" : "\\u";
+    for (auto shift = point.value < 0x100 ? 8U : 16U; shift > 0; shift -= 4)
+      text += digits[(point.value >> (shift - 4U)) & 15U];
+  }
 }
 
 std::string flow_at(GoNode node, std::size_t depth);
@@ -265,7 +268,7 @@ std::string quoted_if_needed(std::string_view text) {
   std::string quoted = "\"";
   for (auto rest = text; !rest.empty();) {
     const auto point = first_code_point(rest);
-    quoted += escaped(point, rest.substr(0, point.length));
+    append_escaped(quoted, point, rest.substr(0, point.length));
     rest.remove_prefix(point.length);
   }
   return quoted + "\"";

@@ -85,7 +85,12 @@ bool Decoding::enter_alias(yaml::GoNode alias, const yaml::GoView& view) {
 }
 
 void Decoding::refuse(Fault&& fault, const Path& path) {
+  // Message, hint and edit each rewrite the value, and search it for credentials.
+  constexpr std::uint64_t for_refused_byte = 1000;  // instructions
   ++fault_count_;
+  if (fault.kind == Fault::Kind::wrong_type && fault.node.kind() == yaml::NodeKind::scalar &&
+      !charge(unpaid_bytes(fault.node.text()) * for_refused_byte))
+    return;
   destination_.refuse(std::move(fault), path);
 }
 

@@ -27,6 +27,12 @@ struct Tariff {
   std::string_view doing;      // as Effort::spend() takes it
 };
 
+// The price of a node covers a key or value of ordinary length.
+[[nodiscard]] constexpr std::size_t unpaid_bytes(std::string_view text) {
+  constexpr std::size_t paid = 40;
+  return text.size() > paid ? text.size() - paid : 0;
+}
+
 // Borrows the destination and the effort. Not thread-safe.
 class Decoding {
  public:
@@ -49,6 +55,7 @@ class Decoding {
   }
   [[nodiscard]] bool charge_nodes(std::uint64_t count) { return charge(count * tariff_.for_node); }
 
+  // Hands the fault to the destination, unless describing it would exceed the effort.
   void refuse(Fault&& fault, const Path& path);
   // The same for a fault at which decoding ends.
   void give_up(Fault::Kind kind, yaml::GoNode node, const Path& path);

@@ -33,6 +33,7 @@ constexpr std::size_t shortest_with_prefix = [] {
   return shortest;
 }();
 constexpr std::size_t shortest_random = 20;
+constexpr std::size_t shortest_telling_name = 5;  // "basic", "token"
 
 using Characters = std::array<bool, 256>;
 
@@ -168,7 +169,7 @@ bool is_placeholder(std::string_view word) {
 // True for what follows the name of an HTTP authentication scheme. "basic" is also an ordinary
 // word, so the next one must look like base64.
 bool is_credential_after(std::string_view scheme, std::string_view word) {
-  if (is_placeholder(word)) return false;
+  if (scheme.size() < shortest_telling_name || is_placeholder(word)) return false;
   scheme.remove_prefix(scheme.rfind('.') + 1);  // of a path: "headers.Bearer x"
   if (equals_ignoring_case(scheme, "bearer")) return !is_prose_after_bearer(word);
   const bool capital_inside = std::any_of(word.begin() + 1, word.end(), is_upper);
@@ -224,6 +225,7 @@ std::optional<std::size_t> find_certain_word(std::string_view text) {
 std::optional<std::size_t> find_value_in_key(std::string_view text) {
   constexpr std::array<std::string_view, 4> parts = {"passw", "secret", "token", "credential"};
   const auto may_hold_credential = [&](std::string_view name) {
+    if (name.size() < shortest_telling_name) return false;
     const auto lower = lower_case(name);
     return is_credential_name(name) || std::any_of(parts.begin(), parts.end(), [&](auto part) {
              return lower.find(part) != lower.npos;
@@ -272,6 +274,13 @@ std::string_view without_last_index(std::string_view path) {
   return is_index ? path.substr(0, open) : path;
 }
 
+// A name or a path needs no search: the audit record repeats those of thousands of tenants.
+bool is_harmless_name(std::string_view text) {
+  const auto name = without_last_index(text);
+  return std::ranges::none_of(name, [](char c) { return is_separator(c); }) &&
+         !has_known_prefix(name);
+}
+
 }  // namespace
 
 std::optional<std::size_t> find_secret(std::string_view text) {
@@ -296,10 +305,7 @@ bool is_credential_name(std::string_view name) {
 }
 
 std::string without_credentials(std::string_view text) {
-  // A name or a path: the audit record repeats those of thousands of tenants.
-  const auto name = without_last_index(text);
-  if (std::ranges::none_of(name, [](char c) { return is_separator(c); }) && !has_known_prefix(name))
-    return std::string(text);
+  if (is_harmless_name(text)) return std::string(text);
   using Search = std::optional<std::size_t> (*)(std::string_view text);
   constexpr std::array<Search, 4> searches = {find_private_key, find_url_password,
                                               find_certain_word, find_value_in_key};
@@ -318,6 +324,15 @@ std::string without_credentials(std::string_view text) {
     shown.append(text.substr(done, start - done)).append(redacted_text);
     done = end_of_credential(text, start);
   }
+}
+
+// A word that was cut may be a part of a credential, which nothing would recognize.
+void redact(std::string& text, std::size_t max_bytes) {
+  if (text.empty()) return;
+  const bool is_cut = text.size() > max_bytes;
+  if (is_cut) text.resize(text.find_last_of(" \n", max_bytes) + 1);
+  if (!is_harmless_name(text)) text = without_credentials(text);
+  if (is_cut) text += "...";
 }
 
 bool may_repeat(std::string_view text) {

@@ -157,6 +157,30 @@ TEST(Report, ListsABareFindingOnceIfAnAliasRepeatsIt) {
   EXPECT_EQ(report.take_unlisted().size(), 1U);
 }
 
+TEST(Report, StopsDescribingWhatAliasesRepeat) {
+  for (const auto cap : {all_to_fix, all_described}) {
+    Report report(cap);
+    if (cap == all_to_fix) report.allow_bare_findings();
+    std::size_t described = 0;
+    for (std::uint32_t index = 0; index < 100; ++index) {
+      report.set_tenant(index);
+      for (std::uint32_t line = 1; line <= 200; ++line)
+        report.add(regret, {line, 1}, tenant, [&] {
+          ++described;
+          return Message{"message", "hint"};
+        });
+    }
+    EXPECT_LT(described, 2000U) << cap;
+  }
+}
+
+TEST(Report, CutsAHintThatRepeatsALongValue) {
+  Report report(10);
+  report.add(refusal, {1, 1}, tenant,
+             [] { return Message{"message", "write " + std::string(100'000, 'x')}; });
+  EXPECT_TRUE(report.take("").diagnostics.front().hint == "write ...");
+}
+
 TEST(Report, KeepsAnotherFindingAtThePositionOfABareOne) {
   auto report = tired_of_refusals();
   add(report, refusal, 1);
