@@ -15,9 +15,6 @@ from typing import NamedTuple
 from counting import COUNT, COUNTER
 
 MOST = 2.0
-# This misses the aim. A check only counts its warnings, so it costs little more than that of a clean file. --fix judges
-# the file twice, and makes an edit of each warning.
-MOST_INSTRUCTIONS = {"removed-processor": 2.2}
 FILE_BYTES = 1 << 20
 FOR_TEMPO_3 = ("--tempo-version", "3.0", "--overrides")
 
@@ -31,6 +28,8 @@ SCOPED = """\
       block_retention: 48h
 """
 WITH_UNITS = SCOPED.replace("000000\n", "MB\n")
+IN_BRACES = ("tenant-{n}: {{ingestion: {{rate_limit_bytes: {n}MB, burst_size_bytes: 30000000}}, "
+             "compaction: {{block_retention: 48h}}}}, ")
 FLAT = """\
   tenant-{n}:
     ingestion_rate_limit_bytes: {n}000000
@@ -108,6 +107,7 @@ def shapes():
         found[name + "-any-version"] = Shape(files[name], ("--overrides",), name != "flat")
     return found | {
         "units-512-kib": Shape(tenants(WITH_UNITS, FILE_BYTES // 2), FOR_TEMPO_3),
+        "units-on-one-line": Shape("overrides: {" + repeated(IN_BRACES) + "}\n", FOR_TEMPO_3),
         "services": Shape(repeated(SERVICE)),
         "misplaced": Shape(tenants(SCOPED.replace("    compaction:\n", "")), FOR_TEMPO_3),
         "removed-processor": Shape(tenants(SCOPED + LOCAL_BLOCKS), FOR_TEMPO_3),
@@ -140,7 +140,7 @@ def is_within_budget(program, name, shape):
     work, memory = fix.instructions / check.instructions, fix.memory_kib / check.memory_kib
     print(f"{name:24} check {check.instructions / 1e6:5.0f}, --fix {fix.instructions / 1e6:5.0f} million instructions: "
           f"{work:.2f}; peak memory: {memory:.2f}", flush=True)
-    return work <= MOST_INSTRUCTIONS.get(name, MOST) and memory <= MOST
+    return work <= MOST and memory <= MOST
 
 
 def main():

@@ -171,6 +171,33 @@ def test_other_findings_do_not_keep_typos_from_being_fixed_in_one_run(before):
     assert fix_for_tempo_3(before + typos).stdout.decode() == before + typos.replace("usr", "user")
 
 
+BAD_EDIT = "generate_native_histogram: zzz"
+
+
+@pytest.mark.parametrize("block", [
+    f"    metrics_generator:\n      max_active_serie: 5\n      {BAD_EDIT}\n",
+    f"    metrics_generator: {{max_active_serie: 5, {BAD_EDIT}}}\n",
+], ids=["lines", "braces"])
+def test_typos_are_fixed_beside_any_number_of_bad_edits(block):
+    text = many_tenants(block, 60)
+    assert fix_for_tempo_3(text).stdout.decode() == text.replace("serie:", "series:")
+
+
+def test_a_finding_whose_edit_was_taken_back_is_shown_with_its_line():
+    done = fix_for_tempo_3(many_tenants(f"    metrics_generator:\n      {BAD_EDIT}\n", 1))
+    assert b"4 |       generate_native_histogram:" in done.stderr
+
+
+def test_a_bad_edit_does_not_stop_the_same_edit_in_other_objects():
+    def config_map(name, field):
+        return (f"---\napiVersion: v1\nkind: ConfigMap\nmetadata: {{name: c, namespace: {name}}}\n"
+                f"data:\n  overrides.yaml: |\n    overrides: {{a: {{metrics_generator: {{{field}}}}}}}\n")
+
+    text = config_map("bad", BAD_EDIT) + "".join(config_map(f"n{n}", "generate_native_histogram: both") for n in range(60))
+    done = run("check", "--fix", "--all-configmaps", "--tempo-version", "3.0", "-", stdin=text.encode())
+    assert done.stdout.decode() == text.replace("histogram: both", "histograms: both")
+
+
 def test_a_flat_tenant_is_left_if_a_section_of_another_would_replace_its_limits():
     text = "overrides:\n  a: &a\n    max_traces_per_user: 5\n  b:\n    <<: *a\n    ingestion: {rate_limit_bytes: 1}\n"
     assert fix_for_tempo_3(text).stdout.decode() == text

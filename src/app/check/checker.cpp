@@ -46,6 +46,7 @@ std::vector<std::optional<Edit>> edits_in_file(const policy::Finding& finding,
                                                const LineIndex& text, const Subject& subject,
                                                const LineIndex& file) {
   std::vector<std::optional<Edit>> edits;
+  edits.reserve(finding.what.edits.size());
   const auto origin = subject.origins.find(finding.key);
   for (const Edit& edit : finding.what.edits)
     edits.push_back(origin == subject.origins.end()
@@ -214,16 +215,18 @@ class Locator {
         file_(file),
         of_file_(file, subject.line) {}
 
-  ReportedFinding locate(policy::Finding&& unlocated) {
+  ReportedFinding locate(policy::Finding&& unlocated, ExcerptsFor excerpts) {
     ReportedFinding found{.finding = std::move(unlocated), .in_file = {}, .excerpt = {}};
     const policy::Finding& finding = found.finding;
     const auto text = data_.find(finding.key).value_or(std::string_view{});
     found.in_file = position_in_file(finding, subject_);
-    if (!is_secret_ && !tempo::is_bare(finding.what))
-      found.excerpt = excerpt_of(finding, found.in_file, text);
     if (!finding.what.edits.empty()) {
       const auto& lines = lines_of_keys_.try_emplace(finding.key, text).first->second;
       found.edits_in_file = edits_in_file(finding, lines, subject_, file_);
+    }
+    if (!is_secret_ && !tempo::is_bare(finding.what)) {
+      found.lacks_excerpt = excerpts == ExcerptsFor::unfixable && found.is_fixable();
+      if (!found.lacks_excerpt) found.excerpt = excerpt_of(finding, found.in_file, text);
     }
     if (const auto key = subject_.keys.find(finding.key); key != subject_.keys.end())
       found.key_in_file = key->second;
@@ -254,14 +257,17 @@ auto identity_of(const policy::Finding& finding) {
 }
 
 // What both phases find about a Service is reported once.
-void add_findings(CheckResult& result, policy::Decision decision, Locator locator) {
+void add_findings(CheckResult& result, policy::Decision decision, Locator locator,
+                  ExcerptsFor excerpts) {
   // `known` borrows from these, so they must not move.
   result.findings.reserve(result.findings.size() + decision.findings.size());
   std::set<decltype(identity_of({}))> known;
   for (const ReportedFinding& found : result.findings) known.insert(identity_of(found.finding));
   for (policy::Finding& finding : decision.findings) {
-    if (known.contains(identity_of(finding))) continue;
-    result.findings.push_back(locator.locate(std::move(finding)));
+    // Most come in the order of the text, and need no search.
+    const bool is_behind_all = known.empty() || *known.rbegin() < identity_of(finding);
+    if (!is_behind_all && known.contains(identity_of(finding))) continue;
+    result.findings.push_back(locator.locate(std::move(finding), excerpts));
     known.insert(known.end(), identity_of(result.findings.back().finding));
   }
   for (policy::SuppressedFinding& one : decision.suppressed) {
@@ -270,7 +276,8 @@ void add_findings(CheckResult& result, policy::Decision decision, Locator locato
           return identity_of(other.reported.finding) == identity_of(one.finding);
         });
     if (!is_known)
-      result.suppressed.push_back({locator.locate(std::move(one.finding)), one.reason});
+      result.suppressed.push_back(
+          {locator.locate(std::move(one.finding), ExcerptsFor::all), one.reason});
   }
   result.suppressed_count = std::max(result.suppressed.size(), decision.suppressed_count);
 }
@@ -391,7 +398,7 @@ void Checker::judge(kube::Phase phase, const kube::AdmissionRequest& request,
     result->upgraded_from = oldest_of(result->upgraded_from, flags.upgraded_from);
     if (!decision.patch.empty() && subject.annotations)
       result->patch_edits = {edit_that_adds(annotations_in(decision.patch), *subject.annotations)};
-    add_findings(*result, std::move(decision), Locator(request, subject, file));
+    add_findings(*result, std::move(decision), Locator(request, subject, file), excerpts_);
   }
 }
 

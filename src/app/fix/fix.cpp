@@ -1,6 +1,8 @@
 #include "app/fix/fix.hpp"
 
 #include <algorithm>
+#include <array>
+#include <cstdint>
 #include <iterator>
 #include <map>
 #include <optional>
@@ -12,6 +14,7 @@
 #include <utility>
 
 #include "app/fix/edited_text.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/tempo/bare_findings.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 
@@ -26,46 +29,49 @@ bool may_be_edited(const CheckResult& result) {
   return result.kind != "Secret";
 }
 
-// False if there is nothing to apply, or if it cannot be written in the file.
-bool can_be_applied(const ReportedFinding& found) {
-  return !found.edits_in_file.empty() &&
-         std::ranges::all_of(found.edits_in_file,
-                             [](const auto& edit) { return edit.has_value(); });
+// These borrow from a report.
+using Object = std::array<std::string_view, 3>;  // its file, namespace and name
+using Fault = std::tuple<std::string_view, std::string_view, Object>;  // with path and code
+
+Object object_of(const CheckResult& result) {
+  return {result.file, result.namespace_name, result.name};
 }
 
-std::vector<Edit> edits_of(const ReportedFinding& found) {
-  std::vector<Edit> edits;
-  edits.reserve(found.edits_in_file.size());
-  for (const auto& edit : found.edits_in_file)
-    if (edit) edits.push_back(*edit);
-  return edits;
+// Sorts by object, then by path.
+std::string place_of(const Object& object, std::string_view path) {
+  std::string place;
+  for (const auto part : object) place.append(part) += '\0';
+  return place.append(path);
 }
 
 // What belongs together: the edits of one finding, or the annotations of one Service.
 struct Proposal {
-  std::string_view file;
-  std::vector<Edit> edits;
-  std::string_view path = {};  // of the finding
+  const CheckResult* result = nullptr;
+  const ReportedFinding* found = nullptr;  // null for annotations
+
+  [[nodiscard]] std::string_view file() const {
+    return found ? file_of(*result, *found) : result->file;
+  }
+
+  // Thousands of proposals share the memory of one `buffer`.
+  const std::vector<Edit>& edits(std::vector<Edit>& buffer) const {
+    if (!found) return result->patch_edits;
+    buffer.clear();
+    for (const auto& edit : found->edits_in_file)
+      if (edit) buffer.push_back(*edit);
+    return buffer;
+  }
 };
 
 std::vector<Proposal> proposals_in(const Judged& judged) {
   std::vector<Proposal> proposals;
   for (const CheckResult& result : judged.report.results) {
     if (!may_be_edited(result)) continue;
-    if (!result.patch_edits.empty()) proposals.push_back({result.file, result.patch_edits});
+    if (!result.patch_edits.empty()) proposals.push_back({&result});
     for (const ReportedFinding& found : result.findings)
-      if (can_be_applied(found))
-        proposals.push_back({file_of(result, found), edits_of(found), found.finding.what.path});
+      if (found.is_fixable()) proposals.push_back({&result, &found});
   }
   return proposals;
-}
-
-// These borrow from a report.
-using Object = std::pair<std::string_view, std::string_view>;          // its file and name
-using Fault = std::tuple<std::string_view, std::string_view, Object>;  // with path and code
-
-Object object_of(const CheckResult& result) {
-  return {result.file, result.name};
 }
 
 // Tempo stops at the first kind of fault: what comes after a refused file was there before.
@@ -83,7 +89,7 @@ std::multiset<Fault> errors_in(const Judged& judged, bool is_after,
     const bool was_refused = refused.contains(object_of(result));
     for (const ReportedFinding& found : result.findings) {
       const auto& what = found.finding.what;
-      const bool is_next = is_after && can_be_applied(found);  // for the next round
+      const bool is_next = is_after && found.is_fixable();  // for the next round
       if (what.severity == Severity::error && !is_next && (what.tempo_rejects || !was_refused))
         errors.emplace(what.path, what.code, object_of(result));
     }
@@ -91,23 +97,46 @@ std::multiset<Fault> errors_in(const Judged& judged, bool is_after,
   return errors;
 }
 
-// The paths of the errors that only `after` has.
+// The places of the errors that only `after` has.
 std::set<std::string> new_errors(const Judged& after, const Judged& before) {
   const auto errors = errors_in(after, true, refused_in(before));
   if (errors.empty()) return {};
   std::vector<Fault> added;
   std::ranges::set_difference(errors, errors_in(before, false, {}), std::back_inserter(added));
-  std::set<std::string> paths;
-  for (const Fault& fault : added) paths.emplace(std::get<0>(fault));
-  return paths;
+  std::set<std::string> places;
+  for (const auto& [path, code, object] : added) places.insert(place_of(object, path));
+  return places;
 }
 
-// True if one of the errors is in the block that has the proposal's field.
-bool is_near(const Proposal& one, const std::set<std::string>& errors) {
-  const std::string block(one.path.substr(0, one.path.rfind('.') + 1));
-  if (block.empty()) return false;  // the whole file says nothing
-  const auto next = errors.lower_bound(block);
-  return next != errors.end() && next->starts_with(block);
+// True if a name in `path` is the finding's field, or one that its edits write.
+bool touches(const Diagnostic& what, std::string_view path) {
+  const auto field = std::string_view(what.path).substr(what.path.rfind('.') + 1);
+  return std::ranges::any_of(names_in_path(path), [&](std::string_view name) {
+    const auto key = name.substr(0, name.find('['));
+    return name == field || std::ranges::any_of(what.edits, [&](const Edit& edit) {
+             return edit.replacement.find(key) != std::string::npos;
+           });
+  });
+}
+
+enum class Blame : std::uint8_t {
+  none,
+  possible,  // a new error is in the block that has the proposal's field
+  likely     // and the proposal touches its path
+};
+
+Blame blame_of(const Proposal& one, const std::set<std::string>& errors) {
+  constexpr std::size_t max_compared = 16;
+  if (!one.found) return Blame::none;
+  const Diagnostic& what = one.found->finding.what;
+  const auto parent = what.path.substr(0, what.path.rfind('.') + 1);
+  if (parent.empty()) return Blame::none;  // the whole file says nothing
+  const auto block = place_of(object_of(*one.result), parent);
+  std::size_t compared = 0;
+  for (auto at = errors.lower_bound(block); at != errors.end() && at->starts_with(block); ++at)
+    if (++compared > max_compared || touches(what, std::string_view(*at).substr(block.size())))
+      return Blame::likely;
+  return compared == 0 ? Blame::none : Blame::possible;
 }
 
 // One proposal may fix many errors: all tenants leave the flat format at once.
@@ -122,13 +151,17 @@ class Round {
   Round(const Fixed& before, const Judge& judge)
       : before_(before), judge_(judge), max_judgements_(judgements_for(before.texts)) {}
 
-  // One bad edit must not cost the others. Those near a new error are the suspects, and are tried
-  // only if there is time for each of them: a second run would go on where this one stopped.
-  void take(std::vector<Proposal>& proposals) {
+  // One bad edit must not cost the others. Those blamed for a new error are the suspects, and are
+  // tried only if there is time for each of them: a second run would go on where this one stopped.
+  void take(std::span<Proposal> proposals) {
     if (take_all(proposals)) return;
-    const auto suspects = std::ranges::stable_partition(
-        proposals, [&](const Proposal& one) { return !is_near(one, caused_); });
-    take_halving({proposals.begin(), suspects.begin()});
+    const auto blamed = move_to_end(proposals, Blame::possible);
+    auto suspects = move_to_end(blamed, Blame::likely);
+    const bool is_narrower = !suspects.empty() && suspects.size() < blamed.size();
+    if (!is_narrower || !take_all({proposals.begin(), suspects.begin()})) {
+      suspects = blamed;
+      take_halving({proposals.begin(), blamed.begin()});
+    }
     if (suspects.size() > max_judgements_ - judgements_) return;
     for (const Proposal& one : suspects) take_all({&one, 1});
   }
@@ -137,6 +170,14 @@ class Round {
   std::optional<Fixed> result() { return std::move(best_); }
 
  private:
+  // Returns those with at least this blame.
+  [[nodiscard]] std::span<Proposal> move_to_end(std::span<Proposal> proposals, Blame least) const {
+    return {
+        std::stable_partition(proposals.begin(), proposals.end(),
+                              [&](const Proposal& one) { return blame_of(one, caused_) < least; }),
+        proposals.end()};
+  }
+
   bool take_all(std::span<const Proposal> proposals) {
     const auto old_size = taken_.size();
     for (const Proposal& one : proposals) taken_.push_back(&one);
@@ -159,7 +200,7 @@ class Round {
     constexpr std::size_t bytes_of_all = 4U << 20;
     std::size_t bytes = 1;
     for (const NamedText& one : texts) bytes += one.text.size();
-    return std::clamp<std::size_t>(bytes_of_all / bytes, 2, most);
+    return std::clamp<std::size_t>(bytes_of_all / bytes, 3, most);
   }
 
   // Edits that overlap wait for the next round.
@@ -167,9 +208,10 @@ class Round {
     std::map<std::string_view, EditedText> edited;
     for (const NamedText& one : before_.texts) edited.emplace(one.file, one.text);
     Fixed next{.texts = {}, .judged = {}, .count = before_.count};
+    std::vector<Edit> buffer;
     for (const Proposal* one : taken_) {
-      const auto text = edited.find(one->file);
-      if (text != edited.end() && text->second.add(one->edits)) ++next.count;
+      const auto text = edited.find(one->file());
+      if (text != edited.end() && text->second.add(one->edits(buffer))) ++next.count;
     }
     for (const NamedText& one : before_.texts)
       next.texts.push_back({one.file, edited.find(one.file)->second.result()});

@@ -106,7 +106,7 @@ std::vector<std::vector<NamedText>> batches_of(const CheckCommand& command,
     batches.push_back(std::move(texts));
     return batches;
   }
-  for (NamedText& text : texts) batches.push_back({std::move(text)});
+  for (NamedText& text : texts) batches.emplace_back().push_back(std::move(text));
   return batches;
 }
 
@@ -120,10 +120,19 @@ Fixed fix_unless_sealed(std::vector<NamedText> texts, const Judge& judge) {
   return fix(std::move(texts), judge);
 }
 
-void fix_batch(const CheckCommand& command, std::vector<NamedText> texts, const Judge& judge,
-               Judged& judged) {
-  const auto before = texts;
-  Fixed fixed = fix_unless_sealed(std::move(texts), judge);
+bool lacks_excerpts(const CheckReport& report) {
+  return std::ranges::any_of(report.results, [](const CheckResult& result) {
+    return std::ranges::any_of(result.findings, &ReportedFinding::lacks_excerpt);
+  });
+}
+
+// `judge` uses `checker`.
+void fix_batch(const CheckCommand& command, const std::vector<NamedText>& before,
+               const Judge& judge, Checker& checker, Judged& judged) {
+  checker.set_excerpts(ExcerptsFor::unfixable);
+  Fixed fixed = fix_unless_sealed(before, judge);
+  checker.set_excerpts(ExcerptsFor::all);
+  if (lacks_excerpts(fixed.judged.report)) fixed.judged = judge(fixed.texts);
   std::vector<std::string> notes;
   bool is_written = true;
   for (std::size_t i = 0; i < before.size(); ++i)
@@ -170,8 +179,8 @@ void fix_texts(const CheckCommand& command, std::vector<NamedText> texts, Checke
   std::set<std::string> names;
   std::erase_if(texts, [&](const NamedText& one) { return !names.insert(one.file).second; });
   const Judge judge = judge_among(command, texts, checker, secrets);
-  for (auto& batch : batches_of(command, std::move(texts)))
-    if (!batch.empty()) fix_batch(command, std::move(batch), judge, judged);
+  for (const auto& batch : batches_of(command, std::move(texts)))
+    if (!batch.empty()) fix_batch(command, batch, judge, checker, judged);
 }
 
 CheckReport report_after_fix(const CheckCommand& command, std::vector<NamedText> texts,

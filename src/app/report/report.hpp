@@ -48,10 +48,16 @@ struct ReportedFinding {
   std::string file = {};  // of these positions; empty: the file of the result
   // Of the key whose value the finding is about: the next best place if in_file is unknown.
   std::optional<Position> key_in_file = {};
+  bool lacks_excerpt = false;  // because it is about to be fixed
   // Only `check --upgrade` sets these.
   FixOutcome after_fix = FixOutcome::left;
   bool is_new = false;  // the Tempo that runs now does not have this finding
 
+  // False if it has no edits, or if they cannot be written in the file.
+  [[nodiscard]] bool is_fixable() const {
+    return !edits_in_file.empty() &&
+           std::ranges::all_of(edits_in_file, [](const auto& edit) { return edit.has_value(); });
+  }
   // The best known place in the file; nullopt: only the object's is.
   [[nodiscard]] std::optional<Position> place() const { return in_file ? in_file : key_in_file; }
 };

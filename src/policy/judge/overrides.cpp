@@ -322,6 +322,7 @@ class OverridesJudge {
       else
         findings_.note(text.key, what, name);
     };
+    findings_.reserve(judgement.diagnostics.size());
     for (std::size_t i = 0; i < judgement.diagnostics.size(); ++i)
       note(judgement.diagnostics[i], judgement.tenant_of(judgement.diagnostic_tenants[i]));
     note_unlisted(text.key, judgement, ratchet);

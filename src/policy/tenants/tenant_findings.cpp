@@ -126,7 +126,7 @@ void TenantFindings::note_unlisted_error(const std::string& key, std::string_vie
                .hint = "fix the other findings first, or look up the code"}};
 }
 
-void TenantFindings::keep(const std::string& key, Diagnostic what, std::string_view tenant) {
+void TenantFindings::keep(const std::string& key, Diagnostic&& what, std::string_view tenant) {
   if (what.code == yaml::code::too_costly.code) covers_spent_effort_ = true;
   Finding finding{.rule = rule_.name, .mode = rule_.mode, .key = key, .what = std::move(what)};
   if (suppressor_.takes(finding, tenant)) return;

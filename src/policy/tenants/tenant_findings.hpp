@@ -29,6 +29,8 @@ class TenantFindings {
                  std::optional<std::chrono::sys_seconds> now = std::nullopt)
       : model_(model), rule_(rule), suppressor_(model, now) {}
 
+  // Makes room for so many findings in all.
+  void reserve(std::size_t count) { findings_.reserve(count); }
   // `tenant` is the one that the finding concerns; empty: none, or it is not known.
   void note(const std::string& key, Diagnostic what, std::string_view tenant = {});
   void note_all(const std::string& key, Diagnostics faults);
@@ -66,7 +68,7 @@ class TenantFindings {
   [[nodiscard]] std::vector<Finding> take();
 
  private:
-  void keep(const std::string& key, Diagnostic what, std::string_view tenant = {});
+  void keep(const std::string& key, Diagnostic&& what, std::string_view tenant = {});
 
   const Model& model_;
   const TextRule& rule_;
