@@ -286,6 +286,13 @@ def test_the_flag_beats_the_label_and_an_unknown_version_is_said(manifest):
     assert f"99.1 is newer than any known version; checking as {result['tempoVersion']}" in done.stderr.decode()
 
 
+@pytest.mark.parametrize("kind, template", [
+    ("overrides", "overrides: %s"), ("overrides", "overrides: {t: {forwarders: %s}}"), ("config", "querier: %s")])
+def test_a_very_long_value_of_the_wrong_type_is_reported_as_that(kind, template):
+    done = run("check", f"--{kind}", "--tempo-version", "3.0", "-", stdin=(template % ("x" * 900_000)).encode())
+    assert f"{kind}/wrong-type".encode() in done.stdout
+
+
 def test_an_upgrade_check_shows_the_scoped_form_ready_to_paste(tmp_path):
     file = tmp_path / "overrides.yaml"
     file.write_text("overrides:\n  team-a:\n    ingestion_rate_limit_bytes: 15000000\n"

@@ -157,8 +157,9 @@ void report_fault(const ConfigFault& fault, const ConfigSettings& settings, Sear
                        "combine them, or keep one"};
       });
     case Fault::Kind::wrong_type:
-      return report.add(code::config_wrong_type, position, path,
-                        [&] { return wrong_type_words(fault); });
+      return report.add(code::config_wrong_type, position, path, [&] {
+        return fault.is_too_long ? long_value_message(fault.node) : wrong_type_words(fault);
+      });
     case Fault::Kind::refused_block:
       return report.add(code::config_invalid_block, position, path,
                         [&] { return Message{fault.message, fault.hint}; });

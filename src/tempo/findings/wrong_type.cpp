@@ -333,6 +333,11 @@ Message wrong_type_repair(const FieldSpec& spec, GoNode found) {
   return {{}, {}, value_fix(spec, found)};
 }
 
+Message long_value_message(GoNode found) {
+  return {"a string of " + std::to_string(found.text().size()) + " bytes is not valid here",
+          "look for a stray '|' or quote, or for missing brackets"};
+}
+
 Message duplicate_message(GoNode key) {
   return {"duplicate key " + quoted(key.as_string()) + " (merged in, or written differently)",
           "keep one of them; quote keys that look like numbers"};

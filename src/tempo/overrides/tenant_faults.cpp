@@ -57,6 +57,9 @@ void TenantFaults::refuse_value(const FieldSpec& spec, const Fault& fault, const
   if (is_part && fault.slot.of == Slot::Of::item)
     if (const auto list = position_of(fault.slot.owner); list.line == position.line)
       position = list;
+  if (fault.is_too_long)
+    return report_.add(code::wrong_type, position, path,
+                       [&] { return long_value_message(fault.node); });
   const auto words = [&] {
     return wrong_type_message(spec, is_part ? Part::item : Part::whole, fault.node);
   };

@@ -85,13 +85,21 @@ bool Decoding::enter_alias(yaml::GoNode alias, const yaml::GoView& view) {
 }
 
 void Decoding::refuse(Fault&& fault, const Path& path) {
-  // Message, hint and edit each rewrite the value, and search it for credentials.
-  constexpr std::uint64_t for_refused_byte = 1000;  // instructions
   ++fault_count_;
-  if (fault.kind == Fault::Kind::wrong_type && fault.node.kind() == yaml::NodeKind::scalar &&
-      !charge(unpaid_bytes(fault.node.text()) * for_refused_byte))
-    return;
+  if (fault.kind == Fault::Kind::wrong_type && fault.node.kind() == yaml::NodeKind::scalar)
+    fault.is_too_long = !can_describe(fault.node.text());
   destination_.refuse(std::move(fault), path);
+}
+
+// Message, hint and edit each rewrite a refused value, and search it for credentials.
+bool Decoding::can_describe(std::string_view value) {
+  constexpr std::size_t max_described_bytes = 128U << 10;
+  constexpr std::uint64_t for_described_byte = 1000;  // instructions
+  const auto bytes = unpaid_bytes(value);
+  if (bytes == 0) return true;
+  if (bytes > max_described_bytes - described_bytes_) return false;
+  described_bytes_ += bytes;
+  return charge(bytes * for_described_byte);
 }
 
 void Decoding::give_up(Fault::Kind kind, yaml::GoNode node, const Path& path) {

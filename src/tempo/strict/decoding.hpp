@@ -55,7 +55,6 @@ class Decoding {
   }
   [[nodiscard]] bool charge_nodes(std::uint64_t count) { return charge(count * tariff_.for_node); }
 
-  // Hands the fault to the destination, unless describing it would exceed the effort.
   void refuse(Fault&& fault, const Path& path);
   // The same for a fault at which decoding ends.
   void give_up(Fault::Kind kind, yaml::GoNode node, const Path& path);
@@ -76,6 +75,7 @@ class Decoding {
     return false;
   }
   [[nodiscard]] bool enter_alias(yaml::GoNode alias, const yaml::GoView& view);
+  [[nodiscard]] bool can_describe(std::string_view value);
 
   Destination& destination_;
   Effort& effort_;
@@ -83,6 +83,7 @@ class Decoding {
   yaml::AliasBudget budget_;
   std::vector<std::uint32_t> aliases_;
   std::size_t fault_count_ = 0;
+  std::size_t described_bytes_ = 0;
   bool is_over_ = false;
 };
 

@@ -40,6 +40,9 @@ std::string_view with_same_start(const Choices& choices, std::string_view text) 
 }
 
 TypeFault not_one_of(const Choices& choices, GoNode node) {
+  constexpr std::size_t longest_typo = 64;  // bytes
+  const auto wanted = std::string(choices.kind) + " (" + std::string(choices.list) + ")";
+  if (node.as_string().size() > longest_typo) return unexpected(node, wanted, "");
   std::string hint;
   const auto text = lower_case(go_trimmed(node.as_string()));
   const auto* const same = std::find_if(choices.all.data(), choices.all.data() + choices.all.size(),
@@ -50,7 +53,6 @@ TypeFault not_one_of(const Choices& choices, GoNode node) {
     hint = "did you mean " + quoted(*near) + "?";
   else if (const auto start = with_same_start(choices, text); !start.empty())
     hint = "did you mean " + quoted(start) + "?";
-  const auto wanted = std::string(choices.kind) + " (" + std::string(choices.list) + ")";
   // A field that takes nothing but these words holds no secret.
   auto fault = unexpected(node, wanted, std::move(hint));
   if (!looks_like_secret(node.as_string()))
