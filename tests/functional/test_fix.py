@@ -188,6 +188,17 @@ def test_a_finding_whose_edit_was_taken_back_is_shown_with_its_line():
     assert b"4 |       generate_native_histogram:" in done.stderr
 
 
+def test_typos_are_fixed_behind_any_number_of_bad_moves():
+    text = many_tenants("    ingestion:\n      generate_native_histograms: zzz\n", 60) + f"  z:\n{TYPO}"
+    assert fix_for_tempo_3(text).stdout.decode() == text.replace("usr", "user")
+
+
+@pytest.mark.parametrize("order", [1, -1])
+def test_a_field_moves_into_a_section_that_was_misspelled(order):
+    sections = ["    compactio:\n      compaction_window: 1h\n", "    ingestion:\n      block_retention: 3d\n"]
+    assert fix_for_tempo_3(many_tenants("".join(sections[::order]), 1)).returncode == 0
+
+
 def test_a_bad_edit_does_not_stop_the_same_edit_in_other_objects():
     def config_map(name, field):
         return (f"---\napiVersion: v1\nkind: ConfigMap\nmetadata: {{name: c, namespace: {name}}}\n"
@@ -214,6 +225,13 @@ def test_an_error_by_policy_is_not_taken_for_a_new_one_behind_100_others(file):
 def test_suppressed_aliases_hide_no_other_warning(file, flags):
     policy = file(POLICY_WITH + "suppressions: [{code: overrides/negative-number, tenants: ['t*'], reason: x}]\n")
     text = "overrides:\n" + "".join(f"  t{n}: &a{n} {NEGATIVE}\n  tt{n}: *a{n}\n" for n in range(110)) + f"  z: {NEGATIVE}\n"
+    assert run("check", *flags, "--policy", policy, "--fail-on", "warning", "--overrides", "-", stdin=text.encode()).returncode == 1
+
+
+@pytest.mark.parametrize("flags", [(), ("--fix",)])
+def test_a_suppression_does_not_cover_another_tenant_with_the_same_block(file, flags):
+    policy = file(POLICY_WITH + "suppressions: [{code: overrides/negative-number, tenants: [t], reason: x}]\n")
+    text = f"overrides:\n  t: &a {NEGATIVE}\n  z: *a\n"
     assert run("check", *flags, "--policy", policy, "--fail-on", "warning", "--overrides", "-", stdin=text.encode()).returncode == 1
 
 

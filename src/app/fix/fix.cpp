@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <iterator>
 #include <map>
 #include <optional>
@@ -119,9 +120,15 @@ bool touches(const Diagnostic& what, std::string_view path) {
   });
 }
 
+bool moves_entry(const Proposal& one) {
+  return one.found && std::ranges::any_of(one.found->finding.what.edits, [](const Edit& edit) {
+           return edit.replacement.find('\n') != std::string::npos;
+         });
+}
+
 enum class Blame : std::uint8_t {
   none,
-  possible,  // a new error is in the block that has the proposal's field
+  possible,  // a new error is in the block of the proposal's field; if that moves, in its tenant
   likely     // and the proposal touches its path
 };
 
@@ -129,7 +136,8 @@ Blame blame_of(const Proposal& one, const std::set<std::string>& errors) {
   constexpr std::size_t max_compared = 16;
   if (!one.found) return Blame::none;
   const Diagnostic& what = one.found->finding.what;
-  const auto parent = what.path.substr(0, what.path.rfind('.') + 1);
+  const auto dot = moves_entry(one) ? what.path.find('.') : what.path.rfind('.');
+  const auto parent = what.path.substr(0, dot + 1);
   if (parent.empty()) return Blame::none;  // the whole file says nothing
   const auto block = place_of(object_of(*one.result), parent);
   std::size_t compared = 0;
@@ -163,6 +171,8 @@ class Round {
       take_halving({proposals.begin(), blamed.begin()});
     }
     if (suspects.size() > max_judgements_ - judgements_) return;
+    // A move may create the section that a misspelled one should become.
+    std::ranges::stable_partition(suspects, std::not_fn(moves_entry));
     for (const Proposal& one : suspects) take_all({&one, 1});
   }
 

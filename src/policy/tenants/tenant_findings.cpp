@@ -108,8 +108,26 @@ void TenantFindings::note_unlisted(
       suppressed += finding.is_repeat ? 0 : 1;
     else if (severity_of(model_, finding) == Severity::error && !is_old(finding))
       note_unlisted_error(key, finding.code, finding.position);
+    else if (finding.is_repeat)
+      note_repeat(key, finding, tenant_of(finding));
   }
+  suppressed_.clear();
   count_more(more - std::min(suppressed, more));
+}
+
+// A finding is listed for the first tenant that has it, where it may be suppressed.
+void TenantFindings::note_repeat(const std::string& key, const tempo::UnlistedFinding& finding,
+                                 std::string_view tenant) {
+  if (suppressed_.empty() || suppressed_.erase({finding.position, std::string(finding.code)}) == 0)
+    return;
+  keep(key,
+       {.code = std::string(finding.code),
+        .severity = Severity::warning,
+        .message = "this tenant shares a finding that is suppressed only for another",
+        .path = std::string(tenant),
+        .position = finding.position,
+        .hint = "fix the value that the alias refers to, or add this tenant to the suppression"},
+       tenant);
 }
 
 void TenantFindings::note_unlisted_error(const std::string& key, std::string_view code,
@@ -129,7 +147,10 @@ void TenantFindings::note_unlisted_error(const std::string& key, std::string_vie
 void TenantFindings::keep(const std::string& key, Diagnostic&& what, std::string_view tenant) {
   if (what.code == yaml::code::too_costly.code) covers_spent_effort_ = true;
   Finding finding{.rule = rule_.name, .mode = rule_.mode, .key = key, .what = std::move(what)};
-  if (suppressor_.takes(finding, tenant)) return;
+  if (suppressor_.takes(finding, tenant)) {
+    suppressed_.emplace(finding.what.position, std::move(finding.what.code));
+    return;
+  }
   // The first ones of each weight are kept, so memory is bounded.
   const int heft = weight(finding);
   if (heft < heaviest && kept_[static_cast<std::size_t>(heft)]++ >= findings_cap(model_)) {

@@ -6,9 +6,11 @@
 #include <cstddef>
 #include <functional>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "policy/model/model.hpp"
@@ -68,11 +70,14 @@ class TenantFindings {
   [[nodiscard]] std::vector<Finding> take();
 
  private:
+  void note_repeat(const std::string& key, const tempo::UnlistedFinding& finding,
+                   std::string_view tenant);
   void keep(const std::string& key, Diagnostic&& what, std::string_view tenant = {});
 
   const Model& model_;
   const TextRule& rule_;
   Suppressor suppressor_;
+  std::set<std::pair<Position, std::string>> suppressed_;  // with their codes; of the current file
   std::vector<Finding> findings_;
   std::array<std::size_t, 2> kept_{};  // by weight
   std::size_t more_ = 0;
