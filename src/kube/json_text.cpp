@@ -79,10 +79,21 @@ std::optional<std::string> with_long_integers_as_decimals(std::string_view json)
   return rewritten;
 }
 
-bool has_surrogate_bytes(std::string_view bytes) {
-  constexpr char lead = '\xED';
-  for (auto at = bytes.find(lead); at != std::string_view::npos; at = bytes.find(lead, at + 1))
-    if (at + 1 < bytes.size() && static_cast<unsigned char>(bytes[at + 1]) >= 0xA0) return true;
+bool has_more_values_than(std::size_t limit, std::string_view json) {
+  // Every value but the last takes a second byte: a comma, a colon or a closing bracket.
+  if (json.size() / 2 < limit) return false;
+  constexpr std::string_view between_values = ",:]} \t\r\n";
+  std::size_t values = 0;
+  for (std::size_t i = json.find_first_not_of(between_values); i < json.size();
+       i = json.find_first_not_of(between_values, i)) {
+    if (++values > limit) return true;
+    if (json[i] == '"')
+      i = after_string(json, i);
+    else if (json[i] == '[' || json[i] == '{')
+      ++i;
+    else
+      i = json.find_first_of(between_values, i);
+  }
   return false;
 }
 

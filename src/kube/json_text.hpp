@@ -1,7 +1,8 @@
-// Two cases of JSON that simdjson 3.0 does not handle: integers beyond 64 bits, which it rejects,
-// and lone surrogates, which it accepts.
+// What simdjson does not do for us: it rejects integers beyond 64 bits, accepts lone surrogates in
+// version 3.0, and has no limit on the number of values.
 #pragma once
 
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -13,9 +14,9 @@ namespace tempo_admission::kube {
 // valid JSON.
 [[nodiscard]] std::optional<std::string> with_long_integers_as_decimals(std::string_view json);
 
-// Returns true if the bytes may contain a UTF-8 encoded surrogate: a quick check before
-// has_lone_surrogate().
-[[nodiscard]] bool has_surrogate_bytes(std::string_view bytes);
+// Returns true if the text has more keys and values than the limit. The count is exact for valid
+// JSON, and a text that is too short to exceed the limit is not read.
+[[nodiscard]] bool has_more_values_than(std::size_t limit, std::string_view json);
 
 // Returns true if a \u escape is one half of a UTF-16 pair without the other. The input must be
 // valid JSON.

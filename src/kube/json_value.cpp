@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <cstddef>
 #include <string>
 #include <vector>
@@ -13,10 +14,18 @@
 namespace tempo_admission::kube {
 namespace {
 
+namespace dom = simdjson::dom;
+
 constexpr std::size_t slack_bytes = simdjson::SIMDJSON_PADDING;
 constexpr std::size_t kept_capacity_bytes = 1U << 20;
 
 constexpr std::size_t small_object = 16;
+
+// The element with these bytes, which must have this type.
+template <typename Type>
+Type as(const auto& element) {
+  return std::bit_cast<dom::element>(element).template get<Type>().value_unsafe();
+}
 
 // Shorter keys first: most comparisons end at the length.
 bool before(std::string_view a, std::string_view b) {
@@ -34,118 +43,104 @@ std::optional<std::string_view> duplicate_key_of_many(JsonValue object) {
 
 }  // namespace
 
+JsonValue::JsonValue(Handle element) : handle_(element) {
+  const auto value = std::bit_cast<dom::element>(element);
+  switch (value.type()) {
+    case dom::element_type::STRING:
+      type_ = JsonType::string;
+      handle_ = std::bit_cast<Handle>(value.get_string().value_unsafe());
+      break;
+    case dom::element_type::OBJECT:
+      type_ = JsonType::object;
+      break;
+    case dom::element_type::ARRAY:
+      type_ = JsonType::array;
+      break;
+    case dom::element_type::BOOL:
+      type_ = JsonType::boolean;
+      break;
+    case dom::element_type::NULL_VALUE:
+      type_ = JsonType::null;
+      break;
+    default:
+      type_ = JsonType::number;
+  }
+}
+
+JsonValue JsonValue::operator[](std::string_view key) const {
+  if (!is(JsonType::object)) return {};
+  const auto members = as<dom::object>(handle_);
+  for (auto member = members.begin(), last = members.end(); member != last; ++member)
+    if (member.key_equals(key)) return JsonValue(std::bit_cast<Handle>(member.value()));
+  return {};
+}
+
+std::optional<bool> JsonValue::boolean() const {
+  return is(JsonType::boolean) ? std::optional(as<bool>(handle_)) : std::nullopt;
+}
+
+std::optional<std::int64_t> JsonValue::integer() const {
+  if (!is(JsonType::number) || !std::bit_cast<dom::element>(handle_).is_int64())
+    return std::nullopt;
+  return as<std::int64_t>(handle_);
+}
+
+std::size_t JsonValue::size_hint() const {
+  if (is(JsonType::object)) return as<dom::object>(handle_).size();
+  return is(JsonType::array) ? as<dom::array>(handle_).size() : 0;
+}
+
+JsonValue::Iterator JsonValue::begin() const {
+  Iterator first;
+  const auto start = [&first](const auto& container) {
+    first.next_ = std::bit_cast<Handle>(container.begin());
+    first.end_ = std::bit_cast<Handle>(container.end());
+    ++first;
+  };
+  first.in_object_ = is(JsonType::object);
+  if (is(JsonType::object)) start(as<dom::object>(handle_));
+  if (is(JsonType::array)) start(as<dom::array>(handle_));
+  return first;
+}
+
+JsonValue::Iterator& JsonValue::Iterator::operator++() {
+  if (next_[0] == end_[0] && next_[1] == end_[1]) {
+    member_.value.type_ = JsonType::missing;
+  } else if (in_object_) {
+    auto member = std::bit_cast<dom::object::iterator>(next_);
+    member_ = {member.key(), JsonValue(std::bit_cast<Handle>(member.value()))};
+    next_ = std::bit_cast<Handle>(++member);
+  } else {
+    auto item = std::bit_cast<dom::array::iterator>(next_);
+    member_.value = JsonValue(std::bit_cast<Handle>(*item));
+    next_ = std::bit_cast<Handle>(++item);
+  }
+  return *this;
+}
+
 struct JsonReader::Memory {
   explicit Memory(JsonLimits given) : limits(given) {}
 
-  [[nodiscard]] simdjson::error_code parse(std::string_view padded);
-  [[nodiscard]] simdjson::error_code reserve(std::size_t bytes);
-  [[nodiscard]] bool too_many_structurals() const;
-  [[nodiscard]] bool too_many_values() const;
-  [[nodiscard]] std::string_view string_bytes(std::string_view padded) const;
+  [[nodiscard]] simdjson::error_code parse(JsonText text, dom::element& root);
   void shrink();
 
   JsonLimits limits;
-  simdjson::dom::parser parser;
-  JsonTape tape;
-  std::string copy;  // if there is too little slack, or long integers were rewritten
+  dom::parser parser;
+  std::string copy;  // if there is too little slack
 };
 
-namespace {
-
-std::string_view copy_with_slack(std::string& copy, std::string_view text) {
-  copy.reserve(text.size() + slack_bytes);
-  copy.assign(text);
-  return copy;
-}
-
-Result<void> check_start(std::string_view text) {
-  if (text.empty()) return failure("the body is empty");
-  if (text.starts_with("\xEF\xBB\xBF")) return failure("the JSON starts with a byte order mark");
-  return {};
-}
-
-// The word that ends the tape.
-const JsonTape::Word* end_of(const simdjson::dom::document& document) {
-  const auto* words = document.tape.get();
-  return words + static_cast<std::uint32_t>(words[0]) - 1;
-}
-
-bool is_closing(JsonTape::Word word) {
-  return JsonTape::tag(word) == '}' || JsonTape::tag(word) == ']';
-}
-
-std::ptrdiff_t words_at(const JsonTape::Word* word) {
-  return JsonTape::is_number(*word) ? 2 : 1;
-}
-
-std::string explain(simdjson::error_code error, const JsonLimits& limits) {
-  if (error == simdjson::DEPTH_ERROR)
-    return "the JSON is nested deeper than " + std::to_string(limits.max_depth) + " levels";
-  if (error == simdjson::CAPACITY)
-    return "the JSON has more than " + std::to_string(limits.max_values) + " keys and values";
-  return std::string("not valid JSON: ") + simdjson::error_message(error);
-}
-
-}  // namespace
-
-simdjson::error_code JsonReader::Memory::reserve(std::size_t bytes) {
-  if (parser.capacity() < bytes || parser.max_depth() != limits.max_depth) {
-    const std::size_t capacity = std::max(bytes, parser.capacity());
-    if (const auto error = parser.allocate(capacity, limits.max_depth)) return error;
+simdjson::error_code JsonReader::Memory::parse(JsonText text, dom::element& root) {
+  if (parser.max_depth() != limits.max_depth)
+    if (const auto error = parser.allocate(text.bytes.size(), limits.max_depth)) return error;
+  if (text.slack < slack_bytes) {
+    copy.reserve(text.bytes.size() + slack_bytes);
+    text.bytes = copy.assign(text.bytes);
   }
-  if (parser.doc.capacity() >= bytes) return simdjson::SUCCESS;
-  return parser.doc.allocate(bytes);
-}
-
-// A value takes at most three structural characters (two brackets and a comma). Checked between the
-// stages, so that the tape, eight times as large as the input, is not touched if the input is
-// rejected.
-bool JsonReader::Memory::too_many_structurals() const {
-  return parser.implementation->n_structural_indexes / 3 > limits.max_values;
-}
-
-bool JsonReader::Memory::too_many_values() const {
-  const auto* const end = end_of(parser.doc);
-  const auto words = static_cast<std::size_t>(end - parser.doc.tape.get());
-  if (words <= limits.max_values) return false;
-  std::size_t values = 0;
-  for (const auto* word = parser.doc.tape.get() + 1; word < end; word += words_at(word))
-    if (!is_closing(*word)) ++values;
-  return values > limits.max_values;
-}
-
-// The used part of the buffer of unescaped strings. simdjson does not report its size, so it is
-// computed from the last string on the tape.
-std::string_view JsonReader::Memory::string_bytes(std::string_view padded) const {
-  const auto& stages = *parser.implementation;
-  const auto* word = end_of(parser.doc);
-  for (std::size_t i = stages.n_structural_indexes; i-- > 0;) {
-    const char structural = padded[stages.structural_indexes[i]];
-    if (structural == ',' || structural == ':') continue;
-    if (structural == '"') {
-      const auto last = tape.text(word[-1]);
-      return {tape.strings, static_cast<std::size_t>(last.end() - tape.strings)};
-    }
-    const bool number = structural == '-' || (structural >= '0' && structural <= '9');
-    word -= number ? 2 : 1;
-  }
-  return {};
-}
-
-simdjson::error_code JsonReader::Memory::parse(std::string_view padded) {
-  if (const auto error = reserve(padded.size())) return error;
-  auto& stages = *parser.implementation;
-  const auto* bytes = reinterpret_cast<const std::uint8_t*>(padded.data());
-  if (const auto error = stages.stage1(bytes, padded.size(), simdjson::stage1_mode::regular))
-    return error;
-  if (too_many_structurals()) return simdjson::CAPACITY;
-  if (const auto error = stages.stage2(parser.doc)) return error;
-  tape = {parser.doc.tape.get(), reinterpret_cast<const char*>(parser.doc.string_buf.get())};
-  return too_many_values() ? simdjson::CAPACITY : simdjson::SUCCESS;
+  return parser.parse(text.bytes.data(), text.bytes.size(), /*realloc_if_needed=*/false).get(root);
 }
 
 void JsonReader::Memory::shrink() {
-  if (parser.capacity() > kept_capacity_bytes) parser = simdjson::dom::parser();
+  if (parser.capacity() > kept_capacity_bytes) parser = dom::parser();
   if (copy.capacity() > kept_capacity_bytes) copy = std::string();
 }
 
@@ -156,21 +151,29 @@ JsonReader::~JsonReader() = default;
 
 Result<JsonValue> JsonReader::read(JsonText text) {
   auto& memory = *memory_;
+  const JsonLimits& limits = memory.limits;
   memory.shrink();
-  if (auto started = check_start(text.bytes); !started) return tl::unexpected(started.error());
-  std::string_view padded = text.bytes;
-  if (text.slack < slack_bytes) padded = copy_with_slack(memory.copy, padded);
-  auto error = memory.parse(padded);
-  if (error == simdjson::NUMBER_ERROR) {
-    if (auto rewritten = with_long_integers_as_decimals(text.bytes)) {
-      padded = copy_with_slack(memory.copy, *rewritten);
-      error = memory.parse(padded);
-    }
-  }
-  if (error != simdjson::SUCCESS) return failure(explain(error, memory.limits));
-  if (has_surrogate_bytes(memory.string_bytes(padded)) && has_lone_surrogate(padded))
+  if (text.bytes.empty()) return failure("the body is empty");
+  if (text.bytes.starts_with("\xEF\xBB\xBF"))
+    return failure("the JSON starts with a byte order mark");
+  // This comes before parsing, whose result can be eight times as large as the text.
+  if (has_more_values_than(limits.max_values, text.bytes))
+    return failure("the JSON has more than " + std::to_string(limits.max_values) +
+                   " keys and values");
+  dom::element root;
+  auto error = memory.parse(text, root);
+  // Which error a long integer causes depends on the version of simdjson.
+  if (error != simdjson::SUCCESS)
+    if (const auto rewritten = with_long_integers_as_decimals(text.bytes))
+      error = memory.parse({*rewritten}, root);
+  if (error == simdjson::DEPTH_ERROR)
+    return failure("the JSON is nested deeper than " + std::to_string(limits.max_depth) +
+                   " levels");
+  if (error != simdjson::SUCCESS)
+    return failure(std::string("not valid JSON: ") + simdjson::error_message(error));
+  if (has_lone_surrogate(text.bytes))
     return failure("not valid JSON: a \\u escape is half of a surrogate pair");
-  return JsonValue(&memory.tape, memory.tape.words + 1);
+  return JsonValue(std::bit_cast<JsonValue::Handle>(root));
 }
 
 std::optional<std::string_view> duplicate_key(JsonValue object) {

@@ -49,12 +49,16 @@ INSTANTIATE_TEST_SUITE_P(
                     SurrogateCase{R"("\ud800\udc00\udc00")", true},
                     SurrogateCase{R"("\ud800\n")", true}));
 
-TEST(HasSurrogateBytes, SeesAnEncodedSurrogate) {
-  EXPECT_TRUE(has_surrogate_bytes("a\xED\xA0\x80"));
+TEST(HasMoreValuesThan, CountsKeysAndValuesButNothingInsideAString) {
+  constexpr std::string_view eleven =
+      R"( {"a" : [-1.5e3, true, null, {}], "b,[\"": "{1,2}\\","":0} )";
+  EXPECT_FALSE(has_more_values_than(11, eleven));
+  EXPECT_TRUE(has_more_values_than(10, eleven));
 }
 
-TEST(HasSurrogateBytes, PassesKoreanText) {
-  EXPECT_FALSE(has_surrogate_bytes("\xED\x95\x9C\xEA\xB5\xAD\xED"));
+TEST(HasMoreValuesThan, CountsTheDensestText) {
+  EXPECT_FALSE(has_more_values_than(4, "[1,2,3]"));
+  EXPECT_TRUE(has_more_values_than(3, "[1,2,3]"));
 }
 
 }  // namespace

@@ -2,6 +2,8 @@
 // library is used. Knows nothing of Kubernetes.
 #pragma once
 
+#include <array>
+#include <bit>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -9,37 +11,36 @@
 #include <string_view>
 
 #include "tempo_admission/base/result.hpp"
-#include "tempo_admission/kube/json_tape.hpp"
 
 namespace tempo_admission::kube {
 
 // missing means that the value does not exist, unlike null, which was written.
 enum class JsonType : std::uint8_t { missing, null, boolean, number, string, array, object };
 
-// A handle of two words, valid until the JsonReader that made it reads again. Every getter is
-// total: asking for the wrong type gives a missing value, an empty view or nullopt.
+// A small handle, valid until the JsonReader that made it reads again. Every getter is total:
+// asking for the wrong type gives a missing value, an empty view or nullopt.
 class JsonValue {
  public:
   class Iterator;
   struct Member;
 
   JsonValue() = default;
-  [[nodiscard]] JsonType type() const;
-  [[nodiscard]] bool is(JsonType wanted) const { return type() == wanted; }
+  [[nodiscard]] JsonType type() const { return type_; }
+  [[nodiscard]] bool is(JsonType wanted) const { return type_ == wanted; }
   // Case-sensitive; the first member if the key is duplicated; missing if there is none. Linear
   // time.
   [[nodiscard]] JsonValue operator[](std::string_view key) const;
-  [[nodiscard]] std::optional<std::string_view> string() const;
+  [[nodiscard]] std::optional<std::string_view> string() const {
+    return is(JsonType::string) ? std::optional(string_or_empty()) : std::nullopt;
+  }
   [[nodiscard]] std::string_view string_or_empty() const {
-    return string().value_or(std::string_view{});
+    return is(JsonType::string) ? std::bit_cast<std::string_view>(handle_) : std::string_view();
   }
   [[nodiscard]] std::optional<bool> boolean() const;
   [[nodiscard]] std::optional<std::int64_t> integer() const;
 
-  // Number of members or items, for reserving memory; see JsonTape::size() for its bound.
-  [[nodiscard]] std::size_t size_hint() const {
-    return is_container() ? JsonTape::size(*word_) : 0;
-  }
+  // Number of members or items, for reserving memory; it saturates at 2^24 - 1.
+  [[nodiscard]] std::size_t size_hint() const;
 
   // Members of an object, or items of an array (with an empty key), in document order; empty for
   // any other type.
@@ -48,16 +49,14 @@ class JsonValue {
 
  private:
   friend class JsonReader;
-  JsonValue(const JsonTape* tape, const JsonTape::Word* word) : tape_(tape), word_(word) {}
-  [[nodiscard]] bool is_tagged(JsonTape::Tag tag) const {
-    return word_ != nullptr && JsonTape::tag(*word_) == tag;
-  }
-  [[nodiscard]] bool is_container() const {
-    return is_tagged(JsonTape::object) || is_tagged(JsonTape::array);
-  }
+  // The bytes of one of the library's elements or iterators, which keeps its large header out of
+  // this one. For a string they are those of its std::string_view.
+  using Handle = std::array<std::uintptr_t, 2>;
 
-  const JsonTape* tape_ = nullptr;
-  const JsonTape::Word* word_ = nullptr;
+  explicit JsonValue(Handle element);
+
+  Handle handle_{};
+  JsonType type_ = JsonType::missing;
 };
 
 struct JsonValue::Member {
@@ -67,79 +66,23 @@ struct JsonValue::Member {
 
 class JsonValue::Iterator {
  public:
-  [[nodiscard]] Member operator*() const {
-    if (!in_object_) return {{}, JsonValue(tape_, word_)};
-    return {tape_->text(*word_), JsonValue(tape_, word_ + 1)};
+  [[nodiscard]] Member operator*() const { return member_; }
+  Iterator& operator++();
+  // Only says whether both are at the end, or both are not.
+  friend bool operator==(const Iterator& a, const Iterator& b) {
+    return a.member_.value.is(JsonType::missing) == b.member_.value.is(JsonType::missing);
   }
-  Iterator& operator++() {
-    word_ = tape_->after(in_object_ ? word_ + 1 : word_);
-    return *this;
-  }
-  friend bool operator==(const Iterator& a, const Iterator& b) { return a.word_ == b.word_; }
 
  private:
   friend class JsonValue;
-  const JsonTape* tape_ = nullptr;
-  const JsonTape::Word* word_ = nullptr;
+  Member member_;
+  Handle next_{};
+  Handle end_{};
   bool in_object_ = false;
 };
 
-inline JsonType JsonValue::type() const {
-  if (word_ == nullptr) return JsonType::missing;
-  switch (JsonTape::tag(*word_)) {
-    case JsonTape::object:
-      return JsonType::object;
-    case JsonTape::array:
-      return JsonType::array;
-    case JsonTape::string:
-      return JsonType::string;
-    case JsonTape::signed_integer:
-    case JsonTape::unsigned_integer:
-    case JsonTape::fraction:
-      return JsonType::number;
-    case JsonTape::yes:
-    case JsonTape::no:
-      return JsonType::boolean;
-    default:
-      return JsonType::null;
-  }
-}
-
-inline JsonValue::Iterator JsonValue::begin() const {
-  Iterator iterator;
-  if (!is_container()) return iterator;
-  iterator.tape_ = tape_;
-  iterator.word_ = word_ + 1;
-  iterator.in_object_ = is_tagged(JsonTape::object);
-  return iterator;
-}
-
 inline JsonValue::Iterator JsonValue::end() const {
-  Iterator iterator;
-  if (is_container()) iterator.word_ = tape_->after(word_) - 1;
-  return iterator;
-}
-
-inline JsonValue JsonValue::operator[](std::string_view key) const {
-  if (!is_tagged(JsonTape::object)) return {};
-  for (const auto& [name, value] : *this)
-    if (name == key) return value;
   return {};
-}
-
-inline std::optional<std::string_view> JsonValue::string() const {
-  if (!is_tagged(JsonTape::string)) return std::nullopt;
-  return tape_->text(*word_);
-}
-
-inline std::optional<bool> JsonValue::boolean() const {
-  if (!is(JsonType::boolean)) return std::nullopt;
-  return is_tagged(JsonTape::yes);
-}
-
-inline std::optional<std::int64_t> JsonValue::integer() const {
-  if (!is_tagged(JsonTape::signed_integer)) return std::nullopt;
-  return static_cast<std::int64_t>(word_[1]);
 }
 
 // Parsers disagree on which of two equal keys counts, so they can hide a value from a check.
