@@ -3,6 +3,7 @@
 #pragma once
 
 #include <boost/beast/http/basic_parser.hpp>
+#include <boost/version.hpp>
 #include <optional>
 #include <string_view>
 
@@ -41,6 +42,11 @@ class RequestParser final : private boost::beast::http::basic_parser<true> {
                        int version, ErrorCode& error) override;
   void on_field_impl(boost::beast::http::field field, StringView name, StringView value,
                      ErrorCode& error) override;
+#if BOOST_VERSION >= 109000
+  // Trailers are discarded; before Boost 1.90 they come to on_field_impl().
+  void on_trailer_field_impl(boost::beast::http::field, StringView, StringView,
+                             ErrorCode&) override {}
+#endif
   void on_header_impl(ErrorCode& error) override;
   void on_body_init_impl(const boost::optional<std::uint64_t>& length, ErrorCode& error) override;
   std::size_t on_body_impl(StringView bytes, ErrorCode& error) override;
