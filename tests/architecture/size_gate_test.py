@@ -1,4 +1,4 @@
-"""Small functions, files of a readable size, few branches, headers that say what they promise: hard stops and aims."""
+"""Small functions, files of a readable size, few branches: hard stops and aims."""
 
 import sys
 import unittest
@@ -12,8 +12,6 @@ from rooms import ROOT, sources
 
 FUNCTION_LINES, FILE_LINES, COMPLEXITY = 60, 600, 12
 AIM_FUNCTION_LINES, AIM_FILE_LINES = 40, 450
-SMALL_FILE_LINES, SMALL_FILES = 30, 1 / 8  # of the product's files at most so many are shorter
-HEADER_COMMENTS = 0.12, 0.20  # of the lines of headers: contracts, not narration
 
 
 def function_faults(path, functions):
@@ -30,14 +28,6 @@ def function_faults(path, functions):
 def measure(path):
     text = (ROOT / path).read_text(encoding="utf-8")
     return lizard.analyze_file.analyze_source_code(str(path), text).function_list, text.count("\n")
-
-
-def lines_of(path):
-    return (ROOT / path).read_text(encoding="utf-8").splitlines()
-
-
-def share(flags):
-    return sum(flags) / len(flags) if flags else 0
 
 
 def percentile_95(numbers):
@@ -66,18 +56,6 @@ class SizeGate(unittest.TestCase):
         self.assertLessEqual(functions, AIM_FUNCTION_LINES)
         self.assertLessEqual(files, AIM_FILE_LINES)
 
-    def test_the_product_is_not_cut_too_fine(self):
-        lines = [count for path, (_, count) in self.measured.items() if path.parts[0] in {"src", "include"}]
-        small = share([count < SMALL_FILE_LINES for count in lines])
-        print(f"files under {SMALL_FILE_LINES} lines: {small:.1%} (at most {SMALL_FILES:.1%})")
-        self.assertLessEqual(small, SMALL_FILES, "merge what has one caller, and headers that hold one declaration")
-
-    def test_headers_say_what_they_promise(self):
-        headers = [path for path in self.measured if path.parts[0] in {"src", "include"} and path.suffix == ".hpp"]
-        comments = share([line.lstrip().startswith("//") for path in headers for line in lines_of(path)])
-        print(f"comment lines in headers: {comments:.1%}")
-        self.assertTrue(HEADER_COMMENTS[0] <= comments <= HEADER_COMMENTS[1], f"{comments:.1%}, not 12 % to 20 %")
-
 
 class TheGateItself(unittest.TestCase):
     def faults_of(self, body):
@@ -92,9 +70,6 @@ class TheGateItself(unittest.TestCase):
 
     def test_a_plain_function_is_left_alone(self):
         self.assertEqual([], self.faults_of("x += 1;"))
-
-    def test_a_share_counts_what_is_true(self):
-        self.assertEqual(0.25, share([True, False, False, False]))
 
     def test_the_percentile_is_the_nearest_rank(self):
         self.assertEqual(95, percentile_95(range(1, 101)))

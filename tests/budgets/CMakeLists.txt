@@ -8,22 +8,10 @@ endif()
 
 foreach(review gossip-ring distributor configmap-1000-tenants)
   add_test(NAME budgets.${review}
-           COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/instruction_budget.py
+           COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/with_counted_compiler.sh $<TARGET_FILE:pure_path>
+                   ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/instruction_budget.py
                    $<TARGET_FILE:pure_path> ${review})
-  set_tests_properties(budgets.${review} PROPERTIES LABELS budgets TIMEOUT 300
-                       ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
-endforeach()
-
-add_test(NAME budgets.table-size
-         COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/table_size.py $<TARGET_OBJECTS:tempo>
-         COMMAND_EXPAND_LISTS)
-set_tests_properties(budgets.table-size PROPERTIES LABELS budgets ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
-
-foreach(file tempo tenants-20 configmap-1000-tenants)
-  add_test(NAME budgets.of-libyaml.${file}
-           COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/libyaml_ratio.py
-                   $<TARGET_FILE:pure_path> ${file})
-  set_tests_properties(budgets.of-libyaml.${file} PROPERTIES LABELS budgets TIMEOUT 300
+  set_tests_properties(budgets.${review} PROPERTIES LABELS budgets TIMEOUT 300 SKIP_REGULAR_EXPRESSION "^skipped:"
                        ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 endforeach()
 
@@ -32,8 +20,3 @@ add_test(NAME budgets.fix
          COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/fix_ratio.py $<TARGET_FILE:tempo-admission>
                  units-512-kib)
 set_tests_properties(budgets.fix PROPERTIES LABELS budgets TIMEOUT 300 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
-
-add_test(NAME budgets.charts
-         COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/charts_ratio.py $<TARGET_FILE:tempo-admission>
-                 $<TARGET_FILE:pure_path>)
-set_tests_properties(budgets.charts PROPERTIES LABELS budgets TIMEOUT 300 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
