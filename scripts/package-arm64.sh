@@ -5,8 +5,8 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 readonly root=$PWD/build/arm64-root build=build/arm64 out=build/package
-# The libraries that setup.sh installs for a build on this machine.
-packages=$(sed -n '/\[build\]=/,/"$/p' scripts/setup.sh | grep -o '[^ "]*-dev' | paste -sd,)
+# The libraries that setup.sh installs for a build on Debian 12, which has the last of each entry's choices.
+packages=$(sed -n '/\[build\]=/,/"$/{s/[^ ]*|//g;p}' scripts/setup.sh | grep -o '[^ "]*-dev' | paste -sd,)
 readonly packages
 
 main() {

@@ -1,12 +1,14 @@
 #!/usr/bin/env bash
-# Installs what the project needs on Debian bookworm and lists it; prints nothing if everything is installed.
-# Usage: scripts/setup.sh GROUP...     groups: build run test lint suites e2e chart image package arm64 bench reproducible
+# Installs what the project needs on Debian or Ubuntu and lists it; prints nothing if everything is installed.
+# Usage: scripts/setup.sh GROUP...     groups: build run test lint suites e2e chart image roots package arm64 bench reproducible
+# With SKIP_PACKAGES=1 it leaves the system's packages to you.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
+# A|B is the first of the two that the system offers, and A>=1.2 is A in that version or a later one.
 declare -rA packages_of=(
     [build]="g++ make cmake ninja-build pkg-config ccache git
-             libboost1.81-dev libssl-dev zlib1g-dev libyaml-dev libre2-dev
+             libboost-dev>=1.81|libboost1.81-dev libssl-dev zlib1g-dev libyaml-dev libre2-dev
              nlohmann-json3-dev libsimdjson-dev libspdlog-dev libcli11-dev libexpected-dev prometheus-cpp-dev
              libgtest-dev libgmock-dev"
     [run]="openssl curl jq python3"
@@ -17,22 +19,24 @@ declare -rA packages_of=(
     [e2e]="prometheus ca-certificates openssl util-linux python3 python3-venv python3-pip python3-pytest python3-yaml faketime"
     [chart]="ca-certificates python3 python3-venv python3-pip"
     [image]="mmdebstrap buildah"
-    [package]="patchelf dpkg-dev binutils python3"
+    [roots]="mmdebstrap debian-archive-keyring util-linux"
+    [package]="patchelf dpkg-dev binutils python3 openssl"
     [arm64]="g++-aarch64-linux-gnu mmdebstrap qemu-user-static"
     [bench]="libbenchmark-dev wrk nghttp2-client valgrind python3 openssl"
     [reproducible]="faketime binutils"
 )
 
 main() {
-    [[ $# -gt 0 ]] || { sed -n '2,3s/^# //p' "$0" >&2; exit 2; }
+    [[ $# -gt 0 ]] || { sed -n '2,4s/^# //p' "$0" >&2; exit 2; }
     local packages=() group
     for group in "$@"; do
         [[ -v packages_of[$group] ]] || { echo "setup: no group named '$group'" >&2; exit 2; }
         read -ra members -d '' <<<"${packages_of[$group]}" || true
         packages+=("${members[@]}")
     done
-    install_missing "$*" "${packages[@]}"
+    [[ -n ${SKIP_PACKAGES:-} ]] || install_missing "$*" "${packages[@]}"
     if [[ " $* " == *" test "* ]]; then python_tools tests/requirements.txt; fi
+    if [[ " $* " == *" lint "* ]]; then python_tools scripts/lint-requirements.txt; fi
     if [[ " $* " == *" suites "* ]]; then python_tools tests/suites/requirements.txt; fi
 }
 
@@ -43,28 +47,49 @@ install_missing() {
     [[ $# -gt 0 ]] || return 0
     mapfile -t missing < <(printf '%s\n' "$@" | sort -u | not_installed)
     [[ ${#missing[@]} -gt 0 ]] || return 0
-    if ! command -v apt-get >/dev/null; then
-        echo "setup: this machine has no apt-get; needed for $what_for (Debian names): ${missing[*]}" >&2
-        exit 1
-    fi
-    echo "setup: installing ${#missing[@]} Debian packages for: $what_for"
+    command -v apt-get >/dev/null || without_apt "$what_for" "${missing[*]}"
+    echo "setup: installing ${#missing[@]} packages for: $what_for"
     echo "       ${missing[*]}"
     with_no_daemon_started apt_install "${missing[@]}"
 }
 
-# Reads package names, prints those that dpkg does not know as installed.
+# without_apt WHAT-FOR PACKAGES: the versions are Debian 12's, the oldest that the program is built with.
+without_apt() {
+    cat >&2 <<END
+setup: this system has no apt-get, so nothing was installed. The build needs at least:
+    GCC 12, CMake 3.25, Ninja, pkg-config, and the development files of
+    Boost 1.81, OpenSSL 3.0, zlib 1.2, libyaml 0.2.5, RE2 2022-06-01, nlohmann_json 3.11, simdjson 3.0,
+    spdlog 1.10, CLI11 2.1, tl-expected 1.0, prometheus-cpp 1.0, GoogleTest 1.12 with GoogleMock
+Debian's names of everything for '$1': $2
+Install these and run make again with SKIP_PACKAGES=1, or build the Dockerfile: docker build --tag tempo-admission .
+END
+    exit 1
+}
+
+# Reads entries of packages_of, prints those that no installed package satisfies.
 not_installed() {
-    local package
-    while read -r package; do
-        if [[ $package == npm ]] && command -v npm >/dev/null; then continue; fi # whoever brought it
-        dpkg-query -W -f='${Status}' "$package" 2>/dev/null | grep -q '^install ok installed$' || echo "$package"
+    local entry choice
+    while read -r entry; do
+        if [[ $entry == npm ]] && command -v npm >/dev/null; then continue; fi # whoever brought it
+        for choice in ${entry//|/ }; do
+            if is_installed ${choice/>=/ }; then continue 2; fi
+        done
+        echo "$entry"
     done
 }
 
+# is_installed PACKAGE [MINIMUM-VERSION]
+is_installed() {
+    local version
+    version=$(dpkg-query -W -f='${Status} ${Version}\n' "$1" 2>/dev/null | sed -n 's/^install ok installed //p' | head -1)
+    [[ -n $version ]] && dpkg --compare-versions "$version" ge "${2:-0~}"
+}
+
 apt_install() {
-    local log
+    local log relations
     log=$(mktemp)
-    if ! { as_root apt-get -q update && as_root apt-get -q install -y --no-install-recommends "$@"; } \
+    relations=$(printf '%s\n' "$@" | sed -E 's/>=([^|]*)/ (>= \1)/g' | paste -sd,)
+    if ! { as_root apt-get -q update && as_root apt-get -q satisfy -y --no-install-recommends "$relations"; } \
         </dev/null >"$log" 2>&1; then
         cat "$log" >&2
         rm -f "$log"
