@@ -1,54 +1,60 @@
 #!/usr/bin/env bash
-# clang-format, shellcheck, actionlint and clang-tidy over the project's own files; every finding is an error.
-# Usage: scripts/lint.sh BUILD_DIR [--changed | --all]
-#   --changed  only files that differ from HEAD, tests too, and the sources that include such a header
-#   --all      clang-tidy over the tests as well (half an hour on two cores); without it, over what ships
+# Runs the linters; every finding is an error. BUILD_DIR has compile_commands.json.
+# Usage: scripts/lint.sh BUILD_DIR [--changed | --shipped | --all]
+#   without an option  clang-format, shellcheck and actionlint on all files; clang-tidy, ruff and mypy on new ones
+#   --changed          the same, but clang-tidy on what differs from HEAD and on the sources that include such a header
+#   --shipped          only clang-tidy, on all of src/
+#   --all              only clang-tidy, on the tests and benchmarks too
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 readonly build_dir=${1:?a build directory with compile_commands.json}
-readonly scope=${2:-shipped}
+readonly scope=${2:---new}
 readonly jobs=${JOBS:-$(nproc)}
+readonly last_commit_without_linters=5559789
+status=0
 
 main() {
-    local status=0
-    step "clang-format" check_format || status=1
-    step "shellcheck" check_scripts || status=1
-    step "actionlint" check_workflows || status=1
-    step "clang-tidy" check_code || status=1
+    if [[ $scope == --new || $scope == --changed ]]; then
+        new=$(scripts/new-files.sh "$last_commit_without_linters")
+        step clang-format "$(files '*.cpp' '*.hpp')" clang-format-19 --dry-run -Werror
+        step shellcheck "$(files '*.sh' .ci/run)" shellcheck --severity=warning --shell=bash
+        step actionlint "$(files '.github/workflows/*.yml')" scripts/go-tool.sh actionlint
+        step ruff "$(grep '\.py$' <<<"$new")" .venv/bin/ruff check --quiet --no-cache
+        step mypy "$(grep '\.py$' <<<"$new" | grep -v '^tests/')" \
+            .venv/bin/mypy --strict --follow-imports=silent --no-error-summary --cache-dir="$build_dir/mypy"
+    fi
+    case $scope in
+        # A new header is checked as a file of its own, so that the old headers it includes need not be.
+        --new) step clang-tidy "$(grep -E '\.[ch]pp$' <<<"$new")" tidy '^$' ;;
+        --changed) step clang-tidy "$(changed_sources | compiled)" tidy '/(src|include)/' ;;
+        --shipped) step clang-tidy "$(files 'src/*.cpp')" tidy '/(src|include)/' ;;
+        --all) step clang-tidy "$(files '*.cpp' | compiled)" tidy '/(src|include|tests|bench)/' ;;
+        *) sed -n '3,7s/^# //p' "$0" >&2; exit 2 ;;
+    esac
     return "$status"
 }
 
-# step NAME COMMAND: runs it and says how long it took.
+# step NAME FILES COMMAND...: runs the command with the files, one on each line of FILES, as its last arguments.
 step() {
-    local name=$1 started=$SECONDS result=clean
-    "$2" || result="NOT clean"
-    echo "lint: $name: $result ($((SECONDS - started)) s)"
-    [[ $result == clean ]]
+    local name=$1 started=$SECONDS result=clean given=()
+    [[ -z $2 ]] || mapfile -t given <<<"$2"
+    if ((${#given[@]} > 0)) && ! "${@:3}" "${given[@]}"; then result="NOT clean" status=1; fi
+    echo "lint: $name: $result (${#given[@]} files, $((SECONDS - started)) s)"
 }
 
-# files PATTERN...: of the repository, without data; generated files are in build/ and not among them.
+# files PATTERN...: of the repository; generated files are in build/ and not among them.
 files() {
-    if [[ $scope == --changed ]]; then
-        { git diff --name-only --diff-filter=d HEAD -- "$@"; git ls-files --others --exclude-standard -- "$@"; } | sort -u
-    else
-        git ls-files --cached --others --exclude-standard -- "$@"
-    fi | while read -r file; do [[ ! -f $file ]] || echo "$file"; done
+    git ls-files --cached --others --exclude-standard -- "$@" | while read -r file; do [[ ! -f $file ]] || echo "$file"; done
 }
 
-check_format() {
-    files '*.cpp' '*.hpp' | xargs --no-run-if-empty clang-format-19 --dry-run -Werror
+changed_sources() {
+    local changed
+    mapfile -t changed < <(git diff --name-only --diff-filter=d HEAD -- '*.[ch]pp'; git ls-files -o --exclude-standard -- '*.[ch]pp')
+    ((${#changed[@]} == 0)) || includers "${changed[@]}"
 }
 
-check_scripts() {
-    { files '*.sh'; files .ci/run; } | xargs --no-run-if-empty shellcheck --severity=warning --shell=bash
-}
-
-check_workflows() {
-    files '.github/workflows/*.yml' | xargs --no-run-if-empty scripts/go-tool.sh actionlint
-}
-
-# includers HEADER...: these, and what ships and includes one of them, directly or not. The build compiles sources in
+# includers FILE...: these, and what ships and includes one of them, directly or not. The build compiles sources in
 # batches, so only clang-tidy notices that one of them needed an #include that a header has lost.
 includers() {
     local found
@@ -59,28 +65,20 @@ includers() {
     if ((${#found[@]} > $#)); then includers "${found[@]}"; else printf '%s\n' "$@"; fi
 }
 
-sources_to_check() {
-    local headers
-    files 'src/*.cpp'
-    [[ $scope == shipped ]] || files 'tests/*.cpp' 'bench/*.cpp'
-    [[ $scope == --changed ]] || return 0
-    mapfile -t headers < <(files '*.hpp')
-    ((${#headers[@]} == 0)) || includers "${headers[@]}"
+# Passes on the files that the build compiles.
+compiled() {
+    grep -Fxf <(sed -n "s|^ *\"file\": \"$PWD/\(.*\)\",\{0,1\}\$|\1|p" "$build_dir/compile_commands.json") || true
 }
 
-check_code() {
-    local known listed
-    known=$(sed -n 's/^ *"file": "\(.*\)",\{0,1\}$/\1/p' "$build_dir/compile_commands.json" | sort -u)
-    listed=$(sources_to_check | sort -u | sed "s|^|$PWD/|" | grep -Fx "$known" || true)
-    [[ -n $listed ]] || return 0
-    # One process a file, so that one slow file does not hold up the others; a bound on each. The build may be GCC's,
-    # whose options clang does not know; the others are said in cmake/build_settings.cmake.
-    # shellcheck disable=SC2016
-    xargs -P "$jobs" -I{} bash -c '
-        out=$(timeout 300 clang-tidy-19 -p "$1" --quiet --extra-arg=-Wno-unknown-warning-option \
+# tidy HEADER_FILTER FILE...: one process for each file, so that a slow file does not hold up the others. The build may
+# be GCC's, whose options clang does not know; cmake/build_settings.cmake explains the other warnings that are off.
+tidy() {
+    # shellcheck disable=SC2016 # for the inner shell
+    printf '%s\n' "${@:2}" | xargs -P "$jobs" -I{} bash -c '
+        out=$(timeout 300 clang-tidy-19 -p "$1" --header-filter="$2" --quiet --extra-arg=-Wno-unknown-warning-option \
             --extra-arg=-Wno-deprecated-declarations --extra-arg=-Wno-unused-command-line-argument \
-            --extra-arg=-Wno-sign-conversion --extra-arg=-Wno-missing-designated-field-initializers "$2" 2>&1) && exit 0
-        printf "%s\n" "$out" | grep -v "warnings generated"; exit 1' _ "$build_dir" {} <<<"$listed"
+            --extra-arg=-Wno-sign-conversion --extra-arg=-Wno-missing-designated-field-initializers "$3" 2>&1) && exit 0
+        printf "%s\n" "$out" | grep -v "warnings generated"; exit 1' _ "$build_dir" "$1" {}
 }
 
 main
