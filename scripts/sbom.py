@@ -4,17 +4,22 @@
 usage: scripts/sbom.py BINARY
 
 Components: the Debian packages whose shared libraries the binary loads, and the header-only ones it was compiled with.
-The same binary on the same machine gives the same bytes: no time, no random serial number.
+The same binary on the same machine gives the same bytes: there is no time, and the serial number, which GitHub's
+attestation requires, is derived from the binary's hash. Trivy matches the packages only if the operating system is
+a component too, and looks vulnerabilities up by the source package.
 """
 
 import hashlib
 import json
+import platform
 import re
 import subprocess
 import sys
+import uuid
 from pathlib import Path
 
-HEADER_ONLY = ["libboost1.81-dev", "nlohmann-json3-dev", "libcli11-dev", "libexpected-dev"]
+HEADER_ONLY = ["boost/beast.hpp", "nlohmann/json.hpp", "CLI/CLI.hpp", "tl/expected.hpp"]
+SYSTEM = platform.freedesktop_os_release()
 
 
 def output_of(*command):
@@ -35,11 +40,11 @@ def package_owning(library):
 
 
 def component(package, scope):
-    fields = "${Package}\\t${Version}\\t${Architecture}\\t${source:Package}\\t${Maintainer}\\n"
-    name, version, architecture, source, maintainer = (
+    fields = "${Package}\\t${Version}\\t${Architecture}\\t${source:Package}\\t${source:Version}\\t${Maintainer}\\n"
+    name, version, architecture, source, source_version, maintainer = (
         output_of("dpkg-query", "-W", f"-f={fields}", package).splitlines()[0].split("\t")
     )
-    purl = f"pkg:deb/debian/{name}@{version.replace('+', '%2B').replace(':', '%3A').replace('~', '~')}"
+    purl = f"pkg:deb/{SYSTEM['ID']}/{name}@{version.replace('+', '%2B').replace(':', '%3A').replace('~', '~')}"
     return {
         "type": "library",
         "bom-ref": purl,
@@ -47,20 +52,26 @@ def component(package, scope):
         "name": name,
         "version": version,
         "scope": "required",
-        "purl": f"{purl}?arch={architecture}&distro=bookworm",
-        "properties": [{"name": "debian:source", "value": source}, {"name": "linkage", "value": scope}],
+        "purl": f"{purl}?arch={architecture}&distro={SYSTEM['ID']}-{SYSTEM['VERSION_ID']}",
+        "properties": [{"name": "debian:source", "value": source}, {"name": "linkage", "value": scope},
+                       {"name": "aquasecurity:trivy:SrcName", "value": source},
+                       {"name": "aquasecurity:trivy:SrcVersion", "value": source_version}],
     }
 
 
 def bill_of_materials(binary):
     version = output_of(binary, "version").split()[1]
     linked = sorted({package_owning(library) for library in shared_libraries(binary)})
-    components = [component(p, "shared library") for p in linked] + [component(p, "headers") for p in HEADER_ONLY]
+    included = [package_owning(f"/usr/include/{header}") for header in HEADER_ONLY]
+    components = [component(p, "shared library") for p in linked] + [component(p, "headers") for p in included]
+    system = {"type": "operating-system", "bom-ref": "operating-system", "name": SYSTEM["ID"], "version": SYSTEM["VERSION_ID"]}
+    packages = [c["bom-ref"] for c in components]
     digest = hashlib.sha256(Path(binary).read_bytes()).hexdigest()
     program = f"pkg:generic/tempo-admission@{version}"
     return {
         "bomFormat": "CycloneDX",
         "specVersion": "1.5",
+        "serialNumber": uuid.uuid5(uuid.NAMESPACE_URL, f"{program}?checksum=sha256:{digest}").urn,
         "version": 1,
         "metadata": {
             "component": {
@@ -72,8 +83,9 @@ def bill_of_materials(binary):
                 "hashes": [{"alg": "SHA-256", "content": digest}],
             }
         },
-        "components": components,
-        "dependencies": [{"ref": program, "dependsOn": [c["bom-ref"] for c in components]}],
+        "components": [system, *components],
+        "dependencies": [{"ref": program, "dependsOn": [system["bom-ref"], *packages]},
+                         {"ref": system["bom-ref"], "dependsOn": packages}],
     }
 
 
