@@ -11,6 +11,7 @@ include(cmake/dependencies.cmake)
 include(cmake/rooms.cmake)
 
 add_subdirectory(src)
+include(cmake/install.cmake)
 
 if(TEMPO_ADMISSION_TESTS OR TEMPO_ADMISSION_BENCH)
   add_subdirectory(bench/pure_path) # its instructions have a budget in tests/budgets

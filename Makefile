@@ -1,6 +1,7 @@
-# On a fresh Debian bookworm, after `apt-get install git make`, two commands are enough: make run, make test. Both can be run
+# On a fresh Debian 12 or 13, after `apt-get install git make`, two commands are enough: make run, make test. Both can be run
 # again at any time.
 PRESET ?= release
+PREFIX ?= /usr/local
 JOBS   ?= $(shell nproc)
 BUILD  := build/$(PRESET)
 SANITIZED := $(filter asan fuzz tsan,$(PRESET))
@@ -9,15 +10,15 @@ SANITIZED := $(filter asan fuzz tsan,$(PRESET))
 configure = out=$$(cmake --preset $(1) 2>&1) || { echo "$$out"; exit 1; }
 
 .DEFAULT_GOAL := help
-.PHONY: help run build test cost e2e chart gitops suites bench docs lint format asan tsan fuzz soak image package arm64 reproducible sbom clean
+.PHONY: help run build test install cost e2e chart gitops suites bench docs lint tidy format asan tsan fuzz soak image package arm64 reproducible sbom clean
 
 help: ## This list
 	@awk -F ':.*## ' '/^[a-z0-9]+:.*## /{printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
-run: ## Set up, build, serve on https://127.0.0.1:8443 and show three decisions; Ctrl-C stops it
+run: ## Set up, build, serve on https://127.0.0.1:8443 and show three decisions; Ctrl-C stops it (DEMO=--once: ends by itself)
 	@scripts/setup.sh build run
 	@$(MAKE) --no-print-directory build TARGETS=tempo-admission
-	@scripts/run-demo.sh $(BUILD)/tempo-admission
+	@scripts/run-demo.sh $(BUILD)/tempo-admission $(DEMO)
 
 build: ## Build the program and its tests (PRESET=dev for a debug build)
 	@$(call configure,$(PRESET))
@@ -27,6 +28,11 @@ test: ## Set up, build, run every test that needs no cluster
 	@scripts/setup.sh build test
 	@$(MAKE) --no-print-directory build
 	@ctest --preset $(PRESET) -j $$(($(JOBS) + 1)) --no-tests=error --output-junit results.xml # some wait
+
+install: ## Set up, build, and install the program, its manual page and completions in DESTDIR, below PREFIX (/usr/local)
+	@scripts/setup.sh build run
+	@$(MAKE) --no-print-directory build TARGETS=tempo-admission
+	@DESTDIR='$(DESTDIR)' cmake --install $(BUILD) --prefix '$(PREFIX)' --strip
 
 e2e: ## The program against a real API server, Helm and Prometheus (minutes; builds them the first time)
 	@scripts/setup.sh build e2e
@@ -51,12 +57,13 @@ suites: ## Third-party suites: JSON, JSON Patch and YAML corpora, TLS scanners, 
 	@tests/suites/run.sh $(BUILD)/tempo-admission
 
 COST_SECONDS ?= 60
-cost: ## Count the instructions of a review of every costly shape: none above 1.6e9; look for others for COST_SECONDS (60)
+if_counted = tests/budgets/with_counted_compiler.sh $(BUILD)/tempo-admission
+cost: ## Count the instructions of a review of every costly shape: none above the bound; look for others for COST_SECONDS (60)
 	@scripts/setup.sh build test
 	@$(MAKE) --no-print-directory build TARGETS='pure_path counted_reviews counted_reviews_planted tempo-admission'
-	@tests/budgets/instruction_shapes.py $(BUILD)/bench/pure_path/pure_path
+	@$(if_counted) tests/budgets/instruction_shapes.py $(BUILD)/bench/pure_path/pure_path
 	@tests/budgets/fix_ratio.py $(BUILD)/tempo-admission
-	@tests/budgets/cost_fuzzer.py $(BUILD) $(COST_SECONDS)
+	@$(if_counted) tests/budgets/cost_fuzzer.py $(BUILD) $(COST_SECONDS)
 
 bench: ## Measure the pure path, and load over TLS next to the limit server (BENCH_RUNS=1 BENCH_SECONDS=1: minutes)
 	@scripts/setup.sh build bench
@@ -69,10 +76,15 @@ docs: ## Write what is generated from the sources: pages about findings, the cha
 	@scripts/docs.py $(BUILD)/tempo-admission
 	@$(helm_docs)
 
-lint: ## clang-format, shellcheck, actionlint, clang-tidy (CHANGED=1: what differs from HEAD; ALL=1: the tests too)
+lint: ## clang-format, shellcheck, actionlint; clang-tidy, ruff and mypy on new files (CHANGED=1: clang-tidy on what you changed)
 	@scripts/setup.sh build test lint
 	@$(call configure,lint)
-	@JOBS=$(JOBS) scripts/lint.sh build/lint $(if $(CHANGED),--changed,$(if $(ALL),--all))
+	@JOBS=$(JOBS) scripts/lint.sh build/lint $(if $(CHANGED),--changed)
+
+tidy: ## clang-tidy on all of src/ (ALL=1: the tests too)
+	@scripts/setup.sh build test lint
+	@$(call configure,lint)
+	@JOBS=$(JOBS) scripts/lint.sh build/lint $(if $(ALL),--all,--shipped)
 
 format: ## Format the sources with clang-format
 	@scripts/setup.sh lint
@@ -104,11 +116,12 @@ soak: ## Mixed traffic, reloads and garbage for SOAK_SECONDS (1800): correct ans
 image: ## The container image, without a daemon or a registry; starts it and requests a decision (needs root)
 	@scripts/image.sh
 
-package: ## A tarball with its libraries beside it, and a .deb, in build/package; runs both where only glibc is installed
+package: ## A tarball with its libraries beside it, and a .deb, in build/package; tests both, and make install, outside the checkout
 	@scripts/setup.sh build package
 	@$(MAKE) --no-print-directory build TARGETS=tempo-admission
 	@scripts/package.sh $(BUILD)/tempo-admission build/package
 	@python3 tests/package/package_test.py build/package
+	@PRESET=$(PRESET) python3 tests/package/installed_test.py build/package
 
 arm64: ## The same packages for arm64: cross-compiled, tested under qemu-user (needs root)
 	@scripts/setup.sh build package arm64
@@ -118,7 +131,9 @@ reproducible: ## Build twice, in different directories, umasks and times, and co
 	@scripts/setup.sh build reproducible
 	@JOBS=$(JOBS) scripts/reproducible.sh
 
-sbom: build ## Write the bill of materials of the built program (CycloneDX) to build/
+sbom: ## Write the bill of materials of the built program (CycloneDX) to build/
+	@scripts/setup.sh build package
+	@$(MAKE) --no-print-directory build TARGETS=tempo-admission
 	@scripts/sbom.py $(BUILD)/tempo-admission > build/sbom.cdx.json
 	@echo "build/sbom.cdx.json"
 

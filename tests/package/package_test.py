@@ -134,7 +134,8 @@ class DebianPackage(unittest.TestCase):
             ["dpkg-deb", "--field", self.package, "Depends"], capture_output=True, text=True, check=True
         ).stdout
         names = {entry.split()[0] for entry in depends.split(",")}
-        self.assertLessEqual({"libc6", "libssl3", "libyaml-0-2", "libre2-9"}, names)
+        for library in ("libc6", "libssl3", "libyaml-0-2", "libre2-"):  # the rest of a name depends on the release
+            self.assertTrue(any(name.startswith(library) for name in names), f"{library} in {names}")
 
     def test_the_packed_program_runs(self):
         with tempfile.TemporaryDirectory() as root:
