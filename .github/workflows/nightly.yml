@@ -1,0 +1,32 @@
+# The long stages, which `.ci/run all` adds to the gate.
+name: Nightly
+on:
+  schedule:
+    - cron: '23 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: nightly-${{ github.ref }}
+
+jobs:
+  long:
+    uses: ./.github/workflows/stages.yml # zizmor: ignore[self-repository] actionlint refuses $/
+    with:
+      stages: '["test e2e suites conformance", "cost soak", "tidy", "fuzz asan asan-soak", "reproducible", "gitops"]'
+
+  # ThreadSanitizer turns address randomization off for itself, which Docker's seccomp profile forbids.
+  threads:
+    uses: ./.github/workflows/stages.yml # zizmor: ignore[self-repository] actionlint refuses $/
+    with:
+      stages: '["tsan tsan-soak"]'
+      options: --init --security-opt seccomp=unconfined
+
+  # These make namespaces and mounts of their own.
+  roots:
+    uses: ./.github/workflows/stages.yml # zizmor: ignore[self-repository] actionlint refuses $/
+    with:
+      stages: '["image", "debian-12", "debian-13"]'
+      options: --init --privileged
