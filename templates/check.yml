@@ -22,7 +22,7 @@ spec:
       description: Policy file, or preset:NAME; the default policy if empty
       default: ""
     tempo-version:
-      description: Tempo version to check for; if empty, what the manifests say
+      description: Tempo version to check for, in quotes ("2.10"); if empty, what the manifests say
       default: ""
     fail-on:
       description: Minimum severity that fails the job

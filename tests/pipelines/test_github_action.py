@@ -91,6 +91,20 @@ def test_the_other_inputs_reach_the_program(folder):
     assert "Main Download" not in done.stdout and uploaded(folder) is None
 
 
+@pytest.mark.parametrize("number", [2.1, 3])  # what the runner makes of an unquoted 2.10 and 3.0
+def test_an_unquoted_version_is_refused(folder, number):
+    done = act(folder, GOOD, tempo_version=number)
+    assert done.returncode == 1 and f"tempo-version is {number}: quote it" in done.stdout, done.stdout
+    assert "Main Check" not in done.stdout
+
+
+def test_a_runner_whose_glibc_is_too_old_is_told_so(folder):
+    write(folder, {"bin/getconf": "#!/bin/sh\necho glibc 2.35\n"})
+    (folder / "bin" / "getconf").chmod(0o755)
+    done = act(folder, GOOD)
+    assert done.returncode == 1 and "this runner has glibc 2.35: use ubuntu-24.04" in done.stdout, done.stdout
+
+
 def test_inputs_are_data_for_the_shell(folder):
     mark = folder / "mark"
     command = f"$(touch {mark})"

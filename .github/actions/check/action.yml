@@ -10,7 +10,7 @@ inputs:
     description: Policy file, or preset:NAME; the default policy if empty
     default: ""
   tempo-version:
-    description: Tempo version to check for; if empty, what the manifests say
+    description: Tempo version to check for, in quotes ("2.10"); if empty, what the manifests say
     default: ""
   fail-on:
     description: Minimum severity that fails the job (error, warning, not-judged or never)
@@ -25,12 +25,23 @@ inputs:
     description: Name of the findings in code scanning; must differ if a workflow uses this action more than once
     default: tempo-admission
   program:
-    description: Path of an installed tempo-admission; if empty, the release of this action's own version is downloaded
+    description: Path of an installed tempo-admission; if empty, the release of this action's own version is downloaded, which needs glibc 2.36 (ubuntu-24.04)
     default: ""
 
 runs:
   using: composite
   steps:
+    # YAML reads an unquoted 2.10 as the number 2.1, and 3.0 as 3; by now the quotes are gone either way.
+    - name: Refuse a version that lost its zero
+      shell: bash
+      env:
+        VERSION: ${{ inputs.tempo-version }}
+      run: |
+        if [[ $VERSION =~ ^([0-9]+|2\.1)$ ]]; then
+          echo "::error::tempo-version is $VERSION: quote it, as in \"2.10\" or \"3.0\"; for Tempo 2.1 write \"2.1.0\""
+          exit 2
+        fi
+
     - name: Download tempo-admission
       if: inputs.program == ''
       shell: bash
@@ -46,6 +57,12 @@ runs:
         gh release download "v$version" --repo "$REPOSITORY" --clobber --pattern SHA256SUMS \
           --pattern "tempo-admission-*-linux-$(dpkg --print-architecture)-*.tar.gz"
         sha256sum --check --strict --ignore-missing SHA256SUMS
+        needed=$(printf '%s\n' tempo-admission-*.tar.gz | sed 's/.*-glibc\(.*\)\.tar\.gz/\1/')
+        found=$(getconf GNU_LIBC_VERSION)
+        if dpkg --compare-versions "${found#glibc }" lt "$needed"; then
+          echo "::error::tempo-admission needs glibc $needed, and this runner has $found: use ubuntu-24.04 or later"
+          exit 2
+        fi
         tar --extract --gzip --strip-components=1 --file tempo-admission-*.tar.gz
         ./tempo-admission version
 
