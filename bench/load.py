@@ -4,7 +4,6 @@ import json
 import pathlib
 import statistics
 import subprocess
-import sys
 
 LUA = """
 wrk.method = "POST"
@@ -79,14 +78,17 @@ def run(server, *arguments):
         result = run_once(server, *arguments)
         if result.rate > 0 and result.cpu > 0:
             return result
-    sys.exit(f"{server.name} answered nothing: the machine is too busy to measure")
+    return None
 
 
 def compare(servers, request, connections, runs, seconds, directory, cores="1"):
-    """Runs by server name, in the order of `servers`, whose turn alternates."""
+    """Runs by server name, in the order of `servers`, whose turn alternates; None if the machine is too busy to measure."""
     script = request.script(directory)
     results = {server.name: Runs() for server in servers}
     for turn in range(runs):
         for server in servers if turn % 2 == 0 else reversed(servers):
-            results[server.name].append(run(server, request.path, connections, seconds, script, cores))
+            result = run(server, request.path, connections, seconds, script, cores)
+            if result is None:
+                return None
+            results[server.name].append(result)
     return results

@@ -27,6 +27,7 @@ RUNS = int(os.environ.get("BENCH_RUNS", "5"))
 SECONDS = int(os.environ.get("BENCH_SECONDS", "3"))
 CONNECTIONS = (1, 8, 25, 100)
 IDLE_CONNECTIONS = (0, 25, 250, 1000)
+TOO_BUSY = "not measured: a server answered nothing, the machine is too busy"
 
 
 def say(line=""):
@@ -102,6 +103,8 @@ def print_load_head(title):
 
 
 def print_load(what, connections, results):
+    if results is None:
+        return say(f"  {what:24}{connections:6}  {TOO_BUSY}")
     limit, constant = results["limit"], results["constant"]
     for name, runs in results.items():
         rates = f"{runs.ratio(limit, 'rate'):8.2f}{runs.ratio(constant, 'rate'):8.2f}"
@@ -138,6 +141,8 @@ def print_config_map(fleet, directory, libyaml):
             server.wait_for_answer(body.read_bytes())
         results = compare((limit, constant, ours), load.Request(body, "/validate"), 8, directory)
         print_load("keep-alive", 8, results)
+        if results is None:
+            return
         least = results["limit"].median("cpu") + libyaml
         own = results["ours"].median("cpu")
         say(f"  CPU of ours / (limit + libyaml alone): {own:,.0f} / {least:,.0f} us = {own / least:.2f}; memory after that "
@@ -150,6 +155,8 @@ def print_two_workers(fleet, directory):
         for server in (one, two):
             server.wait_for_answer(body.read_bytes())
         results = compare((one, two), load.Request(body), 8, directory, cores="0,1")
+    if results is None:
+        return say(f"\ntwo workers: {TOO_BUSY}")
     ratio = results["two workers"].ratio(results["ours"], "cpu")
     say(f"\ntwo workers, CPU us/request at 8 connections: {results['two workers'].spread('cpu', 1)}, of one worker "
         f"{results['ours'].spread('cpu', 1)}: {ratio:.2f}")
