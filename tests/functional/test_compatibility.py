@@ -1,0 +1,55 @@
+"""What worked with a release works with every later one."""
+
+import json
+
+import interface
+import jsonschema
+import pytest
+import yaml
+from program import run
+from recordings import lines
+
+# Files as each release had them: {release, kind, path, text}. A new release adds its own; none is ever edited.
+STORED = lines(interface.LIST.with_name("files.jsonl.gz"))
+
+
+def stored(kind):
+    files = [pytest.param(file["text"], id=f"{file['release']}:{file['path']}") for file in STORED if file["kind"] == kind]
+    assert files
+    return pytest.mark.parametrize("text", files)
+
+
+@pytest.fixture(scope="module")
+def offered():
+    return interface.offered()
+
+
+def test_nothing_disappears_from_the_interface(offered):
+    assert sorted(interface.listed() - offered) == []
+
+
+def test_all_of_the_interface_is_listed(offered):
+    assert sorted(offered - interface.listed()) == [], "add these with: .venv/bin/python tests/functional/interface.py"
+
+
+@stored("policy")
+def test_a_released_policy_loads(text, tmp_path):
+    (tmp_path / "policy.yaml").write_text(text)
+    for line in text.splitlines():
+        if "fromFile: " in line and not line.lstrip().startswith("#"):
+            (tmp_path / line.partition("fromFile: ")[2].strip("} ")).write_text("value")
+    done = run("policy", "validate", tmp_path / "policy.yaml", "--values-dir", tmp_path)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+@stored("declared-tenants")
+def test_released_declared_tenants_are_allowed(text):
+    metadata = {"name": "tenants", "labels": {"tempo-admission.io/tenants": "true"}}
+    manifest = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"tenants.yaml": text}}
+    done = run("check", "--now=2026-06-01T00:00:00Z", "--fail-on=not-judged", "-", stdin=json.dumps(manifest))
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+@stored("chart-values")
+def test_released_chart_values_fit_the_schema(text):
+    jsonschema.validate(yaml.safe_load(text) or {}, json.loads(interface.CHART_SCHEMA.read_text()))
