@@ -1,6 +1,6 @@
 """What the program and the chart offer to other programs, as one line for each thing.
 
-Run it after adding to the interface, to add the new lines to released/interface.txt. It never removes one.
+Run it for a release, to add the new lines to released/interface.txt. It never removes one.
 """
 
 import json

@@ -19,17 +19,8 @@ def stored(kind):
     return pytest.mark.parametrize("text", files)
 
 
-@pytest.fixture(scope="module")
-def offered():
-    return interface.offered()
-
-
-def test_nothing_disappears_from_the_interface(offered):
-    assert sorted(interface.listed() - offered) == []
-
-
-def test_all_of_the_interface_is_listed(offered):
-    assert sorted(offered - interface.listed()) == [], "add these with: .venv/bin/python tests/functional/interface.py"
+def test_nothing_disappears_from_the_interface():
+    assert sorted(interface.listed() - interface.offered()) == []
 
 
 @stored("policy")
