@@ -4,17 +4,17 @@
 usage: scripts/conformance.py [--require-all] RESULTS.xml...
 
 A case counts if a test with its number in its name (Case083, test_case_083_...) ran and passed, and none failed.
-Cases argued away are listed in docs/conformance.md, at most five. Exit 1 for a failed case, or with --require-all for a
-case that neither ran nor is argued away.
+The cases are listed in tests/conformance.toml. Exit 1 for a failed case, for a number that is not listed, or with
+--require-all for a case that did not run.
 """
 
 import re
 import sys
+import tomllib
 import xml.etree.ElementTree as ElementTree
 from pathlib import Path
 
-CASES = range(1, 136)
-MOST_ARGUED_AWAY = 5
+CASES = Path(__file__).resolve().parents[1] / "tests" / "conformance.toml"
 NUMBERS = re.compile(r"[Cc]ases?_?\d{3}(?:_?(?:[Aa]nd|[Cc]ase)?_?\d{3})*(?!\d)")
 
 
@@ -41,27 +41,28 @@ def outcomes(xml_texts):
     return seen
 
 
-def argued_away(markdown):
-    """The numbers in the first column of the table in docs/conformance.md."""
-    return {int(n) for n in re.findall(r"^\|\s*(\d{1,3})\s*\|", markdown, re.MULTILINE)}
+def titles_in(toml: str) -> dict[int, str]:
+    """{case: title} of all topics. Raises ValueError for a number that is listed twice."""
+    titles: dict[int, str] = {}
+    for topic in tomllib.loads(toml).values():
+        for number, title in topic.items():
+            if int(number) in titles:
+                raise ValueError(f"case {number} is listed twice")
+            titles[int(number)] = title
+    return titles
 
 
-def report(seen, excused, require_all):
+def report(seen: dict[int, set[str]], titles: dict[int, str], require_all: bool) -> tuple[list[str], bool]:
     """Lines to print, and whether all is well."""
-    failed = sorted(n for n in seen if "failed" in seen[n])
-    passed = sorted(n for n in CASES if seen.get(n, set()) >= {"passed"} and n not in failed)
-    missing = sorted(set(CASES) - set(passed) - set(failed) - excused)
-    lines = [f"conformance: {len(passed)} of {len(CASES)} cases ran and passed, {len(excused)} argued away"]
+    failed = {n for n in titles if "failed" in seen.get(n, ())}
+    passed = {n for n in titles if "passed" in seen.get(n, ())} - failed
+    missing = titles.keys() - passed - failed
+    unknown = seen.keys() - titles.keys()
+    lines = [f"conformance: {len(passed)} of {len(titles)} cases ran and passed"]
     for label, numbers in (("failed", failed), ("not run", missing)):
-        if numbers:
-            lines.append(f"conformance: {label}: {' '.join(map(str, numbers))}")
-    unknown = sorted(set(seen) - set(CASES))
-    if unknown:
-        lines.append(f"conformance: no such case: {' '.join(map(str, unknown))}")
-    if len(excused) > MOST_ARGUED_AWAY:
-        lines.append(f"conformance: more than {MOST_ARGUED_AWAY} cases argued away")
-    good = not failed and not unknown and len(excused) <= MOST_ARGUED_AWAY and not (require_all and missing)
-    return lines, good
+        lines += [f"conformance: {label}: {n} ({titles[n]})" for n in sorted(numbers)]
+    lines += [f"conformance: no such case: {n}" for n in sorted(unknown)]
+    return lines, not failed and not unknown and not (require_all and missing)
 
 
 def main(arguments):
@@ -69,9 +70,8 @@ def main(arguments):
     paths = [Path(a) for a in arguments if a != "--require-all"]
     if not paths:
         sys.exit(__doc__)
-    page = Path(__file__).resolve().parents[1] / "docs" / "conformance.md"
-    excused = argued_away(page.read_text(encoding="utf-8"))
-    lines, good = report(outcomes(p.read_text(encoding="utf-8") for p in paths), excused, require_all)
+    titles = titles_in(CASES.read_text(encoding="utf-8"))
+    lines, good = report(outcomes(p.read_text(encoding="utf-8") for p in paths), titles, require_all)
     print("\n".join(lines))
     return 0 if good else 1
 

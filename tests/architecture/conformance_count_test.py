@@ -17,6 +17,7 @@ def results(*testcases):
 PASSED = '<testcase name="AddMissing.Case083CreatesTheMap" status="run"/>'
 FAILED = '<testcase name="AddMissing.Case083KeepsValues" status="fail"><failure message=""/></testcase>'
 SKIPPED = '<testcase name="AddMissing.Case083Recorded" status="notrun"><skipped message=""/></testcase>'
+TITLES = {83: "the map is created", 84: "null annotations"}
 
 
 class NumbersInNames(unittest.TestCase):
@@ -37,21 +38,21 @@ class NumbersInNames(unittest.TestCase):
 
 
 class CountingCases(unittest.TestCase):
-    def judge(self, *testcases, excused=frozenset(), require_all=False):
-        return conformance.report(conformance.outcomes(results(*testcases)), set(excused), require_all)
+    def judge(self, *testcases, require_all=False):
+        return conformance.report(conformance.outcomes(results(*testcases)), TITLES, require_all)
 
     def test_a_passed_case_counts(self):
         lines, good = self.judge(PASSED)
         self.assertTrue(good)
-        self.assertIn("1 of 135", lines[0])
+        self.assertIn("1 of 2", lines[0])
 
     def test_a_skipped_case_does_not_count(self):
-        self.assertIn("0 of 135", self.judge(SKIPPED)[0][0])
+        self.assertIn("0 of 2", self.judge(SKIPPED)[0][0])
 
     def test_one_failure_among_passes_fails_the_case(self):
         lines, good = self.judge(PASSED, FAILED)
         self.assertFalse(good)
-        self.assertIn("conformance: failed: 83", lines)
+        self.assertIn("conformance: failed: 83 (the map is created)", lines)
 
     def test_a_missing_case_fails_only_where_all_are_required(self):
         self.assertTrue(self.judge(PASSED)[1])
@@ -60,11 +61,19 @@ class CountingCases(unittest.TestCase):
     def test_a_number_that_no_case_has_is_a_fault(self):
         self.assertFalse(self.judge('<testcase name="Case136IsTooMuch"/>')[1])
 
-    def test_six_cases_argued_away_are_too_many(self):
-        self.assertFalse(self.judge(PASSED, excused=range(1, 7))[1])
+    def test_a_missing_case_is_named(self):
+        self.assertIn("conformance: not run: 84 (null annotations)", self.judge(PASSED)[0])
 
-    def test_the_table_in_the_docs_is_read_by_its_first_column(self):
-        self.assertEqual({60}, conformance.argued_away("| # | why |\n| --- | --- |\n| 60 | 120 s of waiting |\n"))
+
+class TheListOfCases(unittest.TestCase):
+    def test_its_numbers_have_no_gap(self):
+        titles = conformance.titles_in(conformance.CASES.read_text(encoding="utf-8"))
+        self.assertGreaterEqual(len(titles), 135)
+        self.assertEqual(list(range(1, len(titles) + 1)), sorted(titles))
+
+    def test_a_number_cannot_be_in_two_topics(self):
+        with self.assertRaisesRegex(ValueError, "case 1 is listed twice"):
+            conformance.titles_in('[http]\n1 = "a"\n[tls]\n1 = "b"\n')
 
 
 if __name__ == "__main__":
