@@ -9,7 +9,7 @@ from program import ROOT, run
 EXAMPLE = re.compile(r"<!-- shown: overrides.yaml -->\n```yaml\n(.*?)```\n\n```\n\$ tempo-admission (.*?)\n(.*?)```", re.DOTALL)
 
 
-@pytest.mark.parametrize("page", ["docs/overrides.md"])
+@pytest.mark.parametrize("page", ["docs/check.md", "docs/overrides.md"])
 def test_a_pages_example_is_what_check_prints(page, tmp_path):
     written, command, shown = EXAMPLE.search((ROOT / page).read_text()).groups()
     (tmp_path / "overrides.yaml").write_text(written)
