@@ -33,12 +33,12 @@ def after(command, installation):
 
 
 def typed(reader, command, installation):
-    """What a block prints, and tenants.yaml after it. Pods run before the block goes on after Helm's command."""
+    """What a block prints, and tempo-runtime.yaml after it. Pods run before the block goes on after Helm's command."""
     of_helm, rest = re.match(r"(helm (?:install|upgrade) .*?[^\\]\n)?(.*)", command, re.DOTALL).groups()
     printed = reader.type(of_helm or "")
     after(of_helm or "", installation)
     printed += reader.type(rest, exit_codes=(0, 1))
-    return f"{printed}\n" + (reader.folder / "tenants.yaml").read_text()
+    return f"{printed}\n" + (reader.folder / "tempo-runtime.yaml").read_text()
 
 
 def test_the_tutorial_prints_what_it_shows(cluster, folder, installation):
