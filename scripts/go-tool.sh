@@ -16,9 +16,10 @@ readonly bin=$root/build/tools/${module##*/}
 if [[ ! -x $bin/$name ]]; then
     echo "go-tool: building ${module##*/}" >&2
     go=$("$root/scripts/find-go.sh" "$go_needed" "$root/build/go")
-    export GOTOOLCHAIN=local
+    export GOTOOLCHAIN=local GOGC=400
     # From within its module: `go install` refuses one that has a replace directive.
     "$go" mod download "$module"
-    "$go" build -C "$("$go" env GOMODCACHE)/$module" -buildvcs=false -ldflags '-s -w' -o "$bin/" "./cmd/$name"
+    # The compiler's flags are those of tests/e2e/tools.sh: they halve the time, and the builds share Go's cache.
+    "$go" build -C "$("$go" env GOMODCACHE)/$module" -buildvcs=false -gcflags='all=-dwarf=false -l' -ldflags '-s -w' -o "$bin/" "./cmd/$name"
 fi
 exec "$bin/$name" "${@:2}"
