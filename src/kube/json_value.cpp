@@ -43,31 +43,25 @@ std::optional<std::string_view> duplicate_key_of_many(JsonValue object) {
 
 }  // namespace
 
-JsonValue::JsonValue(Handle element) : handle_(element) {
+// This and the functions that walk the tree run hundreds of times for each review, so everything
+// that they call is inlined.
+[[gnu::flatten]] JsonValue::JsonValue(Handle element) : handle_(element) {
   const auto value = std::bit_cast<dom::element>(element);
-  switch (value.type()) {
-    case dom::element_type::STRING:
-      type_ = JsonType::string;
-      handle_ = std::bit_cast<Handle>(value.get_string().value_unsafe());
-      break;
-    case dom::element_type::OBJECT:
-      type_ = JsonType::object;
-      break;
-    case dom::element_type::ARRAY:
-      type_ = JsonType::array;
-      break;
-    case dom::element_type::BOOL:
-      type_ = JsonType::boolean;
-      break;
-    case dom::element_type::NULL_VALUE:
-      type_ = JsonType::null;
-      break;
-    default:
-      type_ = JsonType::number;
+  if (value.is_string()) {
+    type_ = JsonType::string;
+    handle_ = std::bit_cast<Handle>(as<std::string_view>(element));
+  } else if (value.is_object()) {
+    type_ = JsonType::object;
+  } else if (value.is_array()) {
+    type_ = JsonType::array;
+  } else if (value.is_null()) {
+    type_ = JsonType::null;
+  } else {
+    type_ = value.is_bool() ? JsonType::boolean : JsonType::number;
   }
 }
 
-JsonValue JsonValue::operator[](std::string_view key) const {
+[[gnu::flatten]] JsonValue JsonValue::operator[](std::string_view key) const {
   if (!is(JsonType::object)) return {};
   const auto members = as<dom::object>(handle_);
   for (auto member = members.begin(), last = members.end(); member != last; ++member)
@@ -90,7 +84,7 @@ std::size_t JsonValue::size_hint() const {
   return is(JsonType::array) ? as<dom::array>(handle_).size() : 0;
 }
 
-JsonValue::Iterator JsonValue::begin() const {
+[[gnu::flatten]] JsonValue::Iterator JsonValue::begin() const {
   Iterator first;
   const auto start = [&first](const auto& container) {
     first.next_ = std::bit_cast<Handle>(container.begin());
@@ -103,8 +97,8 @@ JsonValue::Iterator JsonValue::begin() const {
   return first;
 }
 
-JsonValue::Iterator& JsonValue::Iterator::operator++() {
-  if (next_[0] == end_[0] && next_[1] == end_[1]) {
+[[gnu::flatten]] JsonValue::Iterator& JsonValue::Iterator::operator++() {
+  if (next_[1] == end_[1] && next_[0] == end_[0]) {
     member_.value.type_ = JsonType::missing;
   } else if (in_object_) {
     auto member = std::bit_cast<dom::object::iterator>(next_);
