@@ -79,4 +79,4 @@ def test_helm_4_takes_the_ca_over_from_cert_manager_if_forced_to(release):
     with pytest.raises(AssertionError, match='conflicts with "cert-manager"'):
         release.upgrade()
     release.upgrade("--force-conflicts")
-    assert release.ca_bundles() == {release.secret("tls")["data"]["ca.crt"]}
+    assert release.ca_bundles() == {release.secret("helm-tls")["data"]["ca.crt"]}
