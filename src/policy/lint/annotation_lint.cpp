@@ -1,11 +1,15 @@
 #include "policy/lint/annotation_lint.hpp"
 
 #include <array>
+#include <charconv>
+#include <cstdint>
 #include <optional>
 
 #include "policy/finding_lists.hpp"
 #include "policy/lint/known_annotations.hpp"
 #include "policy/model/value_template.hpp"
+#include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::policy {
@@ -17,8 +21,9 @@ constexpr FindingInfo annotation_value{
     .meaning = "a value that is ignored or rejected by whatever reads the annotation",
     .why = R"(
 Nothing reports this when the Service is written: Prometheus does not scrape a Service with
-`prometheus.io/scrape: "True"`, and ignores a port that is a name. The hint has the address of the
-documentation.)",
+`prometheus.io/scrape: "True"`, and ignores a port that is a name. A load balancer's controller that
+rejects a value stops updating the load balancer. The message says which of the two happens, and the
+hint has the address of the documentation.)",
     .bad = {{}, R"(
 apiVersion: v1
 kind: Service
@@ -173,9 +178,10 @@ spec:
 constexpr FindingInfo annotation_deprecated{
     .code = "annotation/deprecated",
     .effect = Effect::warning,
-    .meaning = "a deprecated annotation or value",
+    .meaning = "a deprecated or removed annotation or value",
     .why = R"(
-It still works, but a later version may drop it. The hint names the replacement.)",
+A deprecated one works, but a later version of its reader may drop it. For a removed one, the message
+names the first version that ignores it. The hint names the replacement.)",
     .bad = {{}, R"(
 apiVersion: v1
 kind: Service
@@ -208,6 +214,10 @@ namespace {
 
 constexpr std::string_view aws_type = "service.beta.kubernetes.io/aws-load-balancer-type";
 constexpr std::string_view aws_prefix = "service.beta.kubernetes.io/aws-load-balancer-";
+constexpr std::string_view azure_interval =
+    "service.beta.kubernetes.io/azure-load-balancer-health-probe-interval";
+constexpr std::string_view azure_probes =
+    "service.beta.kubernetes.io/azure-load-balancer-health-probe-num-of-probe";
 constexpr std::string_view prometheus_port = "prometheus.io/port";
 constexpr std::size_t max_shown_bytes = 40;
 
@@ -234,6 +244,7 @@ class Linter {
  private:
   void check(const AnnotationEntry& entry, std::string_view key, std::string_view value) {
     const auto& known = *entry.annotation;
+    if (!entry.family->new_prefix.empty()) check_prefix(entry, key);
     if (known.read_on == ReadOn::nothing) return check_written_by_controller(entry, key);
     if (known.read_on == ReadOn::ingress || known.read_on == ReadOn::pod)
       return add(entry, code::annotation_elsewhere, key,
@@ -256,9 +267,55 @@ class Linter {
 
   void check_value(const AnnotationEntry& entry, std::string_view key, std::string_view value) {
     const auto& known = *entry.annotation;
-    if (!known.grammar.accepts(value)) return add_bad_value(entry, key, value);
-    if (!known.successor.empty() && (known.old_value.empty() || known.old_value == value))
+    if (!grammar_of(known).accepts(value)) return add_bad_value(entry, key, value);
+    if (key == azure_probes) check_probe_time(entry, key);
+    if (known.successor.empty()) return;
+    if (known.old_value.empty() || equals_ignoring_case(known.old_value, value))
       add_deprecated(entry, key, value);
+  }
+
+  [[nodiscard]] const Grammar& grammar_of(const KnownAnnotation& known) const {
+    if (known.aws_types.empty()) return known.grammar;
+    return grammar::is_word(aws_balancer_type(), known.aws_types) ? known.narrower : known.grammar;
+  }
+
+  // The controller's class, which its own webhook sets on new Services, outranks the annotation.
+  [[nodiscard]] std::string_view aws_balancer_type() const {
+    if (service_.json()["spec"]["loadBalancerClass"].string_or_empty() == "service.k8s.aws/nlb")
+      return "external";
+    return service_.annotations().find(aws_type).value_or("");
+  }
+
+  // Each of the two numbers can be in its range while their product is not.
+  void check_probe_time(const AnnotationEntry& entry, std::string_view key) {
+    constexpr std::int64_t limit_seconds = 120;
+    if (number_in(azure_interval) * number_in(azure_probes) < limit_seconds) return;
+    add(entry, code::annotation_value, key,
+        std::string(key) + " is rejected by " + std::string(reader(entry)) +
+            ": with this interval the probes take 120 seconds or more",
+        "lower the number of probes or their interval");
+  }
+
+  // 0 if the annotation is absent or not a number.
+  [[nodiscard]] std::int64_t number_in(std::string_view key) const {
+    const auto text = without_blanks_around(service_.annotations().find(key).value_or(""));
+    std::int32_t number = 0;
+    std::from_chars(text.data(), text.data() + text.size(), number);
+    return number;
+  }
+
+  // A Service that has the annotation under both prefixes works with every version of the reader.
+  void check_prefix(const AnnotationEntry& entry, std::string_view key) {
+    const auto new_key = std::string(entry.family->new_prefix).append(entry.annotation->name);
+    if (service_.annotations().contains(new_key)) return;
+    add(entry, code::annotation_deprecated, key, std::string(key) + obsolescence(entry),
+        "add " + new_key + " with the same value");
+  }
+
+  static std::string obsolescence(const AnnotationEntry& entry) {
+    const auto since = entry.family->ignored_since;
+    if (since.empty()) return " is deprecated";
+    return " is ignored by " + std::string(reader(entry)) + " since " + std::string(since);
   }
 
   // A controller's own annotations are there after every update.
@@ -291,8 +348,10 @@ class Linter {
   }
 
   void add_bad_value(const AnnotationEntry& entry, std::string_view key, std::string_view value) {
+    const auto outcome = entry.annotation->bad_value.value_or(entry.family->bad_value);
     add(entry, code::annotation_value, key,
-        quoted_or_redacted(value) + " in " + std::string(key) + " is ignored by " +
+        quoted_or_redacted(value) + " in " + std::string(key) +
+            (outcome == BadValue::ignored ? " is ignored by " : " is rejected by ") +
             std::string(reader(entry)),
         "write " + wanted(entry, key, value));
   }
@@ -303,25 +362,26 @@ class Linter {
     if (key == prometheus_port)
       if (const auto number = port_number(value, service_.service_ports()))
         return '"' + *number + "\", the number of that port";
-    return entry.annotation->grammar.description();
+    return grammar_of(*entry.annotation).description();
   }
 
   // The provider that is built into Kubernetes knows the old annotations of AWS only.
   void add_deprecated(const AnnotationEntry& entry, std::string_view key, std::string_view value) {
-    const auto type = service_.annotations().find(aws_type);
+    const auto type = aws_balancer_type();
     const bool is_aws = key.starts_with(aws_prefix);
     if (is_aws && type == "nlb") return;
     const auto what = entry.annotation->old_value.empty()
                           ? std::string(key)
                           : quoted_or_redacted(value) + " in " + std::string(key);
-    add(entry, code::annotation_deprecated, key, what + " is deprecated",
+    add(entry, code::annotation_deprecated, key, what + obsolescence(entry),
         "write " + std::string(entry.annotation->successor) +
-            (is_aws && !type ? ", if " + std::string(reader(entry)) + " manages this Service"
-                             : ""));
+            (is_aws && type.empty() ? ", if " + std::string(reader(entry)) + " manages this Service"
+                                    : ""));
   }
 
   void add(const AnnotationEntry& entry, const FindingInfo& info, std::string_view key,
            std::string message, const std::string& hint) {
+    if (faults_.size() >= max_annotation_faults) return;
     faults_.push_back(
         {&info, key, std::move(message), hint + "; see " + std::string(entry.family->address)});
   }

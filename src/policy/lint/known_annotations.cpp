@@ -9,6 +9,7 @@ namespace {
 using Row = KnownAnnotation;
 using grammar::caseless_words;
 using grammar::number;
+using grammar::padded;
 using grammar::words;
 
 // What the rows are about, for those that are not about any Service.
@@ -28,11 +29,26 @@ constexpr Row on_pod(std::string_view name) {
 constexpr Row by_controller(std::string_view name) {
   return {name, {}, {}, ReadOn::nothing};
 }
+// The exception in a family whose reader rejects bad values.
+constexpr Row lenient(Row row) {
+  row.bad_value = BadValue::ignored;
+  return row;
+}
+constexpr Row narrowed(Row row, std::string_view aws_types, const Grammar& narrower) {
+  row.aws_types = aws_types;
+  row.narrower = narrower;
+  return row;
+}
 
+constexpr std::string_view of_controller = "external|nlb-ip";
+constexpr std::string_view of_any_nlb = "external|nlb-ip|nlb";
 constexpr std::string_view true_or_false = "true|false";
 constexpr std::string_view aws_attributes =
     "service.beta.kubernetes.io/aws-load-balancer-attributes";
 constexpr Grammar count = number("|", "a whole number");
+constexpr Grammar google_type{
+    grammar::is_word, "Internal|internal|External",
+    "Internal or External: with any other value the load balancer is external"};
 
 // The job kubernetes-service-endpoints, which most scrape configurations copy.
 constexpr auto prometheus = std::to_array<Row>({
@@ -48,12 +64,13 @@ constexpr auto aws = std::to_array<Row>({
      .successor = "external, with service.beta.kubernetes.io/aws-load-balancer-nlb-target-type: ip",
      .read_on = ReadOn::load_balancer,
      .is_fixed = true,
-     .old_value = "nlb-ip"},
+     .old_value = "nlb-ip",
+     .bad_value = BadValue::ignored},
     {.name = "name",
      .grammar = grammar::short_name,
      .read_on = ReadOn::load_balancer,
      .is_fixed = true},
-    balancer("nlb-target-type", words("instance|ip")),
+    lenient(balancer("nlb-target-type", words("instance|ip"))),
     balancer("scheme", words("internal|internet-facing")),
     balancer("internal", {},
              "service.beta.kubernetes.io/aws-load-balancer-scheme: internal (or internet-facing)"),
@@ -66,8 +83,10 @@ constexpr auto aws = std::to_array<Row>({
     balancer("ssl-cert"),
     balancer("ssl-ports"),
     balancer("ssl-negotiation-policy"),
-    balancer("backend-protocol", caseless_words("ssl|tcp|http|https")),
-    balancer("additional-resource-tags", grammar::pairs),
+    narrowed(lenient(balancer("backend-protocol", words("ssl|tcp|http|https"))), of_any_nlb,
+             words("ssl|tcp")),
+    narrowed(balancer("additional-resource-tags", grammar::keys_or_pairs), of_controller,
+             grammar::escaped_pairs),
     balancer("healthcheck-protocol", caseless_words("tcp|http|https")),
     balancer("healthcheck-port"),
     balancer("healthcheck-path"),
@@ -79,11 +98,12 @@ constexpr auto aws = std::to_array<Row>({
     balancer("eip-allocations"),
     balancer("private-ipv4-addresses"),
     balancer("ipv6-addresses"),
-    balancer("target-group-attributes", grammar::pairs),
+    balancer("target-group-attributes", grammar::escaped_pairs),
     balancer("subnets"),
     balancer("alpn-policy", words("HTTP1Only|HTTP2Only|HTTP2Optional|HTTP2Preferred|None")),
-    balancer("target-node-labels", grammar::pairs),
-    balancer("attributes", grammar::pairs),
+    narrowed(balancer("target-node-labels", grammar::keys_or_pairs), of_controller,
+             grammar::escaped_pairs),
+    balancer("attributes", grammar::escaped_pairs),
     balancer("security-groups"),
     balancer("manage-backend-security-group-rules", grammar::go_bool),
 });
@@ -95,9 +115,9 @@ constexpr auto alb = std::to_array<Row>({
     {"target-type", words("instance|ip")},
     {"backend-protocol", words("HTTP|HTTPS")},
     {"backend-protocol-version", words("HTTP1|HTTP2|GRPC")},
-    {"target-group-attributes", grammar::pairs},
-    {"tags", grammar::pairs},
-    {"target-node-labels", grammar::pairs},
+    {"target-group-attributes", grammar::escaped_pairs},
+    {"tags", grammar::escaped_pairs},
+    {"target-node-labels", grammar::escaped_pairs},
     {"healthcheck-protocol", words("HTTP|HTTPS")},
     {"healthcheck-interval-seconds", count},
     {"healthcheck-timeout-seconds", count},
@@ -135,9 +155,9 @@ constexpr auto google_cloud = std::to_array<Row>({
     {"neg", grammar::json_object},
     {"backend-config", grammar::json_object},
     {"app-protocols", grammar::app_protocols},
-    balancer("load-balancer-type", {}, "networking.gke.io/load-balancer-type"),
-    balancer("network-tier", words("Standard|Premium")),
-    balancer("l4-rbs", words("enabled")),
+    lenient(balancer("load-balancer-type", google_type, "networking.gke.io/load-balancer-type")),
+    lenient(balancer("network-tier", words("Standard|Premium"))),
+    lenient(balancer("l4-rbs", words("enabled"))),
     by_controller("neg-status"),
 });
 
@@ -148,8 +168,7 @@ constexpr auto google_beta = std::to_array<Row>({
 });
 
 constexpr auto google_networking = std::to_array<Row>({
-    // The provider also accepts "internal".
-    balancer("load-balancer-type", words("Internal|internal|External")),
+    balancer("load-balancer-type", google_type),
     balancer("internal-load-balancer-subnet", {}, "networking.gke.io/load-balancer-subnet"),
     balancer("load-balancer-subnet"),
     balancer("weighted-load-balancing", words("pods-per-node")),
@@ -168,18 +187,22 @@ constexpr auto google_status = std::to_array<Row>({
 });
 
 constexpr auto azure = std::to_array<Row>({
-    balancer("load-balancer-internal", words(true_or_false)),
+    // Unlike the other switches, this one is compared exactly.
+    lenient(balancer("load-balancer-internal", words(true_or_false))),
     balancer("load-balancer-internal-subnet"),
     balancer("load-balancer-mode"),
     balancer("load-balancer-resource-group"),
     balancer("load-balancer-ipv4"),
     balancer("load-balancer-ipv6"),
-    balancer("load-balancer-tcp-idle-timeout", number("4|", "minutes, at least 4")),
-    balancer("load-balancer-enable-high-availability-ports", words(true_or_false)),
-    balancer("load-balancer-disable-tcp-reset", words(true_or_false)),
-    balancer("load-balancer-health-probe-protocol", caseless_words("tcp|http|https")),
-    balancer("load-balancer-health-probe-interval", number("5|120", "5 to 120 seconds")),
-    balancer("load-balancer-health-probe-num-of-probe", number("1|", "1 or more")),
+    balancer("load-balancer-tcp-idle-timeout", padded(number("4|100", "4 to 100 minutes"))),
+    lenient(
+        balancer("load-balancer-enable-high-availability-ports", caseless_words(true_or_false))),
+    lenient(balancer("load-balancer-disable-tcp-reset", caseless_words(true_or_false))),
+    lenient(
+        balancer("load-balancer-health-probe-protocol", padded(caseless_words("tcp|http|https")))),
+    // At least 5 seconds times at least 2 probes must be less than 120 seconds.
+    balancer("load-balancer-health-probe-interval", padded(number("5|59", "5 to 59 seconds"))),
+    balancer("load-balancer-health-probe-num-of-probe", padded(number("2|23", "2 to 23"))),
     balancer("load-balancer-health-probe-request-path"),
     balancer("dns-label-name"),
     balancer("allowed-service-tags"),
@@ -188,8 +211,8 @@ constexpr auto azure = std::to_array<Row>({
     balancer("pip-name-ipv6"),
     balancer("pip-prefix-id"),
     balancer("pip-prefix-id-ipv6"),
-    balancer("pip-tags", grammar::pairs),
-    balancer("pls-create", words(true_or_false)),
+    lenient(balancer("pip-tags", grammar::pairs)),
+    lenient(balancer("pls-create", padded(caseless_words(true_or_false)))),
 });
 
 constexpr auto external_dns = std::to_array<Row>({
@@ -205,7 +228,7 @@ constexpr auto external_dns = std::to_array<Row>({
 
 constexpr auto istio = std::to_array<Row>({
     {.name = "traffic-distribution",
-     .grammar = words("PreferSameZone|PreferSameNode|PreferClose"),
+     .grammar = caseless_words("PreferSameZone|PreferSameNode|PreferClose"),
      .successor = "PreferSameZone",
      .old_value = "PreferClose"},
 });
@@ -220,7 +243,7 @@ constexpr auto linkerd_config = std::to_array<Row>({
 });
 
 constexpr auto linkerd_balancer = std::to_array<Row>({
-    {"failure-accrual", words("consecutive")},
+    {"failure-accrual", words("consecutive|unified")},
     {"failure-accrual-consecutive-max-failures", number("0|4294967295", "a whole number")},
 });
 
@@ -258,26 +281,29 @@ constexpr std::string_view aws_controller = "the AWS Load Balancer Controller";
 
 constexpr auto families = std::to_array<AnnotationFamily>({
     {"prometheus.io/", "Prometheus", prometheus_page, prometheus},
-    {"service.beta.kubernetes.io/aws-load-balancer-", aws_controller, aws_page, aws},
+    {"service.beta.kubernetes.io/aws-load-balancer-", aws_controller, aws_page, aws,
+     BadValue::rejected},
     {"service.beta.kubernetes.io/load-balancer-source-ranges", "the cloud provider", aws_page,
-     source_ranges},
-    {"alb.ingress.kubernetes.io/", aws_controller, alb_page, alb},
+     source_ranges, BadValue::rejected},
+    {"alb.ingress.kubernetes.io/", aws_controller, alb_page, alb, BadValue::rejected},
     {"nginx.ingress.kubernetes.io/", "ingress-nginx", nginx_page, nginx},
-    {"cloud.google.com/", google, google_source, google_cloud},
+    {"cloud.google.com/", google, google_source, google_cloud, BadValue::rejected},
     {"networking.gke.io/managed-certificates", google, google_page, google_certificates},
-    {"beta.cloud.google.com/", google, google_source, google_beta},
+    {"beta.cloud.google.com/", google, google_source, google_beta, BadValue::rejected},
     {"networking.gke.io/", google, google_page, google_networking},
     {"service.kubernetes.io/", google, google_source, google_status},
-    {"service.beta.kubernetes.io/azure-", "the Azure cloud provider", azure_page, azure},
+    {"service.beta.kubernetes.io/azure-", "the Azure cloud provider", azure_page, azure,
+     BadValue::rejected},
     {"external-dns.kubernetes.io/", "external-dns", external_dns_page, external_dns},
-    {"external-dns.alpha.kubernetes.io/", "external-dns", external_dns_page, external_dns},
+    {"external-dns.alpha.kubernetes.io/", "external-dns", external_dns_page, external_dns,
+     BadValue::ignored, "0.22", "external-dns.kubernetes.io/"},
     {"networking.istio.io/", "Istio", istio_page, istio},
     {"sidecar.istio.io/", "Istio", istio_page, istio_sidecar},
     {"linkerd.io/", "Linkerd", linkerd_page, linkerd},
     {"config.linkerd.io/", "Linkerd", linkerd_page, linkerd_config},
     {"balancer.linkerd.io/", "Linkerd", linkerd_breakers, linkerd_balancer},
     {"service.alpha.kubernetes.io/tolerate-unready-endpoints", "Kubernetes", kubernetes_page,
-     kubernetes},
+     kubernetes, BadValue::ignored, "1.24"},
 });
 
 bool is_meant(const KnownAnnotation& annotation, std::string_view name) {

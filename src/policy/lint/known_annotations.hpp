@@ -21,6 +21,12 @@ enum class ReadOn : std::uint8_t {
   nothing         // a controller writes it, and nobody else should
 };
 
+// What a reader does with a bad value.
+enum class BadValue : std::uint8_t {
+  ignored,  // it goes on as if the annotation were absent
+  rejected  // it reports an error, and does not apply the Service's settings
+};
+
 struct KnownAnnotation {
   std::string_view name;  // what follows the prefix; "" or a final '*': whatever follows
   Grammar grammar = {};
@@ -29,6 +35,11 @@ struct KnownAnnotation {
   ReadOn read_on = ReadOn::service;
   bool is_fixed = false;  // must not be added, changed or removed once the Service exists
   std::string_view old_value = {};
+  std::optional<BadValue> bad_value = {};  // nullopt: as its family says
+  // AWS has several readers. With one of these values of aws-load-balancer-type, separated by '|',
+  // `narrower` takes the place of `grammar`.
+  std::string_view aws_types = {};
+  Grammar narrower = {};
 };
 
 // The annotations with one prefix, and who reads them.
@@ -37,6 +48,9 @@ struct AnnotationFamily {
   std::string_view reader;   // "Prometheus"
   std::string_view address;  // of the documentation that the rows come from
   std::span<const KnownAnnotation> annotations;
+  BadValue bad_value = BadValue::ignored;
+  std::string_view ignored_since = {};  // the first version of the reader without these keys
+  std::string_view new_prefix = {};     // under which that version reads the same names
 };
 
 struct AnnotationEntry {

@@ -4,6 +4,7 @@
 #include <array>
 #include <charconv>
 #include <cstdint>
+#include <limits>
 #include <optional>
 #include <string>
 
@@ -16,16 +17,12 @@
 namespace tempo_admission::policy {
 namespace {
 
-std::string_view trimmed(std::string_view text) {
-  return without_blanks_around(text, " ");
-}
-
-// True if the test holds for each part of the text, without the spaces around it.
+// True if the test holds for each part of the text, without the blanks around it.
 template <class Test>
 bool all_parts(std::string_view text, char separator, const Test& test) {
   for (;;) {
     const auto end = text.find(separator);
-    if (!test(trimmed(text.substr(0, end)))) return false;
+    if (!test(without_blanks_around(text.substr(0, end)))) return false;
     if (end == text.npos) return true;
     text.remove_prefix(end + 1);
   }
@@ -72,7 +69,8 @@ bool is_caseless_word(std::string_view value, std::string_view words) {
 }
 
 bool is_not_meant_true(std::string_view value, std::string_view /*unused*/) {
-  return value == "true" || !is_caseless_word(trimmed(value), "true|yes|on|1|y|t|enabled");
+  return value == "true" ||
+         !is_caseless_word(without_blanks_around(value), "true|yes|on|1|y|t|enabled");
 }
 
 bool is_go_bool(std::string_view value, std::string_view /*unused*/) {
@@ -102,6 +100,8 @@ bool are_networks(std::string_view value, std::string_view /*unused*/) {
 
 bool are_host_names(std::string_view value, std::string_view /*unused*/) {
   constexpr std::string_view others = "-._*";
+  // Around a comma external-dns removes only spaces, so a line end becomes part of a name.
+  if (value.find_first_of("\t\r\n") != value.npos) return false;
   return all_parts(value, ',', [&](std::string_view name) {
     return std::all_of(name.begin(), name.end(), [&](char c) {
       return is_letter_or_digit(c) || others.find(c) != others.npos;
@@ -114,6 +114,17 @@ bool are_pairs(std::string_view value, std::string_view /*unused*/) {
     const auto equals = pair.find('=');
     return pair.empty() || (equals != pair.npos && equals > 0);
   });
+}
+
+bool are_escaped_pairs(std::string_view value, std::string_view /*unused*/) {
+  std::string masked(value);
+  for (auto at = masked.find('\\'); at != masked.npos; at = masked.find('\\', at + 2))
+    if (masked[at + 1] == ',') masked[at + 1] = '_';
+  return are_pairs(masked, {});
+}
+
+bool are_keys_or_pairs(std::string_view value, std::string_view /*unused*/) {
+  return all_parts(value, ',', [](std::string_view pair) { return !pair.starts_with('='); });
 }
 
 bool are_ports(std::string_view value, std::string_view /*unused*/) {
@@ -140,7 +151,9 @@ bool are_app_protocols(std::string_view value, std::string_view /*unused*/) {
 }
 
 bool is_seconds(std::string_view value, std::string_view /*unused*/) {
-  return has_only(value, is_digit) || parse_go_duration(value).value_or(-1) >= 0;
+  const auto duration = parse_go_duration(value);
+  const auto count = duration ? *duration / std::int64_t{second} : number_of(value).value_or(0);
+  return count >= 1 && count <= std::numeric_limits<std::int32_t>::max();
 }
 
 }  // namespace grammar

@@ -54,7 +54,7 @@ TEST(AnnotationLint, SaysNothingOfWhatIsRightOrUnknown) {
                                    {"example.com/scrape", "True"},
                                    {std::string(aws) + "type", "external"},
                                    {std::string(aws) + "scheme", "internal"},
-                                   {"external-dns.alpha.kubernetes.io/hostname", "a.example.com"},
+                                   {"external-dns.kubernetes.io/hostname", "a.example.com"},
                                    {"cloud.google.com/neg", R"({"ingress": true})"}})),
               IsEmpty());
   EXPECT_THAT(faults_of(service("distributor")), IsEmpty());
@@ -119,6 +119,92 @@ TEST(AnnotationLint, KnowsWhichControllerOfAwsIsMeant) {
   EXPECT_THAT(faults_of(with_type(nullptr)),
               ElementsAre(HasSubstr(", if the AWS Load Balancer Controller manages this Service")));
   EXPECT_THAT(faults_of(with_type("external")), ElementsAre(HasSubstr("aws-load-balancer-scheme")));
+}
+
+struct Reading {
+  std::string key;
+  const char* value;
+  const char* finding;  // a part of the only finding; nullptr: the reader accepts the value
+  Json others = Json::object();
+  Json spec = Json::object();
+};
+
+void expect_readings(const std::vector<Reading>& readings) {
+  for (auto [key, value, finding, annotations, spec] : readings) {
+    annotations[key] = value;
+    const auto faults = faults_of(annotated(annotations, spec));
+    if (finding == nullptr)
+      EXPECT_THAT(faults, IsEmpty()) << annotations;
+    else
+      EXPECT_THAT(faults, ElementsAre(HasSubstr(finding))) << annotations;
+  }
+}
+
+// As cloud-provider-azure reads them, in pkg/consts/helpers.go and pkg/provider.
+TEST(AnnotationLint, ReadsValuesAsAzureDoes) {
+  const std::string azure = "service.beta.kubernetes.io/azure-";
+  const auto interval = azure + "load-balancer-health-probe-interval";
+  const auto probes = azure + "load-balancer-health-probe-num-of-probe";
+  expect_readings({
+      {probes, "1", "rejected by the Azure cloud provider; write 2 to 23"},
+      {probes, "23", nullptr},
+      {probes, "24", "write 2 to 23"},
+      {interval, "59\n", nullptr},
+      {interval, "60", "write 5 to 59 seconds"},
+      {probes, "4", nullptr, {{interval, "29"}}},
+      {probes, "4", "the probes take 120 seconds or more", {{interval, "30"}}},
+      {azure + "load-balancer-tcp-idle-timeout", "100", nullptr},
+      {azure + "load-balancer-tcp-idle-timeout", "101", "write 4 to 100 minutes"},
+      {azure + "load-balancer-enable-high-availability-ports", "True", nullptr},
+      {azure + "load-balancer-disable-tcp-reset", "True", nullptr},
+      {azure + "pls-create", "TRUE", nullptr},
+      {azure + "load-balancer-internal", "True", "is ignored by"},
+      {azure + "pip-tags", "a=b\\,c", "is ignored by"},
+  });
+}
+
+// As aws-load-balancer-controller (pkg/service, pkg/annotations) and cloud-provider-aws read them.
+TEST(AnnotationLint, ReadsValuesAsTheReaderOfAwsThatIsMeantDoes) {
+  const auto protocol = std::string(aws) + "backend-protocol";
+  const auto tags = std::string(aws) + "additional-resource-tags";
+  const Json controller = {{std::string(aws) + "type", "external"}};
+  const Json provider = {{std::string(aws) + "type", "nlb"}};
+  expect_readings({
+      {protocol, "https", nullptr},
+      {protocol, "ssl", nullptr, controller},
+      {protocol, "SSL", "is ignored by", controller},
+      {protocol, "https", "write ssl or tcp", controller},
+      {protocol, "https", "write ssl or tcp", provider},
+      {tags, "a=b\\,c", nullptr, controller},
+      {tags, "a=b,c", nullptr},
+      {tags, "a=b,c", nullptr, provider},
+      {tags, "a=b,c", "is rejected by", controller},
+      {tags, "a=b,c", "is rejected by", provider, {{"loadBalancerClass", "service.k8s.aws/nlb"}}},
+      {std::string(aws) + "scheme", "Internal", "is rejected by the AWS Load Balancer Controller"},
+      {std::string(aws) + "type", "External", "is ignored by"},
+  });
+}
+
+TEST(AnnotationLint, ReadsValuesAsGkeAndTheMeshesDo) {
+  expect_readings({
+      {"cloud.google.com/load-balancer-type", "Internl", "the load balancer is external"},
+      {"balancer.linkerd.io/failure-accrual", "unified", nullptr},
+      {"networking.istio.io/traffic-distribution", "preferSameZone", nullptr},
+      {"networking.istio.io/traffic-distribution", "preferclose", "is deprecated"},
+  });
+}
+
+TEST(AnnotationLint, NamesTheVersionThatStoppedReadingAKey) {
+  expect_readings({
+      {"service.alpha.kubernetes.io/tolerate-unready-endpoints", "true",
+       "is ignored by Kubernetes since 1.24; write spec.publishNotReadyAddresses: true"},
+      {"external-dns.alpha.kubernetes.io/ttl", "60",
+       "is ignored by external-dns since 0.22; add external-dns.kubernetes.io/ttl with"},
+      {"external-dns.alpha.kubernetes.io/ttl",
+       "60",
+       nullptr,
+       {{"external-dns.kubernetes.io/ttl", "60"}}},
+  });
 }
 
 TEST(AnnotationLint, RepeatsNoCredentialAndNoLongValue) {
