@@ -64,7 +64,7 @@ spec:
           failureThreshold: 6
         resources:
           requests: {cpu: 20m, memory: 32Mi}
-          # docs/limits.md has the worst case; usually it is 30 MiB.
+          # docs/limits.md has the worst case, docs/performance.md the usual one.
           limits: {cpu: "1", memory: 512Mi}
         securityContext:
           allowPrivilegeEscalation: false

@@ -4,6 +4,7 @@ import base64
 import json
 import re
 import shlex
+import shutil
 import subprocess
 
 import pytest
@@ -239,6 +240,14 @@ def test_on_openshift_the_namespace_chooses_the_user():
         assert pod["securityContext"] == {"runAsNonRoot": True, "seccompProfile": {"type": "RuntimeDefault"}}
 
 
+def test_the_component_for_openshift_gives_the_pods_of_the_chart(tmp_path):
+    shutil.copytree(MANIFESTS, tmp_path / "manifests")
+    (tmp_path / "kustomization.yaml").write_text(
+        "resources: [manifests/overlays/enforce]\ncomponents: [manifests/components/openshift]\n")
+    assert (shared_parts(rendered("--set", "certificates.source=openshift")["Deployment", NAME])
+            == shared_parts(kustomized(tmp_path)["Deployment", NAME]))
+
+
 def test_nothing_is_scraped_twice():
     def scraped(*arguments):
         return "prometheus.io/scrape" in rendered(*GIVEN, *arguments)["Service", NAME]["metadata"].get("annotations", {})
@@ -256,7 +265,8 @@ def test_alerts_and_dashboard_are_those_of_the_manifests():
 
 
 @pytest.mark.parametrize("value", ["replicas=3", "mode=deny", "failurePolicy=fail", "image.digest=latest", "policy.preset=x",
-                                   "certificates.source=self-signed", "certificates.secret.caBundle=x", "containerPort=0"])
+                                   "certificates.source=self-signed", "certificates.secret.caBundle=x", "containerPort=0",
+                                   "certificates.helm.validityDays=0", "certificates.helm.validityDays=3651"])
 def test_a_misspelt_value_is_refused(value):
     assert "values don't meet the specifications of the schema" in refusal(*GIVEN, "--set", value)
 

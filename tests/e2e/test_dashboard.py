@@ -61,6 +61,12 @@ def test_each_query_of_a_panel_has_a_result(observed, title):
     assert title in ZERO or any(value for series in panel["results"] for _, value in series["points"])
 
 
+def test_each_label_in_a_legend_exists(observed):
+    for title, panel in observed[1].items():
+        legends = {target["refId"]: set(re.findall(r"{{(\w+)}}", target["legendFormat"])) for target in panel["targets"]}
+        assert all(legends[series["refId"]] <= series["labels"].keys() for series in panel["results"]), title
+
+
 def test_the_variables_have_values(observed):
     for metric, label in dashboard.variable_queries():
         assert observed[0].label_values(metric, label), f"{metric} has no {label}"

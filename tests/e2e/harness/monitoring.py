@@ -14,7 +14,7 @@ RULES = MANIFESTS / "monitoring" / "prometheus-rules.yaml"
 
 
 class Monitoring:
-    """Scrapes every second. The labels `namespace` and `pod` are those that a ServiceMonitor adds."""
+    """Scrapes every second. It adds `namespace` but not `pod`, like the job that reads the Service's annotations."""
 
     def __init__(self, cluster, installation, folder):
         folder.mkdir(parents=True)
@@ -73,7 +73,7 @@ class Monitoring:
 def _replicas(installation):
     return {"job_name": "tempo-admission", "static_configs": [
         {"targets": ["{}:{}".format(*replica.health)],
-         "labels": {"namespace": installation.namespace, "pod": replica.name}} for replica in installation.replicas]}
+         "labels": {"namespace": installation.namespace}} for replica in installation.replicas]}
 
 
 def _api_server(cluster):
