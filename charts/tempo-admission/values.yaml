@@ -29,11 +29,18 @@ namespaceSelector: {}
 # -- Only objects with these labels are sent, out of those that the policy judges. It can only narrow, and whoever writes an
 # object writes its labels
 objectSelector: {}
+# -- Annotations for both webhook configurations, added to `admissions.enforcer/disabled: "true"`, which keeps AKS from
+# rewriting them. An empty string removes an annotation
+webhookAnnotations: {}
 
 certificates:
   # -- Who makes the serving certificate: `helm`, `cert-manager`, `secret` (you) or `openshift` (its service CA). Argo CD and
   # `helm template` cannot use `helm`
   source: helm
+  helm:
+    # -- For the source `helm`: how many days the certificate lasts, unless its CA expires earlier. Only `helm upgrade` renews
+    # it, so lower this only if you upgrade on a schedule
+    validityDays: 3650
   certManager:
     # -- An Issuer or ClusterIssuer to use, such as `{kind: ClusterIssuer, name: my-ca}`, instead of a CA of its own
     issuerRef: {}
@@ -69,7 +76,8 @@ namespaceOverride: ""
 # -- Labels for all objects
 commonLabels: {}
 
-# -- Port of the webhook in the pod. Where the control plane reaches few ports, as in private GKE and EKS clusters, set `10250`
+# -- Port of the webhook in the pod. Where the control plane reaches few ports, as in private GKE and EKS clusters, set `10250`;
+# not on Fargate or with `hostNetwork`, where that is the kubelet's port
 containerPort: 8443
 # -- Port of `/metrics`, `/livez` and `/readyz` in the pod
 metricsPort: 8080
@@ -84,7 +92,7 @@ service:
 
 # -- Number of worker threads; one for each processor that the pod may use is enough
 workers: 2
-# -- Resources of the container. The memory limit is above the worst case; about 30 MiB are usual
+# -- Resources of the container. The memory limit is above the worst case; [performance.md](../../docs/performance.md) has the usual figure
 resources:
   requests: {cpu: 20m, memory: 32Mi}
   limits: {cpu: "1", memory: 512Mi}

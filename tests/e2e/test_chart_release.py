@@ -2,7 +2,6 @@
 
 import base64
 import secrets
-import subprocess
 
 import pytest
 
@@ -80,18 +79,6 @@ def test_a_new_ca_is_trusted_together_with_the_old_one(cluster, release):
     assert patches_and_refuses(cluster)  # the pods still serve the old certificate
     release.sync_and_wait("certificate")
     assert patches_and_refuses(cluster)
-
-
-def lasts(pem, days):
-    """Whether the certificate is valid for so many days, and not for two more."""
-    ends = [subprocess.run(["openssl", "x509", "-noout", "-checkend", str(86400 * d)], input=pem, text=True,
-                           capture_output=True).returncode for d in (days - 1, days + 1)]
-    return ends == [0, 1]
-
-
-def test_the_ca_lasts_ten_years_and_its_certificate_one(release):
-    release.install()
-    assert lasts(certificate(release.secret("helm-ca")), 3650) and lasts(certificate(release.secret("helm-tls")), 365)
 
 
 def test_upgrade_with_the_same_values_writes_nothing(release):

@@ -17,9 +17,10 @@ from harness.tools import DOCUMENTS
 INSTALL, OPERATE = sections("install.md"), sections("operations.md")
 CHART_PAGE = sections("../charts/tempo-admission/README.md")
 FOLDER = "my-tempo-admission"
-TYPED = {"1. An image", "2. Look first", "3. Read the findings", "4. Enforce", "A certificate of your own", "Overlays",
-         "The way out, at once", "Certificates", "Changing the policy", "Webhook configurations of your own",
+TYPED = {"1. An image", "2. Install in audit mode", "3. Read the findings", "4. Enforce", "A certificate of your own",
+         "Overlays", "The way out, at once", "Certificates", "Changing the policy", "Webhook configurations of your own",
          "A policy of your own"}
+TYPED_IN_GITOPS = {"A refused helm upgrade", "A stuck helm uninstall"}  # with both Helms
 AGAIN = f"kubectl apply -k {FOLDER}"
 
 
@@ -49,13 +50,13 @@ def test_kustomize_works_as_written_from_the_first_command_to_the_last(cluster, 
 
 def test_every_section_with_commands_is_typed_in_here():
     found = {heading for page in (INSTALL, OPERATE, CHART_PAGE) for heading, text in page.items() if shell_blocks(text)}
-    assert found == TYPED
+    assert found == TYPED | TYPED_IN_GITOPS
 
 
 def install_to_look_first(cluster, reader, installation):
     image, = shell_blocks(INSTALL["1. An image"])
     reader.type(image)
-    install, probe = shell_blocks(INSTALL["2. Look first"])
+    install, probe = shell_blocks(INSTALL["2. Install in audit mode"])
     reader.type(install)
     installation.run_pods()
     reader.type(probe)
@@ -76,7 +77,7 @@ def read_the_findings(cluster, reader, installation):
     shutil.copytree(charts.DISTRIBUTED, reader.folder / "grafana-community" / "tempo-distributed")
     (reader.folder / "values.yaml").write_text("")
     block, = shell_blocks(INSTALL["3. Read the findings"])
-    in_cluster, in_git = block.splitlines()
+    _, in_cluster, in_git = block.splitlines()
     printed = reader.type(in_cluster, exit_codes=(1,))
     assert "rate_limit_byte" in printed and "prometheus.io/scrape" in printed
     assert "prometheus.io/port" in reader.type(in_git)
@@ -107,14 +108,14 @@ def use_a_policy_of_ones_own(cluster, reader, installation):
 
 
 def back_to_audit(cluster, reader, installation):
-    command, = re.findall(r"`(helm upgrade [^`]*)`", INSTALL["5. Back"])
+    command, = re.findall(r"`(helm upgrade [^`]*)`", INSTALL["5. Go back or uninstall"])
     reader.type(command)
     installation.roll_out()
     assert cluster.api.create(tenants("tempo", BAD_OVERRIDES), dry_run=True).ok
 
 
 def uninstall(cluster, reader, installation):
-    command, = re.findall(r"`(helm uninstall [^`]*)`", INSTALL["5. Back"])
+    command, = re.findall(r"`(helm uninstall [^`]*)`", INSTALL["5. Go back or uninstall"])
     reader.type(command)
     assert not cluster.kubectl("get", INSTALLED, "--namespace", NAMESPACE, "--output", "name").stdout
 
@@ -195,7 +196,7 @@ def apply_audit_again(cluster, reader, installation):
 
 def take_the_way_out(cluster, reader, installation):
     out, = shell_blocks(OPERATE["The way out, at once"])
-    assert f"`{out.strip()}`" in INSTALL["5. Back"]
+    assert f"`{out.strip()}`" in INSTALL["5. Go back or uninstall"]
     reader.type(out)
     assert all(cluster.api.get(kind, None, NAME).code == 404 for kind in CONFIGURATIONS)
 

@@ -11,6 +11,8 @@ namespaceSelector:
   matchLabels: {team: observability}
 objectSelector:
   matchExpressions: [{key: unguarded, operator: DoesNotExist}]
+webhookAnnotations: {example.com/owner: observability}
+certificates: {helm: {validityDays: 90}}
 service: {port: 8443, annotations: {example.com/owner: observability}}
 containerPort: 10250
 workers: 4

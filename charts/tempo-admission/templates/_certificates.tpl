@@ -40,9 +40,9 @@ service.beta.openshift.io/inject-cabundle: "true"
 {{- end }}
 
 {{/*
-The certificate of the source "helm": {authority, serving}, each {renewAfter, data} of a Secret. What is in the cluster is
-kept until its day. `authority` signs for ten years, `serving` is valid for one and renewed in its last 60 days; its ca.crt
-is the caBundle. When a new CA is due, ca.crt trusts the old one too, which running pods still serve from.
+The certificate of the source "helm": {authority, serving}, each {renewAfter, data} of a Secret. Only an upgrade can renew
+them, so each is due after a third of its life, and `serving` by default lasts as long as `authority`. Its ca.crt is the
+caBundle. When a new CA is due, ca.crt trusts the old one too, which running pods still serve from.
 */}}
 {{- define "tempo-admission.madeByHelm" -}}
 {{- if not (lookup "v1" "Service" "default" "kubernetes") }}
@@ -55,20 +55,49 @@ is the caBundle. When a new CA is due, ca.crt trusts the old one too, which runn
 {{- $authority := include "tempo-admission.kept" (lookup "v1" "Secret" $namespace (printf "%s-helm-ca" $name)) | fromYaml }}
 {{- $trusted := "" }}
 {{- if not $authority }}
-{{- $made := genCAWithKey (printf "tempo-admission CA %s" (include "tempo-admission.dayIn" 0)) 3650 (genPrivateKey "ecdsa") }}
-{{- $authority = dict "renewAfter" (include "tempo-admission.dayIn" 3225)
+{{- /* One day more than the longest certificate, which must not outlive its CA. */}}
+{{- $made := genCAWithKey (printf "tempo-admission CA %s" (include "tempo-admission.dayIn" 0)) 3651 (genPrivateKey "ecdsa") }}
+{{- $authority = dict "renewAfter" (include "tempo-admission.dayIn" (div 3651 3))
       "data" (dict "tls.crt" (b64enc $made.Cert) "tls.key" (b64enc $made.Key)) }}
 {{- $trusted = dig "data" "ca.crt" "" $served | b64dec }}
 {{- $serving = dict }}
 {{- end }}
+{{- $today := div (now | unixEpoch) 86400 }}
+{{- $lastDay := sub (include "tempo-admission.validity" $authority | fromYaml).until 1 }}
+{{- /* With --reuse-values, the stored values of an older chart take the place of values.yaml. */}}
+{{- $longest := dig "helm" "validityDays" 3650 .Values.certificates }}
+{{- if $serving }}
+{{- $valid := include "tempo-admission.validity" $serving | fromYaml }}
+{{- $wanted := min $longest (sub $lastDay $valid.from) }}
+{{- if or (ne (sub $valid.until $valid.from) $wanted) (ge (sub $today $valid.from) (div $wanted 3)) }}
+{{- $serving = dict }}
+{{- end }}
+{{- end }}
 {{- if not $serving }}
 {{- $signer := buildCustomCert (index $authority.data "tls.crt") (index $authority.data "tls.key") }}
 {{- $names := list (include "tempo-admission.host" .) }}
-{{- $made := genSignedCertWithKey "tempo-admission" (list) $names 365 $signer (genPrivateKey "ecdsa") }}
-{{- $serving = dict "renewAfter" (include "tempo-admission.dayIn" 305)
+{{- $days := min $longest (sub $lastDay $today) }}
+{{- $made := genSignedCertWithKey "tempo-admission" (list) $names (int $days) $signer (genPrivateKey "ecdsa") }}
+{{- $serving = dict "renewAfter" (include "tempo-admission.dayIn" (div $days 3))
       "data" (dict "ca.crt" (print $signer.Cert $trusted | b64enc) "tls.crt" (b64enc $made.Cert) "tls.key" (b64enc $made.Key)) }}
 {{- end }}
 {{- dict "authority" $authority "serving" $serving | toYaml }}
+{{- end }}
+
+{{/*
+{from, until} of the certificate in a Secret's data, in days since 1970. Helm has no function that reads a certificate, but
+DER keeps both times as text, such as 270131120000Z, before any other time.
+*/}}
+{{- define "tempo-admission.validity" -}}
+{{- $der := regexReplaceAll "-----[A-Z ]+-----|\\s" (index .data "tls.crt" | b64dec) "" | b64dec }}
+{{- $days := list }}
+{{- range regexFindAll "[0-9]{12}Z" $der 2 }}
+{{- $days = append $days (div (print "20" . | mustToDate "20060102150405Z07" | unixEpoch) 86400) }}
+{{- end }}
+{{- if ne (len $days) 2 }}
+{{- fail "a Secret whose name ends in -helm-ca or -helm-tls has no certificate in tls.crt; delete it, and the next upgrade makes a new one" }}
+{{- end }}
+{{- dict "from" (first $days) "until" (last $days) | toYaml }}
 {{- end }}
 
 {{/* {renewAfter, data} of a Secret that was made here; nothing if there is none, or its day has come. */}}

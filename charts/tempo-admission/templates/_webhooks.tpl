@@ -76,6 +76,21 @@ printed.
 {{- toYaml $list }}
 {{- end }}
 
+{{/*
+Annotations of both configurations. AKS rewrites every namespaceSelector unless it is told not to, and Helm 4 then
+refuses each upgrade as a conflict. That default is here, not in values.yaml, which an upgrade with --reuse-values does not read.
+*/}}
+{{- define "tempo-admission.webhookAnnotations" -}}
+{{- $annotations := include "tempo-admission.injectionAnnotations" . | fromYaml }}
+{{- $_ := set $annotations "admissions.enforcer/disabled" "true" }}
+{{- range $key, $value := .Values.webhookAnnotations }}
+{{- $annotations = ternary (omit $annotations $key) (set $annotations $key $value) (empty $value) }}
+{{- end }}
+{{- with $annotations }}
+{{- toYaml . }}
+{{- end }}
+{{- end }}
+
 {{/* A selector for what both `selector` and `by` select. Labels become expressions, because one key may have two values. */}}
 {{- define "tempo-admission.narrowed" -}}
 {{- $expressions := concat (.selector.matchExpressions | default list) (.by.matchExpressions | default list) }}

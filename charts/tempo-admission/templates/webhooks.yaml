@@ -15,7 +15,7 @@ metadata:
   labels:
     {{- include "tempo-admission.labels" $ | nindent 4 }}
   annotations:
-    # `helm upgrade` makes a new one after this day, or if it finds none.
+    # `helm upgrade` makes a new one from this day on, or if it finds none.
     tempo-admission.io/renew-after: {{ $secret.renewAfter | quote }}
 type: kubernetes.io/tls
 data:
@@ -31,7 +31,7 @@ metadata:
   name: {{ include "tempo-admission.fullname" $ | quote }}
   labels:
     {{- include "tempo-admission.labels" $ | nindent 4 }}
-  {{- with include "tempo-admission.injectionAnnotations" $ }}
+  {{- with include "tempo-admission.webhookAnnotations" $ }}
   annotations:
     {{- . | nindent 4 }}
   {{- end }}

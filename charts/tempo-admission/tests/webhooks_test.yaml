@@ -1,0 +1,20 @@
+suite: webhook configurations
+templates: [webhooks.yaml]
+set: {certificates.source: openshift}
+tests:
+- it: keeps AKS from rewriting them, and adds annotations to those of the certificate's source
+  set:
+    webhookAnnotations: {example.com/owner: platform}
+  asserts:
+  - equal:
+      path: metadata.annotations
+      value:
+        admissions.enforcer/disabled: "true"
+        example.com/owner: platform
+        service.beta.openshift.io/inject-cabundle: "true"
+
+- it: removes an annotation whose value is empty
+  set:
+    webhookAnnotations: {admissions.enforcer/disabled: ""}
+  asserts:
+  - equal: {path: metadata.annotations, value: {service.beta.openshift.io/inject-cabundle: "true"}}
