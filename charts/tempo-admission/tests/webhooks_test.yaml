@@ -1,5 +1,6 @@
 suite: webhook configurations
 templates: [webhooks.yaml]
+release: {name: guard, namespace: platform}
 set: {certificates.source: openshift}
 tests:
 - it: keeps AKS from rewriting them, and adds annotations to those of the certificate's source
