@@ -86,7 +86,7 @@ def test_update_that_breaks_a_good_file_is_refused(cluster, namespace):
     cluster.api.create(made)
     answer = cluster.api.merge("ConfigMap", namespace, made["metadata"]["name"],
                                {"data": {"overrides.yaml": BAD_OVERRIDES}})
-    assert answer.code == 422 and says_both_faults(answer.message), answer.message
+    assert answer.code == 403 and says_both_faults(answer.message), answer.message
     stored = cluster.api.get("ConfigMap", namespace, made["metadata"]["name"]).body
     assert stored["data"]["overrides.yaml"] == GOOD_OVERRIDES
 

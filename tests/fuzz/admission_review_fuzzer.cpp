@@ -45,10 +45,15 @@ void check_warnings(const json& response) {
   }
 }
 
-void check_denial(const json& response) {
+void check_denial(const json& request, const json& response) {
   if (response["allowed"].get<bool>()) return;
   const int code = response["status"]["code"].get<int>();
-  expect(code == 403 || code == 422, "a denial is 403 or 422");
+  expect(code == 403 || (code == 422 && text_of(request["request"], "operation") == "CREATE"),
+         "a denial is 403, or 422 where nothing is stored");
+  const auto status = response["status"].dump();
+  expect(
+      status.find("is immutable") == status.npos && status.find("immutable field") == status.npos,
+      "a denial has no phrase that makes Flux delete the object");
   expect(!text_of(response["status"], "message").empty(), "a denial says why");
   expect(!response.contains("patch"), "a denial carries no patch");
 }
@@ -67,7 +72,7 @@ json checked_response(const json& request, kube::Phase phase, const std::string&
          "patch and patchType come together");
   expect(phase == kube::Phase::mutate || !response.contains("patch"),
          "a validating answer carries no patch");
-  check_denial(response);
+  check_denial(request, response);
   check_warnings(response);
   return response;
 }

@@ -53,9 +53,9 @@ class Cluster(ControlPlane):
     def helm(self, *arguments, check=True):
         return self._command([tool(self._helm), *arguments], check)
 
-    def flux(self, manifests):
+    def flux(self, manifests, *arguments):
         """Applies them as Flux does. Returns what became of each, by kind, namespace and name."""
-        done = self._command([tool("flux"), self.kubeconfig], True, manifests)
+        done = self._command([tool("flux"), self.kubeconfig, *arguments], True, manifests)
         return json.loads(done.stdout)
 
     def create_namespace(self, prefix, labels=None):

@@ -18,7 +18,7 @@ struct StatusCause {
 
 // Owns its strings.
 struct Status {
-  std::uint16_t code = 500;  // 422 content, 403 who may change
+  std::uint16_t code = 500;  // of HTTP
   std::string reason;        // "Invalid", "Forbidden", "BadRequest", ...
   std::string message;
   std::vector<StatusCause> causes = {};

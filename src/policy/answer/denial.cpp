@@ -79,6 +79,23 @@ std::string message_of(const Denying& denying, const Decision& decision,
   return message;
 }
 
+// With `force: true`, Flux deletes an object if the error has one of these phrases, whatever its
+// status (fluxcd/pkg/ssa, IsImmutableError). Files, names and the policy can all bring them.
+std::string without_deleting_phrases(std::string text) {
+  for (const std::string_view phrase : {"is immutable", "immutable field"})
+    for (auto at = text.find(phrase); at != text.npos; at = text.find(phrase, at))
+      text[at + phrase.find(' ')] = '-';
+  return text;
+}
+
+// `kubectl apply --force` and Flux take 422 for an immutable field: they delete the stored object
+// and create it again. Only where nothing is stored is it safe to send.
+std::uint16_t code_of(const Denying& denying, const kube::AdmissionRequest& request) {
+  const bool is_about_content =
+      std::none_of(denying.begin(), denying.end(), [](const auto* f) { return is_about_who(*f); });
+  return is_about_content && request.operation == kube::Operation::create ? 422 : 403;
+}
+
 }  // namespace
 
 std::optional<kube::Status> denial_of(const Decision& decision,
@@ -88,18 +105,17 @@ std::optional<kube::Status> denial_of(const Decision& decision,
     if (denies(finding)) denying.push_back(&finding);
   if (denying.empty()) return std::nullopt;
 
-  const bool is_forbidden = std::any_of(denying.begin(), denying.end(),
-                                        [](const Finding* f) { return is_about_who(*f); });
   kube::Status status;
-  status.code = is_forbidden ? 403 : 422;
-  status.reason = is_forbidden ? "Forbidden" : "Invalid";
-  status.message = message_of(denying, decision, request);
+  status.code = code_of(denying, request);
+  status.reason = kube::status_reason(status.code);
+  status.message = without_deleting_phrases(message_of(denying, decision, request));
   for (std::size_t i = 0; i < std::min(denying.size(), max_causes); ++i)
-    status.causes.push_back({cause_reason(denying[i]->what.cause),
-                             describe_without_path(*denying[i], max_line_bytes),
-                             field_of(*denying[i], request)});
+    status.causes.push_back(
+        {cause_reason(denying[i]->what.cause),
+         without_deleting_phrases(describe_without_path(*denying[i], max_line_bytes)),
+         without_deleting_phrases(field_of(*denying[i], request))});
   status.kind = one_line(request.kind.kind, max_field_bytes);
-  status.name = one_line(name_of(request), max_field_bytes);
+  status.name = without_deleting_phrases(one_line(name_of(request), max_field_bytes));
   return status;
 }
 

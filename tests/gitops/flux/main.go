@@ -1,6 +1,6 @@
 // What Flux's kustomize-controller does with manifests: applies those on standard input, in stages, and prints as JSON
 // what became of each object ("created", "configured", "unchanged").
-// Usage: flux KUBECONFIG
+// Usage: flux KUBECONFIG [force]
 package main
 
 import (
@@ -17,7 +17,9 @@ import (
 )
 
 func main() {
-	actions, err := apply(os.Args[1])
+	options := ssa.DefaultApplyOptions()
+	options.Force = len(os.Args) > 2 && os.Args[2] == "force"
+	actions, err := apply(os.Args[1], options)
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -26,7 +28,7 @@ func main() {
 	}
 }
 
-func apply(kubeconfig string) (map[string]string, error) {
+func apply(kubeconfig string, options ssa.ApplyOptions) (map[string]string, error) {
 	config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
 	if err != nil {
 		return nil, err
@@ -46,7 +48,7 @@ func apply(kubeconfig string) (map[string]string, error) {
 	owner := ssa.Owner{Field: "kustomize-controller", Group: "kustomize.toolkit.fluxcd.io"}
 	manager := ssa.NewResourceManager(cluster, nil, owner)
 	manager.SetOwnerLabels(objects, "tempo", "flux-system")
-	changes, err := manager.ApplyAllStaged(context.Background(), objects, ssa.DefaultApplyOptions())
+	changes, err := manager.ApplyAllStaged(context.Background(), objects, options)
 	if err != nil {
 		return nil, err
 	}
