@@ -135,6 +135,8 @@ bool asks_something(const Section& section) {
 
 void read_bounds(const Section& section, const LimitedFields& fields, Limit& limit) {
   LoadReport& report = section.report();
+  const auto word = fields.read(limit.path, "word");
+  limit.is_text = word && std::holds_alternative<std::string>(word->value);
   if (const auto location = section.find("min"))
     limit.min = read_bound(*location, limit.path, fields, report);
   if (const auto location = section.find("max"))

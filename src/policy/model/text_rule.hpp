@@ -9,6 +9,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <variant>
 #include <vector>
 
 #include "policy/model/object_filter.hpp"
@@ -27,6 +28,7 @@ using Pattern = std::shared_ptr<const re2::RE2>;  // matched against the whole s
 struct Limit {
   std::string path;         // scoped, without the tenant
   bool is_section = false;  // the path is a block of fields: only `required` and `forbidden` apply
+  bool is_text = false;     // the field is a string
   Globs tenants;            // empty: every tenant, the wildcard too
   Globs except;
   // Values that Tempo expands from the environment pass unchecked.
@@ -40,9 +42,11 @@ struct Limit {
   bool forbidden = false;
   std::string reason;
 
-  // A pattern alone judges the text as written.
-  [[nodiscard]] bool refuses_placeholders() const {
-    return !placeholders_allowed && (min || max || !allowed.empty() || required);
+  // A pattern alone judges the text as written. A string is set whatever a reference in it
+  // becomes, and so is a list that has one as an item.
+  [[nodiscard]] bool refuses_placeholder(const tempo::FieldValue& value) const {
+    const bool is_set = is_text || std::holds_alternative<std::vector<std::string>>(value.value);
+    return !placeholders_allowed && (min || max || !allowed.empty() || (required && !is_set));
   }
 };
 

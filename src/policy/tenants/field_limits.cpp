@@ -197,7 +197,8 @@ constexpr FindingInfo placeholder{
         "a limited value depends on the environment of Tempo, so the limit cannot be checked",
     .why = R"(
 With `tempo.expandEnv`, Tempo replaces `${NAME}` before it decodes the file, and the value is unknown
-here. Write the value itself, or let such values pass with `placeholders: allowed` in the limit. Where
+here. Write the value itself, or let such values pass with `placeholders: allowed` in the limit.
+`required` alone accepts a reference in a string. Where
 tenants themselves may come from the environment, neither their limits nor their names and number
 (`tenantIds`, `maxTenants`) can be checked.)",
     .bad = {"expand-env", R"(
@@ -316,7 +317,7 @@ class ValueCheck {
  private:
   // The value is unknown, so no bound holds for it. A pattern is about the text as written.
   void check_placeholder() {
-    if (limit_.refuses_placeholders()) note(code::placeholder, std::string(not_checkable));
+    if (limit_.refuses_placeholder(value_)) note(code::placeholder, std::string(not_checkable));
   }
 
   // A 0 that selects Tempo's own setting is not the tenant's choice.

@@ -151,6 +151,17 @@ TEST(ConfigLimits, DoNotTrustTheEnvironment) {
 
 const std::string expanding = "tempo: {expandEnv: true}\n";
 
+TEST(ConfigLimits, TakeAReferenceForARequiredStringButNotForANumber) {
+  const auto passes = [](const std::string& path, const std::string& text) {
+    const auto policy = enforced("  limits: [{path: " + path + ", required: true}]\n", expanding);
+    return validate(policy, create(config(text))).allowed;
+  };
+  EXPECT_TRUE(
+      passes("storage.trace.s3.secret_key", "storage: {trace: {s3: {secret_key: '${X}'}}}\n"));
+  EXPECT_FALSE(passes("storage.trace.s3.secret_key", "storage:\n  trace:\n    s3: ${X}\n"));
+  EXPECT_FALSE(passes("server.http_listen_port", "server:\n  http_listen_port: ${X}\n"));
+}
+
 TEST(ConfigLimits, SeeTheFileBesideAReference) {
   const std::string reference = "query_frontend: {max_retries: ${R:-2}}\n";
   const auto policy = enforced(limits, expanding);

@@ -30,12 +30,12 @@ TEST(TextRule, ProtectsTenantsIfItSaysWhoMayChangeThemOrHow) {
 }
 
 TEST(Limit, RefusesPlaceholdersWhereTheValueMatters) {
-  EXPECT_FALSE(Limit{}.refuses_placeholders()) << "a pattern alone judges the text as written";
+  EXPECT_FALSE(Limit{}.refuses_placeholder({})) << "a pattern alone judges the text as written";
   Limit required;
   required.required = true;
-  EXPECT_TRUE(required.refuses_placeholders());
+  EXPECT_TRUE(required.refuses_placeholder({}));
   required.placeholders_allowed = true;
-  EXPECT_FALSE(required.refuses_placeholders());
+  EXPECT_FALSE(required.refuses_placeholder({}));
 }
 
 }  // namespace
