@@ -38,7 +38,8 @@ void redact(Finding& finding) {
     tempo::redact(*text);
 }
 
-void conclude(const Policy& policy, const kube::AdmissionRequest& request, Decision& decision) {
+void conclude(const Policy& policy, kube::Phase phase, const kube::AdmissionRequest& request,
+              Decision& decision) {
   for (auto& finding : decision.findings) redact(finding);
   for (auto& suppressed : decision.suppressed) redact(suppressed.finding);
   if (!decision.findings.empty()) {
@@ -49,7 +50,7 @@ void conclude(const Policy& policy, const kube::AdmissionRequest& request, Decis
     if (!decision.allowed) decision.patch.clear();
     decision.warnings = caller_warnings(decision.findings);
   }
-  decision.audit_annotations = audit_annotations(decision, policy);
+  decision.audit_annotations = audit_annotations(decision, policy, phase, request);
 }
 
 // The judge of each kind of object; all of them are of the core group.
@@ -72,7 +73,7 @@ Decision decide(const Policy& policy, kube::Phase phase, const kube::AdmissionRe
                    [&](const auto& row) { return request.is_core(row.kind); });
   if (judge == object_judges.end()) return decision;
   judge->judge({model, phase, request, now}, decision);
-  conclude(policy, request, decision);
+  conclude(policy, phase, request, decision);
   return decision;
 }
 

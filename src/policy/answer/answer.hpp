@@ -14,8 +14,8 @@
 namespace tempo_admission::policy {
 
 // Why a request was denied, as the API server shows it to the person who made it; nullopt if no
-// finding denies. 403 Forbidden if the caller may not make the change at all, else 422 Invalid.
-// Bounded: findings that do not fit are counted.
+// finding denies. 422 Invalid for the content of a new object, else 403 Forbidden; neither status
+// nor text makes a client delete a stored object. Bounded: findings that do not fit are counted.
 [[nodiscard]] std::optional<kube::Status> denial_of(const Decision& decision,
                                                     const kube::AdmissionRequest& request);
 
@@ -27,7 +27,10 @@ namespace tempo_admission::policy {
 // reinvocation the API server rejects a different value for the same key. Sorted by key. Keys:
 // mode, rules, would-patch, would-deny, denied, findings, tenant-changes, tempo-version; each only
 // if it has a value. At most 4 KiB per value.
+// Both phases write under one webhook name, and the API server keeps the first value of a key. So
+// the findings about a Service before its patch are under mutate-findings and mutate-would-deny.
 [[nodiscard]] std::vector<std::pair<std::string, std::string>> audit_annotations(
-    const Decision& decision, const Policy& policy);
+    const Decision& decision, const Policy& policy, kube::Phase phase,
+    const kube::AdmissionRequest& request);
 
 }  // namespace tempo_admission::policy

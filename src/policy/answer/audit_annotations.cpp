@@ -130,16 +130,18 @@ std::string held_back_patch(const Decision& decision) {
 
 }  // namespace
 
-std::vector<std::pair<std::string, std::string>> audit_annotations(const Decision& decision,
-                                                                   const Policy& policy) {
+std::vector<std::pair<std::string, std::string>> audit_annotations(
+    const Decision& decision, const Policy& policy, kube::Phase phase,
+    const kube::AdmissionRequest& request) {
   std::vector<std::pair<std::string, std::string>> annotations;
   if (decision.rules.empty()) return annotations;
   annotations.reserve(usual_annotations);
   const auto add = [&](std::string_view key, std::string value) {
     if (!value.empty()) annotations.emplace_back(key, std::move(value));
   };
+  const bool is_before_patch = phase == kube::Phase::mutate && request.is_core("Service");
   add("denied", errors_of(decision, true));
-  add("findings", codes_of(decision));
+  add(is_before_patch ? "mutate-findings" : "findings", codes_of(decision));
   add("mode", modes_of(decision, policy));
   add("rules", rules_of(decision, policy));
   add("tempo-fatal", fatal_moments_of(decision));
@@ -148,8 +150,9 @@ std::vector<std::pair<std::string, std::string>> audit_annotations(const Decisio
     add("tempo-version", std::string(tempo::to_string(*decision.tempo_version)) + " (" +
                              std::string(decision.tempo_version_from) + ")");
   add("tenant-changes", changes_of(decision));
-  add("would-deny", errors_of(decision, false));
+  add(is_before_patch ? "mutate-would-deny" : "would-deny", errors_of(decision, false));
   add("would-patch", held_back_patch(decision));
+  if (!decision.findings.empty()) std::ranges::sort(annotations);
   return annotations;
 }
 
