@@ -10,6 +10,7 @@ namespace tempo_admission::kube {
 namespace {
 
 constexpr std::string_view annotations_path = "/metadata/annotations";
+constexpr std::string_view last_applied_key = "kubectl.kubernetes.io/last-applied-configuration";
 
 }  // namespace
 
@@ -28,15 +29,32 @@ std::vector<PatchOp> add_missing(const StringMap& present, Annotations wanted) {
     return patch;
   }
   patch.reserve(wanted.size());
-  for (auto& [key, value] : wanted) {
-    if (present.contains(key)) continue;
-    std::string path;
-    path.reserve(annotations_path.size() + key.size() + 3);  // "/" and an escaped one in the key
-    path.append(annotations_path) += '/';
-    append_escaped_pointer(path, key);
-    patch.push_back({std::move(path), std::move(value)});
-  }
+  for (auto& [key, value] : wanted)
+    if (!present.contains(key)) patch.push_back(set_annotation(key, std::move(value)));
   return patch;
+}
+
+PatchOp set_annotation(std::string_view key, std::string value) {
+  std::string path;
+  path.reserve(annotations_path.size() + key.size() + 3);  // "/" and an escaped one in the key
+  path.append(annotations_path) += '/';
+  append_escaped_pointer(path, key);
+  return {std::move(path), std::move(value)};
+}
+
+Author author_of_annotation(const Object& object, std::string_view key) {
+  // Client-side apply sends nothing for a value that is already there, and so does not own it.
+  const auto applied = object.annotations().find(last_applied_key).value_or("");
+  if (applied.find('"' + std::string(key) + '"') != std::string_view::npos) return Author::client;
+  const JsonValue managers = object.metadata()["managedFields"];
+  const std::string field = "f:" + std::string(key);
+  bool is_known = managers.is(JsonType::array) && managers.begin() != managers.end();
+  for (const auto& [index, manager] : managers) {
+    const JsonValue owned = manager["fieldsV1"];
+    if (!owned["f:metadata"]["f:annotations"][field].is(JsonType::missing)) return Author::client;
+    is_known = is_known && owned.is(JsonType::object);
+  }
+  return is_known ? Author::webhook : Author::unknown;
 }
 
 bool fits_annotation_limit(const StringMap& present, const Annotations& wanted) {

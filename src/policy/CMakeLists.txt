@@ -55,6 +55,7 @@ add_room(policy
     load/rule_conflicts.cpp
     judge/tempo_version.cpp
     judge/versions_under_rule.cpp
+    judge/wanted_annotations.cpp
     tenants/suppressor.cpp
     tenants/tenant_changes.cpp
     tenants/tenant_findings.cpp

@@ -1,8 +1,9 @@
-// Rules for annotations, and the patch that adds missing ones.
+// Rules for annotations, who wrote them, and the patches that set them.
 // Source: k8s.io/apimachinery/pkg/api/validation/objectmeta.go.
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <string>
 #include <string_view>
@@ -25,6 +26,17 @@ using Annotations = std::map<std::string, std::string>;
 // Adds the missing annotations and never changes an existing value. If the map is absent or null,
 // one operation creates all of it; if it is malformed, the patch is empty.
 [[nodiscard]] std::vector<PatchOp> add_missing(const StringMap& present, Annotations wanted);
+
+// Sets one annotation of an object that has a map of them, whether or not the key is in it.
+[[nodiscard]] PatchOp set_annotation(std::string_view key, std::string value);
+
+enum class Author : std::uint8_t {
+  unknown,  // the object has no managedFields, or they are in an unknown form
+  client,   // a field manager owns the key, or it is in what `kubectl apply` applied last
+  webhook   // neither: the API server records no owner for what admission adds
+};
+// Who wrote an annotation that the object has. Linear in the size of the metadata.
+[[nodiscard]] Author author_of_annotation(const Object& object, std::string_view key);
 
 // True if the patched object stays within the limit of the API server.
 [[nodiscard]] bool fits_annotation_limit(const StringMap& present, const Annotations& wanted);

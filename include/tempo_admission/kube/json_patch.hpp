@@ -1,5 +1,5 @@
-// The subset of RFC 6902 that the webhook uses: "add" only, so a patch never overwrites or removes
-// a value.
+// The subset of RFC 6902 that the webhook uses: "add" only, which sets a member of an object
+// whether or not it exists. A patch never removes one.
 #pragma once
 
 #include <map>

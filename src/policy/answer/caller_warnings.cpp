@@ -11,6 +11,8 @@ namespace {
 // The API server shows 4096 characters for all webhooks together and recommends at most 120 each.
 constexpr std::size_t max_warnings = 10;
 constexpr std::size_t max_line_characters = 120;
+// The API server cuts no warning below this length.
+constexpr std::size_t max_command_bytes = 256;
 
 std::string_view prefix(const Finding& finding) {
   if (finding.mode != Mode::warn) return "";
@@ -35,8 +37,13 @@ void add(const Finding& finding, std::vector<std::string>& warnings, std::size_t
   }
   auto text = warning_text(finding);
   // The API server drops duplicates anyway; dropping them here leaves room for others.
-  if (std::find(warnings.begin(), warnings.end(), text) == warnings.end())
-    warnings.push_back(std::move(text));
+  if (std::find(warnings.begin(), warnings.end(), text) != warnings.end()) return;
+  warnings.push_back(std::move(text));
+  if (!finding.what.hint.starts_with(command_hint) || warnings.size() == max_warnings) return;
+  // A command that is cut or cleaned is another command, so it is shown as it is or not at all.
+  auto command = (finding.mode == Mode::warn ? "[warn] " : "") + finding.what.hint;
+  if (kube::clean_text(command, max_command_bytes) == command && command.find('\n') == command.npos)
+    warnings.push_back(std::move(command));
 }
 
 }  // namespace

@@ -2,10 +2,15 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "tempo_admission/policy/decision.hpp"
 
 namespace tempo_admission::policy {
+
+// A hint that starts with this is one command for a shell. The caller gets it as a warning of its
+// own.
+inline constexpr std::string_view command_hint = "run: ";
 
 // "overrides.yaml:4:7 team-a.ingestion.rate_limit_byte: unknown field [overrides/unknown-field]",
 // at most max_bytes.

@@ -6,8 +6,8 @@
 #include <string_view>
 
 #include "policy/judge/config_map_text.hpp"
-#include "policy/judge/review.hpp"
 #include "policy/judge/text_kinds.hpp"
+#include "policy/judge/wanted_annotations.hpp"
 #include "policy/model/model.hpp"
 #include "tempo_admission/base/words.hpp"
 

@@ -6,7 +6,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "policy/model/model.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
@@ -33,10 +32,6 @@ void judge_secret(const Review& review, Decision& decision);
 // A Service: adds hits, findings, the patch and the patch that was not sent to the decision. Does
 // nothing for operations other than CREATE and UPDATE.
 void judge_service(const Review& review, Decision& decision);
-
-// True if the rule is for a Service with these ports.
-[[nodiscard]] bool takes_ports(const ServiceRule& rule,
-                               const std::vector<kube::ServicePort>& ports);
 
 // The path of an annotation, for messages: "metadata.annotations[prometheus.io/port]".
 [[nodiscard]] std::string annotation_path(std::string_view key);

@@ -2,10 +2,14 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 
+#include "policy/answer/finding_text.hpp"
 #include "policy/finding_lists.hpp"
+#include "policy/judge/wanted_annotations.hpp"
 #include "policy/lint/annotation_lint.hpp"
 #include "policy/tenants/suppressor.hpp"
+#include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/kube/annotations.hpp"
 
 namespace tempo_admission::policy {
@@ -14,10 +18,10 @@ namespace code {
 constexpr FindingInfo would_patch{
     .code = "service/would-patch",
     .effect = Effect::warning,
-    .meaning = "modes `warn` and `audit`: an annotation that `enforce` would add",
+    .meaning = "modes `warn` and `audit`: an annotation that `enforce` would add or update",
     .why = R"(
 The rule is in mode `warn` or `audit`, so the Service stays as it is. In `enforce` the annotation
-would be added.)",
+would be added, or its value would follow the Service.)",
     .bad = {"mode=audit", R"(
 apiVersion: v1
 kind: Service
@@ -79,8 +83,9 @@ constexpr FindingInfo different_value{
     .effect = Effect::warning,
     .meaning = "an annotation has another value than the rule's; it is kept",
     .why = R"(
-An existing value is never overwritten, because somebody chose it. If it is the wrong one, fix it
-where the Service is written.)",
+A value that somebody wrote is never overwritten: if it is wrong, fix it where the Service is
+written. A value that this webhook added is stale if the policy changed, or if the Service changed
+while the rule was not enforced. The hint has the command that repairs it.)",
     .bad = {{}, R"(
 apiVersion: v1
 kind: Service
@@ -112,8 +117,8 @@ constexpr FindingInfo unresolved_template{
     .why = R"(
 The rule's template asks for a port or a label that this Service does not have. An incomplete value
 would be worse than none. Let the rule select only Services that have it, for example with `ports`.
-A port is a TCP port; if its `targetPort` is a name, only the pods know the number, so write a
-number unless the port is one of Tempo's own.)",
+A port is a TCP port. `prometheus.io/port` needs the number that the pods listen on: if `targetPort`
+is a name, write a number there, unless the port is one of Tempo's own.)",
     .bad = {{}, R"(
 # the rule
 annotations: {example.com/team: '{{ label "team" }}'}
@@ -242,7 +247,6 @@ spec:
 namespace {
 
 constexpr std::string_view scrape_key = "prometheus.io/scrape";
-constexpr std::string_view port_key = "prometheus.io/port";
 constexpr std::string_view memberlist_port = "7946";
 constexpr std::int64_t memberlist_port_number = 7946;
 
@@ -250,27 +254,21 @@ std::string in_double_quotes(std::string_view text) {
   return "\"" + std::string(text) + "\"";
 }
 
-bool has_port(const std::vector<kube::ServicePort>& ports, const std::string& name) {
-  return std::any_of(ports.begin(), ports.end(),
-                     [&](const auto& p) { return p.name == name && p.can_serve_http(); });
+std::string for_shell(std::string_view word) {
+  const auto is_plain = [](char c) {
+    return is_letter_or_digit(c) || std::string_view("-_./=:,").find(c) != std::string_view::npos;
+  };
+  if (!word.empty() && std::ranges::all_of(word, is_plain)) return std::string(word);
+  std::string text = "'";
+  for (const char c : word) text += c == '\'' ? std::string("'\\''") : std::string(1, c);
+  return text + "'";
 }
 
-bool looks_at_ports(const ServiceRule& rule) {
-  return !rule.ports.empty() || !rule.without_ports.empty();
-}
-
-// An annotation that a rule requires and no earlier rule provides.
-struct Claim {
-  const AnnotationRule* annotation;
-  const ServiceRule* rule;
-  std::size_t hit;  // index into Decision::rules
-
-  [[nodiscard]] bool is_enforced() const { return rule->mode == Mode::enforce; }
-};
-
+// An annotation that the Service lacks, or whose value is to follow the Service.
 struct Missing {
   Claim claim;
   std::string value;
+  std::optional<std::string_view> replaced = std::nullopt;  // the value that it has
 
   // The value as it may be shown: injected values are hidden.
   [[nodiscard]] std::string redacted_value() const {
@@ -279,13 +277,6 @@ struct Missing {
   }
 };
 
-// The same message in both phases, so that the API server, which drops duplicates, shows it once.
-std::string missing_text(const Missing& missing) {
-  return "annotation " + missing.claim.annotation->key + ": " +
-         in_double_quotes(missing.redacted_value()) +
-         (missing.claim.is_enforced() ? " is missing" : " is missing and would be added");
-}
-
 class ServiceJudge {
  public:
   ServiceJudge(const Review& review, Decision& decision)
@@ -293,20 +284,22 @@ class ServiceJudge {
         phase_(review.phase),
         request_(review.request),
         decision_(decision),
-        suppressor_(review.model, review.now) {}
+        suppressor_(review.model, review.now),
+        wanted_(review.model, review.request, review.request.object) {}
 
   void judge() {
     if (is_malformed_throughout()) return;
-    find_hits();
-    if (hits_.empty()) return;
+    if (wanted_.hits().empty()) return;
+    for (const auto* rule : wanted_.hits())
+      decision_.rules.push_back(
+          {.rule = static_cast<std::size_t>(rule - model_.services.data()), .mode = rule->mode});
     if (service().annotations().state() == kube::StringMap::State::malformed) {
-      note_malformed(hits_.front(), "metadata.annotations is not a map of strings");
+      note_malformed(wanted_.hits().front(), "metadata.annotations is not a map of strings");
       return;
     }
     faults_ = lint_annotations(service(), request_.old_object);
-    claim_annotations();
-    missing_.reserve(claims_.size());
-    for (const auto& claim : claims_) judge_claim(claim);
+    missing_.reserve(wanted_.claims().size());
+    for (const auto& claim : wanted_.claims()) judge_claim(claim);
     drop_scraping_without_port();
     drop_what_does_not_fit();
     check_memberlist();
@@ -320,11 +313,6 @@ class ServiceJudge {
 
  private:
   [[nodiscard]] const kube::Object& service() const { return request_.object; }
-
-  const std::vector<kube::ServicePort>& ports() {
-    if (!ports_) ports_ = service().service_ports();
-    return *ports_;
-  }
 
   // Malformed metadata, which no rule can judge: only untyped clients can send it.
   bool is_malformed_throughout() {
@@ -344,67 +332,106 @@ class ServiceJudge {
          "nothing was changed");
   }
 
-  void find_hits() {
-    for (std::size_t i = 0; i < model_.services.size(); ++i) {
-      const auto& rule = model_.services[i];
-      if (rule.mode == Mode::off || !covers(rule.filter, request_.operation)) continue;
-      if (!selects(rule.filter, service(), request_)) continue;
-      if (looks_at_ports(rule) && !takes_ports(rule, ports())) continue;
-      hits_.push_back(&rule);
-      decision_.rules.push_back({.rule = i, .mode = rule.mode});
-    }
-  }
-
-  // A rule in audit or warn must not change what enforced rules do: an annotation that it claims
-  // stays available to them.
-  void claim(const AnnotationRule& annotation, std::size_t hit) {
-    const Claim wanted{&annotation, hits_[hit], hit};
-    for (const auto& earlier : claims_) {
-      const bool stands_in_the_way = earlier.is_enforced() || !wanted.is_enforced();
-      if (earlier.annotation->key == annotation.key && stands_in_the_way) return;
-    }
-    claims_.push_back(wanted);
-  }
-
-  void claim_annotations() {
-    std::size_t most = hits_.size() * model_.common_annotations.size();
-    for (const auto* rule : hits_) most += rule->annotations.size();
-    claims_.reserve(most);
-    for (std::size_t hit = 0; hit < hits_.size(); ++hit) {
-      if (has_any(hits_[hit]->skip_when_annotation, service().annotations())) continue;
-      for (const auto& annotation : hits_[hit]->annotations) claim(annotation, hit);
-    }
-    for (std::size_t hit = 0; hit < hits_.size(); ++hit)
-      for (const auto& annotation : model_.common_annotations) claim(annotation, hit);
-  }
-
-  Result<std::string> value_of(const AnnotationRule& annotation) {
-    if (const auto* injected = std::get_if<InjectedValue>(&annotation.value))
-      return injected->value;
-    const auto& value = std::get<ValueTemplate>(annotation.value);
-    if (const auto literal = value.literal()) return std::string(*literal);
-    return render(value, {request_.namespace_name, request_.name, service(), ports()});
-  }
-
   void judge_claim(const Claim& claim) {
     const auto& key = claim.annotation->key;
     const auto present = service().annotations().find(key);
-    auto value = value_of(*claim.annotation);
-    if (value && !present) {
-      missing_.push_back({claim, std::move(*value)});
-    } else if (value && *present != *value && !is_faulty(key)) {
-      const Missing wanted{claim, std::move(*value)};
-      note(*claim.rule, code::different_value, Severity::warning,
-           "annotation " + key + " is not " + in_double_quotes(wanted.redacted_value()) +
-               ", the value of the rule",
-           annotation_path(key), "existing values are never overwritten");
-    } else if (!value && !present) {
-      note(*claim.rule, code::unresolved_template, Severity::warning,
-           "annotation " + key + " cannot be added: " + value.error().message, annotation_path(key),
-           key == port_key ? "without a port, Prometheus would scrape every port: nothing was added"
-                           : "nothing was added");
-      if (key == port_key) without_port_.push_back(claim.rule);
+    auto value = wanted_.value_of(claim);
+    if (!value) return note_unresolved(claim, present, value.error().message);
+    if (present == *value) return;
+    Missing wanted{claim, std::move(*value), present};
+    if (!present || follows_service(claim, *present))
+      missing_.push_back(std::move(wanted));
+    else if (!is_faulty(key))
+      note_different(wanted);
+  }
+
+  // Either object may show that a client wrote the value; only the new one can show that none did.
+  [[nodiscard]] kube::Author author_of(std::string_view key) const {
+    const auto stored = kube::author_of_annotation(request_.old_object, key);
+    return stored == kube::Author::client ? stored : kube::author_of_annotation(service(), key);
+  }
+
+  // True for the only values that are ever replaced: a template gave them to the stored Service,
+  // and no client wrote them.
+  [[nodiscard]] bool follows_service(const Claim& claim, std::string_view present) const {
+    const auto& key = claim.annotation->key;
+    if (!claim.is_templated() || request_.old_object.annotations().find(key) != present)
+      return false;
+    if (author_of(key) != kube::Author::webhook) return false;
+    WantedAnnotations stored(model_, request_, request_.old_object);
+    return std::ranges::any_of(stored.claims(), [&](const Claim& old) {
+      if (old.annotation->key != key || !old.is_templated()) return false;
+      const auto value = stored.value_of(old);
+      return value && *value == present && (old.is_enforced() || !claim.is_enforced());
+    });
+  }
+
+  void note_unresolved(const Claim& claim, std::optional<std::string_view> present,
+                       const std::string& why) {
+    const auto& key = claim.annotation->key;
+    if (present) {
+      if (follows_service(claim, *present))
+        note(*claim.rule, code::unresolved_template, Severity::warning,
+             of_service(key) + " may be stale: " + why, annotation_path(key), "it was kept");
+      return;
     }
+    const bool is_port = key == scraped_port_key;
+    note(*claim.rule, code::unresolved_template, Severity::warning,
+         "annotation " + key + " cannot be added: " + why, annotation_path(key),
+         is_port ? "without a port, Prometheus would scrape every port: nothing was added"
+                 : "nothing was added");
+    if (is_port) without_port_.push_back(claim.rule);
+  }
+
+  // One `helm upgrade` prints the warnings of many Services.
+  [[nodiscard]] std::string of_service(const std::string& key) const {
+    return "Service " +
+           std::string(request_.name.empty() ? service().generate_name() : request_.name) + ": " +
+           key;
+  }
+
+  void note_different(const Missing& wanted) {
+    const auto& key = wanted.claim.annotation->key;
+    note(*wanted.claim.rule, code::different_value, Severity::warning,
+         of_service(key) + " is not " + in_double_quotes(wanted.redacted_value()) +
+             ", the value of the rule",
+         annotation_path(key), repair_of(wanted));
+  }
+
+  // An enforced rule puts a removed annotation back in the same request, and it has no owner again.
+  // Under any other rule it would stay removed, so the value itself is written.
+  [[nodiscard]] std::string repair_of(const Missing& wanted) const {
+    const auto& [key, source] = *wanted.claim.annotation;
+    const bool is_put_back =
+        wanted.claim.is_enforced() && covers(wanted.claim.rule->filter, kube::Operation::update);
+    std::string fix_manifest = "fix it where the Service is written";
+    if (request_.name.empty() || (!is_put_back && std::holds_alternative<InjectedValue>(source)))
+      return fix_manifest;
+    const std::string command =
+        "kubectl annotate service " + for_shell(request_.name) + " -n " +
+        for_shell(request_.namespace_name) + " " +
+        (is_put_back ? key + "-" : "--overwrite " + for_shell(key + "=" + wanted.value));
+    if (request_.old_object.present() && author_of(key) != kube::Author::client)
+      return std::string(command_hint) + command;
+    return fix_manifest + "; if it is not written there, run: " + command;
+  }
+
+  // The same message in both phases, so that the API server, which drops duplicates, shows it once.
+  void note_missing(const Missing& missing, const FindingInfo& info, Severity severity) {
+    const Claim& claim = missing.claim;
+    const auto& key = claim.annotation->key;
+    const auto shown = in_double_quotes(missing.redacted_value());
+    if (missing.replaced)
+      return note(
+          *claim.rule, info, severity,
+          of_service(key) +
+              (claim.is_enforced() ? " is stale and must be " : " is stale and would become ") +
+              shown,
+          annotation_path(key), repair_of(missing));
+    note(*claim.rule, info, severity,
+         "annotation " + key + ": " + shown +
+             (claim.is_enforced() ? " is missing" : " is missing and would be added"),
+         annotation_path(key), claim.rule->reason);
   }
 
   // What other rules add stays: one that only audits must not change what is enforced.
@@ -420,7 +447,10 @@ class ServiceJudge {
   void drop_what_does_not_fit() {
     if (missing_.empty()) return;
     std::size_t bytes = service().annotations().total_bytes();
-    for (const auto& m : missing_) bytes += m.claim.annotation->key.size() + m.value.size();
+    for (const auto& m : missing_) {
+      bytes += m.value.size();
+      bytes = m.replaced ? bytes - m.replaced->size() : bytes + m.claim.annotation->key.size();
+    }
     if (bytes <= kube::total_annotation_limit_bytes) return;
     note(*missing_.front().claim.rule, code::annotations_too_large, Severity::warning,
          "the annotations would take " + std::to_string(bytes) + " bytes; Kubernetes allows 262144",
@@ -429,45 +459,53 @@ class ServiceJudge {
   }
 
   void hand_out_missing() {
-    kube::Annotations now;
-    kube::Annotations later;
-    for (auto& m : missing_) {
+    for (const auto& m : missing_) {
       decision_.rules[m.claim.hit].would_patch = true;
-      const auto& key = m.claim.annotation->key;
-      if (m.claim.is_enforced()) {
-        now.emplace(key, std::move(m.value));
-        continue;
-      }
-      later.emplace(key, m.redacted_value());
-      note(*m.claim.rule, code::would_patch, Severity::warning, missing_text(m),
-           annotation_path(key), m.claim.rule->reason);
+      if (!m.claim.is_enforced()) note_missing(m, code::would_patch, Severity::warning);
     }
-    if (!now.empty()) decision_.patch = kube::add_missing(service().annotations(), std::move(now));
-    if (!later.empty())
-      decision_.would_patch = kube::add_missing(service().annotations(), std::move(later));
+    decision_.patch = take_patch(Patch::sent);
+    decision_.would_patch = take_patch(Patch::held_back);
+  }
+
+  enum class Patch : bool { held_back, sent };
+
+  std::vector<kube::PatchOp> take_patch(Patch which) {
+    kube::Annotations added;
+    std::vector<kube::PatchOp> updated;
+    for (auto& m : missing_) {
+      if (m.claim.is_enforced() != (which == Patch::sent)) continue;
+      auto value = which == Patch::sent ? std::move(m.value) : m.redacted_value();
+      if (m.replaced)
+        updated.push_back(kube::set_annotation(m.claim.annotation->key, std::move(value)));
+      else
+        added.emplace(m.claim.annotation->key, std::move(value));
+    }
+    auto patch = kube::add_missing(service().annotations(), std::move(added));
+    std::ranges::move(updated, std::back_inserter(patch));
+    return patch;
   }
 
   void report_missing() {
     for (const auto& m : missing_) {
-      const auto& key = m.claim.annotation->key;
-      note(*m.claim.rule, code::missing_annotation,
-           m.claim.rule->required ? Severity::error : Severity::warning, missing_text(m),
-           annotation_path(key), m.claim.rule->reason);
+      if (m.replaced)
+        note_missing(m, code::different_value, Severity::warning);
+      else
+        note_missing(m, code::missing_annotation,
+                     m.claim.rule->required ? Severity::error : Severity::warning);
     }
   }
 
   // The value of the annotation after the patch is applied.
   [[nodiscard]] std::string_view effective(std::string_view key) const {
-    if (const auto present = service().annotations().find(key)) return *present;
     for (const auto& m : missing_)
-      if (m.claim.annotation->key == key) return m.value;
-    return {};
+      if (m.claim.annotation->key == key && (!m.replaced || m.claim.is_enforced())) return m.value;
+    return service().annotations().find(key).value_or("");
   }
 
   [[nodiscard]] const ServiceRule& rule_that_gives(std::string_view key) const {
-    for (const auto& claim : claims_)
+    for (const auto& claim : wanted_.claims())
       if (claim.annotation->key == key) return *claim.rule;
-    return *hits_.front();
+    return *wanted_.hits().front();
   }
 
   // What nobody can read is not also called another value.
@@ -483,20 +521,20 @@ class ServiceJudge {
   }
 
   void check_memberlist() {
-    const auto port = effective(port_key);
+    const auto port = effective(scraped_port_key);
     const auto scrape = effective(scrape_key);
     if (scrape == "false") return;
     const bool all_ports = port.empty() && scrape == "true" && has_memberlist_port();
     if (port != memberlist_port && !all_ports) return;
-    note(rule_that_gives(port_key), code::scrapes_memberlist, Severity::warning,
+    note(rule_that_gives(scraped_port_key), code::scrapes_memberlist, Severity::warning,
          "port 7946 speaks memberlist, not HTTP: each scrape logs an error in Tempo and the "
          "target is down",
-         annotation_path(port.empty() ? scrape_key : port_key),
+         annotation_path(port.empty() ? scrape_key : scraped_port_key),
          "set prometheus.io/scrape: \"false\"; the pods serve their metrics on the HTTP port");
   }
 
   bool has_memberlist_port() {
-    return std::any_of(ports().begin(), ports().end(), [](const kube::ServicePort& p) {
+    return std::ranges::any_of(wanted_.ports(), [](const kube::ServicePort& p) {
       return p.target_port.value_or(p.port) == memberlist_port_number;
     });
   }
@@ -521,9 +559,7 @@ class ServiceJudge {
   Decision& decision_;
   Suppressor suppressor_;
   std::vector<AnnotationFault> faults_;
-  std::optional<std::vector<kube::ServicePort>> ports_;
-  std::vector<const ServiceRule*> hits_;
-  std::vector<Claim> claims_;
+  WantedAnnotations wanted_;
   std::vector<Missing> missing_;
   std::vector<const ServiceRule*> without_port_;  // rules whose port cannot be filled in
 };
@@ -532,12 +568,6 @@ class ServiceJudge {
 
 std::string annotation_path(std::string_view key) {
   return "metadata.annotations[" + std::string(key) + "]";
-}
-
-bool takes_ports(const ServiceRule& rule, const std::vector<kube::ServicePort>& ports) {
-  const auto is_there = [&](const std::string& name) { return has_port(ports, name); };
-  return (rule.ports.empty() || std::any_of(rule.ports.begin(), rule.ports.end(), is_there)) &&
-         std::none_of(rule.without_ports.begin(), rule.without_ports.end(), is_there);
 }
 
 void judge_service(const Review& review, Decision& decision) {

@@ -99,11 +99,15 @@ bool is_tempo_port(std::int64_t port) {
   return port == 3200 || port == 3100;
 }
 
-Result<std::string> number_of(const kube::ServicePort& port) {
-  if (port.target_port.value_or(0) != 0) return std::to_string(*port.target_port);
-  if (port.target_name.empty() || is_tempo_port(port.port)) return std::to_string(port.port);
-  return failure("port \"" + std::string(port.name) + "\" has the targetPort \"" +
-                 std::string(port.target_name) + "\", and only the pods know its number");
+Result<const kube::ServicePort*> find_port(std::string_view name,
+                                           const std::vector<kube::ServicePort>& ports) {
+  for (const auto& port : ports)
+    if (port.name == name && port.can_serve_http()) return &port;
+  return failure("the Service has no TCP port named \"" + std::string(name) + "\"");
+}
+
+std::string target_or_port(const kube::ServicePort* port) {
+  return std::to_string(port->target_port.value_or(0) != 0 ? *port->target_port : port->port);
 }
 
 Result<std::string> non_empty(std::string_view value, std::string_view what) {
@@ -116,7 +120,8 @@ Result<std::string> render_piece(const ValueTemplate::Piece& piece, const Templa
     case Kind::text:
       return piece.argument;
     case Kind::port:
-      return port_number(piece.argument, source.ports);
+      if (source.needs_port_of_pods) return port_number(piece.argument, source.ports);
+      return find_port(piece.argument, source.ports).map(target_or_port);
     case Kind::label:
       return non_empty(source.object.labels().find(piece.argument).value_or(""),
                        "label \"" + piece.argument + "\"");
@@ -138,9 +143,12 @@ std::optional<std::string_view> ValueTemplate::literal() const {
 
 Result<std::string> port_number(std::string_view name,
                                 const std::vector<kube::ServicePort>& ports) {
-  for (const auto& port : ports)
-    if (port.name == name && port.can_serve_http()) return number_of(port);
-  return failure("the Service has no TCP port named \"" + std::string(name) + "\"");
+  const auto found = find_port(name, ports);
+  if (!found) return tl::unexpected(found.error());
+  const kube::ServicePort& port = **found;
+  if (port.target_name.empty() || is_tempo_port(port.port)) return target_or_port(&port);
+  return failure("port \"" + std::string(port.name) + "\" has the targetPort \"" +
+                 std::string(port.target_name) + "\", and only the pods know its number");
 }
 
 Result<ValueTemplate> parse_template(std::string_view text) {

@@ -35,6 +35,7 @@ struct TemplateSource {
   std::string_view name;
   const kube::Object& object;
   const std::vector<kube::ServicePort>& ports;
+  bool needs_port_of_pods = false;  // whoever reads the value connects to the pods directly
 };
 
 // The number that pods listen on behind the Service's TCP port of this name: targetPort if it is a
@@ -42,8 +43,8 @@ struct TemplateSource {
 [[nodiscard]] Result<std::string> port_number(std::string_view name,
                                               const std::vector<kube::ServicePort>& ports);
 
-// A port renders as the number that pods listen on: targetPort if it is a number, else port. Error:
-// what the object lacks.
+// A port renders as targetPort if that is a number, else as port; with `needs_port_of_pods`, as
+// port_number(). Error: what the object lacks.
 [[nodiscard]] Result<std::string> render(const ValueTemplate& value, const TemplateSource& source);
 
 }  // namespace tempo_admission::policy

@@ -43,9 +43,7 @@ INSTANTIATE_TEST_SUITE_P(
         Case{R"({{ "{{" }}x)", "{{x"}, Case{R"({{ "a\"b\\" }})", R"(a"b\)"},
         Case{R"({{ port "grpc" }})", R"(cannot: the Service has no TCP port named "grpc")"},
         Case{R"({{ port "plain" }})", "9000"}, Case{R"({{ port "zero" }})", "9001"},
-        Case{
-            R"({{ port "mapped" }})",
-            R"(cannot: port "mapped" has the targetPort "http-metrics", and only the pods know its number)"},
+        Case{R"({{ port "mapped" }})", "80"},
         Case{R"({{ port "udp" }})", R"(cannot: the Service has no TCP port named "udp")"},
         Case{R"({{ port "none" }})", R"(cannot: the Service has no TCP port named "none")"},
         Case{R"({{ label "x" }})", R"(cannot: the object has no label "x")"}));

@@ -1,0 +1,79 @@
+#include "policy/judge/wanted_annotations.hpp"
+
+#include <algorithm>
+#include <variant>
+
+namespace tempo_admission::policy {
+namespace {
+
+bool has_port(const std::vector<kube::ServicePort>& ports, const std::string& name) {
+  return std::any_of(ports.begin(), ports.end(),
+                     [&](const auto& p) { return p.name == name && p.can_serve_http(); });
+}
+
+bool looks_at_ports(const ServiceRule& rule) {
+  return !rule.ports.empty() || !rule.without_ports.empty();
+}
+
+}  // namespace
+
+bool Claim::is_templated() const {
+  const auto* value = std::get_if<ValueTemplate>(&annotation->value);
+  return value != nullptr && !value->literal();
+}
+
+WantedAnnotations::WantedAnnotations(const Model& model, const kube::AdmissionRequest& request,
+                                     const kube::Object& service)
+    : request_(request), service_(service) {
+  std::size_t most = 0;
+  for (const auto& rule : model.services) {
+    if (rule.mode == Mode::off || !covers(rule.filter, request.operation)) continue;
+    if (!selects(rule.filter, service, request)) continue;
+    if (looks_at_ports(rule) && !takes_ports(rule, ports())) continue;
+    hits_.push_back(&rule);
+    most += rule.annotations.size() + model.common_annotations.size();
+  }
+  claims_.reserve(most);
+  for (std::size_t hit = 0; hit < hits_.size(); ++hit) {
+    if (has_any(hits_[hit]->skip_when_annotation, service.annotations())) continue;
+    for (const auto& annotation : hits_[hit]->annotations) claim(annotation, hit);
+  }
+  for (std::size_t hit = 0; hit < hits_.size(); ++hit)
+    for (const auto& annotation : model.common_annotations) claim(annotation, hit);
+}
+
+// A rule in audit or warn must not change what enforced rules do: an annotation that it claims
+// stays available to them.
+void WantedAnnotations::claim(const AnnotationRule& annotation, std::size_t hit) {
+  const Claim wanted{&annotation, hits_[hit], hit};
+  for (const auto& earlier : claims_) {
+    const bool stands_in_the_way = earlier.is_enforced() || !wanted.is_enforced();
+    if (earlier.annotation->key == annotation.key && stands_in_the_way) return;
+  }
+  claims_.push_back(wanted);
+}
+
+Result<std::string> WantedAnnotations::value_of(const Claim& claim) {
+  const auto& [key, source] = *claim.annotation;
+  if (const auto* injected = std::get_if<InjectedValue>(&source)) return injected->value;
+  const auto& value = std::get<ValueTemplate>(source);
+  if (const auto literal = value.literal()) return std::string(*literal);
+  return render(value, {.namespace_name = request_.namespace_name,
+                        .name = request_.name,
+                        .object = service_,
+                        .ports = ports(),
+                        .needs_port_of_pods = key == scraped_port_key});
+}
+
+const std::vector<kube::ServicePort>& WantedAnnotations::ports() {
+  if (!ports_) ports_ = service_.service_ports();
+  return *ports_;
+}
+
+bool takes_ports(const ServiceRule& rule, const std::vector<kube::ServicePort>& ports) {
+  const auto is_there = [&](const std::string& name) { return has_port(ports, name); };
+  return (rule.ports.empty() || std::any_of(rule.ports.begin(), rule.ports.end(), is_there)) &&
+         std::none_of(rule.without_ports.begin(), rule.without_ports.end(), is_there);
+}
+
+}  // namespace tempo_admission::policy
