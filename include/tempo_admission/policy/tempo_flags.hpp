@@ -21,6 +21,8 @@ struct TempoFlags {
   // The version that runs before an upgrade to the one that objects are judged for.
   std::optional<tempo::Version> upgraded_from = {};
   std::size_t max_findings = 0;  // in one file, for those who correct all; 0: as usual
+  // Values without the flag: that decides where the policy says `auto`, and nowhere else.
+  bool shows_no_expand_env = false;
 
   friend bool operator==(const TempoFlags&, const TempoFlags&) = default;
 };

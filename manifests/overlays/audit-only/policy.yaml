@@ -11,7 +11,7 @@ mode: audit
 tempo:
   version: auto
   replicationFactor: 1
-  expandEnv: false
+  expandEnv: auto            # true or false if you know whether Tempo runs with -config.expand-env
   # legacyOverrides: false   # if absent, a tempo.yaml beside the tenants decides
 exempt:
   namespaces: [kube-system]

@@ -238,7 +238,7 @@ class ConfigJudge {
     tempo::Tenant one;
     one.name = text_->key;
     for (const auto* field : fields_at(contents(), limit.path)) {
-      const bool is_from_env = field->value.has_placeholder && config_map_.model.tempo.expand_env;
+      const bool is_from_env = field->value.has_placeholder && after_.expands_variables();
       auto& found = (is_from_env ? one.placeholders : one.fields).emplace_back(*field);
       found.value.has_placeholder = is_from_env;
     }

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "policy/judge/config_map_text.hpp"
+#include "policy/judge/either_reading.hpp"
 #include "policy/judge/new_owner.hpp"
 #include "policy/judge/text_kinds.hpp"
 #include "policy/tenants/change_control.hpp"
@@ -159,12 +160,12 @@ void add_verdicts(const VerdictsByKind& verdicts, Decision& decision) {
   decision.tempo_runs = all.runs.value();
 }
 
-}  // namespace
-
-void judge_config_map(const Review& review, Decision& decision) {
+// Returns whether variables were expanded in any text.
+bool judge_reading(const Review& review, TextEffort& effort, Variables variables,
+                   Decision& decision) {
   const auto& [model, phase, request, now] = review;
   VerdictsByKind verdicts;
-  ReviewReadings readings(model, request);
+  ReviewReadings readings(model, request, effort, variables);
   std::map<std::size_t, Decision> by_rule;
   const bool is_gone = request.operation == kube::Operation::remove;
   for (const std::size_t i : in_order_of_weight(model.texts)) {
@@ -194,6 +195,31 @@ void judge_config_map(const Review& review, Decision& decision) {
   }
   append(by_rule, decision);
   add_verdicts(verdicts, decision);
+  return readings.after.has_expanded() || readings.before.has_expanded();
+}
+
+bool finds_an_error(const Decision& decision) {
+  return std::ranges::any_of(decision.findings, [](const Finding& finding) {
+    return finding.what.severity == Severity::error;
+  });
+}
+
+}  // namespace
+
+// Both readings share one budget. The one with expansion comes first, because a file that has
+// references is most likely meant for it.
+void judge_config_map(const Review& review, Decision& decision) {
+  const auto expands = review.model.tempo.expand_env;
+  TextEffort effort(review.model);
+  const auto first = expands.value_or(true) ? Variables::expanded : Variables::literal;
+  const bool has_expanded = judge_reading(review, effort, first, decision);
+  if (expands.has_value() || !has_expanded) return;
+  Decision literal;
+  judge_reading(review, effort, Variables::literal, literal);
+  // A reading that was cut short may have missed its reason to refuse.
+  if ((effort.for_new.is_spent() || effort.for_stored.is_spent()) && finds_an_error(decision))
+    return;
+  decision = for_either_reading(std::move(decision), std::move(literal));
 }
 
 }  // namespace tempo_admission::policy

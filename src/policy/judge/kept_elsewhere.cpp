@@ -31,7 +31,8 @@ class OtherKeys {
 
  private:
   [[nodiscard]] bool is_from_env(std::string_view name) const {
-    return config_map_.model.tempo.expand_env && name.find("${") != std::string_view::npos;
+    return config_map_.readings.before.expands_variables() &&
+           name.find("${") != std::string_view::npos;
   }
 
   [[nodiscard]] bool are_names_known() const {

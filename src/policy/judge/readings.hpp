@@ -39,16 +39,23 @@ struct ReadConfig {
 // environment hides are gone.
 [[nodiscard]] bool is_readable(const tempo::OverridesJudgement& judgement);
 
+// Whether Tempo replaces ${NAME} before it decodes a file: its flag -config.expand-env.
+enum class Variables : bool { literal, expanded };
+
 // References it returns are valid as long as it lives. Bytes and nodes of the policy's textLimits
 // hold for all texts together. Borrows everything it is given.
 class Readings {
  public:
-  Readings(const Model& model, const kube::Object& object, Effort& effort)
-      : model_(model), object_(object), allowance_(model, effort) {}
+  Readings(const Model& model, const kube::Object& object, Effort& effort,
+           Variables variables = Variables::literal)
+      : model_(model), object_(object), allowance_(model, effort), variables_(variables) {}
   Readings(const Readings&) = delete;
   Readings& operator=(const Readings&) = delete;
 
   [[nodiscard]] Effort& effort() const { return allowance_.effort(); }
+  [[nodiscard]] bool expands_variables() const { return variables_ == Variables::expanded; }
+  // True once a text was read that may be another one if variables are not expanded.
+  [[nodiscard]] bool has_expanded() const { return has_expanded_; }
   // The values of `key` and of `key`.gz; see find_texts().
   [[nodiscard]] const std::vector<ConfigMapText>& texts(const std::string& key);
   // The values under other keys than these; see find_other_texts().
@@ -96,6 +103,7 @@ class Readings {
 
   // Charges the bytes of texts that are read for the first time.
   void take(const std::vector<ConfigMapText>& texts);
+  [[nodiscard]] bool expands(const ConfigMapText& text) const;
   [[nodiscard]] const std::vector<std::string>& forwarders_of(const TextRule& rule) const;
   [[nodiscard]] tempo::OverridesJudgement judge(const ConfigMapText& text, const TextRule& rule,
                                                 const ChosenVersion& version, bool is_first);
@@ -109,6 +117,8 @@ class Readings {
   const Model& model_;
   const kube::Object& object_;
   TextAllowance allowance_;
+  Variables variables_;
+  bool has_expanded_ = false;
   std::map<std::string, std::vector<ConfigMapText>> texts_;
   std::map<std::vector<std::string>, std::vector<ConfigMapText>> other_texts_;
   std::map<const ConfigMapText*, yaml::Limits> limits_;  // what was left for each text
@@ -119,16 +129,15 @@ class Readings {
   std::map<std::string, Diagnostics, std::less<>> secrets_;
 };
 
-// What one review reads, new and stored.
+// What one review reads in one way, new and stored. `effort` must outlive it.
 struct ReviewReadings {
-  ReviewReadings(const Model& model, const kube::AdmissionRequest& request)
-      : effort(model),
-        after(model, request.object, effort.for_new),
-        before(model, request.old_object, effort.for_stored),
+  ReviewReadings(const Model& model, const kube::AdmissionRequest& request, TextEffort& effort,
+                 Variables variables)
+      : after(model, request.object, effort.for_new, variables),
+        before(model, request.old_object, effort.for_stored, variables),
         announced_after(request.object, effort.for_new),
         announced_before(request.old_object, effort.for_stored) {}
 
-  TextEffort effort;
   Readings after;
   Readings before;
   AnnouncedRemovals announced_after;

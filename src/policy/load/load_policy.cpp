@@ -73,6 +73,12 @@ void read_versions(const Location& location, TempoSettings& tempo, LoadReport& r
     report.error(location, code::bad_value, "must name at least one version");
 }
 
+// nullopt for `auto`.
+std::optional<bool> read_expand_env(const Location& location, LoadReport& report) {
+  if (location.node.text() == "auto") return std::nullopt;
+  return read_bool(location, report, "true, false or auto").value_or(false);
+}
+
 TempoSettings read_tempo(const Location& location, LoadReport& report) {
   const Section section(location,
                         {"version", "versions", "defaultVersion", "replicationFactor", "expandEnv",
@@ -86,8 +92,7 @@ TempoSettings read_tempo(const Location& location, LoadReport& report) {
   if (const auto p = section.find("replicationFactor"))
     tempo.replication_factor =
         static_cast<int>(read_integer(*p, 1, max_replicas, report).value_or(1));
-  if (const auto p = section.find("expandEnv"))
-    tempo.expand_env = read_bool(*p, report).value_or(false);
+  if (const auto p = section.find("expandEnv")) tempo.expand_env = read_expand_env(*p, report);
   if (const auto p = section.find("legacyOverrides"))
     tempo.legacy_overrides = read_bool(*p, report);
   if (const auto p = section.find("forwarders")) tempo.forwarders = read_strings(*p, report);

@@ -244,12 +244,12 @@ std::optional<std::string> read_string(const Location& location, LoadReport& rep
   return std::nullopt;
 }
 
-std::optional<bool> read_bool(const Location& location, LoadReport& report) {
-  const auto value = scalar_of(location, "true or false", report);
+std::optional<bool> read_bool(const Location& location, LoadReport& report, const char* expected) {
+  const auto value = scalar_of(location, expected, report);
   if (!value) return std::nullopt;
   if (const auto* flag = std::get_if<bool>(&*value)) return *flag;
   report.error(location, code::wrong_type,
-               "must be true or false, not " + quoted(location.node.text()));
+               "must be " + std::string(expected) + ", not " + quoted(location.node.text()));
   return std::nullopt;
 }
 

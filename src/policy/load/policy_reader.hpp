@@ -65,7 +65,8 @@ class Section {
 
 // Each reports an error and returns nullopt, or an empty list, if the node has the wrong type.
 [[nodiscard]] std::optional<std::string> read_string(const Location& location, LoadReport& report);
-[[nodiscard]] std::optional<bool> read_bool(const Location& location, LoadReport& report);
+[[nodiscard]] std::optional<bool> read_bool(const Location& location, LoadReport& report,
+                                            const char* expected = "true or false");
 [[nodiscard]] std::optional<std::int64_t> read_integer(const Location& location, std::int64_t least,
                                                        std::int64_t most, LoadReport& report);
 [[nodiscard]] std::vector<Location> read_list(const Location& location, LoadReport& report);

@@ -43,8 +43,8 @@ struct TempoSettings {
   std::optional<tempo::Version> upgraded_from;  // only `check --upgrade` knows it
   std::size_t max_findings = 0;                 // 0: as usual; only `check --fix` sets it
   int replication_factor = 1;
-  bool expand_env = false;
-  std::optional<bool> legacy_overrides;  // nullopt: a tempo.yaml beside the tenants decides
+  std::optional<bool> expand_env = false;  // nullopt: `auto`, files are read both ways
+  std::optional<bool> legacy_overrides;    // nullopt: a tempo.yaml beside the tenants decides
   std::vector<std::string> forwarders;
   std::vector<std::string> targets;     // of the processes that read tempo.yaml; empty: not known
   std::vector<std::string> extensions;  // keys of those that this build registers

@@ -32,7 +32,8 @@ std::optional<Mode> parse_mode(std::string_view text) {
 
 Policy with_flags(const Policy& policy, const TempoFlags& flags) {
   Model model = policy.model();
-  if (flags.expand_env) model.tempo.expand_env = *flags.expand_env;
+  if (flags.expand_env) model.tempo.expand_env = flags.expand_env;
+  if (!model.tempo.expand_env && flags.shows_no_expand_env) model.tempo.expand_env = false;
   model.tempo.targets = flags.targets;
   model.tempo.upgraded_from = flags.upgraded_from;
   model.tempo.max_findings = flags.max_findings;

@@ -13,7 +13,7 @@ class NoLongerSelected : public testing::Test {
   ConfigMapUnderRule after(const Json& review) {
     json_ = review.dump();
     request_ = *kube::decode_review(*reader_.read({json_, 0}));
-    readings_.emplace(policy_.model(), request_);
+    readings_.emplace(policy_.model(), request_, effort_, Variables::literal);
     return {.model = policy_.model(),
             .rule = rule_,
             .request = request_,
@@ -24,6 +24,7 @@ class NoLongerSelected : public testing::Test {
   }
 
   Policy policy_ = default_policy();
+  TextEffort effort_{policy_.model()};
   TextRule rule_;
   std::string json_;
   kube::JsonReader reader_;

@@ -1,0 +1,92 @@
+#include "policy/judge/either_reading.hpp"
+
+#include <algorithm>
+#include <set>
+#include <string_view>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "tempo_admission/tempo/bare_findings.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// Borrows from the finding. The message is left out, because it may quote a value.
+auto identity_across_readings(const Finding& finding) {
+  const Diagnostic& what = finding.what;
+  return std::tie(what.position, what.path, what.code, what.severity, finding.key, finding.rule);
+}
+
+// The findings of one reading that the other lacks.
+std::vector<Finding*> only_in(Decision& reading, const Decision& other) {
+  std::set<decltype(identity_across_readings({}))> known;
+  for (const auto& finding : other.findings) known.insert(identity_across_readings(finding));
+  std::vector<Finding*> own;
+  for (auto& finding : reading.findings)
+    if (!known.contains(identity_across_readings(finding))) own.push_back(&finding);
+  return own;
+}
+
+// Mode::off if there is no error.
+Mode strictest_error(const std::vector<Finding*>& findings) {
+  Mode mode = Mode::off;
+  for (const auto* finding : findings)
+    if (finding->what.severity == Severity::error) mode = std::max(mode, finding->mode);
+  return mode;
+}
+
+// An error stays one if the other reading has its own, in a mode that is at least as strict: a rule
+// that only warns must not help another to refuse.
+void make_conditional(const std::vector<Finding*>& findings, std::string_view condition,
+                      Mode of_other_reading) {
+  for (auto* finding : findings) {
+    Diagnostic& what = finding->what;
+    if (!tempo::is_bare(what)) what.message.insert(0, condition);
+    if (!what.edits.empty())
+      what.no_edits_because = "it depends on -config.expand-env; pass --expand-env=true or false";
+    what.edits.clear();
+    if (what.severity == Severity::error && finding->mode <= of_other_reading) continue;
+    what.severity = Severity::warning;
+    what.tempo_rejects = false;
+    what.tempo_fatal = Fatal::never;
+  }
+}
+
+void forget_unless_equal(std::optional<bool>& answer, std::optional<bool> other) {
+  if (answer != other) answer.reset();
+}
+
+void join_verdicts(Decision& joint, const Decision& other) {
+  forget_unless_equal(joint.tempo_accepts, other.tempo_accepts);
+  forget_unless_equal(joint.tempo_runs, other.tempo_runs);
+  for (auto& file : joint.files) {
+    const auto same = std::ranges::find(other.files, file.kind, &FileVerdict::kind);
+    if (same == other.files.end()) continue;
+    forget_unless_equal(file.accepts, same->accepts);
+    forget_unless_equal(file.runs, same->runs);
+  }
+}
+
+}  // namespace
+
+Decision for_either_reading(Decision expanded, Decision literal) {
+  const auto with_flag = only_in(expanded, literal);
+  const auto without_flag = only_in(literal, expanded);
+  const Mode refused_with = strictest_error(with_flag);
+  const Mode refused_without = strictest_error(without_flag);
+  make_conditional(with_flag, "with -config.expand-env: ", refused_without);
+  make_conditional(without_flag, "without -config.expand-env: ", refused_with);
+  for (auto* finding : without_flag) expanded.findings.push_back(std::move(*finding));
+
+  // What an update changes is recorded as the Tempo sees it that can run the file.
+  if (refused_with > refused_without) expanded.changes = std::move(literal.changes);
+  if (literal.suppressed_count > expanded.suppressed_count) {
+    expanded.suppressed = std::move(literal.suppressed);
+    expanded.suppressed_count = literal.suppressed_count;
+  }
+  join_verdicts(expanded, literal);
+  return expanded;
+}
+
+}  // namespace tempo_admission::policy

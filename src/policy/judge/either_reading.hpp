@@ -1,0 +1,14 @@
+// One decision for a Tempo that may run with or without -config.expand-env (`expandEnv: auto`).
+// Knows nothing of how each reading was judged.
+#pragma once
+
+#include "tempo_admission/policy/decision.hpp"
+
+namespace tempo_admission::policy {
+
+// Joins what the same rules found in the same object with and without the flag. The result has an
+// error if and only if both have one, for the same reason or for different ones; any other error
+// becomes a warning. A finding of only one reading names that reading and has no edits.
+[[nodiscard]] Decision for_either_reading(Decision expanded, Decision literal);
+
+}  // namespace tempo_admission::policy
