@@ -81,14 +81,14 @@ def test_it_refuses_what_true_and_false_both_refuse_and_warns_if_one_does(policy
     assert len(seen) == 4
 
 
-def test_a_budget_that_ends_in_the_second_reading_lets_no_change_pass(policy):
+def test_a_budget_that_ends_in_the_second_reading_changes_no_verdict(policy):
     others = "".join(f"  t{n}: {{ingestion: {{rate_limit_bytes: 1, burst_size_bytes: 1}}}}\n" for n in range(200))
     old, new = overrides(GOOD_TENANT + others + "# $\n"), overrides(GOOD_TENANT.replace("15", "16") + "# $\n")
     refusals = 0
     for steps in range(10_000, 200_000, 10_000):
-        expanded, auto = (answer(new, "--policy", policy(rules(value, "changes: {immutable: [ingestion]}", steps)), old=old)
-                          for value in ("true", "auto"))
-        assert auto["allowed"] == expanded["allowed"], steps
+        literal, auto = (answer(new, "--policy", policy(rules(value, "changes: {immutable: [ingestion]}", steps)), old=old)
+                         for value in ("false", "auto"))
+        assert auto["allowed"] == literal["allowed"], steps
         refusals += not auto["allowed"]
     assert 0 < refusals < 19
 
@@ -98,3 +98,9 @@ def test_a_budget_that_ends_in_the_second_reading_lets_no_change_pass(policy):
 def test_check_reads_both_ways_unless_it_knows_the_flag(flags, code, severities):
     exit_code, report = check_json("--overrides", "-", *flags, stdin=RATE)
     assert (exit_code, [finding["severity"] for finding in report["results"][0]["findings"]]) == (code, severities)
+
+
+@pytest.mark.parametrize("arguments, code", [("[]", 1), ("[-config.expand-env=true]", 0)])
+def test_values_show_whether_tempo_has_the_flag(arguments, code):
+    values = f"global: {{extraArgs: {arguments}}}\n" + RATE.replace("overrides:", "per_tenant_overrides:")
+    assert check_json("--values", "-", stdin=values)[0] == code

@@ -160,7 +160,7 @@ void add_verdicts(const VerdictsByKind& verdicts, Decision& decision) {
   decision.tempo_runs = all.runs.value();
 }
 
-// Returns whether variables were expanded in any text.
+// Returns whether the other way to read variables may come to another decision.
 bool judge_reading(const Review& review, TextEffort& effort, Variables variables,
                    Decision& decision) {
   const auto& [model, phase, request, now] = review;
@@ -195,7 +195,7 @@ bool judge_reading(const Review& review, TextEffort& effort, Variables variables
   }
   append(by_rule, decision);
   add_verdicts(verdicts, decision);
-  return readings.after.has_expanded() || readings.before.has_expanded();
+  return readings.after.depends_on_variables() || readings.before.depends_on_variables();
 }
 
 bool finds_an_error(const Decision& decision) {
@@ -206,20 +206,20 @@ bool finds_an_error(const Decision& decision) {
 
 }  // namespace
 
-// Both readings share one budget. The one with expansion comes first, because a file that has
-// references is most likely meant for it.
+// With `auto`, both readings share one budget. The literal one is cheaper and comes first, so that
+// whatever `false` allows is allowed.
 void judge_config_map(const Review& review, Decision& decision) {
   const auto expands = review.model.tempo.expand_env;
   TextEffort effort(review.model);
-  const auto first = expands.value_or(true) ? Variables::expanded : Variables::literal;
-  const bool has_expanded = judge_reading(review, effort, first, decision);
-  if (expands.has_value() || !has_expanded) return;
-  Decision literal;
-  judge_reading(review, effort, Variables::literal, literal);
+  const auto first = expands.value_or(false) ? Variables::expanded : Variables::literal;
+  const bool depends_on_variables = judge_reading(review, effort, first, decision);
+  if (expands.has_value() || !depends_on_variables) return;
+  Decision expanded;
+  judge_reading(review, effort, Variables::expanded, expanded);
   // A reading that was cut short may have missed its reason to refuse.
-  if ((effort.for_new.is_spent() || effort.for_stored.is_spent()) && finds_an_error(decision))
-    return;
-  decision = for_either_reading(std::move(decision), std::move(literal));
+  const bool is_cut_short = effort.for_new.is_spent() || effort.for_stored.is_spent();
+  if (is_cut_short && finds_an_error(decision)) return;
+  decision = for_either_reading(std::move(decision), std::move(expanded));
 }
 
 }  // namespace tempo_admission::policy

@@ -1,6 +1,8 @@
 #include "policy/judge/either_reading.hpp"
 
 #include <algorithm>
+#include <iterator>
+#include <optional>
 #include <set>
 #include <string_view>
 #include <tuple>
@@ -70,23 +72,29 @@ void join_verdicts(Decision& joint, const Decision& other) {
 
 }  // namespace
 
-Decision for_either_reading(Decision expanded, Decision literal) {
+Decision for_either_reading(Decision literal, Decision expanded) {
   const auto with_flag = only_in(expanded, literal);
   const auto without_flag = only_in(literal, expanded);
   const Mode refused_with = strictest_error(with_flag);
   const Mode refused_without = strictest_error(without_flag);
   make_conditional(with_flag, "with -config.expand-env: ", refused_without);
   make_conditional(without_flag, "without -config.expand-env: ", refused_with);
-  for (auto* finding : without_flag) expanded.findings.push_back(std::move(*finding));
+
+  // A denial lists only the first errors, and the literal reading has one for each reference.
+  std::vector<Finding> findings;
+  findings.reserve(with_flag.size() + literal.findings.size());
+  for (auto* finding : with_flag) findings.push_back(std::move(*finding));
+  std::ranges::move(literal.findings, std::back_inserter(findings));
+  literal.findings = std::move(findings);
 
   // What an update changes is recorded as the Tempo sees it that can run the file.
-  if (refused_with > refused_without) expanded.changes = std::move(literal.changes);
-  if (literal.suppressed_count > expanded.suppressed_count) {
-    expanded.suppressed = std::move(literal.suppressed);
-    expanded.suppressed_count = literal.suppressed_count;
+  if (refused_without > refused_with) literal.changes = std::move(expanded.changes);
+  if (expanded.suppressed_count > literal.suppressed_count) {
+    literal.suppressed = std::move(expanded.suppressed);
+    literal.suppressed_count = expanded.suppressed_count;
   }
-  join_verdicts(expanded, literal);
-  return expanded;
+  join_verdicts(literal, expanded);
+  return literal;
 }
 
 }  // namespace tempo_admission::policy

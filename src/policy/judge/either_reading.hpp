@@ -9,6 +9,6 @@ namespace tempo_admission::policy {
 // Joins what the same rules found in the same object with and without the flag. The result has an
 // error if and only if both have one, for the same reason or for different ones; any other error
 // becomes a warning. A finding of only one reading names that reading and has no edits.
-[[nodiscard]] Decision for_either_reading(Decision expanded, Decision literal);
+[[nodiscard]] Decision for_either_reading(Decision literal, Decision expanded);
 
 }  // namespace tempo_admission::policy

@@ -65,15 +65,9 @@ void Readings::take(const std::vector<ConfigMapText>& texts) {
   for (const auto& text : texts) {
     limits_.emplace(&text, allowance_.limits());
     allowance_.take(text.text().size(), 0);
-    has_expanded_ = has_expanded_ || expands(text);
+    const auto has = [&](char c) { return text.text().find(c) != std::string_view::npos; };
+    depends_on_variables_ = depends_on_variables_ || has('$') || has('\\');
   }
-}
-
-// Expansion replaces references and escapes; it leaves a text without these two characters as it
-// is.
-bool Readings::expands(const ConfigMapText& text) const {
-  const auto has = [&](char c) { return text.text().find(c) != std::string_view::npos; };
-  return expands_variables() && (has('$') || has('\\'));
 }
 
 const std::vector<std::string>& Readings::forwarders_of(const TextRule& rule) const {
@@ -108,7 +102,7 @@ tempo::OverridesJudgement Readings::judge(const ConfigMapText& text, const TextR
   settings.version = version.version;
   settings.is_newer = version.is_newer;
   settings.replication_factor = model_.tempo.replication_factor;
-  settings.expand_env = expands(text);
+  settings.expand_env = expands_variables();
   settings.legacy_overrides = model_.tempo.legacy_overrides.value_or(version.enables_legacy);
   settings.forwarders = forwarders_of(rule);
   if (model_.tempo.max_findings > 0) settings.max_diagnostics = model_.tempo.max_findings;
@@ -126,7 +120,7 @@ tempo::ConfigSettings Readings::config_settings(const ConfigMapText& text,
   tempo::ConfigSettings settings;
   settings.version = version.version;
   settings.is_newer = version.is_newer;
-  settings.expand_env = expands(text);
+  settings.expand_env = expands_variables();
   settings.legacy_overrides = model_.tempo.legacy_overrides.value_or(false);
   settings.targets = model_.tempo.targets;
   settings.upgraded_from = model_.tempo.upgraded_from;

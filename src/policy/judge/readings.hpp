@@ -54,8 +54,8 @@ class Readings {
 
   [[nodiscard]] Effort& effort() const { return allowance_.effort(); }
   [[nodiscard]] bool expands_variables() const { return variables_ == Variables::expanded; }
-  // True once a text was read that may be another one if variables are not expanded.
-  [[nodiscard]] bool has_expanded() const { return has_expanded_; }
+  // True once a text was read that expansion may change: it has a reference or an escape.
+  [[nodiscard]] bool depends_on_variables() const { return depends_on_variables_; }
   // The values of `key` and of `key`.gz; see find_texts().
   [[nodiscard]] const std::vector<ConfigMapText>& texts(const std::string& key);
   // The values under other keys than these; see find_other_texts().
@@ -103,7 +103,6 @@ class Readings {
 
   // Charges the bytes of texts that are read for the first time.
   void take(const std::vector<ConfigMapText>& texts);
-  [[nodiscard]] bool expands(const ConfigMapText& text) const;
   [[nodiscard]] const std::vector<std::string>& forwarders_of(const TextRule& rule) const;
   [[nodiscard]] tempo::OverridesJudgement judge(const ConfigMapText& text, const TextRule& rule,
                                                 const ChosenVersion& version, bool is_first);
@@ -118,7 +117,7 @@ class Readings {
   const kube::Object& object_;
   TextAllowance allowance_;
   Variables variables_;
-  bool has_expanded_ = false;
+  bool depends_on_variables_ = false;
   std::map<std::string, std::vector<ConfigMapText>> texts_;
   std::map<std::vector<std::string>, std::vector<ConfigMapText>> other_texts_;
   std::map<const ConfigMapText*, yaml::Limits> limits_;  // what was left for each text

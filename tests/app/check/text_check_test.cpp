@@ -45,7 +45,7 @@ TEST(CheckTexts, ReadsATextAsAnyTempoInTheOthersDoes) {
     check_texts({}, std::move(texts), own, judged);
     return judged.report.results.at(0).tempo_accepts;
   };
-  EXPECT_EQ(accepted({{"config", config}}), false);
+  EXPECT_EQ(accepted({{"config", config}}), std::nullopt);
   EXPECT_EQ(accepted({{"config", config}, {"pod", pod}}), true);
 }
 
