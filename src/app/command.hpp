@@ -135,7 +135,8 @@ using Command = std::variant<ServeCommand, CheckCommand, ReviewCommand, PolicyVa
 struct CommandLineEnd {
   int exit_code = 0;
   std::string text;  // what was asked for if exit_code is 0, else one line that says what is wrong
-  std::string next_step;  // a further line, for an invalid command line
+  std::string next_step = {};  // a further line, for an invalid command line
+  std::string help = {};       // printed before `text` if no command was named
 };
 
 // A flag takes precedence over its environment variable. Never prints and never exits.

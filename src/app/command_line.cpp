@@ -451,6 +451,13 @@ void add_completion(CLI::App& sub, std::optional<Command>& /*chosen*/) {
 
 void add_man(CLI::App& /*sub*/, std::optional<Command>& /*chosen*/) {}
 
+void add_help(CLI::App& sub, std::optional<Command>& /*chosen*/) {
+  sub.add_option("COMMAND", "The command to describe, such as check or policy validate")
+      ->expected(0, -1)
+      ->allow_extra_args()
+      ->type_name("");
+}
+
 std::optional<std::string> text_about(const CLI::App& app) {
   const CLI::App& sub = *app.get_subcommands().front();
   if (sub.get_name() == "man") return man_page(app);
@@ -481,25 +488,54 @@ constexpr std::array command_rows = {
     CommandRow{"completion", "Print a script that completes commands and flags", add_completion},
     CommandRow{"man", "Print the manual page", add_man},
     CommandRow{"version", "Print the version", add_version},
+    CommandRow{"help", "Print the help of a command", add_help},
 };
 
-std::string unknown_command(const std::string& word) {
-  std::array<std::string_view, command_rows.size()> commands;
-  std::transform(command_rows.begin(), command_rows.end(), commands.begin(),
-                 [](const CommandRow& row) { return row.name; });
+CommandLineEnd usage_error(std::string what) {
+  return {.exit_code = exit_cannot_run,
+          .text = std::move(what),
+          .next_step = "run with --help for more information"};
+}
+
+CommandLineEnd unknown_command(const CLI::App& parent, const std::string& word) {
+  std::vector<std::string_view> commands;
+  for (const CLI::App* sub : parent.get_subcommands(nullptr))
+    commands.emplace_back(sub->get_name());
   const auto near = nearest_name(word, commands);
-  return "unknown command '" + word + "'" +
-         (near ? "; did you mean '" + std::string(*near) + "'?" : std::string());
+  return usage_error("unknown command '" + word + "'" +
+                     (near ? "; did you mean '" + std::string(*near) + "'?" : std::string()));
+}
+
+// `help policy validate` prints what `policy validate --help` does.
+CommandLineEnd help_of(CLI::App& app) {
+  const std::vector<std::string> words =
+      app.get_subcommand("help")->get_option("COMMAND")->results();
+  app.clear();  // otherwise CLI11 describes the command that it has parsed
+  const CLI::App* command = &app;
+  std::string parents;
+  for (const std::string& word : words) {
+    const auto named =
+        command->get_subcommands([&word](const CLI::App* sub) { return sub->get_name() == word; });
+    if (named.empty()) return unknown_command(*command, word);
+    parents += (parents.empty() ? "" : " ") + command->get_name();
+    command = named.front();
+  }
+  return {.exit_code = exit_ok, .text = command->help(parents)};
+}
+
+CommandLineEnd missing_command(const CLI::App& app) {
+  return {.exit_code = exit_cannot_run, .text = "a subcommand is required", .help = app.help()};
 }
 
 CommandLineEnd end_of(const CLI::App& app, const CLI::ParseError& error) {
   std::ostringstream out;
   std::ostringstream err;
-  if (app.exit(error, out, err) == 0) return {exit_ok, out.str(), ""};
-  const auto words = app.remaining();
-  const bool no_command = app.get_subcommands().empty() && !words.empty();
-  return {exit_cannot_run, no_command ? unknown_command(words.front()) : error.what(),
-          "run with --help for more information"};
+  if (app.exit(error, out, err) == 0) return {.exit_code = exit_ok, .text = out.str()};
+  const CLI::App* last = &app;
+  while (!last->get_subcommands().empty()) last = last->get_subcommands().front();
+  if (last->get_subcommands(nullptr).empty()) return usage_error(error.what());
+  const auto words = app.remaining(true);
+  return words.empty() ? missing_command(app) : unknown_command(*last, words.front());
 }
 
 }  // namespace
@@ -509,7 +545,8 @@ Result<Command, CommandLineEnd> parse_command_line(int argc, const char* const* 
   CLI::App app(about, "tempo-admission");
   app.footer(footnote);
   app.formatter(std::make_shared<HelpFormatter>());
-  app.require_subcommand(1);
+  app.require_subcommand(0, 1);
+  const CLI::Option* const version = app.add_flag("--version")->description("Print the version");
   app.failure_message(CLI::FailureMessage::simple);
   for (const auto& row : command_rows)
     row.add_flags(*app.add_subcommand(std::string(row.name), std::string(row.summary)), chosen);
@@ -518,7 +555,11 @@ Result<Command, CommandLineEnd> parse_command_line(int argc, const char* const* 
   } catch (const CLI::ParseError& error) {
     return tl::unexpected(end_of(app, error));
   }
-  if (auto text = text_about(app)) return tl::unexpected(CommandLineEnd{exit_ok, *text, ""});
+  if (version->count() > 0) return VersionCommand{};
+  if (app.get_subcommands().empty()) return tl::unexpected(missing_command(app));
+  if (app.got_subcommand("help")) return tl::unexpected(help_of(app));
+  if (auto text = text_about(app))
+    return tl::unexpected(CommandLineEnd{.exit_code = exit_ok, .text = *std::move(text)});
   return *std::move(chosen);
 }
 

@@ -21,9 +21,13 @@ int dispatch(int argc, const char* const* argv) {
   const auto command = parse_command_line(argc, argv);
   if (command) return std::visit([](const auto& chosen) { return run(chosen); }, *command);
   const CommandLineEnd& end = command.error();
-  if (end.exit_code != exit_ok) return report_failure({end.text, end.next_step});
-  print_document(end.text);
-  return exit_ok;
+  if (end.exit_code == exit_ok) {
+    print_document(end.text);
+    return exit_ok;
+  }
+  if (end.help.empty()) return report_failure({end.text, end.next_step});
+  print_beside(end.help);
+  return report_failure(Error{end.text});
 }
 
 }  // namespace

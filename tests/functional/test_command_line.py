@@ -17,6 +17,19 @@ def test_every_command_has_help(command):
     assert done.stderr == b""
 
 
+@pytest.mark.parametrize("command", [*COMMANDS, ["help"], ["schema", "values"]], ids=" ".join)
+def test_the_help_command_prints_what_the_flag_does(command):
+    done = run("help", *command)
+    assert (done.returncode, done.stdout, done.stderr) == (0, run(*command, "--help").stdout, b"")
+
+
+@pytest.mark.parametrize("command", [[], ["policy"], ["schema"]], ids=" ".join)
+def test_without_a_command_the_help_is_printed_and_the_exit_code_is_2(command):
+    done = run(*command)
+    assert (done.returncode, done.stdout) == (2, b"")
+    assert done.stderr.startswith(run(*command, "--help").stdout)
+
+
 def test_help_names_the_environment_twin_of_every_flag():
     text = run("serve", "--help").stdout.decode()
     for flag in ("--tls-cert", "--policy", "--mode", "--drain-delay", "--max-in-flight-bytes", "--idle-timeout"):
@@ -27,6 +40,10 @@ def test_help_names_the_environment_twin_of_every_flag():
 @pytest.mark.parametrize("arguments, said", [
     ([], "subcommand"),
     (["chekc"], "chekc"),
+    (["help", "chekc"], "unknown command 'chekc'; did you mean 'check'?"),
+    (["help", "policy", "validat"], "did you mean 'validate'?"),
+    (["help", "check", "serve"], "unknown command 'serve'"),
+    (["policy", "validat"], "did you mean 'validate'?"),
     (["check"], "FILE"),
     (["check", "--format", "xml", "-"], "xml"),
     (["check", "--tempo-version", "three", "-"], "three"),
@@ -67,3 +84,12 @@ def test_the_version_is_told():
     done = run("version")
     assert done.returncode == 0
     assert done.stdout.startswith(b"tempo-admission ")
+
+
+def test_the_version_flag_prints_what_the_command_does():
+    done = run("--version")
+    assert (done.returncode, done.stdout) == (0, run("version").stdout)
+
+
+def test_no_variable_stands_for_the_version_flag():
+    assert run("policy", "default", env={"TEMPO_ADMISSION_VERSION": "1"}).stdout == run("policy", "default").stdout

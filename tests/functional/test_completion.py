@@ -11,7 +11,9 @@ import pytest
 from program import PATIENCE_SECONDS, run
 
 CASES = [("tempo-admission pol", "policy"), ("tempo-admission policy web", "webhooks"),
-         ("tempo-admission check --format sar", "sarif"), ("tempo-admission check --expl", "--explain")]
+         ("tempo-admission check --format sar", "sarif"), ("tempo-admission check --expl", "--explain"),
+         ("tempo-admission --vers", "--version"), ("tempo-admission help pol", "policy"),
+         ("tempo-admission help policy web", "webhooks")]
 
 
 def script(shell, tmp_path):
@@ -72,3 +74,5 @@ def test_the_manual_page_is_one():
                           env={**os.environ, "LC_ALL": "C.UTF-8", "MANPAGER": "cat", "MANWIDTH": "80"})
     assert done.stderr == b""
     assert b"policy webhooks" in done.stdout
+    assert b"--version" in done.stdout
+    assert b"Print the help of a command" in done.stdout

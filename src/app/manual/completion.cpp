@@ -49,13 +49,16 @@ std::vector<Flag> flags_of(const CLI::App& app) {
   return flags;
 }
 
+// `help` is followed by the names of the other commands, without their flags.
 std::vector<Place> places_of(const CLI::App& program) {
   std::vector<Place> places;
   std::vector<std::pair<std::string, const CLI::App*>> todo{{"", &program}};
   for (std::size_t i = 0; i < todo.size(); ++i) {
     const auto [command, app] = todo[i];
-    const auto below = app->get_subcommands(nullptr);
-    places.push_back({command, {below.begin(), below.end()}, flags_of(*app)});
+    auto below = (command == "help" ? &program : app)->get_subcommands(nullptr);
+    std::erase(below, app);
+    places.push_back(
+        {command, below, command.starts_with("help") ? std::vector<Flag>() : flags_of(*app)});
     for (const CLI::App* sub : below)
       todo.emplace_back(command + (command.empty() ? "" : " ") + sub->get_name(), sub);
   }
@@ -125,7 +128,7 @@ std::string bash_completion(const CLI::App& program, bool for_zsh) {
     case "$command $previous" in
 )" + values +
          R"(    esac
-    if [[ -z $words && ($current == -* || -z $command || $command == policy || $command == schema || $command == completion) ]]; then
+    if [[ -z $words && ($current == -* || -z $command || $command == policy || $command == schema || $command == completion || $command == help*) ]]; then
         case "$command" in
 )" + words +
          R"(        esac

@@ -54,6 +54,8 @@ std::string man_page(const CLI::App& program) {
                      "tempo\\-admission \\- admission webhook for Grafana Tempo on Kubernetes\n"
                      ".SH SYNOPSIS\n"
                      "\\fBtempo\\-admission\\fR \\fICOMMAND\\fR [\\fIFLAG\\fR]...\n"
+                     ".br\n"
+                     "\\fBtempo\\-admission\\fR \\fB\\-\\-help\\fR | \\fB\\-\\-version\\fR\n"
                      ".SH DESCRIPTION\n" +
                      plain(program.get_description()) + "\n.SH COMMANDS\n";
   std::vector<std::pair<std::string, const CLI::App*>> todo;
