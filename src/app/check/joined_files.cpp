@@ -41,14 +41,16 @@ void JoinedFiles::locate(CheckResult& result) const {
   const File& own = file_at(result.line);
   result.file = own.name;
   result.line -= own.lines_before;
-  for (ReportedFinding& found : result.findings) {
-    if (!found.in_file) continue;
+  const auto locate_one = [&](ReportedFinding& found) {
+    if (!found.in_file) return;
     const File& file = file_at(found.in_file->line);
     if (&file != &own) found.file = file.name;
     found.in_file->line -= file.lines_before;
     for (auto& edit : found.edits_in_file)
       if (edit) shift(*edit, file.lines_before);
-  }
+  };
+  for (ReportedFinding& found : result.findings) locate_one(found);
+  for (SuppressedReport& suppressed : result.suppressed) locate_one(suppressed.reported);
 }
 
 }  // namespace tempo_admission::app

@@ -45,5 +45,15 @@ TEST(JoinedFiles, LocateFindingsInTheirOwnFiles) {
   EXPECT_EQ(result.findings[1].in_file, (Position{3, 1}));
 }
 
+TEST(JoinedFiles, LocateSuppressedFindingsToo) {
+  CheckResult result;
+  result.suppressed.resize(1);
+  ReportedFinding& found = result.suppressed[0].reported;
+  found.in_file = Position{5, 1};
+  two_files().locate(result);
+  EXPECT_EQ(file_of(result, found), "b.yaml");
+  EXPECT_EQ(found.in_file, (Position{3, 1}));
+}
+
 }  // namespace
 }  // namespace tempo_admission::app::joined_files_test
