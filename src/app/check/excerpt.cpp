@@ -52,8 +52,7 @@ std::string without_values(std::string_view line, std::string_view message) {
     if (is_shown && !token.is_continued) continue;
     shown += line.substr(copied, token.begin - copied);
     copied = token.end;
-    const auto width = text.size() - skip_code_points(text, text.size()).size();
-    shown += copied == line.size() ? "<redacted>" : std::string(width, '*');
+    shown += copied == line.size() ? "<redacted>" : std::string(code_points_in(text), '*');
   }
   return shown + std::string(line.substr(copied));
 }

@@ -55,6 +55,11 @@ TEST(RedactedLine, HasKeysAndPlainValuesOnly) {
   EXPECT_EQ(shown(""), "");
 }
 
+TEST(RedactedLine, KeepsItsColumnsAfterAValueThatIsNotAscii) {
+  EXPECT_EQ(redacted_line("a: {b: Zürich東京, c: 1}", finding_at("overrides/unknown-field", "x")),
+            "a: {b: ********, c: 1}");
+}
+
 TEST(RedactedLine, HasNoValueInFrontOfALineEndThatOnlyYamlKnows) {
   const auto finding = finding_at("overrides/unknown-field", "x");
   for (const std::string end : {"\r", "\xC2\x85", "\xE2\x80\xA8", "\xE2\x80\xA9"})
