@@ -20,6 +20,9 @@ inline constexpr std::array<std::string_view, 16> credential_names = {
 
 // True if a field or HTTP header of that name holds a credential: "api_key", "X-Api-Key".
 [[nodiscard]] bool is_credential_name(std::string_view name);
+// The same for a name that is known to be a header's, so that more words count: "Cookie",
+// "X-Password". Among fields, `password_file` and `token_url` hold no credential.
+[[nodiscard]] bool is_credential_header(std::string_view name);
 
 // True if a word looks like a credential: a known prefix (glc_, glsa_, ghp_, AKIA, ey..., "Bearer
 // ") or high entropy; or if the text contains a private key or a password in a URL.

@@ -83,6 +83,23 @@ bool is_plain_credential(GoNode node, bool is_named, Effort& effort) {
   return (is_named && is_written_out) || looks_like_secret(text);
 }
 
+// What the name of a value says about it. headers: the value is a mapping of HTTP headers.
+enum class Named : std::uint8_t { other, headers, credential };
+
+// "remote_write_headers", "http_headers", "proxy_connect_header".
+Named named_field(std::string_view name) {
+  return name.ends_with("headers") || name.ends_with("header") ? Named::headers : Named::other;
+}
+
+// Prometheus writes a header of `http_headers` as {values: [...]}.
+Named named_entry(std::string_view key, Named mapping) {
+  if (mapping == Named::headers)
+    return is_credential_header(key) ? Named::credential : Named::other;
+  if (is_credential_name(key) || (mapping == Named::credential && key == "values"))
+    return Named::credential;
+  return named_field(key);
+}
+
 // Reads a value that is only compared: a digest that is equal for equal values, however they are
 // written, and the credentials in it.
 class OpaqueReader {
@@ -92,13 +109,13 @@ class OpaqueReader {
 
   // Stops where the effort is spent.
   std::uint64_t digest_of(GoNode node) {
-    read(node, max_compared_depth, false);
+    read(node, max_compared_depth, named_field(path_));
     return digest_;
   }
 
  private:
   // The items of a list have its name.
-  void read(GoNode node, int depth, bool is_named) {
+  void read(GoNode node, int depth, Named named) {
     const bool is_scalar = node.kind() == NodeKind::scalar;
     const std::string_view text = is_scalar ? node.as_string() : std::string_view();
     const auto steps = steps_of(for_compared_node + text.size() * for_compared_byte);
@@ -108,11 +125,12 @@ class OpaqueReader {
     const bool is_mapping = node.kind() == NodeKind::mapping;
     for (std::size_t i = 0; i < node.size(); ++i) {
       const GoNode value = is_mapping ? node.entry(i).value : node.item(i);
-      if (is_mapping) read(node.entry(i).key, depth - 1, false);
-      const bool is_credential =
-          is_mapping ? is_credential_name(node.entry(i).key.as_string()) : is_named;
-      note(value, is_credential);
-      read(value, depth - 1, is_credential && value.kind() == NodeKind::sequence);
+      if (is_mapping) read(node.entry(i).key, depth - 1, Named::other);
+      const Named below = is_mapping ? named_entry(node.entry(i).key.as_string(), named) : named;
+      note(value, below == Named::credential);
+      // A list of headers has items such as {key: X-Token, from_context: token}.
+      const bool is_other_list = below == Named::headers && value.kind() == NodeKind::sequence;
+      read(value, depth - 1, is_other_list ? Named::other : below);
     }
   }
 

@@ -1,6 +1,5 @@
 // Headers of the metrics-generator's remote write: plaintext credentials, and metrics of one tenant
 // sent to another. Never repeats a header's value.
-#include <algorithm>
 #include <array>
 #include <string>
 
@@ -79,14 +78,6 @@ overrides:
 
 namespace {
 
-bool carries_credentials(std::string_view header) {
-  constexpr std::array<std::string_view, 7> words = {"authorization", "token",  "cookie", "secret",
-                                                     "password",      "apikey", "api-key"};
-  return std::any_of(words.begin(), words.end(), [&](std::string_view word) {
-    return header.find(word) != std::string_view::npos;
-  });
-}
-
 struct Header {
   const Reading& reading;
   yaml::GoNode key;
@@ -134,7 +125,7 @@ void check_header(const Header& header) {
         "run Tempo with -config.expand-env=true; if Flux replaces it, check what flux "
         "build prints");
   if (name == "x-scope-orgid") return check_org_id(header, label);
-  if (!value.empty() && (carries_credentials(name) || looks_like_secret(value)))
+  if (!value.empty() && (is_credential_header(name) || looks_like_secret(value)))
     header.warn(code::literal_credential,
                 "header " + label +
                     " contains a plaintext credential, readable by anyone who can read ConfigMaps",

@@ -304,6 +304,14 @@ bool is_credential_name(std::string_view name) {
                      [&](std::string_view part) { return lower.find(part) != lower.npos; });
 }
 
+bool is_credential_header(std::string_view name) {
+  constexpr std::array<std::string_view, 4> parts = {"cookie", "password", "secret", "token"};
+  const auto lower = lower_case(name);
+  return is_credential_name(name) ||
+         std::any_of(parts.begin(), parts.end(),
+                     [&](std::string_view part) { return lower.find(part) != lower.npos; });
+}
+
 std::string without_credentials(std::string_view text) {
   if (is_harmless_name(text)) return std::string(text);
   using Search = std::optional<std::size_t> (*)(std::string_view text);
