@@ -31,6 +31,7 @@ add_room(policy
     judge/config.cpp
     judge/config_beside.cpp
     judge/config_map.cpp
+    judge/config_versions.cpp
     judge/declared_tenants.cpp
     judge/either_reading.cpp
     judge/new_owner.cpp

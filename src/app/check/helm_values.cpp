@@ -18,6 +18,7 @@
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"
 #include "tempo_admission/kube/chart_range.hpp"
+#include "tempo_admission/policy/config_versions.hpp"
 #include "tempo_admission/policy/findings.hpp"
 #include "tempo_admission/tempo/field.hpp"
 #include "tempo_admission/tempo/version.hpp"
@@ -26,6 +27,8 @@ namespace tempo_admission::app {
 namespace {
 
 using helm::TenantFile;
+
+constexpr const char* version_label = "app.kubernetes.io/version";
 
 // A name is as good as any other string.
 bool takes_text(std::string_view field) {
@@ -64,14 +67,15 @@ CheckResult check_part_for(CheckCommand command, tempo::ParsedVersion version,
   return result;
 }
 
-// Without a version, only what each one refuses. They may have different reasons: then the oldest
+// Of several versions, only what each one refuses. They may have different reasons: then the oldest
 // one's are given, which knows most of the fields.
-CheckResult check_part_for_any(const CheckCommand& command, const TenantFile& file,
+CheckResult check_part_for_any(const CheckCommand& command,
+                               const policy::PossibleVersions& versions, const TenantFile& file,
                                const LineIndex& lines) {
   std::optional<CheckResult> oldest;
   std::optional<CheckResult> common;
-  for (const auto version : tempo::known_versions) {
-    auto result = check_part_for(command, {.version = version}, file, lines);
+  for (const auto version : versions) {
+    auto result = check_part_for(command, version, file, lines);
     if (result.findings.empty()) return result;
     if (!oldest) oldest = result;
     if (common)
@@ -82,9 +86,7 @@ CheckResult check_part_for_any(const CheckCommand& command, const TenantFile& fi
       });
     common = std::move(result);
   }
-  auto& chosen = common->findings.empty() ? oldest : common;
-  chosen->tempo_version_from = "unknown";
-  return *std::move(chosen);
+  return *std::move(common->findings.empty() ? oldest : common);
 }
 
 // The chart's appVersion, which is in its labels whatever the image; empty if it is not known.
@@ -112,18 +114,31 @@ bool has_own_version(const TenantFile& file) {
          of_image->fit == tempo::ParsedVersion::Fit::newer;
 }
 
-// `installed` counts unless the command names a version; it is empty if it is not known.
-CheckResult check_part(CheckCommand command, std::string_view installed, const TenantFile& file,
-                       const LineIndex& lines) {
+// The policy chooses as it does for the tenants. If `label` is empty, only the image is known.
+std::vector<policy::PossibleVersions> versions_of_part(const policy::Policy& policy,
+                                                       const std::string& label,
+                                                       const TenantFile& file) {
+  nlohmann::json object = nlohmann::json::object();
+  if (!label.empty()) object["metadata"]["labels"][version_label] = label;
+  const std::string json = dump(object);
+  kube::JsonReader reader;
+  return policy::config_versions(policy::with_flags(policy, {.image_tag = file.tempo.image_tag}),
+                                 kube::Object(reader.read({json, 0}).value()));
+}
+
+// The findings are those of the first rule that has some.
+CheckResult check_part(CheckCommand command, const policy::Policy& policy, const std::string& label,
+                       const TenantFile& file, const LineIndex& lines) {
   if (!command.tempo.expand_env) command.tempo.expand_env = file.tempo.expands_env;
-  auto& version = command.policy.tempo_version;
-  if (const auto parsed = tempo::parse_version(installed)) {
-    if (!version) version = *parsed;
-    auto& before = command.tempo.upgraded_from;
-    if (before && !command.names_running_version) before = std::min(*before, parsed->version);
+  const auto installed = tempo::parse_version(label.empty() ? file.tempo.image_tag : label);
+  if (auto& before = command.tempo.upgraded_from;
+      installed && before && !command.names_running_version)
+    before = std::min(*before, installed->version);
+  CheckResult result;
+  for (const auto& versions : versions_of_part(policy, label, file)) {
+    result = check_part_for_any(command, versions, file, lines);
+    if (!result.findings.empty()) break;
   }
-  auto result = version ? check_part_for(command, *version, file, lines)
-                        : check_part_for_any(command, file, lines);
   result.allowed = !has_denial(result);
   return result;
 }
@@ -250,7 +265,7 @@ Result<CheckResult> ValuesCheck::check_as(const policy::ExampleObject& example,
   Subject subject;
   subject.line = file.position.line;
   auto object = config_map_of(example, file.path, file.text);
-  if (!label.empty()) object["metadata"]["labels"]["app.kubernetes.io/version"] = label;
+  if (!label.empty()) object["metadata"]["labels"][version_label] = label;
   subject.asked = creation_of(object, namespace_of(file));
   if (file.origin) subject.origins[example.key] = *file.origin;
   subject.changes = file.changes;
@@ -283,7 +298,7 @@ Result<void> ValuesCheck::judge(const TenantFile& file, const LineIndex& lines) 
 void ValuesCheck::judge_config(const TenantFile& file, const LineIndex& lines) {
   const LineIndex own_lines(file.text);
   auto result = *for_image_and_label(file, [&](const std::string& label) {
-    return check_part(command_, label.empty() ? file.tempo.image_tag : label, file, own_lines);
+    return check_part(command_, checker_.policy_in_use(), label, file, own_lines);
   });
   if (result.findings.empty()) return;
   Excerpts excerpts(lines);
