@@ -37,10 +37,12 @@ def test_it_holds_until_the_end_of_its_last_day(policy, overrides_file):
     assert (code, report["summary"]["errors"], report["summary"]["suppressed"]) == (1, 1, 0)
 
 
-def test_sarif_lists_it_with_its_reason(policy, overrides_file):
+def test_sarif_keeps_it_and_its_reason_out_of_the_results_that_become_alerts(policy, overrides_file):
     file = policy(RULE + SUPPRESSION)
     done = run("check", "--format", "sarif", "--overrides", overrides_file, "--policy", file, "--now", LAST_SECOND)
-    [result] = json.loads(done.stdout)["runs"][0]["results"]
+    [sarif] = json.loads(done.stdout)["runs"]
+    assert sarif["results"] == []
+    [result] = sarif["properties"]["suppressedResults"]
     assert result["ruleId"] == "overrides/foreign-org-id"
     assert result["suppressions"] == [{"kind": "external", "justification": "one Mimir for all"}]
 

@@ -123,7 +123,9 @@ constexpr const char* sarif_head = R"({
       "columnKind": "unicodeCodePoints",
       "results": )";
 
-// The rules follow the results: only then is it known which are needed.
+// The rules follow the results: only then is it known which are needed. GitHub ignores
+// `suppressions` and opens an alert for every result, so suppressed findings are a property of the
+// run instead.
 class SarifWriter : public ReportWriter {
  public:
   std::string add(CheckReport part) override {
@@ -136,7 +138,7 @@ class SarifWriter : public ReportWriter {
         // By a file, not in the source: "external".
         suppressed["suppressions"] =
             OrderedJson::array({{{"kind", "external"}, {"justification", reason}}});
-        text += results_.add(suppressed);
+        suppressed_.push_back(std::move(suppressed));
       }
     }
     return text;
@@ -148,6 +150,7 @@ class SarifWriter : public ReportWriter {
     const OrderedJson driver{
         {"name", "tempo-admission"}, {"version", program_version}, {"rules", std::move(rules)}};
     return results_.end() + ",\n      \"tool\": " + json_part({{"driver", driver}}, 3) +
+           ",\n      \"properties\": " + json_part({{"suppressedResults", suppressed_}}, 3) +
            "\n    }\n  ]\n}\n";
   }
 
@@ -160,6 +163,7 @@ class SarifWriter : public ReportWriter {
   }
 
   JsonList results_{sarif_head, 3};
+  OrderedJson suppressed_ = OrderedJson::array();
   std::vector<std::string> codes_;
 };
 
