@@ -226,6 +226,7 @@ int run(const CheckCommand& command) {
   if (!text) return report_failure(Lines{text.error().message});
   const auto loaded = compile_policy(*text, command.policy);
   if (!loaded) return report_failure(loaded.error());
+  print_warnings(command.adjusted_flags);
   print_warnings(loaded->warnings);
 
   const std::size_t threads = threads_of(command);

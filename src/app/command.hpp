@@ -73,6 +73,7 @@ struct CheckCommand {
   std::vector<std::string> files;  // "-": standard input; also directories and patterns
   std::size_t jobs = 0;            // threads; 0: one for each processor
   std::string explain;             // a finding's code, or "all"; then no file is read
+  std::vector<std::string> adjusted_flags = {};  // a warning for each value outside its range
 };
 
 struct PolicyValidateCommand {
@@ -125,6 +126,7 @@ struct ServeCommand {
   std::chrono::milliseconds poll_interval{10'000};
   server::Limits limits;
   kube::JsonLimits json_limits;
+  std::vector<std::string> adjusted_flags = {};  // a warning for each value outside its range
 };
 
 using Command = std::variant<ServeCommand, CheckCommand, ReviewCommand, PolicyValidateCommand,

@@ -35,10 +35,12 @@ constexpr std::uint64_t kib = 1U << 10;
 constexpr std::uint64_t mib = 1U << 20;
 constexpr std::uint64_t gib = 1U << 30;
 
+// The longest wait that poll() takes is 2^31 milliseconds, a little more than this.
+constexpr std::chrono::hours longest_wait{24 * 24};
 // Below it the server would time out before it could do the work.
-constexpr DurationRange timeout_range{10ms, 24h};
+constexpr DurationRange timeout_range{10ms, longest_wait};
 // Zero: no waiting.
-constexpr DurationRange drain_range{0ms, 24h};
+constexpr DurationRange wait_range{0ms, longest_wait};
 
 // "--max-body-bytes SIZE (default 16MiB)".
 class HelpFormatter : public CLI::Formatter {
@@ -90,35 +92,36 @@ void add_tls_flags(CLI::App& sub, ServeCommand& serve) {
       ->type_name("NAME");
 }
 
-void add_limit_flags(CLI::App& sub, server::Limits& limits) {
-  add_bytes(sub, "--max-body-bytes", limits.body_bytes, {kib, gib},
-            "Maximum size of a request body; above it: 413");
-  add_bytes(sub, "--max-in-flight-bytes", limits.in_flight_bytes, {16 * kib, 64 * gib},
-            "Total bytes of request bodies in flight; above it: 503 (retryable)");
-  add_bytes(sub, "--max-header-bytes", limits.header_bytes, {256, mib},
-            "Maximum size of a request header; above it: 431");
-  add_count(sub, "--max-headers", limits.header_count, {1, 10'000},
-            "Maximum number of header fields; above it: 431");
-  add_bytes(sub, "--max-target-bytes", limits.target_bytes, {16, 64 * kib},
-            "Maximum length of a request target; above it: 414");
-  add_count(sub, "--max-connections", limits.connections, {1, 1'000'000},
-            "Maximum number of open connections");
-  add_count(sub, "--max-connections-per-peer", limits.connections_per_peer, {1, 1'000'000},
-            "Maximum number of open connections from one address");
-  add_bytes(sub, "--linger-bytes", limits.linger_bytes, {0, gib},
-            "Bytes to read of a rejected body, so that the client can read the answer");
+void add_limit_flags(NumberFlags numbers, server::Limits& limits) {
+  numbers.bytes("--max-body-bytes", limits.body_bytes, {kib, 2 * gib},
+                "Maximum size of a request body; above it: 413");
+  numbers.bytes("--max-in-flight-bytes", limits.in_flight_bytes, {16 * kib, 64 * gib},
+                "Total bytes of request bodies in flight; above it: 503 (retryable)");
+  numbers.bytes("--max-header-bytes", limits.header_bytes, {256, mib},
+                "Maximum size of a request header; above it: 431");
+  numbers.count("--max-headers", limits.header_count, {1, 10'000},
+                "Maximum number of header fields; above it: 431");
+  numbers.bytes("--max-target-bytes", limits.target_bytes, {16, 64 * kib},
+                "Maximum length of a request target; above it: 414");
+  numbers.count("--max-connections", limits.connections, {1, 1'000'000},
+                "Maximum number of open connections");
+  numbers.count("--max-connections-per-peer", limits.connections_per_peer, {1, 1'000'000},
+                "Maximum number of open connections from one address");
+  numbers.bytes("--linger-bytes", limits.linger_bytes, {0, 64 * gib},
+                "Bytes to read of a rejected body, so that the client can read the answer");
 }
 
-void add_json_flags(CLI::App& sub, kube::JsonLimits& limits) {
-  add_count(sub, "--max-json-depth", limits.max_depth, {10, 10'000},
-            "Maximum nesting of a review; above it: 400");
-  add_count(sub, "--max-json-values", limits.max_values, {10, 100'000'000},
-            "Maximum number of keys and values of a review; above it: 400");
+void add_json_flags(NumberFlags numbers, kube::JsonLimits& limits) {
+  numbers.count("--max-json-depth", limits.max_depth, {10, 10'000},
+                "Maximum nesting of a review; above it: 400");
+  numbers.count("--max-json-values", limits.max_values, {10, 100'000'000},
+                "Maximum number of keys and values of a review; above it: 400");
 }
 
-void add_timeout_flags(CLI::App& sub, server::Limits& limits) {
-  const auto add = [&sub](const char* flag, std::chrono::milliseconds& value, const char* help) {
-    add_duration(sub, flag, value, timeout_range, help);
+void add_timeout_flags(NumberFlags numbers, server::Limits& limits) {
+  const auto add = [&numbers](const char* flag, std::chrono::milliseconds& value,
+                              const char* help) {
+    numbers.duration(flag, value, timeout_range, help);
   };
   add("--handshake-timeout", limits.handshake_timeout, "Time limit for the TLS handshake");
   add("--header-timeout", limits.header_timeout, "Time limit for reading a request header");
@@ -126,17 +129,20 @@ void add_timeout_flags(CLI::App& sub, server::Limits& limits) {
   add("--write-timeout", limits.write_timeout, "Time limit for writing an answer");
   add("--idle-timeout", limits.idle_timeout,
       "Time limit between two requests; must be longer than the API server's 90s");
-  add("--linger-timeout", limits.linger_timeout, "Time limit for reading a rejected body");
+  numbers.duration("--linger-timeout", limits.linger_timeout, wait_range,
+                   "Time limit for reading a rejected body");
 }
 
 void add_lifecycle_flags(CLI::App& sub, ServeCommand& serve) {
-  add_duration(sub, "--drain-delay", serve.limits.drain_delay, drain_range,
-               "How long to keep serving, not ready, after SIGTERM");
-  add_duration(sub, "--drain-timeout", serve.limits.drain_timeout, drain_range,
-               "How long to wait for running requests after that");
-  add_duration(sub, "--poll-interval", serve.poll_interval, {100ms, 24h},
-               "How often to check the policy, values and certificate for changes, in addition to "
-               "watching them");
+  const NumberFlags numbers{sub, serve.adjusted_flags};
+  numbers.duration("--drain-delay", serve.limits.drain_delay, wait_range,
+                   "How long to keep serving, not ready, after SIGTERM");
+  numbers.duration("--drain-timeout", serve.limits.drain_timeout, wait_range,
+                   "How long to wait for running requests after that");
+  numbers.duration(
+      "--poll-interval", serve.poll_interval, {10ms, longest_wait},
+      "How often to check the policy, values and certificate for changes, in addition to "
+      "watching them");
   add_text(sub, "--webhooks", serve.webhooks,
            "A copy of the registered webhook configurations; a policy that needs more is logged")
       ->type_name("FILE");
@@ -146,6 +152,11 @@ void add_lifecycle_flags(CLI::App& sub, ServeCommand& serve) {
       ->capture_default_str()
       ->type_name("trace|debug|info|warn|error|off")
       ->check(CLI::IsMember({"trace", "debug", "info", "warn", "error", "off"}).description(""));
+}
+
+// A number of threads is not a limit that could be lifted.
+std::string is_not_negative(const std::string& text) {
+  return text.find('-') == std::string::npos ? "" : "'" + text + "' must not be negative";
 }
 
 void add_serve(CLI::App& sub, std::optional<Command>& chosen) {
@@ -166,12 +177,15 @@ void add_serve(CLI::App& sub, std::optional<Command>& chosen) {
   add_text(sub, "--own-namespace", serve->policy.own_namespace,
            "Namespace of this webhook; exempt, so that the webhook cannot block its own repair")
       ->type_name("NAME");
-  add_count(sub, "--workers", serve->workers, {0, 1'024},
-            "Number of worker threads; 0: one for each processor");
+  const NumberFlags numbers{sub, serve->adjusted_flags};
+  numbers
+      .count("--workers", serve->workers, {0, 1'024},
+             "Number of worker threads; 0: one for each processor")
+      ->check(is_not_negative);
   add_lifecycle_flags(sub, *serve);
-  add_limit_flags(sub, serve->limits);
-  add_json_flags(sub, serve->json_limits);
-  add_timeout_flags(sub, serve->limits);
+  add_limit_flags(numbers, serve->limits);
+  add_json_flags(numbers, serve->json_limits);
+  add_timeout_flags(numbers, serve->limits);
   sub.footer(
       "SIGTERM and SIGINT drain the server and stop it; a second one stops it at once. SIGHUP "
       "reloads.");
@@ -328,8 +342,11 @@ void add_check(CLI::App& sub, std::optional<Command>& chosen) {
   add_fix(sub, *check);
   add_format(sub, check->format);
   add_fail_on(sub, check->fail_on);
-  add_count(sub, "--jobs", check->jobs, {0, 1'024},
-            "Number of files to judge at once; 0: one for each processor");
+  const NumberFlags numbers{sub, check->adjusted_flags};
+  numbers
+      .count("--jobs", check->jobs, {0, 1'024},
+             "Number of files to judge at once; 0: one for each processor")
+      ->check(is_not_negative);
 }
 
 void add_review(CLI::App& sub, std::optional<Command>& chosen) {
@@ -409,9 +426,9 @@ void add_schema(CLI::App& sub, std::optional<Command>& chosen) {
     SchemaOf file;
   };
   constexpr std::array rows = {
-      Row{"overrides", "Print that of per-tenant overrides", SchemaOf::overrides},
-      Row{"config", "Print that of tempo.yaml", SchemaOf::config},
-      Row{"values", "Print that of Helm values of Tempo's charts", SchemaOf::values},
+      Row{"overrides", "Print the schema of per-tenant overrides", SchemaOf::overrides},
+      Row{"config", "Print the schema of tempo.yaml", SchemaOf::config},
+      Row{"values", "Print the schema of the Helm values of Tempo's charts", SchemaOf::values},
   };
   sub.require_subcommand(1);
   for (const Row& row : rows) {

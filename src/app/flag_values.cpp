@@ -4,6 +4,7 @@
 #include <cctype>
 #include <charconv>
 #include <cstdint>
+#include <cstdlib>
 #include <functional>
 #include <limits>
 #include <optional>
@@ -41,6 +42,14 @@ std::optional<std::uint64_t> parse_scaled(std::string_view text, std::span<const
   return number * unit->factor;
 }
 
+// A count may also be written as C writes it: "+5", "0x10", and "-1" for the largest number.
+std::optional<std::uint64_t> parse_count(const std::string& text) {
+  if (const auto decimal = parse_scaled(text, count_units)) return decimal;
+  char* end = nullptr;
+  const std::uint64_t number = std::strtoull(text.c_str(), &end, 0);
+  return text.empty() || *end != '\0' ? std::nullopt : std::optional(number);
+}
+
 // With the largest unit that divides it.
 std::string spelled(std::uint64_t value, std::span<const Unit> units) {
   for (auto unit = units.rbegin(); unit != units.rend(); ++unit) {
@@ -61,22 +70,25 @@ constexpr Scale durations{duration_units, "DURATION", "10s"};
 constexpr Scale sizes{byte_units, "SIZE", "16MiB"};
 constexpr Scale counts{count_units, "NUMBER", "10"};
 
-CLI::Option* add_scaled(CLI::App& app, const std::string& flag, Scale scale, std::uint64_t standard,
-                        Range range, std::function<void(std::uint64_t)> store,
-                        const std::string& help) {
+CLI::Option* add_scaled(NumberFlags to, const std::string& flag, Scale scale,
+                        std::uint64_t standard, Range range,
+                        std::function<void(std::uint64_t)> store, const std::string& help) {
   const std::string bounds =
       spelled(range.min, scale.units) + " to " + spelled(range.max, scale.units);
   const auto parse = [=](const std::string& text) {
-    const auto value = parse_scaled(text, scale.units);
+    const bool has_units = scale.units.size() > 1;
+    const auto value = has_units ? parse_scaled(text, scale.units) : parse_count(text);
     if (!value) {
       throw CLI::ValidationError(
           flag, "'" + text + "' is not a valid value; write it like " + scale.example);
     }
-    if (*value < range.min || *value > range.max)
-      throw CLI::ValidationError(flag, "'" + text + "' must be in the range " + bounds);
-    store(*value);
+    const std::uint64_t nearest = std::clamp(*value, range.min, range.max);
+    if (nearest != *value)
+      to.adjusted.push_back(flag + ' ' + text + " is outside the range " + bounds + "; using " +
+                            spelled(nearest, scale.units));
+    store(nearest);
   };
-  return app.add_option_function<std::string>(flag, parse, help + " (" + bounds + ")")
+  return to.app.add_option_function<std::string>(flag, parse, help + " (" + bounds + ")")
       ->envname(environment_twin(flag))
       ->type_name(scale.type_name)
       ->default_str(spelled(standard, scale.units));
@@ -110,7 +122,7 @@ void add_tempo_version(CLI::App& app, PolicyChoice& choice) {
   };
   app.add_option_function<std::string>(
          "--tempo-version", parse,
-         "Tempo version to check overrides for, regardless of rule, label and default")
+         "Tempo version to check files for, regardless of rule, label and default")
       ->envname(environment_twin("--tempo-version"))
       ->type_name("VERSION");
 }
@@ -137,28 +149,28 @@ CLI::Option* add_text(CLI::App& app, const std::string& flag, std::string& value
   return app.add_option(flag, value, help)->envname(environment_twin(flag));
 }
 
-CLI::Option* add_duration(CLI::App& app, const std::string& flag, std::chrono::milliseconds& value,
-                          DurationRange range, const std::string& help) {
+CLI::Option* NumberFlags::duration(const std::string& flag, std::chrono::milliseconds& value,
+                                   DurationRange range, const std::string& help) const {
   const auto store = [&value](std::uint64_t milliseconds) {
     value = std::chrono::milliseconds(static_cast<std::int64_t>(milliseconds));
   };
-  const auto count = [](std::chrono::milliseconds time) {
+  const auto in_ms = [](std::chrono::milliseconds time) {
     return static_cast<std::uint64_t>(time.count());
   };
-  return add_scaled(app, flag, durations, count(value), {count(range.min), count(range.max)}, store,
-                    help);
+  return add_scaled(*this, flag, durations, in_ms(value), {in_ms(range.min), in_ms(range.max)},
+                    store, help);
 }
 
-CLI::Option* add_bytes(CLI::App& app, const std::string& flag, std::size_t& value, Range range,
-                       const std::string& help) {
-  const auto store = [&value](std::uint64_t bytes) { value = bytes; };
-  return add_scaled(app, flag, sizes, value, range, store, help);
+CLI::Option* NumberFlags::bytes(const std::string& flag, std::size_t& value, Range range,
+                                const std::string& help) const {
+  const auto store = [&value](std::uint64_t number) { value = number; };
+  return add_scaled(*this, flag, sizes, value, range, store, help);
 }
 
-CLI::Option* add_count(CLI::App& app, const std::string& flag, std::size_t& value, Range range,
-                       const std::string& help) {
-  const auto store = [&value](std::uint64_t count) { value = count; };
-  return add_scaled(app, flag, counts, value, range, store, help);
+CLI::Option* NumberFlags::count(const std::string& flag, std::size_t& value, Range range,
+                                const std::string& help) const {
+  const auto store = [&value](std::uint64_t number) { value = number; };
+  return add_scaled(*this, flag, counts, value, range, store, help);
 }
 
 CLI::Option* add_phase(CLI::App& app, std::optional<kube::Phase>& phase, const std::string& help) {
@@ -258,10 +270,10 @@ Result<server::Address> parse_listen_address(std::string_view text) {
   const auto port =
       colon == std::string_view::npos ? std::nullopt : parse_port(text.substr(colon + 1));
   std::string_view host = port ? text.substr(0, colon) : "";
-  const bool has_brackets = host.starts_with('[') && host.ends_with(']');
-  if (has_brackets) host = host.substr(1, host.size() - 2);
-  const bool is_any = host.empty() && !has_brackets;
-  if (!port || !(is_any || (has_brackets ? is_ipv6(host) : is_ipv4(host))))
+  if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
+  const bool is_any = host.empty();
+  const auto without_zone = host.substr(0, host.find('%'));
+  if (!port || !(is_any || is_ipv4(host) || is_ipv6(without_zone)))
     return failure("'" + std::string(text) +
                    "' must be ADDRESS:PORT, like 0.0.0.0:8443 or [::]:8443");
   return server::Address{is_any ? "::" : std::string(host), *port};

@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "app/command.hpp"
 #include "tempo_admission/base/result.hpp"
@@ -22,7 +23,7 @@ namespace tempo_admission::app {
 CLI::Option* add_text(CLI::App& app, const std::string& flag, std::string& value,
                       const std::string& help);
 
-// Both ends are allowed. The help states them; a value outside is an error.
+// Both ends are allowed, and the help states them.
 struct Range {
   std::uint64_t min;
   std::uint64_t max;
@@ -31,14 +32,24 @@ struct DurationRange {
   std::chrono::milliseconds min;
   std::chrono::milliseconds max;
 };
-// "10s", "500ms", "2m", "1h".
-CLI::Option* add_duration(CLI::App& app, const std::string& flag, std::chrono::milliseconds& value,
-                          DurationRange range, const std::string& help);
-// "65536", "64KiB", "16MiB".
-CLI::Option* add_bytes(CLI::App& app, const std::string& flag, std::size_t& value, Range range,
-                       const std::string& help);
-CLI::Option* add_count(CLI::App& app, const std::string& flag, std::size_t& value, Range range,
-                       const std::string& help);
+
+// Adds flags that take a number. A value outside its range is replaced by the nearest one inside,
+// and a line in `adjusted` reports that: a deployment must not stop starting over a tuning flag.
+struct NumberFlags {
+  CLI::App& app;
+  std::vector<std::string>& adjusted;
+
+  // "10s", "500ms", "2m", "1h".
+  CLI::Option* duration(const std::string& flag, std::chrono::milliseconds& value,
+                        DurationRange range, const std::string& help) const;
+  // "65536", "64KiB", "16MiB".
+  CLI::Option* bytes(const std::string& flag, std::size_t& value, Range range,
+                     const std::string& help) const;
+  // "100", "0x64"; a negative number asks for no limit, and so for the end of the range.
+  CLI::Option* count(const std::string& flag, std::size_t& value, Range range,
+                     const std::string& help) const;
+};
+
 CLI::Option* add_phase(CLI::App& app, std::optional<kube::Phase>& phase, const std::string& help);
 CLI::Option* add_format(CLI::App& app, ReportFormat& format);
 CLI::Option* add_webhook_output(CLI::App& app, WebhookOutput& output);
@@ -51,7 +62,8 @@ CLI::Option* add_fail_on(CLI::App& app, FailOn& fail_on);
 // --policy, --mode, --tempo-version, --values-dir: common to all commands that load a policy.
 void add_policy_flags(CLI::App& app, PolicyChoice& choice);
 
-// "0.0.0.0:8443", "[::1]:8443" or ":8443", which is "[::]:8443". Error: one line.
+// "0.0.0.0:8443", "[::1]:8443" or ":8443", which is "[::]:8443". The port follows the last colon,
+// so the brackets are optional. Error: one line.
 [[nodiscard]] Result<server::Address> parse_listen_address(std::string_view text);
 
 }  // namespace tempo_admission::app

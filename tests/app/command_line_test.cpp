@@ -32,7 +32,26 @@ TEST(CommandLine, ReadsDurationsAndBytesWithTheirUnits) {
 TEST(CommandLine, TakesBothEndsOfARange) {
   EXPECT_EQ(parsed<ServeCommand>({"serve", "--workers", "1024"}).workers, 1024U);
   EXPECT_EQ(parsed<ServeCommand>({"serve", "--workers", "0"}).workers, 0U);
-  EXPECT_EQ(parsed<ServeCommand>({"serve", "--poll-interval", "100ms"}).poll_interval, 100ms);
+  EXPECT_EQ(parsed<ServeCommand>({"serve", "--poll-interval", "10ms"}).poll_interval, 10ms);
+}
+
+TEST(CommandLine, UsesTheNearestValueOfARangeAndReportsIt) {
+  const auto serve = parsed<ServeCommand>({"serve", "--workers", "1025", "--body-timeout", "0s"});
+  EXPECT_EQ(serve.workers, 1024U);
+  EXPECT_EQ(serve.limits.body_timeout, 10ms);
+  EXPECT_EQ(serve.adjusted_flags,
+            (std::vector<std::string>{
+                "--workers 1025 is outside the range 0 to 1024; using 1024",
+                "--body-timeout 0s is outside the range 10ms to 576h; using 10ms"}));
+}
+
+TEST(CommandLine, ReadsCountsAsCWritesThem) {
+  const auto connections = [](const char* text) {
+    return parsed<ServeCommand>({"serve", "--max-connections", text}).limits.connections;
+  };
+  EXPECT_EQ(connections("0x10"), 16U);
+  EXPECT_EQ(connections("+5"), 5U);
+  EXPECT_EQ(connections("-1"), 1'000'000U);
 }
 
 TEST(CommandLine, TellsAFlagOfTempoThatIsOffFromOneThatIsNotGiven) {
@@ -109,10 +128,8 @@ INSTANTIATE_TEST_SUITE_P(
                     std::vector<const char*>{"serve", "--drain-delay", "-1s"},
                     std::vector<const char*>{"serve", "--drain-delay", "99999999999999999h"},
                     std::vector<const char*>{"serve", "--max-body-bytes", "1e3"},
-                    std::vector<const char*>{"serve", "--max-body-bytes", "1025MiB"},
                     std::vector<const char*>{"serve", "--workers", "-1"},
-                    std::vector<const char*>{"serve", "--workers", "1025"},
-                    std::vector<const char*>{"serve", "--poll-interval", "99ms"},
+                    std::vector<const char*>{"serve", "--max-headers", "many"},
                     std::vector<const char*>{"check"}, std::vector<const char*>{"review", "-"},
                     std::vector<const char*>{"policy"},
                     std::vector<const char*>{"check", "--no-such-flag", "-"}));

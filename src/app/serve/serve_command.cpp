@@ -81,10 +81,11 @@ void log_rules(JsonLine& line, const policy::Policy& policy) {
 // Logs the effective configuration and the bound ports.
 void log_start(Log& log, const ServeCommand& command, const Prepared& prepared,
                const server::Server& server) {
-  if (!log.wants(LogLevel::info)) return;
-  for (const std::string& warning : prepared.policy.warnings) {
+  for (const std::string& warning : command.adjusted_flags)
+    log.say(LogLevel::warn, "flag value adjusted", warning);
+  for (const std::string& warning : prepared.policy.warnings)
     log.say(LogLevel::warn, "policy warning", warning);
-  }
+  if (!log.wants(LogLevel::info)) return;
   TextBuffer text;
   JsonLine line = begin_line(text, LogLevel::info, "serving");
   line.text("version", program_version);
