@@ -167,7 +167,8 @@ class Output {
       : command_(command),
         writer_(writer_for(command, inputs.is_search ? Listed::with_findings : Listed::all)),
         progress_(inputs.files),
-        skipped_(inputs.skipped) {
+        skipped_(inputs.skipped),
+        needs_object_(command.input == InputKind::manifests && !inputs.is_search) {
     fail(inputs.failures);
   }
 
@@ -183,6 +184,8 @@ class Output {
 
   int end() {
     progress_.clear();
+    if (needs_object_ && summary_.objects == 0 && !has_failed_)
+      fail({"no Kubernetes object in the input: nothing to check"});
     CheckReport last;
     last.skipped = skipped_;
     print(writer_->add(std::move(last)));
@@ -213,6 +216,7 @@ class Output {
   std::unique_ptr<ReportWriter> writer_;
   Progress progress_;
   SkippedFiles skipped_;
+  bool needs_object_;  // as with kubectl, the manifests that were named must have one
   Summary summary_;
   std::vector<Endpoint> endpoints_;
   bool has_failed_ = false;

@@ -107,6 +107,7 @@ Result<void> check_text(const CheckCommand& command, const ReadText& read, Check
     return {};
   }
   ++report.files;
+  if (read.subjects.empty()) judged.notes.push_back(read.file + ": has no Kubernetes object");
   for (const Subject& subject : read.subjects) {
     auto checked = checker.check(subject, read.source->lines);
     if (!checked) {

@@ -1,14 +1,53 @@
 #include "app/files/input_groups.hpp"
 
+#include <algorithm>
+#include <array>
+#include <filesystem>
+#include <string_view>
 #include <utility>
 
 #include "app/files/file_groups.hpp"
 #include "app/files/file_search.hpp"
 #include "app/files/object_marks.hpp"
 #include "app/files/ordered_work.hpp"
+#include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/base/utf8.hpp"
 
 namespace tempo_admission::app {
 namespace {
+
+// Standard input, or what a shell makes of <(command). It can only be read once.
+bool is_output_of_command(const std::string& file) {
+  std::error_code ignored;
+  return file == "-" || file == "/dev/stdin" || std::filesystem::is_fifo(file, ignored);
+}
+
+// True if the text has only comments and empty documents. jq and yq print a missing value as null.
+bool has_no_content(std::string_view text) {
+  constexpr std::array<std::string_view, 5> empty_lines = {"", "---", "...", "null", "~"};
+  std::string ascii;
+  if (has_utf16_mark(text)) {
+    ascii = text.substr(2);
+    std::erase(ascii, '\0');
+    text = ascii;
+  }
+  if (text.starts_with(byte_order_mark)) text.remove_prefix(byte_order_mark.size());
+  while (!text.empty()) {
+    const std::string_view line = take_line(text);
+    const auto content = without_blanks_around(line.substr(0, line.find('#')));
+    if (std::ranges::find(empty_lines, content) == empty_lines.end()) return false;
+  }
+  return true;
+}
+
+// A pipe hides the exit code of the command before it, which prints nothing if it fails.
+Result<std::string> read_with_content(const InputFile& file) {
+  auto text = file.text ? Result<std::string>(*file.text) : read_input(file.name);
+  if (!text || !has_no_content(*text) || !is_output_of_command(file.name)) return text;
+  return failure((file.name == "-" ? "standard input" : file.name) +
+                 " is empty: nothing to check; did the command that writes it fail?");
+}
 
 // A file that was looked at.
 struct Look {
@@ -24,7 +63,7 @@ Look look_at(const FoundFile& found, const std::string& namespace_name) {
       text ? marks_of(*text, namespace_name) : ObjectMarks{.has_object = true, .objects = {}};
   Look look{.file = {found.name}, .traits = FileTraits(found.name, marks)};
   look.is_left_out = !marks.has_object && !found.is_named;
-  if (found.name == "-" && text) look.file.text = *std::move(text);
+  if (text && is_output_of_command(found.name)) look.file.text = *std::move(text);
   return look;
 }
 
@@ -77,7 +116,7 @@ Inputs find_inputs(const CheckCommand& command, std::size_t threads) {
 std::vector<NamedText> read(const InputGroup& group, std::vector<std::string>& failures) {
   std::vector<NamedText> texts;
   for (const InputFile& file : group) {
-    auto text = file.text ? Result<std::string>(*file.text) : read_input(file.name);
+    auto text = read_with_content(file);
     if (text)
       texts.push_back({file.name, *std::move(text)});
     else

@@ -14,7 +14,7 @@ namespace tempo_admission::app {
 
 struct InputFile {
   std::string name;
-  std::optional<std::string> text = {};  // of standard input, which can only be read once
+  std::optional<std::string> text = {};  // of a pipe, which can only be read once
 };
 using InputGroup = std::vector<InputFile>;
 
@@ -30,7 +30,8 @@ struct Inputs {
 // `threads` of them are read at a time; Helm values are one group, and any other file is its own.
 [[nodiscard]] Inputs find_inputs(const CheckCommand& command, std::size_t threads);
 
-// Reads the files. Those that cannot be read are added to `failures`, and hide no others.
+// Reads the files. Those that cannot be read, and pipes without content, are added to `failures`,
+// and hide no others.
 [[nodiscard]] std::vector<NamedText> read(const InputGroup& group,
                                           std::vector<std::string>& failures);
 
