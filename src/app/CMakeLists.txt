@@ -3,6 +3,7 @@ configure_file(program_version.hpp.in ${CMAKE_CURRENT_BINARY_DIR}/generated/app/
 add_room(app
   SOURCES
     check/annotation_place.cpp
+    check/api_refusals.cpp
     check/checker.cpp
     check/closeness.cpp
     check/config_file.cpp

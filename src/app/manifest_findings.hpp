@@ -14,6 +14,7 @@ extern const FindingInfo manifest_unfinished_fix;
 [[nodiscard]] FindingList manifest_findings();
 [[nodiscard]] FindingList json_conversion_findings();
 [[nodiscard]] FindingList strings_only_findings();
+[[nodiscard]] FindingList api_refusal_findings();
 [[nodiscard]] FindingList scraped_twice_findings();
 [[nodiscard]] FindingList release_findings();
 [[nodiscard]] FindingList unfinished_fix_findings();

@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "app/check/api_refusals.hpp"
 #include "app/check/config_file.hpp"
 #include "app/check/creation.hpp"
 #include "app/check/excerpt.hpp"
@@ -269,6 +270,11 @@ Result<CheckResult> ValuesCheck::check_as(const policy::ExampleObject& example,
   subject.asked = creation_of(object, namespace_of(file));
   if (file.origin) subject.origins[example.key] = *file.origin;
   subject.changes = file.changes;
+  if (auto error = refuse_size(file.text.size(), file.position);
+      error && file.kind == TenantFile::Kind::overrides) {
+    error->hint = "the chart renders these tenants into one ConfigMap; shorten them";
+    subject.refusals.push_back(*std::move(error));
+  }
   if (has_own_version(file)) subject.reader.image_tag = file.tempo.image_tag;
   if (file.tempo.expands_env) subject.reader.expand_env = true;
   auto checked = checker_.check(subject, lines);

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <string_view>
 #include <utility>
 #include <variant>
 
+#include "app/check/api_refusals.hpp"
 #include "app/check/creation.hpp"
 #include "app/check/entry.hpp"
 #include "app/check/json_conversion.hpp"
@@ -92,7 +94,7 @@ class ManifestReader {
 
  private:
   Result<void, Diagnostic> add_items(Value& list, const yaml::Node& node, std::size_t list_depth);
-  void add_origins(Subject& subject, const yaml::Node& object) const;
+  void add_origins(Subject& subject, std::string_view kind, const yaml::Node& object) const;
 
   const LineIndex& lines_;
   const std::string& namespace_name_;
@@ -124,9 +126,13 @@ Result<void, Diagnostic> ManifestReader::add_object(Value object, const yaml::No
   if (is_review(object)) {
     subject.asked = json_text(object);
   } else {
-    add_origins(subject, node);
-    if (text_of(object, "kind") == "Service") subject.annotations = annotation_place(node, lines_);
-    subject.refusals = make_strings(object, node, lines_);
+    subject.refusals = correct_spelling(object, lines_);
+    const std::string kind = text_of(object, "kind");
+    add_origins(subject, kind, node);
+    if (kind == "Service") subject.annotations = annotation_place(node, lines_);
+    std::ranges::move(make_strings(object, node, lines_), std::back_inserter(subject.refusals));
+    if (auto error = refuse_size(data_bytes(object), start))
+      subject.refusals.push_back(*std::move(error));
     subject.asked = creation_of(std::move(object), namespace_name_);
   }
   subjects_.push_back(std::move(subject));
@@ -146,10 +152,10 @@ Result<void, Diagnostic> ManifestReader::add_items(Value& list, const yaml::Node
   return {};
 }
 
-void ManifestReader::add_origins(Subject& subject, const yaml::Node& object) const {
+void ManifestReader::add_origins(Subject& subject, std::string_view kind,
+                                 const yaml::Node& object) const {
   // The data of a Secret is base64: no position in it is one of the file.
-  const yaml::Node kind = find_value(object, "kind");
-  const bool is_secret = kind && kind.kind() == yaml::NodeKind::scalar && kind.text() == "Secret";
+  const bool is_secret = kind == "Secret";
   add_annotations(subject, find_value(find_value(object, "metadata"), "annotations"));
   const yaml::Node data = find_value(object, is_secret ? "stringData" : "data");
   if (!data || data.kind() != yaml::NodeKind::mapping) return;

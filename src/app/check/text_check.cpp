@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "app/check/api_refusals.hpp"
 #include "app/check/config_file.hpp"
 #include "app/check/helm_values.hpp"
 #include "app/check/subject.hpp"
@@ -107,6 +108,9 @@ Result<void> check_text(const CheckCommand& command, const ReadText& read, Check
     return {};
   }
   ++report.files;
+  // A file on its own may never be put into a ConfigMap, so this is not a finding.
+  if (command.input == InputKind::overrides && refuse_size(read.source->text.size(), {}))
+    judged.notes.push_back(read.file + ": larger than 1 MiB; a ConfigMap holds it only gzipped");
   if (read.subjects.empty()) judged.notes.push_back(read.file + ": has no Kubernetes object");
   for (const Subject& subject : read.subjects) {
     auto checked = checker.check(subject, read.source->lines);

@@ -17,8 +17,8 @@ std::vector<const FindingInfo*> collect() {
   for (const auto& list : {yaml::finding_list(), tempo::finding_list(), policy::finding_list()})
     all.insert(all.end(), list.begin(), list.end());
   for (const auto list : {manifest_findings(), json_conversion_findings(), strings_only_findings(),
-                          scraped_twice_findings(), release_findings(), unfinished_fix_findings(),
-                          helm::finding_list()})
+                          api_refusal_findings(), scraped_twice_findings(), release_findings(),
+                          unfinished_fix_findings(), helm::finding_list()})
     all.insert(all.end(), list.begin(), list.end());
   return all;
 }
