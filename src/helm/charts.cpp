@@ -175,6 +175,46 @@ bool is_whole_chart(const Value& values) {
   return has_components(values) || has_any(values, others);
 }
 
+bool is_tempo_config(const Value& values) {
+  constexpr auto of_tempo = std::to_array<std::string_view>({"auth_enabled",
+                                                             "backend_scheduler",
+                                                             "backend_worker",
+                                                             "block_builder",
+                                                             "compactor.compaction",
+                                                             "distributor.receivers",
+                                                             "ingester.lifecycler",
+                                                             "ingester.max_block_duration",
+                                                             "ingester.trace_idle_period",
+                                                             "live_store",
+                                                             "metrics_generator",
+                                                             "multitenancy_enabled",
+                                                             "querier.frontend_worker",
+                                                             "query_frontend",
+                                                             "server.grpc_listen_port",
+                                                             "server.http_listen_port",
+                                                             "server.log_level",
+                                                             "storage.trace.local.path",
+                                                             "storage.trace.wal.path",
+                                                             "stream_over_http_enabled",
+                                                             "target",
+                                                             "usage_report"});
+  constexpr auto of_charts = std::to_array<std::string_view>(
+      {"config", "gateway", "global", "global_overrides", "image", "memcached", "minio",
+       "per_tenant_overrides", "persistence", "provisioner", "replicas", "resources", "service",
+       "tempo", "traces"});
+  // Charts write their keys in camelCase, and Tempo never does.
+  const auto has_chart_key = [&of_charts](const Value& mapping) {
+    return has_any(mapping, of_charts) ||
+           std::ranges::any_of(mapping.members, [](const yaml::Member& member) {
+             return std::ranges::any_of(member.key, is_upper);
+           });
+  };
+  return has_any(values, of_tempo) && !has_chart_key(values) &&
+         std::ranges::none_of(values.members, [&](const yaml::Member& member) {
+           return has_chart_key(member.value);
+         });
+}
+
 bool looks_like_tempo(const Value& values, std::string_view holder) {
   if (holder.find(single) != std::string_view::npos) return true;
   // No other chart of Grafana's has these.

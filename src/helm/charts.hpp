@@ -76,6 +76,10 @@ struct ChartReference {
 // Whether what is called `tempo` is all the values of a chart, and no block in them.
 [[nodiscard]] bool is_whole_chart(const yaml::Value& values);
 
+// Whether a file that was given as values is a tempo.yaml: it has settings that no chart reads at
+// their place, and nothing that only a chart has.
+[[nodiscard]] bool is_tempo_config(const yaml::Value& values);
+
 // Whether a mapping can be the one with these keys, where no chart is named.
 [[nodiscard]] bool looks_like_tempo(const yaml::Value& values, std::string_view holder);
 

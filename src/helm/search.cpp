@@ -119,7 +119,28 @@ bool holds_values(const Value& parent, std::string_view key, std::string_view ho
   return std::ranges::find(value_keys, key) != value_keys.end();
 }
 
+// The `values` of a label selector are a list of words.
+bool has_values_below(const Value& value, std::string_view holder) {
+  const auto is_or_has_values = [&](const Member& member) {
+    const auto& items = member.value.items;
+    const bool are_words = !items.empty() && items.front().kind == NodeKind::scalar;
+    return (holds_values(value, member.key, holder) && !are_words) ||
+           is_in_family(member.key, holder) || has_values_below(member.value, member.key);
+  };
+  return std::ranges::any_of(value.members, is_or_has_values) ||
+         std::ranges::any_of(value.items,
+                             [](const Value& item) { return has_values_below(item, {}); });
+}
+
 }  // namespace
+
+bool may_hold_values(const Value& object) {
+  constexpr std::array<std::string_view, 5> releases = {
+      "Application", "ApplicationSet", "HelmRelease", "HelmChart", "HelmChartConfig"};
+  return std::ranges::find(releases, text_at(object, "kind")) != releases.end() ||
+         find_member(object, "helmCharts") != nullptr || is_for_operator(object) ||
+         has_values_below(object, {});
+}
 
 void Search::run(const Value& document, std::optional<Position> ignored_document) {
   const bool is_wrapped = is_object(document);

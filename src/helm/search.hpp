@@ -29,6 +29,10 @@ struct Found {
   const ChartKey* row = nullptr;  // null: this version of the chart does not read it
 };
 
+// True if the object is a release of any chart or a resource of tempo-operator, or has a key below
+// which a search looks for values or tenants.
+[[nodiscard]] bool may_hold_values(const yaml::Value& object);
+
 // Owns the values that it reads from strings or merges.
 class Search {
  public:

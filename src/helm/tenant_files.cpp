@@ -301,19 +301,44 @@ struct AllValues {
   std::vector<Value> objects;       // each has its own values
 };
 
-Diagnostic not_a_mapping() {
+tl::unexpected<UnreadableFile> not_values(std::size_t file, std::string message,
+                                          Position position = {}) {
   Diagnostic why;
-  why.message = "Helm values must be a mapping";
-  why.position = {1, 1};
-  return why;
+  why.message = std::move(message);
+  why.position = position;
+  return tl::unexpected(UnreadableFile{file, std::move(why)});
 }
 
-Result<AllValues, UnreadableFile> read_all(std::span<const ValuesFile> files, Texts& texts) {
+// What a file was meant for. other_objects may come with a release, such as its Namespace.
+enum class Content : std::uint8_t { values, config, manifest, other_objects };
+
+Content content_of(const std::vector<Value>& documents) {
+  Content content = Content::other_objects;
+  for (const Value& document : documents) {
+    if (!is_object(document)) return is_tempo_config(document) ? Content::config : Content::values;
+    for (const Value* object : objects_in(document)) {
+      if (may_hold_values(*object)) return Content::values;
+      if (const auto kind = text_at(*object, "kind"); kind == "ConfigMap" || kind == "Service")
+        content = Content::manifest;
+    }
+  }
+  return content;
+}
+
+Result<AllValues, UnreadableFile> read_all(std::span<const ValuesFile> files, ReadFrom from,
+                                           Texts& texts) {
   AllValues documents;
   std::vector<Value> layers;
+  bool has_values = false;
   for (std::size_t i = 0; i < files.size(); ++i) {
     auto values = texts.read(files[i].text, {.lines = files[i].lines_before});
     if (!values) return tl::unexpected(UnreadableFile{i, std::move(values.error())});
+    const auto content = from == ReadFrom::values ? content_of(*values) : Content::values;
+    has_values = has_values || content == Content::values;
+    if (content == Content::config)
+      return not_values(i, "is a tempo.yaml, not Helm values; use --config instead of --values");
+    if (content == Content::manifest || (!has_values && i + 1 == files.size()))
+      return not_values(i, "is a Kubernetes manifest; leave out --values");
     for (Value& value : *values) {
       if (is_object(value)) {
         documents.objects.push_back(std::move(value));
@@ -321,7 +346,7 @@ Result<AllValues, UnreadableFile> read_all(std::span<const ValuesFile> files, Te
       }
       if (is_null(value)) continue;
       if (value.kind != NodeKind::mapping)
-        return tl::unexpected(UnreadableFile{i, not_a_mapping()});
+        return not_values(i, "Helm values must be a mapping", {1, 1});
       if (!documents.ignored) documents.ignored = texts.ignored_document(value);
       layers.push_back(std::move(value));
     }
@@ -344,7 +369,7 @@ void add_objects(const Value& document, const Texts& texts, TenantFiles& result)
 Result<TenantFiles, UnreadableFile> tenant_files(std::span<const ValuesFile> files,
                                                  const Settings& settings) {
   Texts texts;
-  const auto documents = read_all(files, texts);
+  const auto documents = read_all(files, settings.from, texts);
   if (!documents) return tl::unexpected(documents.error());
   Search search(texts, {settings.chart.name, settings.chart.version});
   if (settings.from == ReadFrom::values) {

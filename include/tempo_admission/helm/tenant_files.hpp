@@ -50,7 +50,8 @@ struct TenantFiles {
 };
 
 // Values files are merged in their order, as by `helm --values a.yaml --values b.yaml`. Error: why
-// a file cannot be read; `file` is its index, and the position is in that file.
+// a file cannot be read, or is a manifest or a tempo.yaml; `file` is its index, and the position is
+// in that file.
 struct UnreadableFile {
   std::size_t file = 0;
   Diagnostic why;
