@@ -11,6 +11,7 @@ add_room(app
     check/entry.cpp
     check/excerpt.cpp
     check/helm_values.cpp
+    check/hidden_errors.cpp
     check/joined_files.cpp
     check/json_conversion.cpp
     check/manifests.cpp

@@ -9,6 +9,7 @@
 #include "app/check/api_refusals.hpp"
 #include "app/check/config_file.hpp"
 #include "app/check/helm_values.hpp"
+#include "app/check/hidden_errors.hpp"
 #include "app/check/subject.hpp"
 #include "app/check/unfinished_fixes.hpp"
 #include "app/policy_source.hpp"
@@ -166,8 +167,10 @@ void check_texts(const CheckCommand& command, std::vector<NamedText> texts, Chec
                  Judged& judged) {
   if (command.input != InputKind::manifests) leave_encrypted(command, texts, judged.report);
   if (texts.empty()) return;
-  if (command.input == InputKind::helm_values)
-    return check_helm_values(command, std::move(texts), checker, judged);
+  if (command.input == InputKind::helm_values) {
+    check_helm_values(command, texts, checker, judged);
+    return note_hidden_errors(command, texts, checker, judged.report);
+  }
   std::vector<ReadText> files;
   for (NamedText& text : texts) {
     auto read = read_text(command, std::move(text), checker);
