@@ -25,8 +25,8 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 import instruction_shapes  # noqa: E402
 import shapes  # noqa: E402
 
-FRACTION = 64  # of the default textLimits, and of the bound
-BYTES = (2 << 20) // FRACTION
+FRACTION = 128  # of the default textLimits, and of the bound
+BYTES = (4 << 20) // FRACTION
 # What does not depend on the text's size: describing a hundred findings, writing the answer.
 FIXED = 8_000_000
 BOUND = instruction_shapes.MOST // FRACTION + FIXED
@@ -39,12 +39,12 @@ CHANGES = f"changes: {{immutable: [{', '.join(shapes.FIELDS)}], removalAnnotatio
 RULES = shapes.rules(f"{shapes.OVERRIDES}, limits: [{FIELDS}], {CHANGES}",
                      f"{shapes.DECLARED}, tenantIds: {{charset: dns-label, deny: ['*a*b*']}}, {CHANGES}")
 POLICIES = (RULES, "tempo: {expandEnv: true, legacyOverrides: true}\n" + RULES)
-FULL_SIZE_SECONDS = 240  # callgrind counts about 3e7 instructions a second: the bound takes one minute
+FULL_SIZE_SECONDS = 480  # callgrind counts about 3e7 instructions a second: the bound takes two minutes
 
 
 def limits(fraction):
-    size = (2 << 20) // fraction + 1024
-    return f"textLimits: {{bytes: {size}, nodes: {150_000 // fraction}, steps: {6_000_000 // fraction}}}\n"
+    size = (4 << 20) // fraction + 1024
+    return f"textLimits: {{bytes: {size}, nodes: {250_000 // fraction}, steps: {12_000_000 // fraction}}}\n"
 
 
 class Text:
@@ -169,7 +169,7 @@ class Search:
             return True
         counter = Counter(self.program, limits(1) + self.policy)
         try:
-            cost = counter.count(review(text, 2 << 20, is_update), FULL_SIZE_SECONDS)
+            cost = counter.count(review(text, 4 << 20, is_update), FULL_SIZE_SECONDS)
         finally:
             counter.close()
         return cost > instruction_shapes.MOST

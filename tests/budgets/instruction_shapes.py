@@ -15,13 +15,13 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 import counting  # noqa: E402
 import shapes  # noqa: E402
 
-MOST = 1_600_000_000
+MOST = 3_200_000_000
 FASTEST = 1.3
-SIZES = (64_000, 256_000, 1_024_000)
+SIZES = (104_000, 416_000, 1_664_000)
 OTHER_SIZES = {"four nests": (20_000, 80_000, 320_000), "as deep as may be": SIZES, "nest": (2_500, 10_000, 40_000),
-               "colons in": (128_000, 512_000, 2_048_000),  # as large as gzip lets a text be
+               "colons in": (256_000, 1_024_000, 4_096_000),  # as large as gzip lets a text be
                "much in the deep": (5_000, 20_000, 80_000),
-               "tempo.yaml:": (32_000, 128_000, 512_000)}  # with more, the limit of nodes ends the reading early
+               "tempo.yaml:": (52_000, 208_000, 832_000)}  # with more, the limit of nodes ends the reading early
 CAPPED = 300_000_000  # the budget stops a text; whatever takes more may be one of those
 
 

@@ -156,8 +156,8 @@ def usual(certs, tmp_path_factory):
 
 def test_yaml_bytes(usual):
     text = GOOD_TENANT + "#"
-    assert "yaml/too-large" not in codes(usual, text + "x" * (2 * MIB - len(text)))
-    assert "yaml/too-large" in codes(usual, text + "x" * (2 * MIB - len(text) + 1))
+    assert "yaml/too-large" not in codes(usual, text + "x" * (4 * MIB - len(text)))
+    assert "yaml/too-large" in codes(usual, text + "x" * (4 * MIB - len(text) + 1))
 
 
 def test_yaml_bytes_unpacked(usual):
@@ -168,16 +168,30 @@ def test_yaml_bytes_unpacked(usual):
         holder["data"], holder["binaryData"] = {}, {"overrides.yaml.gz": base64.b64encode(content).decode()}
         return json.dumps(usual.post("validate", review(holder)).review)
 
-    assert "unpacks-too-large" not in packed(2 * MIB)
-    assert "unpacks-too-large" in packed(2 * MIB + 1)
+    assert "unpacks-too-large" not in packed(4 * MIB)
+    assert "unpacks-too-large" in packed(4 * MIB + 1)
+
+
+def test_a_gzipped_file_of_19000_tenants_can_be_created_and_updated(usual):
+    def packed(rate):  # 4.1 MB and 228,000 nodes: close to both limits
+        limits = (f"    ingestion:\n      rate_limit_bytes: {rate}\n      burst_size_bytes: 20000000\n"
+                  "    global:\n      max_bytes_per_trace: 5000000\n")
+        text = "overrides:\n" + "".join(f"  team-{number:082}:\n{limits}" for number in range(19_000))
+        return {**overrides(""), "data": {}, "binaryData": {"overrides.yaml.gz": base64.b64encode(gzip.compress(text.encode())).decode()}}
+
+    stored, changed = packed(15_000_000), packed(16_000_000)
+    assert usual.post("validate", review(stored)).review["allowed"]
+    answer = usual.post("validate", review(changed, operation="UPDATE", old=stored)).review
+    assert answer["allowed"]
+    assert "15000000 -> 16000000" in answer["auditAnnotations"]["tenant-changes"]
 
 
 def test_yaml_nodes(usual):
     def list_of(nodes):  # the root, a key, the list and its items
         return "a: [" + "x," * (nodes - 3) + "]"
 
-    assert "yaml/too-many-nodes" not in codes(usual, list_of(150_000))
-    assert "yaml/too-many-nodes" in codes(usual, list_of(150_001))
+    assert "yaml/too-many-nodes" not in codes(usual, list_of(250_000))
+    assert "yaml/too-many-nodes" in codes(usual, list_of(250_001))
 
 
 def test_yaml_depth(usual):

@@ -76,13 +76,15 @@ class Hoard:
 
 
 def large_bodies():
-    """The most expensive requests: the largest legal update, garbage, and YAML with many errors in both objects."""
+    """The most expensive requests: the largest legal update, garbage, and YAML with many errors or many nodes in both objects."""
     legal = "overrides: {}\n#" + "<" * MIB
     faults = "overrides:\n" + "".join(f"  t{i}:\n" for i in range(110_000))
     yield review(overrides(legal), operation="UPDATE", old=overrides(legal)).replace("<", "\\u003c"), 200
     yield "[" + "0," * (7 * MIB) + "0]", 400
     yield "{" * (15 * MIB), 400
     yield review(overrides(faults), operation="UPDATE", old=overrides(faults + "#")), 200
+    headers = "overrides:\n t:\n  metrics_generator:\n   remote_write_headers:\n" + "".join(f"    h{i:023}: a\n" for i in range(124_990))
+    yield review(overrides(headers), operation="UPDATE", old=overrides(headers + "#")), 200
     yield review(service(), options={"x": "a" * (15 * MIB)}), 200
 
 
@@ -107,6 +109,7 @@ def test_cases_032_and_033_memory_stays_below_its_ceiling(serve):
         list(posters.map(lambda pair: post(*pair), bodies))
     assert not server.exited()
     assert server.get("/livez").status == 200
+    print(f"peak: {peak_mib(server)} MiB of {ceiling_mib()}")
     if not is_sanitized():
         assert peak_mib(server) < ceiling_mib()
     for connection in hoard.held:

@@ -101,7 +101,7 @@ constexpr FindingInfo unpacks_too_large{
     .effect = Effect::error,
     .meaning = "the gzip file unpacks to more than the limit, so it was not read to the end",
     .why = R"(
-A small gzip file can unpack to gigabytes. Nothing is unpacked beyond 2 MiB (`textLimits.bytes` in
+A small gzip file can unpack to gigabytes. Nothing is unpacked beyond 4 MiB (`textLimits.bytes` in
 the policy), so what Tempo would do with the file is unknown. Use fewer tenants in one file, or
 raise the limit.)",
     .bad = {"textLimits.bytes=100", R"(

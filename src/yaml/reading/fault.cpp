@@ -127,7 +127,7 @@ constexpr FindingInfo too_large{
     .effect = Effect::error,
     .meaning = "too many bytes for this program: the file is not read",
     .why = R"(
-Files of more than 2 MiB are not read (`textLimits.bytes` in the policy), so what Tempo would do
+Files of more than 4 MiB are not read (`textLimits.bytes` in the policy), so what Tempo would do
 with them is unknown.)",
     .bad = {"textLimits.bytes=100", R"(
 overrides:
@@ -143,7 +143,7 @@ constexpr FindingInfo too_many_nodes{
     .effect = Effect::error,
     .meaning = "too many values for this program: the file is not read to the end",
     .why = R"(
-Files with more than 150,000 values are not read to the end (`textLimits.nodes` in the policy), so
+Files with more than 250,000 values are not read to the end (`textLimits.nodes` in the policy), so
 what Tempo would do with them is unknown.)",
     .bad = {"textLimits.nodes=12", R"(
 overrides:
