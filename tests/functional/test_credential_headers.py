@@ -4,6 +4,7 @@ import json
 
 import pytest
 from program import check_json
+from reviews import overrides
 
 TENANT = "overrides: {a: {metrics_generator: {remote_write_headers: {NAME: abc}}}}"
 REMOTE_WRITE = "metrics_generator: {storage: {remote_write: [{url: 'http://mimir/push', %s}]}}"
@@ -15,17 +16,18 @@ CONFIGS = [
 ]
 
 
-def has_credential(flag, text):
-    return "plaintext credential" in json.dumps(check_json(flag, "--tempo-version", "3.0", "-", stdin=text)[1])
+def has_credential(key, text):
+    config_map = {**overrides(""), "data": {key: text}}
+    return "plaintext credential" in json.dumps(check_json("-", stdin=json.dumps(config_map))[1])
 
 
 @pytest.mark.parametrize(("name", "is_credential"), [
     ("Cookie", True), ("X-Password", True), ("AuthToken", True), ("X-Api-Key", True), ("api_key", True), ("X-Team", False),
 ])
 def test_both_files_agree(name, is_credential):
-    assert has_credential("--overrides", TENANT.replace("NAME", name)) == is_credential
-    assert [has_credential("--config", text.replace("NAME", name)) for text in CONFIGS] == [is_credential] * len(CONFIGS)
+    assert has_credential("overrides.yaml", TENANT.replace("NAME", name)) == is_credential
+    assert [has_credential("tempo.yaml", text.replace("NAME", name)) for text in CONFIGS] == [is_credential] * len(CONFIGS)
 
 
 def test_a_field_that_only_points_to_a_credential_is_none():
-    assert not has_credential("--config", REMOTE_WRITE % "basic_auth: {username: a, password_file: /etc/password}")
+    assert not has_credential("tempo.yaml", REMOTE_WRITE % "basic_auth: {username: a, password_file: /etc/password}")
