@@ -79,6 +79,13 @@ def test_only_near_misses_of_judged_kinds_are_refused(version, kind, is_refused)
     assert errors_in(text) == (["manifest/unknown-kind"] if is_refused else [])
 
 
+@pytest.mark.parametrize("kind", ["cm", "ConfigurationMap", "ＣｏｎｆｉｇＭａｐ"])
+def test_any_other_kind_with_data_is_refused_and_not_guessed(kind):
+    text = CONFIG_MAP.replace("ConfigMap", kind)
+    assert errors_in(text) == ["manifest/unknown-kind"]
+    assert run("check", "--fix", "-", stdin=text).stdout.decode() == text
+
+
 def test_a_directory_search_finds_a_misspelled_kind(tmp_path):
     (tmp_path / "a.yaml").write_text(CONFIG_MAP.replace("ConfigMap", "Configmap"))
     assert run("check", tmp_path).returncode == 1

@@ -13,6 +13,7 @@
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
+#include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/yaml/scalar_edit.hpp"
 
 namespace tempo_admission::app {
@@ -110,18 +111,36 @@ std::string_view meant_field(const JudgedKind& known, std::string_view key) {
   return {};
 }
 
+Diagnostic unknown_name(const FindingInfo& info, const std::string& what,
+                        const std::string& written, const yaml::Node& node) {
+  constexpr std::size_t max_shown_bytes = 64;
+  Diagnostic error;
+  error.code = info.code;
+  error.message = "unknown " + what + " '" + shortened_to_bytes(written, max_shown_bytes) +
+                  "': the API server refuses the object";
+  if (node) error.position = node.written_at();
+  return error;
+}
+
+// Only ConfigMaps and Secrets have `data` in v1. Which of them was meant is not guessed: a Secret
+// must not be shown or edited as a ConfigMap.
+std::vector<Diagnostic> refuse_other_kind_with_data(const yaml::Value& object) {
+  const bool has_data = find_member(object, "data") || find_member(object, "binaryData");
+  if (!has_data || text_of(object, "apiVersion") != "v1") return {};
+  Diagnostic error = unknown_name(code::manifest_unknown_kind, "kind", text_of(object, "kind"),
+                                  find_member(object, "kind")->source);
+  error.hint = "write ConfigMap or Secret";
+  return {std::move(error)};
+}
+
 // Replaces `written`, which is at `node` in the file, by `meant`.
 Diagnostic respell(const FindingInfo& info, const std::string& what, std::string& written,
                    std::string_view meant, const yaml::Node& node, const LineIndex& lines) {
-  Diagnostic error;
-  error.code = info.code;
-  error.message = "unknown " + what + " '" + written + "': the API server refuses the object";
+  Diagnostic error = unknown_name(info, what, written, node);
   error.hint = "did you mean '" + std::string(meant) + "'?";
-  if (node) {
-    error.position = node.written_at();
+  if (node)
     if (auto edit = yaml::replace_scalar(lines, error.position, {written, std::string(meant)}))
       error.edits.push_back(*std::move(edit));
-  }
   written = meant;
   return error;
 }
@@ -133,7 +152,7 @@ std::vector<Diagnostic> correct_spelling(yaml::Value& object, const LineIndex& l
   const std::string kind = text_of(object, "kind");
   const auto known = std::ranges::find_if(
       judged_kinds, [&](const JudgedKind& row) { return is_meant(row, api_version, kind); });
-  if (known == judged_kinds.end()) return {};
+  if (known == judged_kinds.end()) return refuse_other_kind_with_data(object);
   std::vector<Diagnostic> errors;
   const auto correct = [&](const char* key, std::string_view meant) {
     yaml::Value& value = *find_member(object, key);
