@@ -325,6 +325,16 @@ Content content_of(const std::vector<Value>& documents) {
   return content;
 }
 
+// Returns null if the file may be given as values. `are_values_possible`: another file may have
+// some.
+const char* why_not_values(Content content, bool are_values_possible) {
+  if (content == Content::config)
+    return "is a tempo.yaml, not Helm values; use --config instead of --values";
+  if (content == Content::manifest || !are_values_possible)
+    return "is a Kubernetes manifest; leave out --values";
+  return nullptr;
+}
+
 Result<AllValues, UnreadableFile> read_all(std::span<const ValuesFile> files, ReadFrom from,
                                            Texts& texts) {
   AllValues documents;
@@ -335,10 +345,8 @@ Result<AllValues, UnreadableFile> read_all(std::span<const ValuesFile> files, Re
     if (!values) return tl::unexpected(UnreadableFile{i, std::move(values.error())});
     const auto content = from == ReadFrom::values ? content_of(*values) : Content::values;
     has_values = has_values || content == Content::values;
-    if (content == Content::config)
-      return not_values(i, "is a tempo.yaml, not Helm values; use --config instead of --values");
-    if (content == Content::manifest || (!has_values && i + 1 == files.size()))
-      return not_values(i, "is a Kubernetes manifest; leave out --values");
+    if (const char* const why = why_not_values(content, has_values || i + 1 < files.size()))
+      return not_values(i, why);
     for (Value& value : *values) {
       if (is_object(value)) {
         documents.objects.push_back(std::move(value));

@@ -101,6 +101,13 @@ void add_config(const CheckCommand& command, const ReadText& read, CheckReport& 
   report.results.back().file = read.file;
 }
 
+// These are not findings: other files may have objects, and tenants need not be in a ConfigMap.
+void note_size(const CheckCommand& command, const ReadText& read, std::vector<std::string>& notes) {
+  if (read.subjects.empty()) notes.push_back(read.file + ": has no Kubernetes object");
+  if (command.input == InputKind::overrides && refuse_size(read.source->text.size(), {}))
+    notes.push_back(read.file + ": larger than 1 MiB; a ConfigMap holds it only gzipped");
+}
+
 Result<void> check_text(const CheckCommand& command, const ReadText& read, Checker& checker,
                         Judged& judged) {
   CheckReport& report = judged.report;
@@ -109,10 +116,7 @@ Result<void> check_text(const CheckCommand& command, const ReadText& read, Check
     return {};
   }
   ++report.files;
-  // A file on its own may never be put into a ConfigMap, so this is not a finding.
-  if (command.input == InputKind::overrides && refuse_size(read.source->text.size(), {}))
-    judged.notes.push_back(read.file + ": larger than 1 MiB; a ConfigMap holds it only gzipped");
-  if (read.subjects.empty()) judged.notes.push_back(read.file + ": has no Kubernetes object");
+  note_size(command, read, judged.notes);
   for (const Subject& subject : read.subjects) {
     auto checked = checker.check(subject, read.source->lines);
     if (!checked) {
