@@ -24,11 +24,11 @@ namespace tempo_admission::policy {
 // may be larger. No field of Tempo is a tenth as deep as 100, and libyaml's work for a token grows
 // with the depth.
 inline constexpr yaml::Limits default_text_limits = {
-    .max_bytes = 2U << 20, .max_nodes = 150'000, .max_depth = 100};
+    .max_bytes = 4U << 20, .max_nodes = 250'000, .max_depth = 100};
 
 // Steps for all new files of a review, and again for all stored ones. An UPDATE can spend both and
-// stays below 1.6e9 instructions, including work that is not counted (tests/budgets).
-inline constexpr std::uint64_t default_text_steps = 6'000'000;
+// stays below 3.2e9 instructions, including work that is not counted (tests/budgets).
+inline constexpr std::uint64_t default_text_steps = 12'000'000;
 
 // Facts about Tempo that objects do not contain.
 struct TempoSettings {
