@@ -525,7 +525,7 @@ spec:
 
 
 @pytest.mark.parametrize(("arguments", "flags", "codes"), [
-    (None, [], {"config/wrong-type", "overrides/wrong-type"}),
+    (None, [], {"config/wrong-type", "config/endpoint"}),
     ("-target=live-store", [], {"config/wrong-type", "overrides/wrong-type"}),
     ("-config.expand-env=true", [], {"config/endpoint"}),
     ("-config.expand-env=true, -target, live-store", [], set()),
