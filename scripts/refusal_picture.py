@@ -9,7 +9,7 @@ from xml.sax.saxutils import escape
 
 COLUMNS, LETTER, LINE, MARGIN = 104, 7.8, 19, 16
 BAR = 30  # pixels, the title of the window
-COLOURS = {"$": "#8fd18f", "Warning": "#e5c07b", "The": "#ef7d7d"}
+COLOURS = {"$": "#8fd18f", "Warning": "#e5c07b", "Error": "#ef7d7d"}
 STYLE = "text{font:13px ui-monospace,SFMono-Regular,Menlo,Consolas,monospace;fill:#d8dee9;white-space:pre}"
 
 
