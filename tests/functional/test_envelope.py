@@ -1,4 +1,4 @@
-"""Bodies that are not AdmissionReviews are rejected with a Status, over TLS and by `review` (conformance.md, 5.1)."""
+"""Bodies that are not AdmissionReviews are rejected with a Status, over TLS and by `review` (cases 1 to 34)."""
 
 import json
 import socket

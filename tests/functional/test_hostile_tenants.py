@@ -1,4 +1,4 @@
-"""Hostile YAML as a tenant file: judged within bounds, and as Tempo would (conformance.md, 110)."""
+"""Hostile YAML as a tenant file: judged within bounds, and as Tempo would (case 110)."""
 
 import json
 

@@ -1,4 +1,4 @@
-"""Start, signals, drain and the end of the process (conformance.md, 5.6)."""
+"""Start, signals, drain and the end of the process (cases 123 to 135)."""
 
 import contextlib
 import http.client

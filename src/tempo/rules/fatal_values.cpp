@@ -22,7 +22,7 @@ constexpr FindingInfo fatal_value{
     .why = R"(
 Tempo loads the file, and a running pod ends when it uses the value. `tempoAccepts` stays true,
 `tempoRuns` is false. A restart does not help: the pod dies again at the tenant's next spans, or
-at the next round of compaction. Each bound was read in Tempo's source and holds from 2.9 to 3.0:
+at the next round of compaction. These bounds apply from Tempo 2.9 to 3.0:
 
 | field | fatal | what happens | where in Tempo's source |
 | --- | --- | --- | --- |

@@ -1,4 +1,4 @@
-// ConfigMaps with overrides files: conformance.md, 5.5.
+// ConfigMaps with overrides files: cases 106 to 122 of tests/conformance.toml.
 #include "policy/judge/review.hpp"
 
 #include <gmock/gmock.h>

@@ -1,4 +1,4 @@
-// Services: conformance.md, 5.4.
+// Services: cases 83 to 105 of tests/conformance.toml.
 #include "policy/judge/review.hpp"
 
 #include <gmock/gmock.h>

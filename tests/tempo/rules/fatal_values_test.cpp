@@ -192,7 +192,7 @@ TEST(FatalValues, AreNeverMetInAFileThatDoesNotLoad) {
   for (const auto& what : null.diagnostics) EXPECT_NE(what.tempo_fatal, Fatal::later);
 }
 
-// Read in Tempo's source, listed in docs/overrides.md: each use guards against the value.
+// Tempo guards against each of these values; docs/new-tempo-version.md says where.
 TEST(FatalValues, AreNotThoseThatTempoGuardsAgainst) {
   for (const auto* field : {"metrics_generator: {ring_size: -1}",
                             "metrics_generator: {native_histogram_bucket_factor: .nan}",
