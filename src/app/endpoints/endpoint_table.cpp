@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "app/endpoints/endpoints.hpp"
+#include "app/report/markdown_text.hpp"
 #include "tempo_admission/base/clean_text.hpp"
 #include "tempo_admission/base/words.hpp"
 
@@ -35,11 +36,8 @@ std::string as_markdown(const std::vector<Endpoint>& endpoints) {
   const auto rows = rows_of(endpoints);
   for (const Row& row : rows) {
     text += '|';
-    for (std::string cell : row) {
-      for (auto bar = cell.find('|'); bar != cell.npos; bar = cell.find('|', bar + 2))
-        cell.insert(bar, 1, '\\');
-      text += ' ' + cell + (cell.empty() ? "|" : " |");
-    }
+    for (const std::string& cell : row)
+      text += ' ' + markdown_text(cell) + (cell.empty() ? "|" : " |");
     text += '\n';
     if (&row == &rows.front()) text += "| --- | --- | --- | --- | --- |\n";
   }

@@ -1,26 +1,15 @@
 // The report as Markdown, for the summary page of a CI job.
 #include <string>
-#include <string_view>
 
 #include "app/report/file_table.hpp"
+#include "app/report/markdown_text.hpp"
 #include "app/report/report.hpp"
-#include "tempo_admission/base/clean_text.hpp"
 
 namespace tempo_admission::app {
 namespace {
 
 // Such pages hold at most a megabyte.
 constexpr std::size_t max_findings = 500;
-
-// One line, in which nothing is markup.
-std::string cell(std::string_view text) {
-  std::string escaped;
-  for (const char c : one_terminal_line(text)) {
-    if (std::string_view("\\`*_{}[]<>|#~&").find(c) != std::string_view::npos) escaped += '\\';
-    escaped += c;
-  }
-  return escaped;
-}
 
 template <class Cells>
 void put_row(std::string& text, const Cells& cells) {
@@ -33,7 +22,7 @@ void put_files(std::string& text, const FileTable& table) {
   const auto rows = table.rows();
   for (std::size_t i = 0; i < rows.size(); ++i) {
     FileTable::Row row = rows[i];
-    row[0] = cell(row[0]);
+    row[0] = markdown_text(row[0]);
     put_row(text, row);
     if (i == 0) text += "| --- | ---: | ---: | ---: | ---: | ---: |\n";
   }
@@ -47,11 +36,12 @@ std::string file_and_line(const CheckResult& result, const ReportedFinding& repo
 
 std::string line_of(const CheckResult& result, const ReportedFinding& reported) {
   const Diagnostic& what = reported.finding.what;
-  std::string message = cell(what.message);
-  if (!what.hint.empty()) message += "<br>" + cell(what.hint.substr(0, what.hint.find('\n')));
+  std::string message = markdown_text(what.message);
+  if (!what.hint.empty())
+    message += "<br>" + markdown_text(what.hint.substr(0, what.hint.find('\n')));
   const std::string severity = what.severity == Severity::error ? "**error**" : "warning";
-  return "| " + cell(file_and_line(result, reported)) + " | " + severity + " | " + message + " | " +
-         cell(what.code) + " |\n";
+  return "| " + markdown_text(file_and_line(result, reported)) + " | " + severity + " | " +
+         message + " | " + markdown_text(what.code) + " |\n";
 }
 
 class MarkdownWriter : public ReportWriter {
