@@ -82,9 +82,12 @@ std::vector<BlockEntry> BlockLines::entries_below(std::uint32_t key_line) const 
   for (auto number = key_line + 1; number < nesting_.size(); ++number) {
     const Line& line = at(number);
     if (!line.has_content) continue;
-    if (line.parent != key_line) break;
+    const auto text = lines_.line(number);
+    const bool ends_document =
+        !entries.empty() && (text.starts_with("---") || text.starts_with("..."));
+    if (line.parent != key_line || ends_document) break;
     const auto entry = entry_on(number);
-    const bool is_item = starts_item(lines_.line(number).substr(line.indent));
+    const bool is_item = starts_item(text.substr(line.indent));
     if (!entry || is_item || (!entries.empty() && entry->indent != entries.front().indent))
       return {};
     number = entry->last;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string_view>
 #include <utility>
@@ -15,25 +16,31 @@ using Path = std::vector<std::string_view>;
 
 constexpr std::uint32_t step = 2;  // columns from a key to those below it
 
+std::optional<BlockEntry> entry_named(const LineIndex& lines,
+                                      const std::vector<BlockEntry>& entries,
+                                      std::string_view name) {
+  const auto found = std::ranges::find(
+      entries, name, [&](const BlockEntry& entry) { return key_on(lines, entry); });
+  return found == entries.end() ? std::nullopt : std::optional(*found);
+}
+
 // Where the entry will be: below the last of these, in mappings that are still to be written.
 struct Place {
   std::vector<BlockEntry> siblings;
-  Path path;  // the last part is the entry's own name
+  Path path;  // the last part is the entry's own name; empty: its entries join the siblings
 };
 
 std::optional<Place> find_place(const LineIndex& lines, const BlockLines& blocks,
                                 const BlockEntry& moved, std::uint32_t scope, Path path) {
   Place place{blocks.entries_below(scope), std::move(path)};
-  while (true) {
-    const auto next = std::ranges::find_if(place.siblings, [&](const BlockEntry& entry) {
-      return key_on(lines, entry) == place.path.front();
-    });
-    if (next == place.siblings.end()) break;
-    const bool is_taken = place.path.size() == 1;
-    if (is_taken || next->first == moved.first) return std::nullopt;
+  while (!place.path.empty()) {
+    const auto next = entry_named(lines, place.siblings, place.path.front());
+    if (!next) break;
+    // Who else uses the mapping would gain the entry.
+    const bool is_shared = lines.line(next->first).find(": &") != std::string_view::npos;
+    if (is_shared || next->first == moved.first) return std::nullopt;
     place.siblings = blocks.entries_below(next->first);
     place.path.erase(place.path.begin());
-    if (place.siblings.empty()) return std::nullopt;
   }
   return place.siblings.empty() ? std::nullopt : std::optional(std::move(place));
 }
@@ -56,6 +63,7 @@ std::optional<BlockEntry> what_goes(const LineIndex& lines, const BlockLines& bl
     const auto around = blocks.entry_on(parent);
     if (!around || has_other_comments(lines, *around, entry)) return std::nullopt;
     entry = *around;
+    entry.first_comment = entry.first;  // the comments above it do not move, so they stay
   }
   return entry;
 }
@@ -78,9 +86,29 @@ std::optional<std::uint32_t> common_block(const LineIndex& lines, const BlockLin
   return line;
 }
 
+// The entries of a mapping as entries of another one, each line after a line break.
+std::optional<std::string> joined_to(const LineIndex& lines, const BlockLines& blocks,
+                                     const BlockEntry& mapping, const Place& place) {
+  const auto entries = blocks.entries_below(mapping.first);
+  constexpr std::size_t max_entries = 100;  // each is compared with all siblings
+  if (entries.empty() || entries.size() > max_entries) return std::nullopt;
+  std::string text;
+  for (const BlockEntry& entry : entries) {
+    const auto name = key_on(lines, entry);
+    const auto moved = entry_text(lines, entry, name, place.siblings.front().indent);
+    if (!moved || entry_named(lines, place.siblings, name)) return std::nullopt;
+    text += '\n' + *moved;
+  }
+  std::ptrdiff_t comments = 0;
+  for (auto number = mapping.first_comment; number <= mapping.last; ++number)
+    comments += std::ranges::count(lines.line(number), '#');
+  return comments == std::ranges::count(text, '#') ? std::optional(text) : std::nullopt;
+}
+
 // The lines to write below the last sibling, each after a line break.
-std::optional<std::string> written_at(const LineIndex& lines, const BlockEntry& entry,
-                                      const Place& place) {
+std::optional<std::string> written_at(const LineIndex& lines, const BlockLines& blocks,
+                                      const BlockEntry& entry, const Place& place) {
+  if (place.path.empty()) return joined_to(lines, blocks, entry, place);
   auto indent = place.siblings.front().indent;
   std::string text;
   for (std::size_t i = 0; i + 1 < place.path.size(); ++i, indent += step)
@@ -89,30 +117,52 @@ std::optional<std::string> written_at(const LineIndex& lines, const BlockEntry& 
   return moved ? std::optional(text + '\n' + *moved) : std::nullopt;
 }
 
-Edit removal_of(const LineIndex& lines, const BlockEntry& gone) {
-  if (gone.first_comment == 1) return {{1, 1}, {gone.last + 1, 1}, ""};
-  return {lines.end_of_line(gone.first_comment - 1), lines.end_of_line(gone.last), ""};
+using Insertions = std::map<Position, std::string>;  // each at the end of a line
+
+// What is written next to the removed lines takes their place: edits must not touch each other.
+std::vector<Edit> edits_of_move(const LineIndex& lines, const BlockEntry& gone,
+                                Insertions insertions) {
+  Edit removal{{1, 1}, lines.end_of_line(gone.last), ""};
+  if (gone.first_comment > 1) removal.begin = lines.end_of_line(gone.first_comment - 1);
+  for (const Position at : {removal.begin, removal.end})
+    if (auto next_to = insertions.extract(at)) removal.replacement += next_to.mapped();
+  if (gone.first_comment == 1) {  // no line break comes before it
+    if (removal.replacement.empty()) removal.end = {gone.last + 1, 1};
+    removal.replacement.erase(0, 1);
+  }
+  std::vector<Edit> edits{std::move(removal)};
+  for (auto& [at, text] : insertions) edits.push_back({at, at, std::move(text)});
+  return edits;
 }
 
 }  // namespace
 
 std::vector<Edit> move_entry(const LineIndex& lines, const BlockLines& blocks, Position key,
                              const Move& move) {
-  const auto entry = blocks.entry_at(key);
-  Path to = names_in_path(move.to);
-  if (!entry || move.from.empty() || to.empty() || has_reference(lines, *entry)) return {};
-  const auto scope = common_block(lines, blocks, entry->first, names_in_path(move.from), to);
-  if (!scope) return {};
-  const auto place = find_place(lines, blocks, *entry, *scope, std::move(to));
-  const auto gone = what_goes(lines, blocks, *entry, *scope);
-  if (!place || !gone) return {};
-  auto text = written_at(lines, *entry, *place);
-  if (!text) return {};
-  Edit removal = removal_of(lines, *gone);
-  const auto target = lines.end_of_line(place->siblings.back().last);
-  if (removal.begin != target) return {std::move(removal), {target, target, *std::move(text)}};
-  removal.replacement = *std::move(text);
-  return {std::move(removal)};
+  auto entry = blocks.entry_at(key);
+  Path from = names_in_path(move.from);
+  if (entry && !move.part.empty()) {
+    entry = entry_named(lines, blocks.entries_below(entry->first), move.part);
+    from.push_back(move.part);
+  }
+  if (!entry || move.from.empty() || move.to.empty() || has_reference(lines, *entry)) return {};
+  std::optional<BlockEntry> gone;
+  Insertions insertions;
+  for (const std::string* path : {&move.to, &move.also_to}) {
+    if (path->empty()) continue;
+    Path to = names_in_path(*path);
+    const auto scope = common_block(lines, blocks, entry->first, from, to);
+    if (!scope) return {};
+    const auto place = find_place(lines, blocks, *entry, *scope, std::move(to));
+    const auto text = place ? written_at(lines, blocks, *entry, *place) : std::nullopt;
+    gone = what_goes(lines, blocks, *entry, *scope);
+    if (!text || !gone) return {};
+    // Of two at one position, the one that is nested deeper continues the lines above.
+    std::string& inserted = insertions[lines.end_of_line(place->siblings.back().last)];
+    const bool is_deeper = text->find_first_not_of("\n ") > inserted.find_first_not_of("\n ");
+    inserted.insert(is_deeper ? 0 : inserted.size(), *text);
+  }
+  return gone ? edits_of_move(lines, *gone, std::move(insertions)) : std::vector<Edit>();
 }
 
 }  // namespace tempo_admission::yaml

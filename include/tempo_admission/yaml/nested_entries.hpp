@@ -41,11 +41,13 @@ struct NestedEntry {
 struct Move {
   std::string from;
   std::string to;
+  std::string also_to = {};  // a second place that gets the entry
+  std::string part = {};     // if set, only the entry of this name below `from` moves
 };
 
 // The edits that move the entry with this key. Mappings that are missing are written, and one that
-// would be left empty is removed. Empty if the new place is taken, or if keys on the way share
-// their line with others.
+// would be left empty is removed. A mapping joins one that is at its new place. Empty if a key
+// would be there twice, or if keys on the way share their line with others.
 [[nodiscard]] std::vector<Edit> move_entry(const LineIndex& lines, const BlockLines& blocks,
                                            Position key, const Move& move);
 

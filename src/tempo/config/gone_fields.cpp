@@ -3,6 +3,10 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <string>
+#include <utility>
+
+#include "tempo/schema/tempo_fields.hpp"
 
 namespace tempo_admission::tempo {
 namespace {
@@ -91,6 +95,23 @@ constexpr auto gone_rows = std::to_array<GoneField>({
      "storage.trace.block.parquet_row_group_size_bytes", ""},
 });
 
+// A field, or what is below it, with the places that read its value now.
+struct NewPlaces {
+  std::string_view path;
+  std::string_view to;
+  std::string_view also_to = {};
+  std::string_view part = {};  // the only entry of the block that has a new place
+};
+
+constexpr auto new_place_rows = std::to_array<NewPlaces>({
+    // Workers delete and compact blocks; the scheduler chooses which ones.
+    {"compactor", "backend_worker.compaction", "backend_scheduler.provider.compaction.compaction",
+     "compaction"},
+    {"block_builder.block", "storage.trace.block"},
+    {"live_store.block_config", "storage.trace.block"},
+    {"querier.query_timeout", "querier.search.query_timeout", "querier.trace_by_id.query_timeout"},
+});
+
 // How much of `path` the row is about; 0 if it is about something else.
 std::size_t match(const GoneField& row, std::string_view path) {
   if (row.path.starts_with('*')) return path.ends_with(row.path.substr(1)) ? path.size() + 1 : 0;
@@ -106,6 +127,17 @@ const GoneField* find_gone_field(std::string_view path) {
       gone_rows.begin(), gone_rows.end(),
       [&](const GoneField& a, const GoneField& b) { return match(a, path) < match(b, path); });
   return match(*best, path) > 0 ? &*best : nullptr;
+}
+
+std::optional<yaml::Move> new_places_of(std::string_view path, Version version) {
+  for (const NewPlaces& row : new_place_rows) {
+    if (!path.starts_with(row.path)) continue;
+    auto to = std::string(row.to).append(path.substr(row.path.size()));
+    if (config_fields().find(to, version) == nullptr) continue;
+    return yaml::Move{std::string(path), std::move(to), std::string(row.also_to),
+                      std::string(row.part)};
+  }
+  return std::nullopt;
 }
 
 std::span<const GoneField> gone_fields() {

@@ -3,8 +3,12 @@
 // Knows nothing of messages.
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string_view>
+
+#include "tempo_admission/tempo/version.hpp"
+#include "tempo_admission/yaml/nested_entries.hpp"
 
 namespace tempo_admission::tempo {
 
@@ -19,6 +23,10 @@ struct GoneField {
 // The row that says most of a field, by its path without the numbers of list items; nullptr if
 // nothing is known. Points to static data.
 [[nodiscard]] const GoneField* find_gone_field(std::string_view path);
+
+// Where the value of a field goes that has no single successor, but means the same in other places
+// of this version; nullopt if it has none.
+[[nodiscard]] std::optional<yaml::Move> new_places_of(std::string_view path, Version version);
 
 // Points to static data.
 [[nodiscard]] std::span<const GoneField> gone_fields();

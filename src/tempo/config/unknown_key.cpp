@@ -85,6 +85,7 @@ std::optional<Message> version_words(const ConfigFault& fault, Version version) 
   const auto* gone = find_gone_field(path);
   const auto gone_message = [&](std::string_view removed) {
     auto words = gone_words(name, removed, gone, version);
+    if (!words.move) words.move = new_places_of(path, version);
     if (fault.path != path) words.move.reset();  // inside a list
     return words;
   };
