@@ -8,6 +8,7 @@ add_room(tempo
     config/config_values.cpp
     config/decoded_config.cpp
     config/gone_fields.cpp
+    config/rules/bare_durations.cpp
     config/rules/changed_defaults.cpp
     config/rules/column_rules.cpp
     config/rules/component_rules.cpp

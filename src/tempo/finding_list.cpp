@@ -39,6 +39,7 @@ std::vector<const FindingInfo*> finding_list() {
                           config_release_findings(),
                           config_upgrade_findings(),
                           config_fatal_findings(),
+                          config_duration_findings(),
                           start_number_findings(),
                           start_name_findings(),
                           start_pair_findings(),

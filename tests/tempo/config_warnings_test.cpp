@@ -49,10 +49,12 @@ std::multiset<std::string> tempos(const nlohmann::json& recorded, const std::str
 }
 
 std::multiset<std::string> ours(const ConfigJudgement& judgement) {
+  // They are about what Tempo does later, which a recording of the loader cannot show.
+  const std::set<std::string> of_running_tempo = {"config/fatal-default", "config/bare-duration",
+                                                  "config/metrics-window"};
   std::multiset<std::string> codes;
   for (const auto& diagnostic : judgement.diagnostics) {
-    // It is about a later crash, which a recording of the loader cannot show.
-    if (diagnostic.code == "config/fatal-default") continue;
+    if (of_running_tempo.contains(diagnostic.code)) continue;
     // Tempo 3.0 warns of the flat format, and then does not start with it.
     if (diagnostic.code == "config/legacy-overrides-disabled")
       codes.insert("config/legacy-overrides");

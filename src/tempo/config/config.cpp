@@ -4,6 +4,7 @@
 #include <array>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "tempo/config/config_findings.hpp"
 #include "tempo/config/config_text.hpp"
@@ -30,7 +31,8 @@ constexpr FindingInfo config_dies_on_null{
     .why = R"(
 A null empties the block, defaults included, and Tempo crashes at once: `panic: invalid memory
 address or nil pointer dereference`. It happens where a key is left without a value because
-everything below it is a comment.)",
+everything below it is a comment. The block of a storage backend (`s3:`) is needed if `backend`
+is `s3`, or if traces and user-configurable overrides both name that backend.)",
     .bad = {{}, R"(
 storage:
   trace:)"},
@@ -107,11 +109,27 @@ void report_death(GoNode null, std::string_view path, Report& report) {
   });
 }
 
-void check_nulls(const ConfigValues& values, Report& report) {
-  for (const auto path : needed_blocks) {
-    const auto value = values.at(path);
+// The blocks of backends that Tempo's own check looks into: cmd/tempo/app/config.go, CheckConfig().
+std::vector<std::string> checked_backends(const ConfigReading& reading) {
+  const std::string client = reading.values().has_legacy_overrides()
+                                 ? "overrides.<legacy>.user_configurable_overrides.client."
+                                 : "overrides.user_configurable_overrides.client.";
+  const std::string backend(reading.text("storage.trace.backend"));
+  constexpr std::array<std::string_view, 4> known = {"local", "s3", "gcs", "azure"};
+  if (std::ranges::find(known, backend) == known.end()) return {};
+  if (reading.text(client + "backend") == backend)
+    return {"storage.trace." + backend, client + backend};
+  if (backend == "s3") return {"storage.trace.s3"};
+  return {};
+}
+
+void check_nulls(const ConfigReading& reading) {
+  auto paths = checked_backends(reading);
+  paths.insert(paths.begin(), needed_blocks.begin(), needed_blocks.end());
+  for (const auto& path : paths) {
+    const auto value = reading.values().at(path);
     if (value.from != ConfigValue::From::zero) continue;
-    return report_death(value.node, path, report);
+    return report_death(value.node, path_in_file(path), reading.report());
   }
 }
 
@@ -139,9 +157,12 @@ void check_decoded(const DecodedConfig& config, const ConfigSettings& settings, 
   const ConfigValues values(settings.version, config.stored, config.has_legacy_overrides);
   const ConfigReading reading(values, settings, report);
   check_changed_defaults(reading);
-  if (!report.tempo_rejects()) check_nulls(values, report);
+  if (!report.tempo_rejects()) check_nulls(reading);
   const bool is_refused = report.tempo_rejects();
-  if (!is_refused) check_config_values(reading);
+  if (!is_refused) {
+    check_bare_durations(config.stored, reading);
+    check_config_values(reading);
+  }
   // Who plans an upgrade wants to know all that ends Tempo, not only what ends it first.
   if (!is_refused || settings.upgraded_from) check_config_start(reading);
   constexpr std::uint64_t for_unlisted = 2'000;  // instructions; judge_config() sees a spent effort
@@ -234,6 +255,7 @@ ConfigJudgement judge_config(std::string_view text, const ConfigSettings& given)
     return judgement;
   }
   judgement.diagnostics = report.take(text).diagnostics;
+  advise_units_first(judgement.diagnostics);
   add_scoped_overrides(text, judgement.diagnostics);
   expanded.relocate(judgement.diagnostics);
   judgement.more_diagnostics = report.more();

@@ -60,6 +60,8 @@ INSTANTIATE_TEST_SUITE_P(
                     NullCase{"storage: {trace: {block: {}}}\n", ""},
                     NullCase{"a: &a {trace: ~}\n", "1:1 config/unknown-field a\n"},
                     NullCase{"server: ~\n", ""}, NullCase{"storage: {trace: {s3: ~}}\n", ""},
+                    NullCase{"storage: {trace: {backend: s3, s3: ~}}\n",
+                             "1:36 config/dies-on-null storage.trace.s3\n"},
                     NullCase{"storage: {<<: {trace: ~}, trace: {backend: local}}\n",
                              "1:23 config/dies-on-null storage.trace.block\n"}));
 

@@ -1,4 +1,5 @@
 // Defaults that another version of Tempo has: what an upgrade changes without a word.
+#include <algorithm>
 #include <array>
 #include <optional>
 #include <string>
@@ -18,8 +19,10 @@ constexpr FindingInfo config_changed_default{
     .effect = Effect::warning,
     .meaning = "`check --upgrade`: the new version has another default, and the file sets nothing",
     .why = R"(
-The file stays as it is, and Tempo does something else after the upgrade. Set the field to keep what
-runs now; this needs no hurry, and no restart before the upgrade.)",
+The file stays as it is, and Tempo does something else after the upgrade. The hint names the old value
+only where a real Tempo was seen to write and query traces with it. Two old values do harm in 3.0:
+with `query_frontend.metrics.query_backend_after: 30m` metrics queries fail, and so do queries with
+`query_end_cutoff: 0s` while live-stores lag behind Kafka.)",
     .bad = {"version=3.0 upgrade-from=2.10", R"(
 query_frontend:
   metrics: {max_duration: 3h})"},
@@ -29,8 +32,8 @@ overrides:
   defaults:
     ingestion: {rate_limit_bytes: 15000000, burst_size_bytes: 20000000}
 query_frontend:
-  query_end_cutoff: 0s
-  metrics: {max_duration: 3h, query_backend_after: 30m})"},
+  query_end_cutoff: 30s
+  metrics: {max_duration: 3h, query_backend_after: 15m})"},
 };
 
 }  // namespace code
@@ -43,13 +46,42 @@ bool is_of_interest(std::string_view path, const ConfigValues& values) {
   return (block != "live_store" && block != "block_builder") || values.mentions(block);
 }
 
-bool is_set(const std::string& path, const ConfigValues& values) {
-  if (values.at(path).from != ConfigValue::From::default_value) return true;
-  if (!values.has_legacy_overrides() || !path.starts_with(defaults_prefix)) return false;
+// Where this file sets the field: limits have other names in the flat format.
+std::string path_to_set(const std::string& path, const ConfigValues& values) {
+  if (!values.has_legacy_overrides() || !path.starts_with(defaults_prefix)) return path;
   const auto* limit = Schema::compiled_in().find(path.substr(defaults_prefix.size()));
-  if (limit == nullptr) return false;
-  const auto flat = "overrides.<legacy>." + std::string(name_in(Format::legacy, *limit));
-  return values.at(flat).from == ConfigValue::From::file;
+  if (limit == nullptr) return path;
+  return "overrides.<legacy>." + std::string(name_in(Format::legacy, *limit));
+}
+
+bool is_set(const std::string& path, const ConfigValues& values) {
+  return values.at(path).from != ConfigValue::From::default_value ||
+         values.at(path_to_set(path, values)).from == ConfigValue::From::file;
+}
+
+// With the old defaults of these fields, each alone and all together, a real Tempo 3.0.3 took a
+// trace, found it and answered metrics queries. A default can depend on another one, so no other
+// old value is advised.
+constexpr auto restorable_in_3_0 = std::to_array<std::string_view>({
+    "distributor.retry_after_on_resource_exhausted",
+    "live_store.complete_block_concurrency",
+    "live_store.complete_block_timeout",
+    "live_store.flush_check_period",
+    "live_store.max_block_bytes",
+    "live_store.max_block_duration",
+    "overrides.defaults.ingestion.burst_size_bytes",
+    "overrides.defaults.ingestion.rate_limit_bytes",
+    "query_frontend.metrics.max_duration",
+});
+
+std::string advice_for(const std::string& path, std::string_view old_value,
+                       const ConfigValues& values) {
+  if (values.version() != Version::v3_0 ||
+      std::ranges::find(restorable_in_3_0, path) == restorable_in_3_0.end())
+    return {};
+  const auto place = path_to_set(path, values);
+  return "set " + (place == path ? "it" : quoted(path_in_file(place))) + " to " +
+         std::string(old_value) + " to keep what runs now";
 }
 
 }  // namespace
@@ -70,13 +102,13 @@ void check_changed_defaults(const ConfigReading& reading) {
     const bool is_changed =
         old != nullptr && !old->default_value.empty() && old->default_value != row.default_value;
     if (!is_changed || !is_of_interest(path, values) || is_set(path, values)) continue;
-    reading.report().add(
-        code::config_changed_default, values.place_for(path), Path{.name = path}, [&] {
-          return Message{quoted(path) + " is " + std::string(row.default_value) +
-                             " by default in Tempo " + version + ", not " +
-                             std::string(old->default_value),
-                         "set it to " + std::string(old->default_value) + " to keep what runs now"};
-        });
+    reading.report().add(code::config_changed_default, values.place_for(path), Path{.name = path},
+                         [&] {
+                           return Message{quoted(path) + " is " + std::string(row.default_value) +
+                                              " by default in Tempo " + version + ", not " +
+                                              std::string(old->default_value),
+                                          advice_for(path, old->default_value, values)};
+                         });
   }
 }
 

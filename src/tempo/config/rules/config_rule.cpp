@@ -96,6 +96,13 @@ void ConfigReading::warn(const FindingInfo& code, std::initializer_list<std::str
   }
 }
 
+std::string path_in_file(std::string_view path) {
+  std::string name(path);
+  constexpr std::string_view inner = "<legacy>.";
+  if (const auto at = name.find(inner); at != std::string::npos) name.erase(at, inner.size());
+  return name;
+}
+
 std::string shown_choice(std::string_view value) {
   return may_repeat(value) ? quoted(value) : "<redacted>";
 }

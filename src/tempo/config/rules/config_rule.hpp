@@ -58,6 +58,9 @@ class ConfigReading {
   Report& report_;
 };
 
+// The flat form of the overrides is a block of its own in the table of fields, not in the file.
+[[nodiscard]] std::string path_in_file(std::string_view path);
+
 // The value of a field that takes only names, in quotes; "<redacted>" if it may be a credential.
 [[nodiscard]] std::string shown_choice(std::string_view value);
 
@@ -81,6 +84,12 @@ struct ConfigRule {
 [[nodiscard]] FindingList config_release_findings();
 [[nodiscard]] FindingList config_upgrade_findings();
 [[nodiscard]] FindingList config_fatal_findings();
+[[nodiscard]] FindingList config_duration_findings();
+
+// Reports durations that are numbers without a unit. The file must be one that Tempo loads.
+void check_bare_durations(const std::vector<Stored>& stored, const ConfigReading& reading);
+// Gives other findings about such a number its hint: theirs take the nanoseconds for intended.
+void advise_units_first(Diagnostics& diagnostics);
 
 // Reports for overrides.defaults what the same values would get in a tenant.
 void check_default_limits(const ConfigReading& reading);

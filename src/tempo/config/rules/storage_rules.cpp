@@ -26,6 +26,24 @@ live_store:
   complete_block_timeout: 20m)"},
 };
 
+constexpr FindingInfo config_metrics_window{
+    .code = "config/metrics-window",
+    .effect = Effect::warning,
+    .meaning = "metrics queries ask live-stores for more than they keep",
+    .why = R"(
+Since 3.0, live-stores answer the part of a TraceQL metrics query that is younger than
+`query_frontend.metrics.query_backend_after`. If it starts over five minutes before
+`live_store.complete_block_timeout`, they refuse it, and the query fails with HTTP 500.)",
+    .bad = {{}, R"(
+query_frontend:
+  metrics: {query_backend_after: 30m})"},
+    .good = {{}, R"(
+query_frontend:
+  metrics: {query_backend_after: 30m}
+live_store:
+  complete_block_timeout: 30m)"},
+};
+
 constexpr FindingInfo config_block_retention{
     .code = "config/block-retention",
     .effect = Effect::warning,
@@ -219,6 +237,23 @@ void check_block_timeout(const ConfigReading& reading) {
                    "flushed traces are not found for a while");
 }
 
+constexpr std::array<std::string_view, 2> window_of_metrics = {
+    "query_frontend.metrics.query_backend_after", timeout_paths[1]};
+
+// modules/livestore/instance_search.go, QueryRange().
+void check_metrics_window(const ConfigReading& reading) {
+  constexpr std::int64_t tolerance = 300'000'000'000;  // five minutes
+  const auto& [after, timeout] = window_of_metrics;
+  const auto asked = reading.duration(after);
+  const auto kept = reading.duration(timeout);
+  if (reading.version() < Version::v3_0 || !asked || !kept) return;
+  if (*asked < tolerance || *asked - tolerance < *kept) return;
+  reading.warn(code::config_metrics_window, {after, timeout},
+               {"metrics queries fail: they ask live-stores for the last " + duration_text(*asked) +
+                    ", which keep " + duration_text(*kept),
+                "set " + named(timeout) + " to " + duration_text(*asked) + " or more"});
+}
+
 void check_block_retention(const ConfigReading& reading) {
   check_above_poll(reading, code::config_block_retention, of_version(reading, retention_paths),
                    "queriers may read blocks that were deleted");
@@ -345,6 +380,7 @@ void check_legacy_cache(const ConfigReading& reading) {
 std::span<const ConfigRule> config_storage_rules() {
   static constexpr std::array rules = {
       ConfigRule{timeout_paths, check_block_timeout},
+      ConfigRule{window_of_metrics, check_metrics_window},
       ConfigRule{retention_paths, check_block_retention},
       ConfigRule{retention_concurrency_paths, check_retention_concurrency},
       ConfigRule{poll_concurrency_paths, check_poll_concurrency},
@@ -363,6 +399,7 @@ FindingList config_storage_findings() {
       &code::config_block_timeout,  &code::config_block_retention, &code::config_zero_concurrency,
       &code::config_local_backend,  &code::config_s3_flush_size,   &code::config_v2_setting,
       &code::config_shared_storage, &code::config_native_aws_auth, &code::config_legacy_cache,
+      &code::config_metrics_window,
   };
   return list;
 }

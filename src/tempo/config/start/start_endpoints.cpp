@@ -1,4 +1,4 @@
-// Addresses of object stores that their client refuses (minio-go, isValidEndpointURL).
+// Object stores that their client cannot open: an empty block, or an address that minio-go refuses.
 #include <array>
 #include <string>
 
@@ -33,25 +33,40 @@ storage:
 
 namespace {
 
-struct Endpoint {
-  std::string_view backend;
-  std::string_view path;
+// A block that names a backend, and has the settings of each one.
+struct Storage {
+  std::string_view prefix;
   Modules modules;
   StartCondition only_if;
 };
 
-constexpr auto endpoints = std::to_array<Endpoint>({
-    {"storage.trace.backend", "storage.trace.s3.endpoint", module::store, &StartScene::always},
-    {"overrides.user_configurable_overrides.client.backend",
-     "overrides.user_configurable_overrides.client.s3.endpoint", module::overrides,
+constexpr auto storages = std::to_array<Storage>({
+    {"storage.trace.", module::store, &StartScene::always},
+    {"overrides.user_configurable_overrides.client.", module::overrides,
+     &StartScene::has_user_overrides},
+    {"overrides.<legacy>.user_configurable_overrides.client.", module::overrides,
      &StartScene::has_user_overrides},
 });
 
-void check_endpoint(const Endpoint& row, StartReport& report) {
+void check_backend_block(const Storage& row, std::string_view backend, StartReport& report) {
+  if (backend != "local" && backend != "s3" && backend != "gcs" && backend != "azure") return;
+  const auto path = std::string(row.prefix).append(backend);
+  const auto value = report.written(path);
+  if (value.from != ConfigValue::From::zero) return;
+  report.add(code::config_empty_value, path, value,
+             {quoted(backend) + " is empty: the " +
+                  std::string(report.scene().name_of(row.modules)) + " does not start",
+              ""});
+}
+
+void check_endpoint(const Storage& row, StartReport& report) {
   const auto& scene = report.scene();
   if (!scene.runs(row.modules) || !(scene.*row.only_if)()) return;
-  if (report.reading().text(row.backend) != "s3") return;
-  const auto value = report.written(row.path);
+  const auto backend = report.reading().text(std::string(row.prefix) + "backend");
+  check_backend_block(row, backend, report);
+  if (backend != "s3") return;
+  const auto path = std::string(row.prefix) + "s3.endpoint";
+  const auto value = report.written(path);
   if (value.from != ConfigValue::From::file) return;
   const auto endpoint = value.node.as_string();
   // A single slash at the end does not count as a path.
@@ -61,13 +76,13 @@ void check_endpoint(const Endpoint& row, StartReport& report) {
                     std::string(scene.name_of(row.modules)) + " does not start",
                 "write the host only, for example s3.eu-central-1.amazonaws.com"};
   if (endpoint.starts_with("http://")) words.hint += ", and insecure: true";
-  report.add(code::config_endpoint, row.path, value, words);
+  report.add(code::config_endpoint, path, value, words);
 }
 
 }  // namespace
 
 void check_start_endpoints(StartReport& report) {
-  for (const auto& row : endpoints) check_endpoint(row, report);
+  for (const auto& row : storages) check_endpoint(row, report);
 }
 
 FindingList start_endpoint_findings() {

@@ -10,14 +10,6 @@ namespace {
 
 using From = ConfigValue::From;
 
-// The flat form of the overrides is a block of its own in the table of fields, not in the file.
-std::string path_in_file(std::string_view path) {
-  std::string name(path);
-  constexpr std::string_view inner = "<legacy>.";
-  if (const auto at = name.find(inner); at != std::string::npos) name.erase(at, inner.size());
-  return name;
-}
-
 }  // namespace
 
 ConfigValue StartReport::written(std::string_view path) const {

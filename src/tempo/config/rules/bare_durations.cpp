@@ -1,0 +1,108 @@
+// Durations of tempo.yaml that lack their unit.
+#include <array>
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <variant>
+
+#include "tempo/config/rules/config_rule.hpp"
+#include "tempo/findings/messages.hpp"
+#include "tempo/schema/field_value.hpp"
+#include "tempo/schema/tempo_fields.hpp"
+#include "tempo/values/values.hpp"
+
+namespace tempo_admission::tempo {
+namespace code {
+
+constexpr FindingInfo config_bare_duration{
+    .code = "config/bare-duration",
+    .effect = Effect::warning,
+    .meaning = "a duration without a unit in tempo.yaml, which means nanoseconds",
+    .why = R"(
+Tempo reads a number without a unit as nanoseconds: with `block_retention: 168` it deletes every
+block at once. A number that amounts to whole seconds is taken to be meant that way.)",
+    .bad = {{}, R"(
+server:
+  http_server_read_timeout: 30)"},
+    .good = {{}, R"(
+server:
+  http_server_read_timeout: 30s)"},
+};
+
+}  // namespace code
+
+namespace {
+
+// Of a row that is not inside a list or a map.
+std::string path_of_row(const FieldRow& wanted) {
+  std::string path;
+  Fields fields = config_fields().root();
+  for (const FieldRow* row = fields.first(); row != &wanted;) {
+    if (!row->holds(wanted)) {
+      row = fields.next(*row);
+      continue;
+    }
+    path.append(row->name) += '.';
+    fields = Fields::of(*row);
+    row = fields.first();
+  }
+  return path.append(wanted.name);
+}
+
+// The unit of the field's default is the best guess, but only people know.
+std::string hint_with_unit(std::int64_t number, std::string_view default_value) {
+  constexpr std::int64_t largest_guessed = 9999;
+  if (number > largest_guessed) return "write it with a unit: h, m, s or ms";
+  const auto in = [](std::int64_t count, const char* unit, const char* words) {
+    return std::to_string(count) + unit + " if you mean " + words;
+  };
+  if (default_value.find('h') != std::string_view::npos)
+    return "write " + in(number, "h", "hours") + ", or " + in(number * 24, "h", "days");
+  if (default_value.ends_with("ms")) return "write " + in(number, "ms", "milliseconds");
+  return "write " + in(number, "s", "seconds") + ", or " + in(number, "m", "minutes");
+}
+
+void check_unit(const FieldRow& row, const ConfigReading& reading) {
+  constexpr std::int64_t second = 1'000'000'000;
+  auto path = path_of_row(row);
+  if (path.starts_with(defaults_prefix)) return;  // they are judged as the limits of a tenant
+  const auto node = reading.node(path);
+  const auto number = reading.number(path);
+  if (!node || !number || *number <= 0 || *number % second == 0) return;
+  path = path_in_file(path);
+  reading.report().add(code::config_bare_duration, position_of(node), Path{.name = path}, [&] {
+    const bool deletes = row.name == "block_retention";
+    return Message{std::to_string(*number) + " has no unit; Tempo reads it as " +
+                       duration_text(*number) + " (nanoseconds)" +
+                       (deletes ? " and deletes every block at once" : ""),
+                   hint_with_unit(*number, row.default_value)};
+  });
+}
+
+}  // namespace
+
+void check_bare_durations(const std::vector<Stored>& stored, const ConfigReading& reading) {
+  std::set<const FieldRow*> rows;
+  for (const auto& [row, node, is_null] : stored) {
+    if (is_null || config_fields().type_of(*row).kind != GoKind::duration) continue;
+    if (!std::holds_alternative<std::string>(node.value())) rows.insert(row);
+  }
+  for (const FieldRow* row : rows) check_unit(*row, reading);
+}
+
+void advise_units_first(Diagnostics& diagnostics) {
+  std::map<Position, std::string> hints;
+  for (const Diagnostic& found : diagnostics)
+    if (found.code == code::config_bare_duration.code) hints.emplace(found.position, found.hint);
+  for (Diagnostic& found : diagnostics)
+    if (const auto hint = hints.find(found.position); hint != hints.end())
+      found.hint = hint->second;
+}
+
+FindingList config_duration_findings() {
+  static constexpr std::array list = {&code::config_bare_duration};
+  return list;
+}
+
+}  // namespace tempo_admission::tempo
