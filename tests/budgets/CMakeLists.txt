@@ -15,8 +15,8 @@ foreach(review gossip-ring distributor configmap-1000-tenants)
                        ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 endforeach()
 
-# The shape with the most findings, at half the size; `make cost` runs all of them.
+# The shape with the most findings; `make cost` runs all of them.
 add_test(NAME budgets.fix
          COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/fix_ratio.py $<TARGET_FILE:tempo-admission>
-                 units-512-kib)
+                 units)
 set_tests_properties(budgets.fix PROPERTIES LABELS budgets TIMEOUT 300 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)

@@ -6,8 +6,8 @@
 
 #include "app/fix/fix.hpp"
 #include "fuzz/invariant.hpp"
-#include "tempo_admission/tempo/bare_findings.hpp"
 #include "tempo_admission/tempo/config.hpp"
+#include "tempo_admission/tempo/fixing.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 
 namespace tempo_admission::app {
@@ -18,7 +18,7 @@ using fuzz::expect;
 std::pair<std::optional<bool>, Diagnostics> findings_in(const std::string& text) {
   if (text.starts_with("overrides")) {
     tempo::OverridesSettings settings;
-    settings.max_diagnostics = tempo::all_to_fix;
+    settings.max_diagnostics = tempo::all_findings;
     auto judgement = tempo::judge_overrides(text, settings);
     return {judgement.tempo_accepts, std::move(judgement.diagnostics)};
   }

@@ -19,12 +19,20 @@
 
 namespace tempo_admission::policy {
 
+// The findings of a rule that are not listed.
+struct Omitted {
+  std::size_t errors = 0;
+  std::size_t warnings = 0;
+  bool is_cut = false;  // the search ended early, so there may be more
+};
+
 // A diagnostic and the rule that produced it.
 struct Finding {
   std::string rule;       // the rule's name in the policy
   Mode mode = Mode::off;  // the rule's, under the ceiling
   std::string key;        // of the ConfigMap's data, e.g. "overrides.yaml"; empty for Services
   Diagnostic what;        // its position is relative to the key's value
+  std::optional<Omitted> omitted = {};  // only in the finding that ends a capped list
 };
 
 // A request is denied if and only if one of its findings denies.

@@ -49,6 +49,7 @@ struct DeclaredTenantsJudgement {
   // At most max_diagnostics, by part and then by position.
   std::vector<DeclaredTenantsDiagnostic> diagnostics;
   std::size_t more_diagnostics = 0;  // found, but not listed
+  std::size_t more_errors = 0;       // of those
   // The codes of findings that are only counted, for callers that turn warnings into errors.
   std::map<std::string, Severity> unlisted_codes;
   std::vector<std::string> tenants;  // declared names, for the audit record

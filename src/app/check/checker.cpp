@@ -13,7 +13,6 @@
 #include "app/check/excerpt.hpp"
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
-#include "tempo_admission/tempo/bare_findings.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -215,7 +214,7 @@ class Locator {
         file_(file),
         of_file_(file, subject.line) {}
 
-  ReportedFinding locate(policy::Finding&& unlocated, ExcerptsFor excerpts) {
+  ReportedFinding locate(policy::Finding&& unlocated) {
     ReportedFinding found{.finding = std::move(unlocated), .in_file = {}, .excerpt = {}};
     const policy::Finding& finding = found.finding;
     const auto text = data_.find(finding.key).value_or(std::string_view{});
@@ -224,10 +223,7 @@ class Locator {
       const auto& lines = lines_of_keys_.try_emplace(finding.key, text).first->second;
       found.edits_in_file = edits_in_file(finding, lines, subject_, file_);
     }
-    if (!is_secret_ && !tempo::is_bare(finding.what)) {
-      found.lacks_excerpt = excerpts == ExcerptsFor::unfixable && found.is_fixable();
-      if (!found.lacks_excerpt) found.excerpt = excerpt_of(finding, found.in_file, text);
-    }
+    if (!is_secret_) found.excerpt = excerpt_of(finding, found.in_file, text);
     if (const auto key = subject_.keys.find(finding.key); key != subject_.keys.end())
       found.key_in_file = key->second;
     return found;
@@ -257,8 +253,7 @@ auto identity_of(const policy::Finding& finding) {
 }
 
 // What both phases find about a Service is reported once.
-void add_findings(CheckResult& result, policy::Decision decision, Locator locator,
-                  ExcerptsFor excerpts) {
+void add_findings(CheckResult& result, policy::Decision decision, Locator locator) {
   // `known` borrows from these, so they must not move.
   result.findings.reserve(result.findings.size() + decision.findings.size());
   std::set<decltype(identity_of({}))> known;
@@ -267,7 +262,7 @@ void add_findings(CheckResult& result, policy::Decision decision, Locator locato
     // Most come in the order of the text, and need no search.
     const bool is_behind_all = known.empty() || *known.rbegin() < identity_of(finding);
     if (!is_behind_all && known.contains(identity_of(finding))) continue;
-    result.findings.push_back(locator.locate(std::move(finding), excerpts));
+    result.findings.push_back(locator.locate(std::move(finding)));
     known.insert(known.end(), identity_of(result.findings.back().finding));
   }
   for (policy::SuppressedFinding& one : decision.suppressed) {
@@ -276,8 +271,7 @@ void add_findings(CheckResult& result, policy::Decision decision, Locator locato
           return identity_of(other.reported.finding) == identity_of(one.finding);
         });
     if (!is_known)
-      result.suppressed.push_back(
-          {locator.locate(std::move(one.finding), ExcerptsFor::all), one.reason});
+      result.suppressed.push_back({locator.locate(std::move(one.finding)), one.reason});
   }
   result.suppressed_count = std::max(result.suppressed.size(), decision.suppressed_count);
 }
@@ -398,7 +392,7 @@ void Checker::judge(kube::Phase phase, const kube::AdmissionRequest& request,
     result->upgraded_from = oldest_of(result->upgraded_from, flags.upgraded_from);
     if (!decision.patch.empty() && subject.annotations)
       result->patch_edits = {edit_that_adds(annotations_in(decision.patch), *subject.annotations)};
-    add_findings(*result, std::move(decision), Locator(request, subject, file), excerpts_);
+    add_findings(*result, std::move(decision), Locator(request, subject, file));
   }
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -31,10 +32,6 @@ struct Checked {
 // Who says which Tempo runs before an upgrade: only the flags, or also labels and images.
 enum class RunningVersion : std::uint8_t { given, stated };
 
-// Which findings come with their line. Searching lines for credentials is slow, and --fix does not
-// show what it fixes.
-enum class ExcerptsFor : std::uint8_t { all, unfixable };
-
 // Owns its policy and JSON readers. Not thread-safe.
 class Checker {
  public:
@@ -50,7 +47,8 @@ class Checker {
 
   [[nodiscard]] const policy::Policy& policy_in_use() const { return policy_; }
 
-  void set_excerpts(ExcerptsFor which) { excerpts_ = which; }
+  // As TempoFlags::max_findings, for further checks.
+  void set_max_findings(std::size_t count) { given_.max_findings = count; }
 
   // Notes the flags of Tempo containers, for ConfigMaps that are checked afterwards.
   void note_processes(const Subject& subject);
@@ -80,7 +78,6 @@ class Checker {
   std::chrono::sys_seconds now_;
   policy::TempoFlags given_;
   RunningVersion running_;
-  ExcerptsFor excerpts_ = ExcerptsFor::all;
   TempoProcesses processes_;
   std::vector<PolicyOfReader> policies_;  // made so far
   kube::JsonReader review_reader_;

@@ -14,6 +14,13 @@ std::string counted(std::size_t count, const std::string& noun) {
   return std::to_string(count) + ' ' + noun + (count == 1 ? "" : "s");
 }
 
+bool has_tempo_verdict(const CheckResult& result) {
+  return result.tempo_accepts == true ||
+         std::ranges::any_of(result.findings, [](const ReportedFinding& found) {
+           return found.finding.what.stops_tempo();
+         });
+}
+
 SkippedFiles& SkippedFiles::operator+=(const SkippedFiles& more) {
   hidden += more.hidden;
   links += more.links;
@@ -35,6 +42,8 @@ Summary& Summary::operator+=(const Summary& more) {
   suppressed += more.suppressed;
   not_judged += more.not_judged;
   skipped += more.skipped;
+  is_cut = is_cut || more.is_cut;
+  tempo_verdicts += more.tempo_verdicts;
   return *this;
 }
 
@@ -43,9 +52,16 @@ Summary& Summary::operator+=(const CheckResult& result) {
   ++(result.allowed ? allowed : denied);
   if (!result.patch.empty()) ++patched;
   suppressed += result.suppressed_count;
+  if (has_tempo_verdict(result)) ++tempo_verdicts;
   for (const ReportedFinding& reported : result.findings) {
-    const bool is_error = reported.finding.what.severity == Severity::error;
-    ++(is_error ? errors : warnings);
+    const auto& omitted = reported.finding.omitted;
+    if (!omitted) {
+      ++(reported.finding.what.severity == Severity::error ? errors : warnings);
+      continue;
+    }
+    errors += omitted->errors;
+    warnings += omitted->warnings;
+    is_cut = is_cut || omitted->is_cut;
   }
   return *this;
 }

@@ -48,7 +48,6 @@ struct ReportedFinding {
   std::string file = {};  // of these positions; empty: the file of the result
   // Of the key whose value the finding is about: the next best place if in_file is unknown.
   std::optional<Position> key_in_file = {};
-  bool lacks_excerpt = false;  // because it is about to be fixed
   // Only `check --upgrade` sets these.
   FixOutcome after_fix = FixOutcome::left;
   bool is_new = false;  // the Tempo that runs now does not have this finding
@@ -97,6 +96,9 @@ struct CheckResult {
   std::vector<SuppressedReport> suppressed = {};  // at most 100 of each rule
   std::size_t suppressed_count = 0;               // all of them
 };
+
+// True if Tempo is known to load the object's files, or a finding says why it does not.
+[[nodiscard]] bool has_tempo_verdict(const CheckResult& result);
 
 // The file that the finding's positions are in.
 [[nodiscard]] inline const std::string& file_of(const CheckResult& result,
@@ -151,6 +153,8 @@ struct Summary {
   std::size_t suppressed = 0;
   std::size_t not_judged = 0;
   SkippedFiles skipped = {};
+  bool is_cut = false;             // not all findings were looked for: there may be more
+  std::size_t tempo_verdicts = 0;  // results with has_tempo_verdict()
 
   Summary& operator+=(const Summary& more);
   Summary& operator+=(const CheckResult& result);
@@ -198,6 +202,7 @@ class ReportWriter {
 struct Upgrade {
   std::string_view from;  // where no result says it
   std::string_view to;
+  bool is_of_values = false;  // of a chart, of which only parts are judged
 };
 [[nodiscard]] std::string write_upgrade(const CheckReport& report, const Upgrade& upgrade,
                                         ReportFormat format);

@@ -142,8 +142,8 @@ std::string summary_text(const Summary& summary) {
          std::to_string(summary.selected) +
          " selected by a rule: " + std::to_string(summary.allowed) + " allowed (" +
          std::to_string(summary.patched) + " patched), " + std::to_string(summary.denied) +
-         " denied; " + counted(summary.errors, "error") + ", " +
-         counted(summary.warnings, "warning") +
+         " denied; " + (summary.is_cut ? "at least " : "") + counted(summary.errors, "error") +
+         ", " + counted(summary.warnings, "warning") +
          (summary.suppressed == 0 ? "" : ", " + std::to_string(summary.suppressed) + " suppressed");
 }
 

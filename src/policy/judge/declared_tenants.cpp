@@ -85,7 +85,7 @@ class DeclaredJudge {
     for (const auto* text : new_texts_)
       if (text->fault) note_content(text->key, *text->fault);
     for (const auto& [key, what] : judgement.diagnostics) note_content(key, what);
-    findings_.count_more(judgement.more_diagnostics);
+    findings_.count_more(judgement.more_diagnostics, judgement.more_errors);
     note_unlisted(judgement);
     judge_names(judgement);
     look_for_secrets();

@@ -285,7 +285,10 @@ tempo::Version nearest(const std::vector<tempo::Version>& versions, tempo::Versi
 }
 
 ChosenVersion chosen_from(std::string_view from, const tempo::ParsedVersion& release) {
-  return {release.version, from, {}, {}, release.fit == tempo::ParsedVersion::Fit::newer};
+  ChosenVersion chosen{release.version, from, {}, {}};
+  chosen.is_newer = release.fit == tempo::ParsedVersion::Fit::newer;
+  chosen.is_foreign = release.fit != tempo::ParsedVersion::Fit::known;
+  return chosen;
 }
 
 // True if tempo.versions has a release that is judged as `version`, but is newer.
@@ -303,17 +306,20 @@ ChosenVersion without_label(const TempoSettings& settings) {
   if (may_run.empty()) may_run.assign(tempo::known_versions.begin(), tempo::known_versions.end());
   const auto newest = may_run.back();
   may_run.pop_back();
-  return {newest,
-          may_run.empty() ? "default" : "unknown",
-          {},
-          std::move(may_run),
-          lists_newer(settings, newest)};
+  ChosenVersion chosen{newest, may_run.empty() ? "default" : "unknown", {}, std::move(may_run)};
+  chosen.is_newer = lists_newer(settings, newest);
+  chosen.is_foreign = std::ranges::any_of(settings.releases, [](const auto& release) {
+    const auto parsed = tempo::parse_version(release);
+    return parsed && parsed->fit != tempo::ParsedVersion::Fit::known;
+  });
+  return chosen;
 }
 
 ChosenVersion by_label(const TempoSettings& settings, std::string_view label) {
   const auto parsed = tempo::parse_version(label);
   if (!parsed) {
     auto chosen = without_label(settings);
+    if (chosen.from == "unknown" && settings.versions.empty()) chosen.is_foreign = true;
     chosen.doubt =
         settings.versions.empty()
             ? doubt_of(code::version_unreadable,
@@ -342,7 +348,11 @@ ChosenVersion choose_version(const TempoSettings& settings, const TextRule& rule
   if (rule.tempo_version) return chosen_from("rule", *rule.tempo_version);
   if (settings.from_policy) return chosen_from("rule", *settings.from_policy);
   const auto label = config_map.labels().find(version_label);
-  return label ? by_label(settings, *label) : without_label(settings);
+  auto chosen = label ? by_label(settings, *label) : without_label(settings);
+  // The label decides how the file is judged, but the image reads it.
+  if (settings.from_image && settings.from_image->fit != tempo::ParsedVersion::Fit::known)
+    chosen.is_foreign = true;
+  return chosen;
 }
 
 Diagnostics check_lowered(const TempoSettings& settings, const ChosenVersion& before,

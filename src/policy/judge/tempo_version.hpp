@@ -20,6 +20,7 @@ struct ChosenVersion {
   std::vector<tempo::Version> others;  // that may run as well, ascending; only if "unknown"
   bool is_newer = false;               // the release is newer than `version`
   bool enables_legacy = false;         // its tempo.yaml has enable_legacy_overrides
+  bool is_foreign = false;             // the release that is named is none of the known ones
 
   [[nodiscard]] bool is_same_release(const ChosenVersion& other) const {
     return version == other.version && others == other.others && is_newer == other.is_newer;

@@ -15,6 +15,7 @@ VersionsUnderRule choose_versions(const ConfigMapUnderRule& config_map, TenantFi
       config_map.was_selected ? choose_version(tempo, rule, request.old_object) : versions.now;
   decision.tempo_version = versions.now.version;
   decision.tempo_version_from = versions.now.from;
+  if (versions.now.is_foreign) findings.withhold_edits();
   const auto& doubt = versions.now.doubt;
   if (!doubt || !config_map.is_selected) return versions;
   const bool is_old = config_map.was_selected && rule.ratchet && versions.before.doubt &&

@@ -7,6 +7,7 @@
 #include "policy/finding_lists.hpp"
 #include "policy/model/model.hpp"
 #include "tempo_admission/policy/findings.hpp"
+#include "tempo_admission/tempo/fixing.hpp"
 #include "tempo_admission/yaml/findings.hpp"
 
 namespace tempo_admission::policy {
@@ -52,6 +53,11 @@ int weight(const Finding& finding) {
 
 std::size_t findings_cap(const Model& model) {
   return std::max(max_findings, model.tempo.max_findings);
+}
+
+std::size_t errors_among(const std::vector<Finding>& findings) {
+  return static_cast<std::size_t>(std::ranges::count(
+      findings, Severity::error, [](const Finding& finding) { return finding.what.severity; }));
 }
 
 std::size_t drop_over_cap(std::vector<Finding>& findings, std::size_t cap) {
@@ -103,16 +109,20 @@ void TenantFindings::note_unlisted(
   const bool is_affordable = effort.spend(steps_of(unlisted.size() * cost_of(model_.suppressions)),
                                           "leaving findings out");
   std::size_t suppressed = 0;
+  std::size_t errors = 0;
   for (const auto& finding : unlisted) {
-    if (is_affordable && suppressor_.takes(finding, tenant_of(finding)))
-      suppressed += finding.is_repeat ? 0 : 1;
-    else if (severity_of(model_, finding) == Severity::error && !is_old(finding))
+    const std::size_t count = finding.is_repeat ? 0 : 1;
+    if (is_affordable && suppressor_.takes(finding, tenant_of(finding))) {
+      suppressed += count;
+    } else if (severity_of(model_, finding) == Severity::error && !is_old(finding)) {
+      errors += count;
       note_unlisted_error(key, finding.code, finding.position);
-    else if (finding.is_repeat)
+    } else if (finding.is_repeat) {
       note_repeat(key, finding, tenant_of(finding));
+    }
   }
   suppressed_.clear();
-  count_more(more - std::min(suppressed, more));
+  count_more(more - std::min(suppressed, more), errors);
 }
 
 // A finding is listed for the first tenant that has it, where it may be suppressed.
@@ -146,6 +156,7 @@ void TenantFindings::note_unlisted_error(const std::string& key, std::string_vie
 
 void TenantFindings::keep(const std::string& key, Diagnostic&& what, std::string_view tenant) {
   if (what.code == yaml::code::too_costly.code) covers_spent_effort_ = true;
+  if (withholds_edits_) tempo::withhold_edits(what);
   Finding finding{.rule = rule_.name, .mode = rule_.mode, .key = key, .what = std::move(what)};
   if (suppressor_.takes(finding, tenant)) {
     suppressed_.emplace(finding.what.position, std::move(finding.what.code));
@@ -153,34 +164,42 @@ void TenantFindings::keep(const std::string& key, Diagnostic&& what, std::string
   }
   // The first ones of each weight are kept, so memory is bounded.
   const int heft = weight(finding);
-  if (heft < heaviest && kept_[static_cast<std::size_t>(heft)]++ >= findings_cap(model_)) {
-    ++more_;
-    return;
-  }
+  if (heft < heaviest && kept_[static_cast<std::size_t>(heft)]++ >= findings_cap(model_))
+    return count_more(1, finding.what.severity == Severity::error ? 1 : 0);
   findings_.push_back(std::move(finding));
 }
 
 std::vector<Finding> TenantFindings::take() {
-  const bool has_error = std::any_of(findings_.begin(), findings_.end(), [](const Finding& f) {
-    return f.what.severity == Severity::error;
-  });
   // Only if nothing else denies: described findings are more useful.
-  if (unlisted_error_ && !has_error) findings_.push_back(std::move(*unlisted_error_));
-  more_ += drop_over_cap(findings_, findings_cap(model_));
-  std::move(always_.begin(), always_.end(), std::back_inserter(findings_));
-  if (more_ > 0 || is_cut_) {
-    const std::string key = findings_.empty() ? "" : findings_.back().key;
-    kept_ = {};  // the cap must not hide the finding about the cap
-    keep(key, {.code = std::string(code::more_findings.code),
-               .severity = Severity::warning,
-               .message = is_cut_ ? "and more findings"
-                                  : "and " + std::to_string(more_) +
-                                        (more_ == 1 ? " more finding" : " more findings"),
-               .path = {},
-               .position = {},
-               .hint = "fix these first"});
+  if (unlisted_error_ && errors_among(findings_) == 0) {
+    findings_.push_back(std::move(*unlisted_error_));
+    if (more_errors_ > 0) {
+      --more_;
+      --more_errors_;
+    }
   }
+  const auto errors = errors_among(findings_);
+  const auto dropped = drop_over_cap(findings_, findings_cap(model_));
+  count_more(dropped, errors - errors_among(findings_));
+  std::move(always_.begin(), always_.end(), std::back_inserter(findings_));
+  if (more_ > 0 || is_cut_) end_list();
   return std::move(findings_);
+}
+
+void TenantFindings::end_list() {
+  const std::string key = findings_.empty() ? "" : findings_.back().key;
+  const auto listed = findings_.size();
+  kept_ = {};  // the cap must not hide the finding about the cap
+  keep(key, {.code = std::string(code::more_findings.code),
+             .severity = Severity::warning,
+             .message = is_cut_ ? "and more findings"
+                                : "and " + std::to_string(more_) +
+                                      (more_ == 1 ? " more finding" : " more findings"),
+             .path = {},
+             .position = {},
+             .hint = "fix these first"});
+  if (findings_.size() > listed)
+    findings_.back().omitted = Omitted{more_errors_, more_ - more_errors_, is_cut_};
 }
 
 Diagnostic tenant_fault(const FindingInfo& info, std::string message, std::string path,

@@ -1,6 +1,7 @@
 // Collects the findings of one rule in one ConfigMap, with the severity that the policy sets.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <cstddef>
@@ -40,8 +41,13 @@ class TenantFindings {
   void note_always(const std::string& key, Diagnostics faults);
   // A finding that existed before this change: reported as a warning.
   void note_old(const std::string& key, Diagnostic what, std::string_view tenant = {});
-  // Counts findings that were not kept and are at most warnings.
-  void count_more(std::size_t findings) { more_ += findings; }
+  // Counts findings that were not kept, of which `errors` are errors.
+  void count_more(std::size_t findings, std::size_t errors) {
+    more_ += findings;
+    more_errors_ += std::min(errors, findings);
+  }
+  // Says that the file is for a Tempo that is not known here: further findings have no edits.
+  void withhold_edits() { withholds_edits_ = true; }
   // True if no further error would be kept: the verdict is known, and looking for more of them only
   // costs time.
   [[nodiscard]] bool is_full() const { return kept_[1] >= max_findings; }
@@ -72,6 +78,7 @@ class TenantFindings {
  private:
   void note_repeat(const std::string& key, const tempo::UnlistedFinding& finding,
                    std::string_view tenant);
+  void end_list();
   void keep(const std::string& key, Diagnostic&& what, std::string_view tenant = {});
 
   const Model& model_;
@@ -81,6 +88,8 @@ class TenantFindings {
   std::vector<Finding> findings_;
   std::array<std::size_t, 2> kept_{};  // by weight
   std::size_t more_ = 0;
+  std::size_t more_errors_ = 0;  // of more_
+  bool withholds_edits_ = false;
   bool is_cut_ = false;
   bool covers_spent_effort_ = false;
   std::vector<Finding> always_;

@@ -102,6 +102,7 @@ DeclaredTenantsJudgement judge_declared_tenants(const std::vector<DeclaredTenant
 
   judgement.diagnostics = report.take();
   judgement.more_diagnostics = report.more();
+  judgement.more_errors = report.more_errors();
   judgement.unlisted_codes = report.take_unlisted_codes();
   judgement.declares_nothing = is_empty(declaration) && judgement.diagnostics.empty();
   for (const auto& tenant : declaration.tenants)

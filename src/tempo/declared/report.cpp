@@ -24,6 +24,7 @@ bool DeclaredReport::admits(const FindingInfo& code) {
 
 void DeclaredReport::note_unlisted(std::string_view code, Severity severity) {
   ++more_;
+  if (severity == Severity::error) ++more_errors_;
   auto& known = unlisted_codes_.try_emplace(std::string(code), severity).first->second;
   known = std::max(known, severity);
 }

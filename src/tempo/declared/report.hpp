@@ -50,6 +50,7 @@ class DeclaredReport {
   // causes a denial is shown. more() counts the rest. Call once.
   [[nodiscard]] std::vector<DeclaredTenantsDiagnostic> take();
   [[nodiscard]] std::size_t more() const { return more_; }
+  [[nodiscard]] std::size_t more_errors() const { return more_errors_; }
   [[nodiscard]] std::map<std::string, Severity> take_unlisted_codes() {
     return std::move(unlisted_codes_);
   }
@@ -71,6 +72,7 @@ class DeclaredReport {
   void note_unlisted(std::string_view code, Severity severity);
 
   std::size_t more_ = 0;
+  std::size_t more_errors_ = 0;                     // of more_
   std::map<std::string, Severity> unlisted_codes_;  // the most severe of each
   std::vector<Entry> errors_;
   std::vector<Entry> warnings_;

@@ -32,8 +32,6 @@ extern const FindingInfo wrong_type;
 enum class Part : std::uint8_t { whole, item };  // the value itself, or an item or entry of it
 
 [[nodiscard]] Message wrong_type_message(const FieldSpec& spec, Part part, yaml::GoNode found);
-// The same for Part::whole, without the words.
-[[nodiscard]] Message wrong_type_repair(const FieldSpec& spec, yaml::GoNode found);
 // For a scalar that is too long to look at.
 [[nodiscard]] Message long_value_message(yaml::GoNode found);
 [[nodiscard]] Message duplicate_message(yaml::GoNode key);

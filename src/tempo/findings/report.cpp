@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "tempo_admission/base/line_index.hpp"
-#include "tempo_admission/tempo/bare_findings.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 #include "tempo_admission/yaml/block_lines.hpp"
 
@@ -53,18 +52,6 @@ UnlistedFinding repeat_of(UnlistedFinding finding) {
   return finding;
 }
 
-Diagnostic bare_form(const FindingInfo& code, Position position, const Path& path) {
-  return {.code = std::string(code.code),
-          .severity = severity_of(code.effect),
-          .message = {},
-          .path = path.text(),
-          .position = position,
-          .hint = {},
-          .tempo_rejects = is_refused(code.effect),
-          .tempo_fatal = fatal_of(code.effect),
-          .cause = code.cause};
-}
-
 }  // namespace
 
 bool Report::has_place(Severity severity, bool refused, Fatal fatal) const {
@@ -92,50 +79,34 @@ bool Report::admits(Severity severity, const UnlistedFinding& finding) {
   return false;
 }
 
-Report::Form Report::admit(const FindingInfo& code, Position position) {
+// After many repeats, a finding with a known code and position is taken for one without its words.
+bool Report::admit(const FindingInfo& code, Position position) {
   const auto unlisted = unlisted_form(code, position);
-  if (!admits(severity_of(code.effect), unlisted)) return Form::unlisted;
-  const bool is_late = allows_bare_ && ++counts_[&code] > described_per_code;
-  if (!is_late && repeats_ <= max_repeats) return Form::described;
-  const Form form = form_among_many(code, position, is_late ? Form::bare : Form::described);
-  if (form == Form::unlisted) {
-    ++repeats_;
-    note_unlisted(repeat_of(unlisted));
-  }
-  return form;
+  if (!admits(severity_of(code.effect), unlisted)) return false;
+  if (repeats_ <= max_repeats || !index_of(code, position)) return true;
+  ++repeats_;
+  note_unlisted(repeat_of(unlisted));
+  return false;
 }
 
-// Only words distinguish two findings with one code and position, so the second is never bare. It
-// is taken for a repeat if the first is a bare one of another tenant, or if there were many
-// repeats.
-Report::Form Report::form_among_many(const FindingInfo& code, Position position, Form form) const {
-  for (auto [entry, end] = by_position_.equal_range(key_of(position)); entry != end; ++entry) {
-    const Diagnostic& other = diagnostics_[entry->second];
-    if (other.code != code.code) continue;
-    if (repeats_ > max_repeats || (is_bare(other) && origins_[entry->second].tenant != tenant_))
-      return Form::unlisted;
-    form = Form::described;
-  }
-  const auto counted = only_counted_.find({key_of(position), code.code});
-  const bool is_repeat = counted != only_counted_.end() && counted->second != tenant_;
-  return is_repeat ? Form::unlisted : form;
+std::optional<std::size_t> Report::index_of(const FindingInfo& code, Position position) const {
+  for (auto [entry, end] = by_position_.equal_range(key_of(position)); entry != end; ++entry)
+    if (diagnostics_[entry->second].code == code.code) return entry->second;
+  return std::nullopt;
 }
 
 void Report::keep_described(const FindingInfo& code, Position position, const Path& path,
                             Message words) {
-  auto diagnostic = bare_form(code, position, path);
-  diagnostic.message = std::move(words.message);
-  diagnostic.hint = words.is_obsolete ? words.hint : std::move(words.hint);
+  Diagnostic diagnostic{.code = std::string(code.code),
+                        .severity = severity_of(code.effect),
+                        .message = std::move(words.message),
+                        .path = path.text(),
+                        .position = position,
+                        .hint = words.hint,
+                        .tempo_rejects = is_refused(code.effect),
+                        .tempo_fatal = fatal_of(code.effect),
+                        .cause = code.cause};
   keep(std::move(diagnostic), unlisted_form(code, position), std::move(words));
-}
-
-void Report::keep_bare(const FindingInfo& code, Position position, const Path& path,
-                       Message repair) {
-  if (repair.has_edit() || severity_of(code.effect) == Severity::error)
-    return list(bare_form(code, position, path), code.code, std::move(repair));
-  ++more_;  // as a check does with it
-  only_counted_.try_emplace(only_counted_.end(), {key_of(position), code.code}, tenant_);
-  note_unlisted(unlisted_form(code, position));
 }
 
 void Report::add(Diagnostic diagnostic) {
@@ -152,15 +123,11 @@ void Report::keep(Diagnostic diagnostic, const UnlistedFinding& unlisted, Messag
     if (std::exchange(seen->second, tenant_) != tenant_) note_unlisted(repeat_of(unlisted));
     return;
   }
-  list(std::move(diagnostic), unlisted.code, std::move(repair));
-}
-
-void Report::list(Diagnostic&& diagnostic, std::string_view code, Message&& repair) {
   ++(diagnostic.severity == Severity::error ? errors_ : warnings_);
   tempo_rejects_ = tempo_rejects_ || diagnostic.tempo_rejects;
   tempo_ends_ = tempo_ends_ || diagnostic.tempo_fatal != Fatal::never;
   by_position_.emplace(key_of(diagnostic.position), diagnostics_.size());
-  origins_.push_back({tenant_, code, std::move(repair)});
+  origins_.push_back({tenant_, unlisted.code, std::move(repair)});
   diagnostics_.push_back(std::move(diagnostic));
 }
 
@@ -170,12 +137,10 @@ bool Report::holds(std::string_view code) const {
 }
 
 bool Report::locate(const FindingInfo& code, Position position, const Path& path) {
-  const auto [begin, end] = by_position_.equal_range(key_of(position));
-  const auto found = std::find_if(
-      begin, end, [&](const auto& entry) { return diagnostics_[entry.second].code == code.code; });
-  if (found == end) return false;
-  diagnostics_[found->second].path = path.text();
-  origins_[found->second].tenant = tenant_;
+  const auto index = index_of(code, position);
+  if (!index) return false;
+  diagnostics_[*index].path = path.text();
+  origins_[*index].tenant = tenant_;
   return true;
 }
 

@@ -5,7 +5,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -52,23 +51,11 @@ class Report {
 
   explicit Report(std::size_t max_diagnostics) : max_diagnostics_(max_diagnostics) {}
 
-  // From now on, findings are bare once `described_per_code` with their code were described.
-  void allow_bare_findings() { allows_bare_ = true; }
-
   // `make_message` returns the Message and is called only if the finding will be kept.
   template <class MakeMessage>
   void add(const FindingInfo& code, Position position, const Path& path,
            MakeMessage&& make_message) {
-    add(code, position, path, make_message, make_message);
-  }
-
-  // For costly words: a bare finding calls `make_repair`, whose Message may lack them.
-  template <class MakeMessage, class MakeRepair>
-  void add(const FindingInfo& code, Position position, const Path& path, MakeMessage&& make_message,
-           MakeRepair&& make_repair) {
-    const Form form = admit(code, position);
-    if (form == Form::described) keep_described(code, position, path, make_message());
-    if (form == Form::bare) keep_bare(code, position, path, make_repair());
+    if (admit(code, position)) keep_described(code, position, path, make_message());
   }
 
   // True if a finding has this code, listed or not.
@@ -108,19 +95,15 @@ class Report {
   [[nodiscard]] Listed take(std::string_view text);
 
  private:
-  enum class Form : std::uint8_t { unlisted, bare, described };
-
-  // How the finding will be kept; an unlisted one is noted here.
-  Form admit(const FindingInfo& code, Position position);
-  // Returns `form` for the first finding with this code and position.
-  [[nodiscard]] Form form_among_many(const FindingInfo& code, Position position, Form form) const;
+  // False if the finding will not be kept; it is then noted as unlisted.
+  bool admit(const FindingInfo& code, Position position);
+  [[nodiscard]] std::optional<std::size_t> index_of(const FindingInfo& code,
+                                                    Position position) const;
   void keep_described(const FindingInfo& code, Position position, const Path& path, Message words);
-  void keep_bare(const FindingInfo& code, Position position, const Path& path, Message repair);
-  void list(Diagnostic&& diagnostic, std::string_view code, Message&& repair);
   void make_edits(std::string_view text);
   void move_or_comment_out(const LineIndex& lines);
   [[nodiscard]] bool has_place(Severity severity, bool refused, Fatal fatal) const;
-  // False if the finding will not be kept; it is then noted as unlisted.
+  // The same for a complete finding.
   bool admits(Severity severity, const UnlistedFinding& finding);
   void note_unlisted(const UnlistedFinding& finding);
   // Lists a finding that was admitted, unless it is listed already.
@@ -128,8 +111,6 @@ class Report {
 
   std::size_t max_diagnostics_;
   TenantRegexes regexes_;
-  bool allows_bare_ = false;
-  std::map<const FindingInfo*, std::size_t> counts_;  // only if allows_bare_
   bool tempo_rejects_ = false;
   bool tempo_ends_ = false;
   bool depends_on_version_ = false;
@@ -140,8 +121,6 @@ class Report {
   std::uint32_t tenant_ = UnlistedFinding::no_tenant;
   std::unordered_map<std::string, std::uint32_t> seen_;              // with the last tenant of each
   std::unordered_multimap<std::uint64_t, std::size_t> by_position_;  // of diagnostics_
-  // Bare warnings without an edit, by position and code, with the first tenant of each.
-  std::map<std::pair<std::uint64_t, std::string_view>, std::uint32_t> only_counted_;
   std::deque<Diagnostic> diagnostics_;
   struct Origin {
     std::uint32_t tenant = UnlistedFinding::no_tenant;

@@ -329,10 +329,6 @@ Message wrong_type_message(const FieldSpec& spec, Part part, GoNode found) {
   return words;
 }
 
-Message wrong_type_repair(const FieldSpec& spec, GoNode found) {
-  return {{}, {}, value_fix(spec, found)};
-}
-
 Message long_value_message(GoNode found) {
   return {"a string of " + std::to_string(found.text().size()) + " bytes is not valid here",
           "look for a stray '|' or quote, or for missing brackets"};

@@ -6,8 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "tempo_admission/tempo/bare_findings.hpp"
-
 namespace tempo_admission::tempo {
 namespace {
 
@@ -110,9 +108,8 @@ void AnyVersion::add_fields(OverridesJudgement& judgement) {
   }
 }
 
-// "Tempo 2.9 and 2.10 refuse this: "; a bare finding stays bare.
+// "Tempo 2.9 and 2.10 refuse this: ".
 std::string AnyVersion::prefix_of(const Entry& entry) {
-  if (is_bare(entry.what)) return {};
   std::vector<Version> versions;
   for (const Version version : known_versions)
     if (entry.versions[static_cast<std::size_t>(version)]) versions.push_back(version);

@@ -18,7 +18,6 @@
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/finding_info.hpp"
 #include "tempo_admission/base/line_index.hpp"
-#include "tempo_admission/tempo/bare_findings.hpp"
 #include "tempo_admission/yaml/findings.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 
@@ -63,7 +62,6 @@ void adopt_yaml_faults(const GoDocument& document, Report& report) {
 Report report_of_reading(const GoDocument& document, const EnvExpansion& expansion,
                          std::size_t max_diagnostics) {
   Report report(max_diagnostics);
-  if (max_diagnostics == all_to_fix) report.allow_bare_findings();
   adopt_yaml_faults(document, report);
   report_env(expansion, report);
   return report;

@@ -60,11 +60,9 @@ void TenantFaults::refuse_value(const FieldSpec& spec, const Fault& fault, const
   if (fault.is_too_long)
     return report_.add(code::wrong_type, position, path,
                        [&] { return long_value_message(fault.node); });
-  const auto words = [&] {
+  report_.add(code::wrong_type, position, path, [&] {
     return wrong_type_message(spec, is_part ? Part::item : Part::whole, fault.node);
-  };
-  report_.add(code::wrong_type, position, path, words,
-              [&] { return is_part ? words() : wrong_type_repair(spec, fault.node); });
+  });
 }
 
 }  // namespace tempo_admission::tempo

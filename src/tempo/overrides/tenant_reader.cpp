@@ -292,9 +292,8 @@ void TenantReader::check_format(const Tenant& tenant, const Path& path) {
   const auto key = decoded_.flat_key();
   if (!key) return;
   const auto add = [&](const FindingInfo& code, const std::string& message, const auto& hint) {
-    report_.add(
-        code, position_of(key), path.below(key.as_string()),
-        [&] { return Message{message, hint()}; }, [] { return Message{}; });
+    report_.add(code, position_of(key), path.below(key.as_string()),
+                [&] { return Message{message, hint()}; });
   };
   const auto version = std::string(to_string(settings_.version));
   const auto pasteable = [&] {
@@ -373,7 +372,7 @@ void TenantReader::check_rate_limit(const RawTenant& raw, const Tenant& tenant, 
                        ", and tenants do not inherit defaults",
                    rate_limit_hint(missing, section != raw.key)};
   };
-  report_.add(code::no_rate_limit, position, path, words, [] { return Message{}; });
+  report_.add(code::no_rate_limit, position, path, words);
 }
 
 }  // namespace

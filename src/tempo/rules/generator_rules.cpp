@@ -196,10 +196,8 @@ void check_processors(const Reading& reading) {
     });
     const auto item = reading.node.item(i);
     if (known || has_env_reference(item)) continue;
-    reading.report.add(
-        code::unknown_processor, position_of(item), reading.path.at(i),
-        [&] { return processor_words(names[i], version); },
-        [&] { return Message{{}, {}, processor_fix(names[i], version)}; });
+    reading.report.add(code::unknown_processor, position_of(item), reading.path.at(i),
+                       [&] { return processor_words(names[i], version); });
   }
 }
 

@@ -65,7 +65,7 @@ TEST_F(Cap, KeepsEverythingThatTempoRefuses) {
 
 TEST_F(Cap, AddsWhatOthersCounted) {
   note(1, "a/w", Severity::warning);
-  findings.count_more(7);
+  findings.count_more(7, 0);
   EXPECT_EQ(findings.take().back().what.message, "and 7 more findings");
 }
 

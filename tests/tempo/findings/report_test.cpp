@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "tempo_admission/tempo/bare_findings.hpp"
+#include "tempo_admission/tempo/fixing.hpp"
 
 namespace tempo_admission::tempo {
 namespace {
@@ -117,61 +117,18 @@ TEST(Report, HoldsTheCodesOfUnlistedFindings) {
   EXPECT_FALSE(report.holds(refusal.code));
 }
 
-// Line 1 is free, and the next refusal is bare.
-Report tired_of_refusals() {
-  Report report(all_to_fix);
-  report.allow_bare_findings();
-  for (std::uint32_t i = 0; i < described_per_code; ++i) add(report, refusal, i + 2);
-  return report;
-}
-
-TEST(Report, GivesABareFindingItsPathAndEdit) {
-  auto report = tired_of_refusals();
-  report.add(refusal, {1, 1}, tenant, [] { return Message{"message", "hint", {{"a", "b"}}}; });
-  const auto found = report.take("a").diagnostics.front();
-  EXPECT_TRUE(is_bare(found));
-  EXPECT_EQ(found.path, "t");
-  EXPECT_EQ(found.edits, (std::vector{Edit{{1, 1}, {1, 2}, "b"}}));
-}
-
-TEST(Report, OnlyCountsFurtherWarningsThatHaveNoEdit) {
-  Report report(all_to_fix);
-  report.allow_bare_findings();
-  for (std::uint32_t line = 1; line <= described_per_code + 5; ++line) add(report, regret, line);
-  EXPECT_EQ(report.more(), 5U);
-}
-
-TEST(Report, DescribesTheFirstFindingsOfEachCode) {
-  auto report = tired_of_refusals();
-  add(report, fatality, 1);
-  EXPECT_TRUE(std::ranges::none_of(report.take("").diagnostics, is_bare));
-}
-
-TEST(Report, ListsABareFindingOnceIfAnAliasRepeatsIt) {
-  auto report = tired_of_refusals();
-  for (const std::uint32_t index : {0U, 1U}) {
-    report.set_tenant(index);
-    add(report, refusal, 1);
-  }
-  EXPECT_EQ(report.take("").diagnostics.size(), described_per_code + 1);
-  EXPECT_EQ(report.take_unlisted().size(), 1U);
-}
-
 TEST(Report, StopsDescribingWhatAliasesRepeat) {
-  for (const auto cap : {all_to_fix, all_described}) {
-    Report report(cap);
-    if (cap == all_to_fix) report.allow_bare_findings();
-    std::size_t described = 0;
-    for (std::uint32_t index = 0; index < 100; ++index) {
-      report.set_tenant(index);
-      for (std::uint32_t line = 1; line <= 200; ++line)
-        report.add(regret, {line, 1}, tenant, [&] {
-          ++described;
-          return Message{"message", "hint"};
-        });
-    }
-    EXPECT_LT(described, 2000U) << cap;
+  Report report(all_findings);
+  std::size_t described = 0;
+  for (std::uint32_t index = 0; index < 100; ++index) {
+    report.set_tenant(index);
+    for (std::uint32_t line = 1; line <= 200; ++line)
+      report.add(regret, {line, 1}, tenant, [&] {
+        ++described;
+        return Message{"message", "hint"};
+      });
   }
+  EXPECT_LT(described, 2000U);
 }
 
 TEST(Report, CutsAHintThatRepeatsALongValue) {
@@ -179,13 +136,6 @@ TEST(Report, CutsAHintThatRepeatsALongValue) {
   report.add(refusal, {1, 1}, tenant,
              [] { return Message{"message", "write " + std::string(100'000, 'x')}; });
   EXPECT_TRUE(report.take("").diagnostics.front().hint == "write ...");
-}
-
-TEST(Report, KeepsAnotherFindingAtThePositionOfABareOne) {
-  auto report = tired_of_refusals();
-  add(report, refusal, 1);
-  report.add(refusal, {1, 1}, tenant, [] { return Message{"another", ""}; });
-  EXPECT_EQ(report.take("").diagnostics.at(1).message, "another");
 }
 
 }  // namespace
