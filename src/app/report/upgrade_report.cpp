@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "app/manifest_findings.hpp"
+#include "app/report/markdown_text.hpp"
 #include "app/report/report.hpp"
 #include "tempo_admission/base/clean_text.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -19,6 +20,9 @@ namespace {
 using OrderedJson = nlohmann::ordered_json;
 
 using Item = const ReportedFinding*;
+
+// Makes users' text one line of the page.
+using Escape = std::string (*)(std::string_view);
 
 // What an upgrade means for one object.
 struct Part {
@@ -61,7 +65,7 @@ std::string place_of(const CheckResult& result, const ReportedFinding& found) {
 
 // One line for each item; the hint is its first line.
 void put_items(std::string& text, const char* title, const std::vector<Item>& items,
-               const CheckResult& result) {
+               const CheckResult& result, Escape escape) {
   if (items.empty()) return;
   text += std::string(title) + "\n\n";
   for (const Item found : items) {
@@ -73,7 +77,7 @@ void put_items(std::string& text, const char* title, const std::vector<Item>& it
     if (!hint.empty()) line += "; " + hint;
     if (found->after_fix == FixOutcome::fixed) line += " (--fix can do this)";
     if (found->after_fix == FixOutcome::commented_out) line += " (--fix only comments it out)";
-    text += one_terminal_line(line) + '\n';
+    text += escape(line) + '\n';
   }
   text += '\n';
 }
@@ -99,7 +103,12 @@ std::string summary_of_fix(const std::vector<Part>& parts, const std::string& to
   return text;
 }
 
-std::string summary_of(const std::vector<Part>& parts, const Upgrade& upgrade) {
+bool has_verdict(const CheckReport& report) {
+  return summarize(report).tempo_verdicts > 0;
+}
+
+std::string summary_of(const CheckReport& report, const std::vector<Part>& parts,
+                       const Upgrade& upgrade) {
   std::size_t breaks = 0;
   std::size_t changes = 0;
   for (const Part& part : parts) {
@@ -107,7 +116,9 @@ std::string summary_of(const std::vector<Part>& parts, const Upgrade& upgrade) {
     changes += part.changes.size();
   }
   const std::string to(upgrade.to);
-  if (breaks + changes == 0) return "Nothing that was judged breaks or changes.\n";
+  if (breaks + changes == 0)
+    return has_verdict(report) ? "Nothing that was judged breaks or changes.\n"
+                               : "Nothing was judged, so what the upgrade breaks is not known.\n";
   return counted(breaks, "error") + " for Tempo " + to + ", " + counted(changes, "change") + ".\n" +
          summary_of_fix(parts, to);
 }
@@ -118,8 +129,16 @@ struct Unjudged {
 };
 
 // Silence would look like success.
-std::vector<Unjudged> not_judged_in(const CheckReport& report) {
+std::vector<Unjudged> not_judged_in(const CheckReport& report, const Upgrade& upgrade) {
   std::vector<Unjudged> all;
+  if (upgrade.is_of_values)
+    all.push_back({"the chart's own settings",
+                   "a new chart may ignore or require some; run --upgrade on what helm template "
+                   "prints today, and render the new chart too"});
+  else if (!has_verdict(report))
+    all.push_back({"Tempo's files",
+                   "found no tempo.yaml or overrides file that could be judged; pass their "
+                   "ConfigMaps, or a file with --config or --overrides"});
   const auto name_of = [](const auto& object) {
     return object.kind + ' ' + object.namespace_name + '/' + object.name + " (" + object.file +
            ':' + std::to_string(object.line) + ')';
@@ -129,7 +148,7 @@ std::vector<Unjudged> not_judged_in(const CheckReport& report) {
   for (const CheckResult& result : report.results) {
     if (std::ranges::any_of(result.findings, ends_cut_list))
       all.push_back({name_of(result), "too many findings to list; fix these and check again"});
-    if (result.tempo_version.empty() || result.tempo_accepts) continue;
+    if (result.tempo_version.empty() || has_tempo_verdict(result)) continue;
     const auto& findings = result.findings;
     all.push_back({name_of(result), findings.empty() ? "not read to the end"
                                                      : findings.front().finding.what.message});
@@ -150,29 +169,30 @@ std::vector<std::string_view> versions_in(const CheckReport& report, const Upgra
 
 std::string as_page(const CheckReport& report, const std::vector<Part>& parts,
                     const Upgrade& upgrade, bool is_markdown) {
+  const Escape escape = is_markdown ? markdown_text : one_terminal_line;
   const std::string heading = is_markdown ? "# " : "";
   std::string text = heading + "From Tempo " + joined(versions_in(report, upgrade), " and ") +
                      " to " + std::string(upgrade.to) + "\n\n";
   for (const Part& part : parts) {
     const CheckResult& result = *part.result;
     text += (is_markdown ? "## " : "") +
-            one_terminal_line(result.kind + ' ' + result.namespace_name + '/' + result.name + " (" +
-                              result.file + ':' + std::to_string(result.line) + ')') +
+            escape(result.kind + ' ' + result.namespace_name + '/' + result.name + " (" +
+                   result.file + ':' + std::to_string(result.line) + ')') +
             "\n\n";
-    put_items(text, "Breaks:", part.breaks, result);
-    put_items(text, "Changes:", part.changes, result);
+    put_items(text, "Breaks:", part.breaks, result, escape);
+    put_items(text, "Changes:", part.changes, result, escape);
   }
-  const auto unjudged = not_judged_in(report);
+  const auto unjudged = not_judged_in(report, upgrade);
   if (!unjudged.empty()) text += "Not judged:\n\n";
   for (const auto& [object, reason] : unjudged)
-    text += one_terminal_line("- " + object + ": " + reason) + '\n';
+    text += escape("- " + object + ": " + reason) + '\n';
   if (!unjudged.empty()) text += '\n';
-  return text + summary_of(parts, upgrade);
+  return text + summary_of(report, parts, upgrade);
 }
 
-OrderedJson unjudged_of(const CheckReport& report) {
+OrderedJson unjudged_of(const CheckReport& report, const Upgrade& upgrade) {
   OrderedJson list = OrderedJson::array();
-  for (const auto& [object, reason] : not_judged_in(report))
+  for (const auto& [object, reason] : not_judged_in(report, upgrade))
     list.push_back({{"object", object}, {"reason", reason}});
   return list;
 }
@@ -212,7 +232,7 @@ std::string as_json(const CheckReport& report, const std::vector<Part>& parts,
   const OrderedJson whole{{"from", versions_in(report, upgrade).front()},
                           {"to", upgrade.to},
                           {"objects", std::move(objects)},
-                          {"notJudged", unjudged_of(report)}};
+                          {"notJudged", unjudged_of(report, upgrade)}};
   return escape_deceptive(whole.dump(2, ' ', false, OrderedJson::error_handler_t::replace)) + '\n';
 }
 

@@ -62,7 +62,10 @@ TEST(UpgradeReport, HasNoMarksAsText) {
 }
 
 TEST(UpgradeReport, SaysWhereNothingChanges) {
-  EXPECT_THAT(write_upgrade({}, upgrade, ReportFormat::text),
+  auto all = report();
+  all.results.front().findings.clear();
+  all.results.front().tempo_accepts = true;
+  EXPECT_THAT(write_upgrade(all, upgrade, ReportFormat::text),
               HasSubstr("Nothing that was judged breaks"));
 }
 
@@ -75,7 +78,7 @@ TEST(UpgradeReport, NamesWhatWasNotJudged) {
                             .key = "tempo.yaml",
                             .reason = "no label"});
   EXPECT_THAT(write_upgrade(all, upgrade, ReportFormat::text),
-              HasSubstr("Not judged:\n\n- ConfigMap n/x (a:1): tempo.yaml: no label\n"));
+              HasSubstr("\n- ConfigMap n/x (a:1): tempo.yaml: no label\n"));
 }
 
 TEST(UpgradeReport, ListsTheSameAsJson) {
