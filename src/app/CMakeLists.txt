@@ -33,6 +33,7 @@ add_room(app
     fix/fix_files.cpp
     fix/line_diff.cpp
     fix/replace_file.cpp
+    fix/untouched_values.cpp
     fix/upgrade_plan.cpp
     input_file.cpp
     report/report.cpp
@@ -43,6 +44,7 @@ add_room(app
     serve/log.cpp
     serve/worker_metrics.cpp
     terminal_text.cpp
+    utf16.cpp
   COLD
     check_command.cpp
     command_line.cpp

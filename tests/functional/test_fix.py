@@ -4,9 +4,11 @@ import gzip
 import json
 import os
 import stat
+import textwrap
 
 import pytest
 import recordings
+import yaml
 from program import check_json, run
 
 SERVICE = """apiVersion: v1
@@ -136,7 +138,7 @@ def many_tenants(block, count):
     "    metrics_generator: {processors: [span-metrics, local-blocks]}\n",
     "    block_retention: 2 days\n",
 ], ids=["unit", "left", "misplaced", "obsolete", "processor", "flat"])
-def test_findings_that_are_not_described_are_fixed_like_the_first(block):
+def test_findings_beyond_the_cap_of_a_check_are_fixed_like_the_first(block):
     def fixed(count):
         command = ("check", "--fix", "--tempo-version", "3.0", "--overrides", "-")
         return run(*command, stdin=many_tenants(block, count).encode()).stdout.decode()
@@ -146,6 +148,30 @@ def test_findings_that_are_not_described_are_fixed_like_the_first(block):
 
 def test_what_is_left_is_counted_as_a_check_counts_it(file):
     assert b"150 errors" in run("check", "--fix", "--overrides", file(many_tenants("", 150))).stdout
+
+
+@pytest.mark.parametrize("flags", [["--overrides"], ["--overrides", "--tempo-version", "3.0"]])
+def test_the_summary_counts_errors_that_are_not_listed(file, flags):
+    _, report = check_json(*flags, file(many_tenants("    global: {max_bytes_per_trac: 1}\n", 2000)))
+    assert report["summary"]["errors"] == 2000
+
+
+def test_the_summary_counts_all_errors_of_a_tempo_yaml(file):
+    _, report = check_json("--config", "--tempo-version", "3.0", file("".join(f"k{n}: 1\n" for n in range(1100))))
+    assert (report["summary"]["errors"], report["summary"]["warnings"]) == (1100, 0)
+
+
+def test_the_summary_says_that_the_search_ended_early(file):
+    policy = file(POLICY_WITH.replace("overrides}", "overrides, limits: [{path: global.max_bytes_per_trace, max: 1}]}"), "policy.yaml")
+    done = run("check", "--policy", policy, "--overrides", file(many_tenants("    global: {max_bytes_per_trace: 2}\n", 200)))
+    assert b"at least 100 errors" in done.stdout
+
+
+def test_thousands_of_typos_are_fixed_without_a_version(file):
+    text = many_tenants("    global: {max_bytes_per_trac: 1}\n", 4000)
+    path = file(text)
+    assert run("check", "--fix", "--overrides", path).returncode == 0
+    assert path.read_text() == text.replace("trac:", "trace:")
 
 
 TYPO = "    ingestion: {max_traces_per_usr: 1}\n"
@@ -332,23 +358,98 @@ storage:
 """
 
 
+OF_TEMPO_2_7 = "distributor:\n  max_span_attr_byte: 5\nquerier:\n  search:\n    prefer_self: 10\nserver: {http_listen_prot: 1}\n"
+
+
+def config_map_for(version, text):
+    return TENANTS[:TENANTS.index("  overrides.yaml")].replace("3.0.3", version) + f"  tempo.yaml: |\n{textwrap.indent(text, '    ')}"
+
+
+@pytest.mark.parametrize(("text", "flags"), [
+    (OF_TEMPO_2_7, ["--config", "--tempo-version", "2.7"]),
+    (OF_TEMPO_2_7, ["--config", "--tempo-version", "9.0"]),
+    (config_map_for("2.7.2", OF_TEMPO_2_7), []),
+    (config_map_for("9.0.0", OF_TEMPO_2_7), []),
+    (config_map_for("main-1a2b3c4", OF_TEMPO_2_7), []),
+    (config_map_for("3.0.3", OF_TEMPO_2_7), ["--tempo-version", "2.7"]),
+    (many_tenants("    global: {max_bytes_per_trac: 1}\n", 1), ["--overrides", "--tempo-version", "2.7"]),
+    ("tempo:\n  structuredConfig:\n    distributor: {max_span_attr_byte: 5}\n", ["--values", "--chart", "tempo-distributed@1.40.0"]),
+    ("tempo:\n  image: {tag: 2.7.2}\n  structuredConfig:\n    distributor: {max_span_attr_byte: 5}\n", ["--values"]),
+])
+def test_nothing_is_edited_for_a_tempo_that_is_not_known(file, text, flags):
+    path = file(text)
+    done = run("check", "--fix", *flags, path)
+    assert path.read_text() == text
+    assert b"left to you: this version of Tempo is not known here" in done.stderr
+    assert not [finding for result in check_json(*flags, path)[1]["results"] for finding in result["findings"] if finding["edits"]]
+
+
+COMPACTOR = "# keep me\ncompactor:\n  compaction:\n    block_retention: 2160h  # 90 days\n"
+SCHEDULER = "backend_scheduler:\n  provider:\n    compaction:\n      max_input_blocks: 3\n"
+
+
+def fix_config(text):
+    return run("check", "--fix", "--tempo-version", "3.0", "--config", "-", stdin=text)
+
+
+@pytest.mark.parametrize("text", [
+    COMPACTOR,
+    COMPACTOR.removeprefix("# keep me\n").rstrip(),
+    "---\n" + COMPACTOR + "target: all\n---\nbackend_worker: {}\n",
+    COMPACTOR + SCHEDULER,
+    SCHEDULER + COMPACTOR,
+    COMPACTOR + "backend_worker:\n  compaction:\n    compaction_window: 2h\n",
+    COMPACTOR + "    v2_in_buffer_bytes: 5\n  ring:\n    kvstore: {store: memberlist}\n",
+    "distributor:\n  receivers: {otlp: {protocols: {grpc: {endpoint: ${HOST}}}}}\n" + COMPACTOR,
+])
+def test_the_retention_moves_to_both_of_its_new_places_with_its_comments(text):
+    fixed = run("check", "--fix", "--tempo-version", "3.0", "--expand-env", "--config", "-", stdin=text).stdout.decode()
+    config = next(yaml.safe_load_all(fixed.replace("${HOST}", "h")))
+    assert "compactor" not in config
+    assert config["backend_worker"]["compaction"]["block_retention"] == "2160h"
+    assert config["backend_scheduler"]["provider"]["compaction"]["compaction"]["block_retention"] == "2160h"
+    assert (fixed.count("# 90 days"), fixed.count("# keep me")) == (2, text.count("# keep me"))
+
+
+@pytest.mark.parametrize(("text", "fixed"), [
+    ("querier:\n  query_timeout: 1m\n", {"querier": {"search": {"query_timeout": "1m"}, "trace_by_id": {"query_timeout": "1m"}}}),
+    ("block_builder:\n  block:\n    version: vParquet5\n", {"storage": {"trace": {"block": {"version": "vParquet5"}}}}),
+    ("live_store:\n  block_config:\n    version: vParquet5\n", {"storage": {"trace": {"block": {"version": "vParquet5"}}}}),
+])
+def test_other_settings_move_to_their_new_places(text, fixed):
+    done = fix_config(text)
+    assert (done.returncode, yaml.safe_load(done.stdout)) == (0, fixed)
+
+
+@pytest.mark.parametrize("text", [
+    "ingester:\n  max_block_duration: 5m\ntarget: all\n",
+    "compactor: {compaction: {block_retention: 2160h}}\ntarget: all\n",
+    COMPACTOR + "backend_worker:\n  compaction:\n    block_retention: 1h\n",
+])
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])
+def test_fix_fails_while_a_value_is_only_commented_out(text, encoding):
+    first = fix_config(text.encode(encoding))
+    assert (first.returncode, fix_config(first.stdout).returncode) == (1, 1)
+    assert fix_config(first.stdout.decode(encoding).replace("# tempo-admission: ", "# done: ")).returncode == 0
+
+
 def test_an_upgrade_is_planned_then_done(file):
     path = file(OLD_CONFIG, "tempo.yaml")
     plan = run("check", "--upgrade", "3.0", "--format", "json", "--config", path)
     assert plan.returncode == 1
     [planned] = json.loads(plan.stdout)["objects"]
-    assert [item["path"] for item in planned["breaks"] if item["fixable"]] == ["overrides"]
-    assert [item["path"] for item in planned["breaks"] if item["commentedOut"]] == ["compactor", "ingester"]
+    assert [item["path"] for item in planned["breaks"] if item["fixable"]] == ["compactor", "overrides"]
+    assert [item["path"] for item in planned["breaks"] if item["commentedOut"]] == ["ingester"]
     run("check", "--fix", "--tempo-version", "3.0", "--config", path)
     after = json.loads(run("check", "--upgrade", "3.0", "--format", "json", "--config", path).stdout)
     assert not [item for item in after["objects"] if item["breaks"]]
-    assert "# compactor:" in path.read_text()
+    assert "# ingester:" in path.read_text()
 
 
 def test_what_was_commented_out_is_reported_until_the_marker_is_deleted(file):
     path = file(OLD_CONFIG, "tempo.yaml")
     for flags in (["--fix", "--tempo-version", "3.0"], [], ["--upgrade", "3.0"]):
-        assert run("check", *flags, "--format", "json", "--config", path).stdout.count(b'"manifest/unfinished-fix"') == 2
+        assert run("check", *flags, "--format", "json", "--config", path).stdout.count(b'"manifest/unfinished-fix"') == 1
     path.write_text(path.read_text().replace("# tempo-admission: ", "# done: "))
     assert b"unfinished-fix" not in run("check", "--config", path).stdout
 
@@ -369,6 +470,26 @@ def test_an_upgrade_counts_what_fix_does(file, limits, count):
 def test_an_upgrade_leaves_out_warnings_that_apply_already(file):
     path = file("overrides: {a: {metrics_generator: {processors: [unheard-of]}}}\n")
     assert b"Nothing that was judged" in run("check", "--upgrade", "3.0", "--overrides", path).stdout
+
+
+@pytest.mark.parametrize(("text", "flags"), [
+    (SERVICE, []),
+    ("license: {path: /license.jwt}\n", ["--config"]),
+    ("compactor: {config: {compaction: {block_retention: 720h}}}\n", ["--values", "--chart", "tempo-distributed@2.26.2"]),
+])
+def test_an_upgrade_that_judged_nothing_fails(file, text, flags):
+    done = run("check", "--upgrade", "3.0", *flags, file(text))
+    assert done.returncode == 1
+    assert b"Not judged:" in done.stdout and b"Nothing that was judged" not in done.stdout
+
+
+def test_the_advice_of_an_upgrade_leaves_out_what_breaks_queries_and_can_be_written(file):
+    path = file("overrides: {max_bytes_per_trace: 1, enable_legacy_overrides: true}\n")
+    [planned] = json.loads(run("check", "--upgrade", "3.0", "--format", "json", "--config", path).stdout)["objects"]
+    hints = {item["path"]: item["hint"] for item in planned["changes"]}
+    assert hints["query_frontend.metrics.query_backend_after"] is None
+    assert hints["query_frontend.query_end_cutoff"] is None
+    assert "'overrides.ingestion_rate_limit_bytes' to 15000000" in hints["overrides.defaults.ingestion.rate_limit_bytes"]
 
 
 def test_the_page_of_an_upgrade_is_text_or_markdown(file):

@@ -14,7 +14,8 @@ constexpr FindingInfo manifest_unfinished_fix{
     .meaning = "`check`: a setting that `--fix` commented out and left to you",
     .why = R"(
 Tempo loads the file, but uses its defaults in place of the setting: without `compactor`, for one,
-blocks are deleted after 14 days. Do what the comment says, then delete it.)",
+blocks are deleted after 14 days. Do what the comment says, then delete it. Until then it is an
+error for `check --fix`.)",
     .bad = {{}, R"(
 apiVersion: v1
 kind: ConfigMap

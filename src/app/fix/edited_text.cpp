@@ -1,16 +1,16 @@
 #include "app/fix/edited_text.hpp"
 
+#include <algorithm>
 #include <iterator>
 #include <utility>
 
 namespace tempo_admission::app {
 namespace {
 
-void append_with_crlf(std::string& text, std::string_view lines) {
-  for (const char c : lines) {
-    if (c == '\n') text += '\r';
-    text += c;
-  }
+std::string_view first_line_end(std::string_view text) {
+  const auto rest = text.substr(std::min(text.find_first_of("\r\n"), text.size()));
+  if (rest.starts_with("\r\n")) return "\r\n";
+  return rest.starts_with('\r') ? "\r" : "\n";
 }
 
 }  // namespace
@@ -39,22 +39,27 @@ bool EditedText::add(const std::vector<Edit>& edits) {
   return true;
 }
 
-std::string EditedText::result() const {
-  const auto first_end = text_.find('\n');
-  const bool has_crlf = first_end != 0 && first_end != text_.npos && text_[first_end - 1] == '\r';
-  std::string text;
-  text.reserve(text_.size());
+MarkedText EditedText::marked_result() const {
+  const auto line_end = first_line_end(text_);
+  MarkedText marked;
+  std::string& text = marked.text;
   std::size_t done = 0;
   for (const auto& [begin, change] : changes_) {
     text += text_.substr(done, begin - done);
-    if (has_crlf)
-      append_with_crlf(text, change.replacement);
-    else
-      text += change.replacement;
+    const auto written_from = text.size();
+    for (const char& c : change.replacement) text += c == '\n' ? line_end : std::string_view(&c, 1);
+    marked.edited.push_back({written_from, text.size()});
     done = change.end;
   }
   text += text_.substr(done);
-  return text;
+  return marked;
+}
+
+bool EditedText::keeps_other_values() const {
+  if (changes_.empty()) return true;
+  MarkedText original{std::string(text_), {}};
+  for (const auto& [begin, change] : changes_) original.edited.push_back({begin, change.end});
+  return have_same_untouched_values(original, marked_result());
 }
 
 }  // namespace tempo_admission::app

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "app/fix/untouched_values.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/line_index.hpp"
 
@@ -23,7 +24,9 @@ class EditedText {
   bool add(const std::vector<Edit>& edits);
   [[nodiscard]] bool has_edits() const { return !changes_.empty(); }
   // The text with its edits. New lines end as the first line does.
-  [[nodiscard]] std::string result() const;
+  [[nodiscard]] std::string result() const { return marked_result().text; }
+  // True if the result, read again, differs from the text only where the edits are.
+  [[nodiscard]] bool keeps_other_values() const;
 
  private:
   struct Change {
@@ -33,6 +36,7 @@ class EditedText {
   };
   using Changes = std::map<std::size_t, Change>;  // by their first byte
 
+  [[nodiscard]] MarkedText marked_result() const;
   [[nodiscard]] bool overlaps(const Changes& others, std::size_t begin, const Change& one) const;
 
   std::string_view text_;

@@ -16,8 +16,6 @@
 
 #include "app/fix/edited_text.hpp"
 #include "tempo_admission/base/words.hpp"
-#include "tempo_admission/tempo/bare_findings.hpp"
-#include "tempo_admission/tempo/findings.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -178,6 +176,7 @@ class Round {
 
   // The texts with what was taken.
   std::optional<Fixed> result() { return std::move(best_); }
+  [[nodiscard]] bool has_harmful_edits() const { return has_harmful_edits_; }
 
  private:
   // Returns those with at least this blame.
@@ -227,6 +226,12 @@ class Round {
       next.texts.push_back({one.file, edited.find(one.file)->second.result()});
     if (next.texts == before_.texts) return false;
     ++judgements_;
+    caused_.clear();
+    if (!std::ranges::all_of(edited,
+                             [](const auto& one) { return one.second.keeps_other_values(); })) {
+      has_harmful_edits_ = true;
+      return false;
+    }
     next.judged = judge_(next.texts);
     caused_ = new_errors(next.judged, before_.judged);
     if (!caused_.empty() || next.judged.failures.size() > before_.judged.failures.size())
@@ -243,6 +248,7 @@ class Round {
   std::set<std::string> caused_;  // by the last attempt
   std::size_t max_judgements_;
   std::size_t judgements_ = 0;
+  bool has_harmful_edits_ = false;
 };
 
 }  // namespace
@@ -255,24 +261,11 @@ Fixed fix(std::vector<NamedText> texts, const Judge& judge) {
     Round round(fixed, judge);
     round.take(proposals);
     auto next = round.result();
+    fixed.has_harmful_edits = round.has_harmful_edits();
     if (!next) break;  // what is left may have been possible only now
     fixed = *std::move(next);
   }
   return fixed;
-}
-
-void describe_bare_findings(CheckResult& result) {
-  static const auto meanings = [] {
-    std::map<std::string_view, std::string_view> by_code;
-    for (const FindingInfo* info : tempo::finding_list()) by_code[info->code] = info->meaning;
-    return by_code;
-  }();
-  for (ReportedFinding& found : result.findings) {
-    Diagnostic& what = found.finding.what;
-    if (!tempo::is_bare(what)) continue;
-    const auto meaning = meanings.find(what.code);
-    what.message = meaning == meanings.end() ? what.code : std::string(meaning->second);
-  }
 }
 
 }  // namespace tempo_admission::app

@@ -15,16 +15,14 @@ namespace tempo_admission::app {
 using Judge = std::function<Judged(const std::vector<NamedText>&)>;
 
 struct Fixed {
-  std::vector<NamedText> texts;  // in the order given
-  Judged judged;                 // of these texts
-  std::size_t count = 0;         // of findings, and of Services that got annotations
+  std::vector<NamedText> texts;    // in the order given
+  Judged judged;                   // of these texts
+  std::size_t count = 0;           // of findings, and of Services that got annotations
+  bool has_harmful_edits = false;  // some that are left would change other values
 };
 
-// Texts without edits come back byte for byte, after one judgement. What is edited is judged again;
-// edits that uncover or cause an error are taken back.
+// Texts without edits come back byte for byte, after one judgement. What is edited is read and
+// judged again; edits that change other values, or uncover or cause an error, are taken back.
 [[nodiscard]] Fixed fix(std::vector<NamedText> texts, const Judge& judge);
-
-// Gives each bare finding the meaning of its code as its message, so that it can be shown.
-void describe_bare_findings(CheckResult& result);
 
 }  // namespace tempo_admission::app

@@ -40,5 +40,24 @@ TEST(EditedText, EndsNewLinesAsTheFirstOne) {
   EXPECT_EQ(edited.result(), "a\r\nc\r\nd\r\n");
 }
 
+bool keeps_other_values(std::string_view text, const Edit& edit) {
+  EditedText edited(text);
+  return edited.add({edit}) && edited.keeps_other_values();
+}
+
+TEST(EditedText, MayChangeWhatItsEditsTouch) {
+  EXPECT_TRUE(keeps_other_values("a: 1\nb: {c: 2}\n", {{2, 1}, {2, 2}, "d"}));
+  EXPECT_TRUE(keeps_other_values("a:\nb: 2\n", {{1, 3}, {1, 3}, "\n  c: 1"}));
+  EXPECT_TRUE(keeps_other_values("a: |\n  b: 1\n  c: {d: ${E}}\n", {{2, 6}, {2, 7}, "2"}));
+}
+
+TEST(EditedText, NoticesWhatAnEditDoesToOtherValues) {
+  EXPECT_FALSE(keeps_other_values("a: 1\nb: 2\n", {{1, 4}, {1, 5}, "["}));  // not YAML
+  EXPECT_FALSE(keeps_other_values("a: 1\nb: 2\n", {{1, 5}, {1, 5}, "\n---"}));
+  EXPECT_FALSE(keeps_other_values("a:\n  b: 1\n  c: 2\n", {{2, 7}, {2, 7}, "\nd:"}));
+  EXPECT_FALSE(keeps_other_values("a:\n  b: 1\nc: 2\n", {{1, 3}, {2, 7}, ""}));  // a null
+  EXPECT_FALSE(keeps_other_values("a: |\n  {b: 1, c: 2,\n  d: 3}\n", {{2, 7}, {2, 8}, "1, #"}));
+}
+
 }  // namespace
 }  // namespace tempo_admission::app::edited_text_test

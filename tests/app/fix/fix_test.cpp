@@ -85,11 +85,18 @@ TEST(Fix, LeavesSecretsAlone) {
   EXPECT_EQ(fix({{"f", "aaa"}}, judge_secret).texts.front().text, "aaa");
 }
 
-TEST(BareFindings, GetTheMeaningOfTheirCode) {
-  CheckResult result;
-  result.findings.emplace_back().finding.what.code = "overrides/null-tenant";
-  describe_bare_findings(result);
-  EXPECT_THAT(result.findings[0].finding.what.message, testing::StartsWith("an empty tenant"));
+TEST(Fix, TakesBackAnEditThatChangesOtherValues) {
+  const auto open_quote = [](const std::vector<NamedText>& texts) {
+    Judged judged;
+    CheckResult& result = judged.report.results.emplace_back();
+    result.file = "f";
+    if (texts.front().text.starts_with("k: v"))
+      result.findings.emplace_back().edits_in_file.emplace_back(Edit{{1, 4}, {1, 5}, "\"v"});
+    return judged;
+  };
+  const Fixed result = fix({{"f", "k: v\nl: w\"\n"}}, open_quote);
+  EXPECT_EQ(result.texts.front().text, "k: v\nl: w\"\n");
+  EXPECT_TRUE(result.has_harmful_edits);
 }
 
 }  // namespace

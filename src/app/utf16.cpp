@@ -1,0 +1,72 @@
+#include "app/utf16.hpp"
+
+#include <array>
+#include <cstddef>
+
+#include "tempo_admission/base/utf8.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+// RFC 2781: a code point above U+FFFF is two units with ten bits each.
+constexpr char32_t first_paired = 0x10000;
+constexpr char32_t high_surrogate = 0xD800;
+constexpr char32_t low_surrogate = 0xDC00;
+constexpr char32_t ten_bits = 0x3FF;
+
+bool is_little_endian(std::string_view bytes) {
+  return bytes.starts_with('\xFF');
+}
+
+void append_code_point(std::string& text, char32_t value) {
+  constexpr std::array<char32_t, 4> lead = {0, 0xC0, 0xE0, 0xF0};
+  unsigned more = 0;  // bytes after the first
+  for (const char32_t limit : {char32_t{0x80}, char32_t{0x800}, first_paired})
+    if (value >= limit) ++more;
+  text += static_cast<char>(lead[more] | value >> (6 * more));
+  while (more-- > 0) text += static_cast<char>(0x80U | (value >> (6 * more) & 0x3FU));
+}
+
+}  // namespace
+
+std::optional<std::string> as_utf8(std::string_view bytes) {
+  if (!has_utf16_mark(bytes)) return std::string(bytes);
+  const std::size_t low = is_little_endian(bytes) ? 0 : 1;
+  const auto unit_at = [&](std::size_t at) -> char32_t {
+    const auto byte = [&](std::size_t i) -> char32_t {
+      return i < bytes.size() ? static_cast<unsigned char>(bytes[i]) : 0U;
+    };
+    return byte(at + low) | byte(at + 1 - low) << 8U;
+  };
+  std::string text;
+  for (std::size_t at = 0; at < bytes.size(); at += 2) {
+    char32_t value = unit_at(at);
+    if ((value & ~ten_bits) == high_surrogate) {
+      at += 2;
+      value = first_paired + ((value & ten_bits) << 10U | (unit_at(at) & ten_bits));
+    }
+    append_code_point(text, value);
+  }
+  // Half a unit or half a pair does not survive the way back.
+  if (encoded_like(bytes, text) != bytes) return std::nullopt;
+  return text;
+}
+
+std::string encoded_like(std::string_view original, std::string_view text) {
+  if (!has_utf16_mark(original)) return std::string(text);
+  const unsigned first_shift = is_little_endian(original) ? 0 : 8;
+  std::string bytes;
+  const auto put = [&](char32_t unit) {
+    bytes += static_cast<char>(unit >> first_shift & 0xFFU);
+    bytes += static_cast<char>(unit >> (8 - first_shift) & 0xFFU);
+  };
+  while (!text.empty()) {
+    const CodePoint next = first_code_point(text);
+    text.remove_prefix(next.length);
+    if (next.value >= first_paired) put(high_surrogate | (next.value - first_paired) >> 10U);
+    put(next.value >= first_paired ? low_surrogate | (next.value & ten_bits) : next.value);
+  }
+  return bytes;
+}
+
+}  // namespace tempo_admission::app
