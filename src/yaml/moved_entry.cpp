@@ -135,6 +135,24 @@ std::vector<Edit> edits_of_move(const LineIndex& lines, const BlockEntry& gone,
   return edits;
 }
 
+// Adds the copy of the entry at one new place. Returns what goes from the old one; nullopt if the
+// entry cannot move there.
+std::optional<BlockEntry> add_copy(const LineIndex& lines, const BlockLines& blocks,
+                                   const BlockEntry& entry, const Path& from, Path to,
+                                   Insertions& insertions) {
+  const auto scope = common_block(lines, blocks, entry.first, from, to);
+  if (!scope) return std::nullopt;
+  const auto place = find_place(lines, blocks, entry, *scope, std::move(to));
+  if (!place) return std::nullopt;
+  const auto text = written_at(lines, blocks, entry, *place);
+  if (!text) return std::nullopt;
+  // Of two at one position, the one that is nested deeper continues the lines above.
+  std::string& inserted = insertions[lines.end_of_line(place->siblings.back().last)];
+  const bool is_deeper = text->find_first_not_of("\n ") > inserted.find_first_not_of("\n ");
+  inserted.insert(is_deeper ? 0 : inserted.size(), *text);
+  return what_goes(lines, blocks, entry, *scope);
+}
+
 }  // namespace
 
 std::vector<Edit> move_entry(const LineIndex& lines, const BlockLines& blocks, Position key,
@@ -146,22 +164,10 @@ std::vector<Edit> move_entry(const LineIndex& lines, const BlockLines& blocks, P
     from.push_back(move.part);
   }
   if (!entry || move.from.empty() || move.to.empty() || has_reference(lines, *entry)) return {};
-  std::optional<BlockEntry> gone;
   Insertions insertions;
-  for (const std::string* path : {&move.to, &move.also_to}) {
-    if (path->empty()) continue;
-    Path to = names_in_path(*path);
-    const auto scope = common_block(lines, blocks, entry->first, from, to);
-    if (!scope) return {};
-    const auto place = find_place(lines, blocks, *entry, *scope, std::move(to));
-    const auto text = place ? written_at(lines, blocks, *entry, *place) : std::nullopt;
-    gone = what_goes(lines, blocks, *entry, *scope);
-    if (!text || !gone) return {};
-    // Of two at one position, the one that is nested deeper continues the lines above.
-    std::string& inserted = insertions[lines.end_of_line(place->siblings.back().last)];
-    const bool is_deeper = text->find_first_not_of("\n ") > inserted.find_first_not_of("\n ");
-    inserted.insert(is_deeper ? 0 : inserted.size(), *text);
-  }
+  auto gone = add_copy(lines, blocks, *entry, from, names_in_path(move.to), insertions);
+  if (gone && !move.also_to.empty())
+    gone = add_copy(lines, blocks, *entry, from, names_in_path(move.also_to), insertions);
   return gone ? edits_of_move(lines, *gone, std::move(insertions)) : std::vector<Edit>();
 }
 

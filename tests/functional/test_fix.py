@@ -446,6 +446,12 @@ def test_an_upgrade_is_planned_then_done(file):
     assert "# ingester:" in path.read_text()
 
 
+def test_a_block_that_moves_only_in_part_is_not_planned_as_fixed(file):
+    path = file(COMPACTOR + "  ring: {kvstore: {store: memberlist}}\n")
+    [planned] = json.loads(run("check", "--upgrade", "3.0", "--format", "json", "--config", path).stdout)["objects"]
+    assert [(item["fixable"], item["commentedOut"]) for item in planned["breaks"]] == [(False, True)]
+
+
 def test_what_was_commented_out_is_reported_until_the_marker_is_deleted(file):
     path = file(OLD_CONFIG, "tempo.yaml")
     for flags in (["--fix", "--tempo-version", "3.0"], [], ["--upgrade", "3.0"]):
@@ -539,3 +545,9 @@ def test_a_tenant_that_prevents_the_scoped_form_is_named(file):
                 "  b: {<<: {}, ingestion_rate_limit_bytes: 1, ingestion_burst_size_bytes: 1}\n")
     done = run("check", "--overrides", "--tempo-version", "2.10", "--fix", path)
     assert "tenant 'b' has merge keys, anchors or comments to be kept" in done.stderr.decode()
+
+
+def test_a_check_works_out_only_a_few_moves_in_a_file_of_very_many_lines():
+    text = many_tenants("    ingestion:\n      rate_limit_bytes: 1\n      max_bytes_per_trace: 5\n", 100) + "\n" * 500_000
+    [result] = check_json("--tempo-version", "3.0", "--overrides", "-", stdin=text)[1]["results"]
+    assert 0 < sum(bool(finding["edits"]) for finding in result["findings"]) < 10

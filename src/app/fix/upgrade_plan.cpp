@@ -70,12 +70,22 @@ class OtherFindings {
   std::multimap<Traits, const policy::Finding*> findings_;
 };
 
+// True if the edits move a part out of a block at the top and leave its key, as with `compactor`.
+// The rest of the block becomes a comment in the next round.
+bool leaves_rest_of_block(const Diagnostic& what) {
+  return !what.edits.empty() && !what.path.empty() && what.path.find('.') == std::string::npos &&
+         std::ranges::all_of(what.edits, [&](const Edit& edit) {
+           return what.position < edit.begin || edit.end < what.position;
+         });
+}
+
 // Of a finding that the fixed file does not have.
 FixOutcome how_it_was_fixed(const ReportedFinding& found) {
   const bool leaves_marker = std::ranges::any_of(found.finding.what.edits, [](const Edit& edit) {
     return edit.begin == edit.end && edit.replacement.starts_with(fix_marker);
   });
-  return leaves_marker ? FixOutcome::commented_out : FixOutcome::fixed;
+  return leaves_marker || leaves_rest_of_block(found.finding.what) ? FixOutcome::commented_out
+                                                                   : FixOutcome::fixed;
 }
 
 void note_outcomes(OtherFindings left, CheckResult& result) {

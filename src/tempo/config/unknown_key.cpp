@@ -77,6 +77,25 @@ Message gone_words(std::string_view name, std::string_view removed, const GoneFi
   return words;
 }
 
+// True if the part of a block that would move has a key that no version knows: the move would
+// spread the error.
+bool has_unknown_key_in_part(const ConfigFault& fault, const yaml::Move& move, Version version) {
+  if (move.part.empty() || fault.value.kind() != NodeKind::mapping) return false;
+  const Fields known = Fields::of(*config_fields().find(move.to, version));
+  // No real block has more entries than this, and nobody has paid for looking at them.
+  constexpr std::size_t max_entries = 32;
+  if (fault.value.size() > max_entries) return true;
+  for (std::size_t i = 0; i < fault.value.size(); ++i) {
+    const auto part = fault.value.entry(i);
+    if (part.key.as_string() != move.part || part.value.kind() != NodeKind::mapping) continue;
+    for (std::size_t k = 0; k < part.value.size(); ++k)
+      if (k == max_entries || known.find_any(part.value.entry(k).key.as_string()) == nullptr)
+        return true;
+    return false;
+  }
+  return false;
+}
+
 // A field that another version has, or had.
 std::optional<Message> version_words(const ConfigFault& fault, Version version) {
   const auto name = fault.node.as_string();
@@ -86,6 +105,7 @@ std::optional<Message> version_words(const ConfigFault& fault, Version version) 
   const auto gone_message = [&](std::string_view removed) {
     auto words = gone_words(name, removed, gone, version);
     if (!words.move) words.move = new_places_of(path, version);
+    if (words.move && has_unknown_key_in_part(fault, *words.move, version)) words.move.reset();
     if (fault.path != path) words.move.reset();  // inside a list
     return words;
   };

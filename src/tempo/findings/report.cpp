@@ -22,6 +22,13 @@ void set_edits(std::vector<Edit> edits, Diagnostic& found) {
                           : "";
 }
 
+// A move may look at every line of the file. Only callers that lift the cap pay for all of them.
+std::size_t max_moves(std::size_t max_diagnostics, const LineIndex& lines) {
+  constexpr std::size_t lines_of_all_moves = 4'000'000;
+  if (max_diagnostics > Report::max_errors) return max_diagnostics;
+  return std::min(max_diagnostics, lines_of_all_moves / lines.line_count());
+}
+
 std::string identity(const Diagnostic& diagnostic) {
   return std::to_string(diagnostic.position.line) + ':' +
          std::to_string(diagnostic.position.column) + ':' + diagnostic.code + ':' +
@@ -170,7 +177,7 @@ void Report::move_or_comment_out(const LineIndex& lines) {
     if (!move && !is_obsolete) continue;
     if (!blocks) blocks.emplace(lines);
     Diagnostic& found = diagnostics_[i];
-    if (move && ++moves <= max_diagnostics_)  // each looks at all entries of a mapping
+    if (move && ++moves <= max_moves(max_diagnostics_, lines))
       set_edits(yaml::move_entry(lines, *blocks, found.position, *move), found);
     for (Edit& edit : found.edits) edit.may_have_secrets = shows_secrets;
     if (!is_obsolete || !found.edits.empty()) continue;

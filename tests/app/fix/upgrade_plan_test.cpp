@@ -17,6 +17,7 @@ ReportedFinding error(const char* code, const char* path, const std::string& ins
   ReportedFinding found;
   found.finding.what.code = code;
   found.finding.what.path = path;
+  found.finding.what.position = {1, 1};
   found.finding.what.tempo_rejects = true;
   if (!inserted.empty()) found.finding.what.edits.push_back({{1, 1}, {1, 1}, inserted});
   return found;
