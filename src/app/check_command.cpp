@@ -17,7 +17,6 @@
 #include "app/files/input_groups.hpp"
 #include "app/files/ordered_work.hpp"
 #include "app/files/progress.hpp"
-#include "app/fix/fix.hpp"
 #include "app/fix/fix_files.hpp"
 #include "app/fix/upgrade_plan.hpp"
 #include "app/input_file.hpp"
@@ -94,10 +93,8 @@ class GroupJudge {
     auto endpoints = judged.objects.endpoints();
     note_double_scrapes(endpoints, judged.report);
     judged.releases.check(checker, judged.report);
-    for (CheckResult& result : judged.report.results) {
+    for (CheckResult& result : judged.report.results)
       hide_values(result.patch, policy_.file_of_value);
-      if (command_.fix != FixMode::none) describe_bare_findings(result);
-    }
     if (!command_.lists_endpoints) endpoints.clear();
     return {.files = group.size(),
             .report = std::move(judged.report),
@@ -155,7 +152,8 @@ std::unique_ptr<ReportWriter> writer_for(const CheckCommand& command, Listed lis
   if (!command.plans_upgrade) return writer_of(command.format, command.fail_on, listed);
   return whole_writer([&command](const CheckReport& report) {
     const Upgrade upgrade{to_string(*command.tempo.upgraded_from),
-                          to_string(command.upgrade_to.version)};
+                          to_string(command.upgrade_to.version),
+                          command.input == InputKind::helm_values};
     return write_upgrade(report, upgrade, command.format);
   });
 }
@@ -192,6 +190,8 @@ class Output {
     print(writer_->end());
     if (command_.lists_endpoints) print_document(write_endpoints(endpoints_, command_.format));
     if (has_failed_) return exit_cannot_run;
+    const bool is_empty_plan = command_.plans_upgrade && summary_.tempo_verdicts == 0;
+    if (is_empty_plan && command_.fail_on != FailOn::never) return exit_findings;
     return command_.lists_endpoints ? exit_ok : exit_code(summary_, command_.fail_on);
   }
 

@@ -14,7 +14,7 @@
 #include "app/manual/man_page.hpp"
 #include "app/output.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
-#include "tempo_admission/tempo/bare_findings.hpp"
+#include "tempo_admission/tempo/fixing.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -280,12 +280,6 @@ void add_upgrade(CLI::App& sub, CheckCommand& check) {
       ->excludes(sub.get_option("--endpoints"));
 }
 
-// Whoever corrects a file, or plans to, wants all of it.
-void lift_cap_to_fix(CheckCommand& check) {
-  if (check.fix != FixMode::none) check.tempo.max_findings = tempo::all_to_fix;
-  if (check.plans_upgrade) check.tempo.max_findings = tempo::all_described;
-}
-
 void judge_for_upgrade(CheckCommand& check) {
   if (!check.plans_upgrade) return;
   const auto& now = check.policy.tempo_version;
@@ -296,6 +290,7 @@ void judge_for_upgrade(CheckCommand& check) {
     throw CLI::ValidationError("--upgrade", "must be newer than the Tempo that runs now (" +
                                                 std::string(tempo::to_string(before)) + ")");
   check.tempo.upgraded_from = before;
+  check.tempo.max_findings = tempo::all_findings;
   check.names_running_version = now.has_value();
   check.policy.tempo_version = check.upgrade_to;
 }
@@ -325,7 +320,6 @@ void add_check(CLI::App& sub, std::optional<Command>& chosen) {
     if (check->files.empty() && check->explain.empty()) throw CLI::RequiredError("FILE");
     require_format_of_page(*check);
     judge_for_upgrade(*check);
-    lift_cap_to_fix(*check);
     chosen = *check;
   });
   add_policy_flags(sub, check->policy);

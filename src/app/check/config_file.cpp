@@ -7,6 +7,7 @@
 
 #include "app/check/excerpt.hpp"
 #include "tempo_admission/tempo/config.hpp"
+#include "tempo_admission/tempo/fixing.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -18,7 +19,7 @@ tempo::ConfigSettings settings_of(const CheckCommand& command) {
   settings.expand_env = command.tempo.expand_env.value_or(false);
   settings.targets = command.tempo.targets;
   settings.upgraded_from = command.tempo.upgraded_from;
-  if (command.tempo.max_findings > 0) settings.max_diagnostics = command.tempo.max_findings;
+  settings.max_diagnostics = tempo::all_findings;
   const auto& choice = command.policy;
   if (!choice.tempo_version) return settings;
   settings.version = choice.tempo_version->version;
@@ -57,6 +58,8 @@ CheckResult check_config(const CheckCommand& command, const std::string& text,
     std::ranges::copy_if(tempo::known_versions, std::back_inserter(others),
                          [&](tempo::Version version) { return version != settings.version; });
   auto judgement = tempo::judge_config_of_any(text, settings, others);
+  if (is_known && command.policy.tempo_version->fit != tempo::ParsedVersion::Fit::known)
+    std::ranges::for_each(judgement.diagnostics, tempo::withhold_edits);
   CheckResult result;
   result.kind = "ConfigMap";
   result.namespace_name = command.namespace_name;

@@ -16,12 +16,14 @@
 #include "app/check/subject.hpp"
 #include "app/explain/finding_page.hpp"
 #include "app/policy_source.hpp"
+#include "app/utf16.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"
 #include "tempo_admission/kube/chart_range.hpp"
 #include "tempo_admission/policy/config_versions.hpp"
 #include "tempo_admission/policy/findings.hpp"
 #include "tempo_admission/tempo/field.hpp"
+#include "tempo_admission/tempo/fixing.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::app {
@@ -40,7 +42,7 @@ bool takes_text(std::string_view field) {
 
 JoinedFiles join(const std::vector<NamedText>& texts) {
   JoinedFiles files;
-  for (const auto& [name, text] : texts) files.add(name, text);
+  for (const auto& [name, text] : texts) files.add(name, as_utf8(text).value_or(text));
   return files;
 }
 
@@ -173,6 +175,14 @@ void adapt_hint(ReportedFinding& found, const TenantFile& file) {
   const auto at = hint.find(block);
   if (file.kind == TenantFile::Kind::config && at != std::string::npos)
     hint.replace(at + 1, block.size() - 2, file.path);
+}
+
+// Whether the image, or else the chart, installs a Tempo that is not known here.
+bool installs_unknown_tempo(const TenantFile& file) {
+  if (const auto of_image = tempo::parse_version(file.tempo.image_tag))
+    return of_image->fit != tempo::ParsedVersion::Fit::known;
+  return kube::matches(*kube::parse_chart_range("tempo-distributed <1.49"), file.chart) ||
+         kube::matches(*kube::parse_chart_range("tempo <1.24"), file.chart);
 }
 
 // Of a Secret, reports may say where something is wrong, but not what is written there.
@@ -331,6 +341,11 @@ void ValuesCheck::judge_config(const TenantFile& file, const LineIndex& lines) {
 // The resource is counted as an object already, and has fields of its own.
 void ValuesCheck::add(CheckResult result, const TenantFile& file) {
   if (file.is_secret) hide_values(result);
+  if (!command_.policy.tempo_version && installs_unknown_tempo(file))
+    for (ReportedFinding& found : result.findings) {
+      tempo::withhold_edits(found.finding.what);
+      found.edits_in_file.clear();
+    }
   if (from_ == helm::ReadFrom::operator_objects)
     for (ReportedFinding& found : result.findings)
       found = as_of_operator(std::move(found), file.kind);

@@ -9,6 +9,8 @@ PossibleVersions possible_versions(const ChosenVersion& chosen) {
   PossibleVersions versions;
   for (const tempo::Version other : chosen.others) versions.push_back({.version = other});
   versions.push_back({.version = chosen.version});
+  if (chosen.is_foreign)
+    for (auto& version : versions) version.fit = tempo::ParsedVersion::Fit::older;
   if (chosen.is_newer) versions.back().fit = tempo::ParsedVersion::Fit::newer;
   return versions;
 }

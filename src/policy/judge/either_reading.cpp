@@ -9,8 +9,6 @@
 #include <utility>
 #include <vector>
 
-#include "tempo_admission/tempo/bare_findings.hpp"
-
 namespace tempo_admission::policy {
 namespace {
 
@@ -44,7 +42,7 @@ void make_conditional(const std::vector<Finding*>& findings, std::string_view co
                       Mode of_other_reading) {
   for (auto* finding : findings) {
     Diagnostic& what = finding->what;
-    if (!tempo::is_bare(what)) what.message.insert(0, condition);
+    what.message.insert(0, condition);
     if (!what.edits.empty())
       what.no_edits_because = "it depends on -config.expand-env; pass --expand-env=true or false";
     what.edits.clear();

@@ -41,7 +41,7 @@ struct TempoSettings {
   std::vector<tempo::Version> versions;
   std::vector<std::string> releases;  // the same as "3.0", also those that are not known here
   std::optional<tempo::Version> upgraded_from;  // only `check --upgrade` knows it
-  std::size_t max_findings = 0;                 // 0: as usual; only `check --fix` sets it
+  std::size_t max_findings = 0;                 // 0: as usual; --fix and --upgrade set it
   int replication_factor = 1;
   std::optional<bool> expand_env = false;  // nullopt: `auto`, files are read both ways
   std::optional<bool> legacy_overrides;    // nullopt: a tempo.yaml beside the tenants decides

@@ -1,12 +1,12 @@
 #include "tempo_admission/policy/policy.hpp"
 
+#include <algorithm>
 #include <array>
 #include <memory>
 #include <utility>
 
 #include "policy/model/model.hpp"
 #include "tempo_admission/policy/tempo_flags.hpp"
-#include "tempo_admission/tempo/bare_findings.hpp"
 
 namespace tempo_admission::policy {
 
@@ -37,10 +37,11 @@ Policy with_flags(const Policy& policy, const TempoFlags& flags) {
   model.tempo.targets = flags.targets;
   model.tempo.upgraded_from = flags.upgraded_from;
   model.tempo.max_findings = flags.max_findings;
-  // With these, only the policy knows which findings matter.
-  if (flags.max_findings == tempo::all_to_fix &&
-      (!model.severities.empty() || !model.suppressions.empty()))
-    model.tempo.max_findings = tempo::all_described;
+  if (flags.max_findings > 0) {
+    // Describing thousands of findings takes more than the budget of a review.
+    model.text_steps = std::max(model.text_steps, yaml::ample_steps(model.text_limits.max_bytes));
+    for (TextRule& rule : model.texts) rule.declared.max_diagnostics = flags.max_findings;
+  }
   if (const auto version = tempo::parse_version(flags.image_tag)) model.tempo.from_image = *version;
   return Policy(std::make_shared<const Model>(std::move(model)));
 }
