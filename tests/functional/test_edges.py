@@ -174,7 +174,7 @@ def test_a_fifo_in_place_of_a_file_never_keeps_the_server_from_its_signals(serve
 # Flags
 
 
-NOT_NUMBERS = [("--workers", "-1"), ("--workers", "many"), ("--drain-timeout", "-1s"), ("--max-body-bytes", "1GB")]
+NOT_NUMBERS = [("--workers", "1.5"), ("--workers", "many"), ("--drain-timeout", "-1s"), ("--max-body-bytes", "1GB")]
 
 
 @pytest.mark.parametrize("flag, value", NOT_NUMBERS)

@@ -292,7 +292,7 @@ TEST(ConfigFileThatLeaves, IsNoneThatTempoWouldNotLoad) {
 
 TEST(ConfigFileThatLeaves, IsNoneThatCannotBeUnpacked) {
   auto after = config_map(Json::object());
-  after["binaryData"] = {{"dashboards.json.gz", base64(packed(std::string(4 << 20, ' ')))}};
+  after["binaryData"] = {{"dashboards.json.gz", base64(packed(std::string(8 << 20, ' ')))}};
   EXPECT_TRUE(validate(enforced(), update(after, config(good))).allowed);
 }
 
