@@ -57,6 +57,7 @@ def next_certs(certs, tmp_path):
     subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
                     "-keyout", directory / "tls.key", "-out", directory / "tls.crt", "-days", "30",
                     "-subj", "/CN=localhost", "-addext", "subjectAltName=DNS:localhost",
+                    "-addext", "basicConstraints=critical,CA:FALSE",
                     "-CA", certs / "ca.crt", "-CAkey", certs / "ca.key"], check=True, capture_output=True)
     return directory
 

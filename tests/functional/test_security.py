@@ -108,7 +108,7 @@ def bill():
 def test_the_bill_of_materials_names_every_library_that_is_loaded(bill):
     loaded = re.findall(r"=> (/\S+)", subprocess.run(["ldd", BINARY], capture_output=True, text=True, check=True).stdout)
     owners = {Path(library).name for library in loaded}
-    linked = [c for c in bill["components"] if c["properties"][1]["value"] == "shared library"]
+    linked = [c for c in bill["components"] if c["type"] == "library" and c["properties"][1]["value"] == "shared library"]
     files = "".join(subprocess.run(["dpkg-query", "-L", component["name"]], capture_output=True, text=True, check=True).stdout
                     for component in linked)
     assert [name for name in owners if f"/{name}\n" not in files] == []

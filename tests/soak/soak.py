@@ -183,6 +183,7 @@ def second_pair(certs, directory):
     subprocess.run(
         ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
          "-keyout", directory / "tls.key", "-out", directory / "tls.crt", "-days", "30", "-subj", "/CN=localhost",
+         "-addext", "basicConstraints=critical,CA:FALSE",
          "-addext", "subjectAltName=DNS:localhost", "-CA", certs / "ca.crt", "-CAkey", certs / "ca.key"],
         check=True, capture_output=True)
     return pair(directory)
