@@ -1,4 +1,5 @@
 #include "helm/passage.hpp"
+#include "tempo_admission/base/words.hpp"
 
 #include <algorithm>
 #include <array>
@@ -189,10 +190,6 @@ bool is_plain(const yaml::Node& node) {
   return node && node.kind() == NodeKind::scalar && node.style() == yaml::ScalarStyle::plain;
 }
 
-std::string quoted(std::string_view text) {
-  return '"' + std::string(text) + '"';
-}
-
 }  // namespace
 
 Diagnostic diagnostic_of(const FindingInfo& info, Position position, std::string message,
@@ -268,9 +265,10 @@ void Passage::compare_key(const Member& member) {
   const Position begin = texts_.place(member.written, member.value.text);
   auto change = diagnostic_of(code::changed_key, begin,
                               "Helm turns the key '" + written + "' into '" + member.key + "'",
-                              "quote it: " + quoted(written));
+                              "quote it: " + in_quotes(written, '"'));
   const auto end = begin.column + static_cast<std::uint32_t>(written.size());
-  if (!member.written.is_alias()) change.edits = {{begin, {begin.line, end}, quoted(written)}};
+  if (!member.written.is_alias())
+    change.edits = {{begin, {begin.line, end}, in_quotes(written, '"')}};
   add(std::move(change));
 }
 
@@ -299,7 +297,7 @@ void Passage::compare_text(const Value& value, const std::string& field) {
       is_word ? "Helm turns '" + std::string(value.source.text()) + "' into '" + written + "'"
               : "Helm reads this string as a number, and writes the number";
   add(diagnostic_of(code::changed_value, texts_.place(value.source, value.text), message,
-                    is_word ? "quote it: " + quoted(value.source.text()) : "quote it"));
+                    is_word ? "quote it: " + in_quotes(value.source.text(), '"') : "quote it"));
 }
 
 FindingList passage_findings() {

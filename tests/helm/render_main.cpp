@@ -13,7 +13,7 @@ namespace {
 
 constexpr char separator = '\x1e';
 
-std::string quoted(std::string_view text) {
+std::string as_string(std::string_view text) {
   std::string out = "\"";
   for (const char c : text) {
     const auto byte = static_cast<unsigned char>(c);
@@ -39,7 +39,7 @@ std::string render(std::string_view text) {
   const auto rendered = tenant_files(files, {.chart = {"tempo-distributed", "1.61.3"}});
   if (!rendered) return "refused";
   for (const TenantFile& file : rendered->files)
-    if (file.path == "per_tenant_overrides") return quoted(file.text);
+    if (file.path == "per_tenant_overrides") return as_string(file.text);
   return "none";
 }
 

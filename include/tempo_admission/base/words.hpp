@@ -19,6 +19,12 @@ template <class Words>
   return text;
 }
 
+// For a message. It is not named `quoted`, because argument-dependent lookup would find
+// std::quoted.
+[[nodiscard]] inline std::string in_quotes(std::string_view text, char mark = '\'') {
+  return mark + std::string(text) + mark;
+}
+
 // "a", "b" and "c" of "a.b.c", as views into it; none of "".
 [[nodiscard]] inline std::vector<std::string_view> names_in_path(std::string_view path) {
   std::vector<std::string_view> names;

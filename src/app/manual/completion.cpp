@@ -65,14 +65,14 @@ std::vector<Place> places_of(const CLI::App& program) {
   return places;
 }
 
-std::string in_quotes(std::string_view text) {
+std::string shell_word(std::string_view text) {
   std::string out = "'";
   for (const char c : text) out += c == '\'' ? std::string("'\\''") : std::string(1, c);
   return out + "'";
 }
 
 std::string bash_case(const std::string& pattern, const std::string& words) {
-  return "        " + in_quotes(pattern) + ") words=" + in_quotes(words) + " ;;\n";
+  return "        " + shell_word(pattern) + ") words=" + shell_word(words) + " ;;\n";
 }
 
 std::vector<std::string> names_of(const Place& place) {
@@ -104,7 +104,7 @@ std::string bash_completion(const CLI::App& program, bool for_zsh) {
   for (const Place& place : places_of(program)) {
     auto names = names_of(place);
     if (!place.command.empty())
-      commands += (commands.empty() ? "" : "|") + in_quotes(place.command);
+      commands += (commands.empty() ? "" : "|") + shell_word(place.command);
     for (const Flag& flag : place.flags) {
       names.push_back(flag.name);
       if (!flag.choices.empty())
@@ -142,14 +142,14 @@ complete -o default -F _tempo_admission tempo-admission
 std::string fish_completion(const CLI::App& program) {
   std::string text = "# Completes tempo-admission in fish.\n";
   for (const Place& place : places_of(program)) {
-    const std::string start = "complete -c tempo-admission -n " + in_quotes(fish_condition(place));
+    const std::string start = "complete -c tempo-admission -n " + shell_word(fish_condition(place));
     for (const CLI::App* command : place.commands)
       text += start + " -f -a " + command->get_name() + " -d " +
-              in_quotes(command->get_description()) + '\n';
+              shell_word(command->get_description()) + '\n';
     for (const Flag& flag : place.flags) {
       text += start + " -l " + flag.name.substr(2) + (flag.takes_value ? " -r" : "");
-      if (!flag.choices.empty()) text += " -f -a " + in_quotes(joined(flag.choices, " "));
-      text += " -d " + in_quotes(flag.help) + '\n';
+      if (!flag.choices.empty()) text += " -f -a " + shell_word(joined(flag.choices, " "));
+      text += " -d " + shell_word(flag.help) + '\n';
     }
   }
   return text;

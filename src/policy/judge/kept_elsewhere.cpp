@@ -1,4 +1,5 @@
 #include "policy/judge/kept_elsewhere.hpp"
+#include "tempo_admission/base/words.hpp"
 
 #include <algorithm>
 #include <string>
@@ -93,18 +94,17 @@ std::optional<WayOfLeaving> find_elsewhere(const ConfigMapUnderRule& config_map,
 
 WayOfLeaving kept_under(std::string_view key, std::string_view tenant, std::string_view doubt,
                         const TextRule& rule) {
-  const auto quoted = [](std::string_view name) { return "'" + std::string(name) + "'"; };
   const std::string it = tenant.empty() ? "them" : "it";
   WayOfLeaving way;
-  way.message = "rule " + quoted(rule.name) + " would no longer check " +
-                (tenant.empty() ? "these tenants" : "tenant " + quoted(tenant)) + ", but " +
-                (key.empty() ? "another key" : "key " + quoted(key)) +
+  way.message = "rule " + in_quotes(rule.name) + " would no longer check " +
+                (tenant.empty() ? "these tenants" : "tenant " + in_quotes(tenant)) + ", but " +
+                (key.empty() ? "another key" : "key " + in_quotes(key)) +
                 (doubt.empty() ? " still has " + it : " may have " + it + ": ") +
                 std::string(doubt);
   way.hint = doubt.empty() ? "remove " + it + " there as well"
-                           : "move " + (key.empty() ? "the other keys" : quoted(key)) +
+                           : "move " + (key.empty() ? "the other keys" : in_quotes(key)) +
                                  " to another ConfigMap";
-  if (!key.empty()) way.allowed_by = "add " + quoted(key) + " to the rule's keys in the policy";
+  if (!key.empty()) way.allowed_by = "add " + in_quotes(key) + " to the rule's keys in the policy";
   return way;
 }
 

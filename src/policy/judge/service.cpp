@@ -1,4 +1,5 @@
 #include "policy/judge/review.hpp"
+#include "tempo_admission/base/words.hpp"
 
 #include <algorithm>
 #include <array>
@@ -250,10 +251,6 @@ constexpr std::string_view scrape_key = "prometheus.io/scrape";
 constexpr std::string_view memberlist_port = "7946";
 constexpr std::int64_t memberlist_port_number = 7946;
 
-std::string in_double_quotes(std::string_view text) {
-  return "\"" + std::string(text) + "\"";
-}
-
 std::string for_shell(std::string_view word) {
   const auto is_plain = [](char c) {
     return is_letter_or_digit(c) || std::string_view("-_./=:,").find(c) != std::string_view::npos;
@@ -393,7 +390,7 @@ class ServiceJudge {
   void note_different(const Missing& wanted) {
     const auto& key = wanted.claim.annotation->key;
     note(*wanted.claim.rule, code::different_value, Severity::warning,
-         of_service(key) + " is not " + in_double_quotes(wanted.redacted_value()) +
+         of_service(key) + " is not " + in_quotes(wanted.redacted_value(), '"') +
              ", the value of the rule",
          annotation_path(key), repair_of(wanted));
   }
@@ -420,7 +417,7 @@ class ServiceJudge {
   void note_missing(const Missing& missing, const FindingInfo& info, Severity severity) {
     const Claim& claim = missing.claim;
     const auto& key = claim.annotation->key;
-    const auto shown = in_double_quotes(missing.redacted_value());
+    const auto shown = in_quotes(missing.redacted_value(), '"');
     if (missing.replaced)
       return note(
           *claim.rule, info, severity,

@@ -142,10 +142,6 @@ Diagnostic fault(const Location& location, Severity severity, const FindingInfo&
           .hint = std::move(hint)};
 }
 
-std::string quoted(std::string_view text) {
-  return "'" + std::string(text) + "'";
-}
-
 std::string below(const std::string& path, std::string_view key) {
   return path.empty() ? std::string(key) : path + "." + std::string(key);
 }
@@ -202,7 +198,7 @@ Diagnostics LoadReport::take_errors() {
 std::string did_you_mean(std::string_view written,
                          const std::vector<std::string_view>& candidates) {
   const auto near = nearest_name(written, candidates);
-  return near ? "; did you mean " + quoted(*near) + "?" : std::string();
+  return near ? "; did you mean " + in_quotes(*near) + "?" : std::string();
 }
 
 Section::Section(Location location, std::initializer_list<std::string_view> known,
@@ -212,7 +208,7 @@ Section::Section(Location location, std::initializer_list<std::string_view> know
     const auto name = std::find(known.begin(), known.end(), key);
     if (name == known.end()) {
       const auto hint = did_you_mean(key, known);
-      report.error(key_location, code::unknown_key, "unknown key " + quoted(key) + hint,
+      report.error(key_location, code::unknown_key, "unknown key " + in_quotes(key) + hint,
                    hint.empty() ? "supported keys: " + joined(known) : "");
       continue;
     }
@@ -229,7 +225,7 @@ std::optional<Location> Section::find(std::string_view key) const {
 std::optional<Location> Section::require(std::string_view key) const {
   auto location = find(key);
   if (!location && location_.node.kind() == yaml::NodeKind::mapping)
-    report_.error(location_, code::missing_key, "missing key " + quoted(key));
+    report_.error(location_, code::missing_key, "missing key " + in_quotes(key));
   return location;
 }
 
@@ -239,7 +235,7 @@ std::optional<std::string> read_string(const Location& location, LoadReport& rep
   if (const auto* text = std::get_if<std::string>(&*value)) return *text;
   report.error(
       location, code::wrong_type,
-      "must be a string, but YAML does not read " + quoted(location.node.text()) + " as one",
+      "must be a string, but YAML does not read " + in_quotes(location.node.text()) + " as one",
       "quote it: \"" + std::string(location.node.text()) + "\"");
   return std::nullopt;
 }
@@ -249,7 +245,7 @@ std::optional<bool> read_bool(const Location& location, LoadReport& report, cons
   if (!value) return std::nullopt;
   if (const auto* flag = std::get_if<bool>(&*value)) return *flag;
   report.error(location, code::wrong_type,
-               "must be " + std::string(expected) + ", not " + quoted(location.node.text()));
+               "must be " + std::string(expected) + ", not " + in_quotes(location.node.text()));
   return std::nullopt;
 }
 
@@ -260,7 +256,7 @@ std::optional<std::int64_t> read_integer(const Location& location, std::int64_t 
   const auto* number = std::get_if<std::int64_t>(&*value);
   if (!number) {
     report.error(location, code::wrong_type,
-                 "must be a whole number, not " + quoted(location.node.text()));
+                 "must be a whole number, not " + in_quotes(location.node.text()));
     return std::nullopt;
   }
   if (*number < least || *number > most) {
@@ -297,11 +293,11 @@ std::vector<MapEntry> read_map(const Location& location, LoadReport& report) {
     if (!key) continue;
     key_location.path = below(location.path, *key);
     if (!seen.insert(*key).second) {
-      report.error(key_location, code::duplicate_key, "duplicate key " + quoted(*key));
+      report.error(key_location, code::duplicate_key, "duplicate key " + in_quotes(*key));
       continue;
     }
     if (is_null(value_node)) {
-      report.error(key_location, code::missing_value, "key " + quoted(*key) + " has no value",
+      report.error(key_location, code::missing_value, "key " + in_quotes(*key) + " has no value",
                    "add a value, or remove the key");
       continue;
     }
@@ -338,7 +334,7 @@ std::optional<std::size_t> read_choice(const Location& location,
   const auto word = std::find(words.begin(), words.end(), text);
   if (word != words.end()) return static_cast<std::size_t>(word - words.begin());
   report.error(location, code::bad_value,
-               quoted(text) + " is not one of " + joined(words) + did_you_mean(text, words));
+               in_quotes(text) + " is not one of " + joined(words) + did_you_mean(text, words));
   return std::nullopt;
 }
 

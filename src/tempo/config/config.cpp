@@ -142,7 +142,7 @@ std::string first_reference(std::string_view string) {
 
 void report_open_structure(GoNode string, Report& report) {
   report.add(code::config_open_structure, position_of(string), {}, [&] {
-    return Message{quoted(first_reference(string.as_string())) +
+    return Message{quoted_excerpt(first_reference(string.as_string())) +
                        " may expand to a whole block: whether Tempo loads the file depends on the "
                        "environment",
                    "use variables for single values"};

@@ -138,7 +138,7 @@ void report_unknown_field(const ConfigFault& fault, const ConfigSettings& settin
   report.add(info, position_of(fault.node), Path{.name = fault.path}, [&] {
     constexpr std::uint64_t for_search = 280'000;  // instructions: it looks at all fields
     if (!settings.yaml.effort->spend(steps_of(for_search), "describing what is wrong"))
-      return Message{"unknown field " + quoted(fault.node.as_string()), ""};
+      return Message{"unknown field " + quoted_excerpt(fault.node.as_string()), ""};
     return unknown_key_words(fault, settings.version, search);
   });
 }
@@ -153,7 +153,7 @@ void report_fault(const ConfigFault& fault, const ConfigSettings& settings, Sear
     case Fault::Kind::duplicate_field:
     case Fault::Kind::duplicate_key:
       return report.add(code::config_duplicate_key, position, path, [&] {
-        return Message{"duplicate key " + quoted(fault.node.as_string()),
+        return Message{"duplicate key " + quoted_excerpt(fault.node.as_string()),
                        "combine them, or keep one"};
       });
     case Fault::Kind::wrong_type:

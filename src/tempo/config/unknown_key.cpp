@@ -30,7 +30,7 @@ constexpr std::size_t max_listed = 12;
 constexpr std::string_view overrides = "overrides";
 
 std::string place_words(std::string_view block) {
-  return block.empty() ? "at the top" : "in " + quoted(block);
+  return block.empty() ? "at the top" : "in " + quoted_excerpt(block);
 }
 
 // "cache.caches[2].redis" as "cache.caches.redis".
@@ -58,7 +58,7 @@ std::string removed_in(const Fields& fields, std::string_view name) {
 Message gone_words(std::string_view name, std::string_view removed, const GoneField* gone,
                    Version version) {
   Message words{.message = "Tempo " + std::string(to_string(version)) + " has no field " +
-                           quoted(name) + " (removed in " + std::string(removed) + ")",
+                           quoted_excerpt(name) + " (removed in " + std::string(removed) + ")",
                 .hint = "remove it",
                 .is_obsolete = true};
   if (gone == nullptr) return words;
@@ -67,7 +67,7 @@ Message gone_words(std::string_view name, std::string_view removed, const GoneFi
     return words;
   const bool is_renamed = parent_of(gone->successor) == parent_of(gone->path);
   const auto successor = is_renamed ? last_of(gone->successor) : gone->successor;
-  words.hint = "it is called " + quoted(successor) + " now";
+  words.hint = "it is called " + quoted_excerpt(successor) + " now";
   if (!is_renamed) {
     words.move = yaml::Move{std::string(gone->path), std::string(gone->successor)};
     return words;
@@ -120,8 +120,8 @@ std::optional<Message> version_words(const ConfigFault& fault, Version version) 
       });
   if (since == known_versions.end()) return gone_message(removed_in(fault.fields, name));
   const std::string first(to_string(*since));
-  return Message{"Tempo " + std::string(to_string(version)) + " has no field " + quoted(name) +
-                     " (since " + first + ")",
+  return Message{"Tempo " + std::string(to_string(version)) + " has no field " +
+                     quoted_excerpt(name) + " (since " + first + ")",
                  "remove it, or upgrade to " + first + " first"};
 }
 
@@ -187,17 +187,18 @@ std::optional<Message> overrides_words(const ConfigFault& fault, Version version
   if (auto words = flat_limit_words(fault, version, search)) return words;
   const auto& schema = Schema::compiled_in();
   if (const auto* section = schema.scoped().child(name); section != nullptr)
-    return Message{.message = quoted(name) + " belongs in 'overrides.defaults'",
+    return Message{.message = quoted_excerpt(name) + " belongs in 'overrides.defaults'",
                    .hint = "move it into 'defaults'",
                    .move = yaml::Move{std::string(fault.path),
                                       std::string(defaults_block) + '.' + std::string(name)}};
   if (const auto* flat = schema.legacy().child(name); flat != nullptr && !flat->path.empty())
     return Message{
-        quoted(name) + " belongs to the old flat format, and the block has the scoped one",
+        quoted_excerpt(name) + " belongs to the old flat format, and the block has the scoped one",
         move_hint(name, "defaults." + std::string(flat->path))};
   if (!looks_like_limits(fault.value)) return std::nullopt;
-  return Message{quoted(name) + " is a tenant: tempo.yaml has the defaults of all tenants only",
-                 std::string(tenants_file)};
+  return Message{
+      quoted_excerpt(name) + " is a tenant: tempo.yaml has the defaults of all tenants only",
+      std::string(tenants_file)};
 }
 
 // Where a limit of tenants is set for all of them; "" if this version has no such limit.
@@ -240,7 +241,7 @@ std::string other_blocks(std::string_view name, GoNode value, Version version) {
       if (++count > max_blocks) return {};
       std::string path;
       for (const auto block : blocks) path += (path.empty() ? "" : ".") + std::string(block);
-      found += (found.empty() ? "" : " or ") + quoted(path);
+      found += (found.empty() ? "" : " or ") + quoted_excerpt(path);
     }
     blocks.push_back(row.name);
   }
@@ -280,14 +281,14 @@ Message unknown_key_words(const ConfigFault& fault, Version version, Search sear
   if (auto words = overrides_words(fault, version, search)) return *std::move(words);
   const auto name = fault.node.as_string();
   const auto block = parent_of(fault.path);
-  Message words{"unknown field " + quoted(name) + ' ' + place_words(block), ""};
+  Message words{"unknown field " + quoted_excerpt(name) + ' ' + place_words(block), ""};
   const auto& limits = Schema::compiled_in();
   // Both places have a section metrics_generator, so that a name near this one says little.
   words.hint = place_of_limit(limits.find(without_items(fault.path)), version);
   if (!words.hint.empty()) return words;
   if (const auto nearest = nearest_field(fault, version)) {
     if (const auto hint = contrast_hint(name, *nearest)) return {words.message, *hint};
-    words.hint = "did you mean " + quoted(*nearest) + "?";
+    words.hint = "did you mean " + quoted_excerpt(*nearest) + "?";
     // Another field may do the opposite.
     if (is_one_slip(name, *nearest))
       words.fix = yaml::ScalarFix{std::string(name), quoted_if_needed(*nearest)};

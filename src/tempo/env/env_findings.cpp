@@ -131,8 +131,9 @@ Message bad_reference_words(const EnvProblem& problem) {
   if (problem.reference == "${")
     return {"'${' must be followed by the name of a variable" + std::string(consequence), hint};
   // What follows the "${" may be a part of a password: no output repeats it.
-  const std::string stop =
-      problem.next.empty() ? " without an end" : " with " + quoted(problem.next) + " in its name";
+  const std::string stop = problem.next.empty()
+                               ? " without an end"
+                               : " with " + quoted_excerpt(problem.next) + " in its name";
   return {"'${' starts a reference" + stop + std::string(consequence), hint};
 }
 

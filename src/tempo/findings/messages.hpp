@@ -41,7 +41,7 @@ enum class Part : std::uint8_t { whole, item };  // the value itself, or an item
 [[nodiscard]] bool is_scoped_tenant(yaml::GoNode block);
 
 // Single-quoted for display; control characters become spaces, long strings are cut.
-[[nodiscard]] std::string quoted(std::string_view text);
+[[nodiscard]] std::string quoted_excerpt(std::string_view text);
 
 // "did you mean ...?" with the nearest candidate, or the list of all candidates.
 [[nodiscard]] std::string did_you_mean(std::string_view name,

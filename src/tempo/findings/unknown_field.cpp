@@ -127,7 +127,7 @@ bool is_slip(const UnknownKey& key) {
 // " in 'global'", for a field that belongs in this section; "" if the key is there.
 std::string place_beside(const UnknownKey& key, std::string_view section) {
   if (section == key.section.path) return {};
-  return section.empty() ? " directly in the tenant" : " in " + quoted(section);
+  return section.empty() ? " directly in the tenant" : " in " + quoted_excerpt(section);
 }
 
 void collect_names(const FieldSpec& section, Version version,
@@ -138,7 +138,7 @@ void collect_names(const FieldSpec& section, Version version,
 
 std::string hint_without_near_field(const UnknownKey& key) {
   if (key.is_in_tenant() && is_scoped_tenant(key.entry.value))
-    return "there is a level too many: one of " + quoted(key.name()) +
+    return "there is a level too many: one of " + quoted_excerpt(key.name()) +
            " and the line above it is the tenant; remove the other line, and indent the "
            "rest one level less";
   std::vector<std::string_view> names;
@@ -161,7 +161,7 @@ bool is_scoped_tenant(yaml::GoNode block) {
   return true;
 }
 
-std::string quoted(std::string_view text) {
+std::string quoted_excerpt(std::string_view text) {
   const bool cut = text.size() > max_shown_bytes;
   std::string clean(text.substr(0, max_shown_bytes));
   std::replace_if(
@@ -188,13 +188,13 @@ std::optional<yaml::ScalarFix> nearest_fix(std::string_view name,
 }
 
 std::string place_of(const FieldSpec& section) {
-  return section.name.empty() ? "in a tenant" : "in " + quoted(section.name);
+  return section.name.empty() ? "in a tenant" : "in " + quoted_excerpt(section.name);
 }
 
 std::string move_hint(std::string_view name, std::string_view path) {
   const auto new_name = last_of(path);
-  return "move it into " + quoted(parent_of(path)) +
-         (new_name == name ? "" : " as " + quoted(new_name));
+  return "move it into " + quoted_excerpt(parent_of(path)) +
+         (new_name == name ? "" : " as " + quoted_excerpt(new_name));
 }
 
 std::string version_note(const FieldSpec& spec, Version version) {
@@ -232,7 +232,7 @@ Message UnknownField::words() const {
 
 Message UnknownField::version_message() const {
   const auto version = std::string(to_string(key_.version));
-  Message words{"Tempo " + version + " has no field " + quoted(key_.name()) + " (" +
+  Message words{"Tempo " + version + " has no field " + quoted_excerpt(key_.name()) + " (" +
                     version_note(*other_version_, key_.version) + ")",
                 "remove it"};
   if (key_.version < other_version_->since) {
@@ -246,7 +246,8 @@ Message UnknownField::version_message() const {
 
 Message UnknownField::retired_message() const {
   Message words{"Tempo " + std::string(to_string(key_.version)) + " has no field " +
-                    quoted(key_.name()) + " (removed in " + std::string(retired_->removed) + ")",
+                    quoted_excerpt(key_.name()) + " (removed in " + std::string(retired_->removed) +
+                    ")",
                 "remove it"};
   // What replaced it needs another number, which only people can choose.
   words.is_obsolete = retired_->successor.empty();
@@ -255,12 +256,13 @@ Message UnknownField::retired_message() const {
     words.hint += "; no field replaces it";
   else
     words.hint += "; it counted " + std::string(retired_->unit) + ", and " +
-                  quoted(name_in(key_.format, *successor)) + ", which replaced it, counts bytes";
+                  quoted_excerpt(name_in(key_.format, *successor)) +
+                  ", which replaced it, counts bytes";
   return words;
 }
 
 Message UnknownField::config_message() const {
-  Message words{quoted(key_.name()) + " belongs in tempo.yaml, not in a tenant",
+  Message words{quoted_excerpt(key_.name()) + " belongs in tempo.yaml, not in a tenant",
                 "set " + std::string(setting_->path) + " there"};
   if (!setting_->hint.empty()) words.hint += "; " + std::string(setting_->hint);
   return words;
@@ -271,7 +273,7 @@ std::string UnknownField::places_of_elsewhere() const {
   for (const auto* field : elsewhere_) {
     const auto parent = parent_of(name_in(key_.format, *field));
     places += places.empty() ? "" : " or ";
-    places += parent.empty() ? "directly in the tenant" : "in " + quoted(parent);
+    places += parent.empty() ? "directly in the tenant" : "in " + quoted_excerpt(parent);
   }
   return places;
 }
@@ -279,20 +281,20 @@ std::string UnknownField::places_of_elsewhere() const {
 Message UnknownField::misplaced_message() const {
   const auto& field = *elsewhere_.front();
   const auto own_name = last_of(name_in(key_.format, field));
-  Message words{
-      quoted(key_.name()) + " belongs " + places_of_elsewhere() + ", not " + place_of(key_.section),
-      ""};
+  Message words{quoted_excerpt(key_.name()) + " belongs " + places_of_elsewhere() + ", not " +
+                    place_of(key_.section),
+                ""};
   if (own_name != key_.name())
-    words.message = quoted(key_.name()) + (key_.format == Format::legacy
-                                               ? " is a field of the scoped format"
-                                               : " is a field of the old flat format");
+    words.message = quoted_excerpt(key_.name()) + (key_.format == Format::legacy
+                                                       ? " is a field of the scoped format"
+                                                       : " is a field of the old flat format");
   if (elsewhere_.size() > 1) return words;
   const bool is_same_place = parent_of(name_in(key_.format, field)) == key_.section.path;
   const bool is_set = is_same_place && key_.is_taken(own_name);
   if (!is_set) words.move = move_to(field);
   words.shows_secrets = !may_show(field, key_.entry.value);
   if (is_set)
-    words.hint = "remove it: " + quoted(own_name) + " is set as well";
+    words.hint = "remove it: " + quoted_excerpt(own_name) + " is set as well";
   else
     words.hint = is_same_place ? "write " + renamed_yaml(key_, field) : hint_to_move(field);
   if (key_.name() == "max_bytes_per_trace" && key_.section.name == "ingestion")
@@ -304,7 +306,7 @@ Message UnknownField::misplaced_message() const {
 std::string UnknownField::hint_to_move(const FieldSpec& field) const {
   const auto path = name_in(key_.format, field);
   if (!parent_of(path).empty()) return move_hint(key_.name(), path);
-  return "move it beside " + quoted(names_in_path(key_.section.path).front());
+  return "move it beside " + quoted_excerpt(names_in_path(key_.section.path).front());
 }
 
 std::optional<yaml::Move> UnknownField::move_to(const FieldSpec& field) const {
@@ -315,7 +317,7 @@ std::optional<yaml::Move> UnknownField::move_to(const FieldSpec& field) const {
 }
 
 Message UnknownField::foreign_message() const {
-  Message words{quoted(key_.name()) + " is a " + std::string(foreign_->product) +
+  Message words{quoted_excerpt(key_.name()) + " is a " + std::string(foreign_->product) +
                     " limit; Tempo has no such field",
                 ""};
   if (const auto* field = Schema::compiled_in().find(foreign_->counterpart);
@@ -332,7 +334,7 @@ bool UnknownField::can_be_renamed(const FieldSpec& meant) const {
 }
 
 Message UnknownField::unknown_message() const {
-  Message words{"unknown field " + quoted(key_.name()) + " " + place_of(key_.section), ""};
+  Message words{"unknown field " + quoted_excerpt(key_.name()) + " " + place_of(key_.section), ""};
   const auto meant = find_meant_field(key_);
   if (meant.spec == nullptr) return {words.message, hint_without_near_field(key_)};
   const auto path = name_in(key_.format, *meant.spec);

@@ -100,7 +100,7 @@ std::string found_words(const FieldSpec& spec, GoNode found) {
   const auto value = found.value();
   const auto* text = std::get_if<std::string>(&value);
   if (!may_show(spec, found)) return text != nullptr ? "a string" : "another value";
-  return text != nullptr ? "the string " + quoted(*text) : quoted(found.text());
+  return text != nullptr ? "the string " + quoted_excerpt(*text) : quoted_excerpt(found.text());
 }
 
 bool is_too_large(const FieldSpec& spec, std::int64_t number) {
@@ -314,14 +314,14 @@ std::optional<yaml::ScalarFix> value_fix(const FieldSpec& spec, GoNode found) {
 
 Message wrong_type_message(const FieldSpec& spec, Part part, GoNode found) {
   const bool item = part == Part::item;
-  const auto name = spec.name.empty() ? std::string("a tenant") : quoted(spec.name);
+  const auto name = spec.name.empty() ? std::string("a tenant") : quoted_excerpt(spec.name);
   Message words;
   words.message = item ? "each value of " + name + " must be " : name + " must be ";
   words.message += item ? wanted_item(spec.type) : wanted(spec.type);
   words.message += ", not " + found_words(spec, found);
   if (const auto* sibling =
           found.kind() == NodeKind::scalar || item ? nullptr : sibling_that_takes(spec, found)) {
-    words.hint = "did you mean " + quoted(sibling->name) + "?";
+    words.hint = "did you mean " + quoted_excerpt(sibling->name) + "?";
     return words;
   }
   words.hint = item ? item_hint(spec.type, found) : whole_hint(spec, found);
@@ -335,8 +335,9 @@ Message long_value_message(GoNode found) {
 }
 
 Message duplicate_message(GoNode key) {
-  return {"duplicate key " + quoted(key.as_string()) + " (merged in, or written differently)",
-          "keep one of them; quote keys that look like numbers"};
+  return {
+      "duplicate key " + quoted_excerpt(key.as_string()) + " (merged in, or written differently)",
+      "keep one of them; quote keys that look like numbers"};
 }
 
 FindingList wrong_type_findings() {

@@ -56,7 +56,7 @@ std::optional<yaml::ScalarFix> root_fix(GoNode root, GoNode key, GoNode value) {
 
 void refuse_root_key(GoNode root, GoNode key, GoNode value, Report& report) {
   report.add(code::unknown_field, position_of(key), Path{.name = key.as_string()}, [&] {
-    return Message{"unknown key " + quoted(key.as_string()) + " next to overrides",
+    return Message{"unknown key " + quoted_excerpt(key.as_string()) + " next to overrides",
                    root_hint(key.as_string(), value), root_fix(root, key, value)};
   });
 }
@@ -64,7 +64,7 @@ void refuse_root_key(GoNode root, GoNode key, GoNode value, Report& report) {
 std::string found_instead_of_tenants(GoNode found) {
   if (found.kind() == NodeKind::sequence) return "a list";
   const auto text = found.as_string();
-  return is_plain_value(text) ? quoted(text) : "a string";
+  return is_plain_value(text) ? quoted_excerpt(text) : "a string";
 }
 
 void refuse_tenants(GoNode tenants, Report& report) {

@@ -103,7 +103,7 @@ class FormatEdits {
 
   [[nodiscard]] std::string obstacle_of(std::uint32_t index) const {
     const auto* tenant = judgement_.tenant_of(index);
-    const auto name = tenant == nullptr ? "a tenant" : "tenant " + quoted(tenant->name);
+    const auto name = tenant == nullptr ? "a tenant" : "tenant " + quoted_excerpt(tenant->name);
     return name + (faulty_.contains(index) ? " has other errors"
                                            : " has merge keys, anchors or comments to be kept");
   }

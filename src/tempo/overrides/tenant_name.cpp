@@ -121,8 +121,8 @@ void check_rewriting(yaml::GoNode key, Report& report, const Path& path) {
   const auto written = key.source().text();
   if (key.as_string() == written) return;
   report.add(code::rewritten_tenant, position_of(key), path, [&] {
-    return Message{"YAML turns the unquoted key " + quoted(written) + " into the tenant " +
-                       quoted(key.as_string()),
+    return Message{"YAML turns the unquoted key " + quoted_excerpt(written) + " into the tenant " +
+                       quoted_excerpt(key.as_string()),
                    "quote it: \"" + std::string(written) + "\"",
                    yaml::ScalarFix{std::string(written), "\"" + std::string(written) + "\""}};
   });
@@ -160,8 +160,9 @@ void check_wildcard(yaml::GoNode key, Report& report, const Path& path) {
   const auto name = path.name;
   if (name == "*" || name.find('*') == std::string_view::npos) return;
   report.add(code::glob_tenant, position_of(key), path, [&] {
-    return Message{quoted(name) + " is not a pattern: Tempo matches the names of tenants exactly",
-                   "list each tenant, or write \"*\" for all tenants that are not listed"};
+    return Message{
+        quoted_excerpt(name) + " is not a pattern: Tempo matches the names of tenants exactly",
+        "list each tenant, or write \"*\" for all tenants that are not listed"};
   });
 }
 
@@ -170,7 +171,7 @@ void check_level(yaml::GoNode key, yaml::GoNode block, Report& report, const Pat
   // The documentation of tempo.yaml shows `defaults` above a block that is right for a tenant, too.
   if (name == "defaults" || (name == "default" && !is_scoped_tenant(block))) {
     report.add(code::tenant_named_defaults, position_of(key), path, [&] {
-      return Message{quoted(name) + " is a tenant here, not the default limits",
+      return Message{quoted_excerpt(name) + " is a tenant here, not the default limits",
                      "set defaults in tempo.yaml under overrides:, or write \"*\" for all tenants "
                      "that are not listed"};
     });
@@ -182,7 +183,7 @@ void check_level(yaml::GoNode key, yaml::GoNode block, Report& report, const Pat
   if (is_scoped_tenant(block)) return;
   report.add(code::tenant_named_field, position_of(key), path, [&] {
     return Message{
-        quoted(name) + " is a tenant here, not a field: a level is missing above it",
+        quoted_excerpt(name) + " is a tenant here, not a field: a level is missing above it",
         "put it under a tenant: overrides: {\"team-a\": {" + std::string(name) + ": ...}}"};
   });
 }

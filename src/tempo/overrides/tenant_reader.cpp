@@ -263,7 +263,7 @@ void TenantReader::check_whole(const RawTenant& raw, const Tenant& tenant, const
 
 void TenantReader::check_reference(GoNode block, const Path& path) {
   report_.add(code::whole_tenant, position_of(block), path, [&] {
-    return Message{"tenant " + quoted(path.text()) +
+    return Message{"tenant " + quoted_excerpt(path.text()) +
                        " is only a reference: if it expands to nothing, running pods crash",
                    "write the tenant's fields here, and references as their values"};
   });
@@ -271,7 +271,7 @@ void TenantReader::check_reference(GoNode block, const Path& path) {
 
 void TenantReader::check_null(GoNode key, const Path& path) {
   report_.add(code::null_tenant, position_of(key), path, [&] {
-    const auto name = quoted(key.as_string());
+    const auto name = quoted_excerpt(key.as_string());
     return Message{
         "tenant " + name + " is empty: running pods crash when they reload this",
         "add limits or remove the line; `{}` does not help: every span would be refused"};
@@ -309,7 +309,7 @@ void TenantReader::check_format(const Tenant& tenant, const Path& path) {
     return "write it in the scoped format:\n" + form;
   };
   const auto belongs = [&](const std::string& consequence) {
-    return quoted(key.as_string()) + " belongs to the old flat format, " + consequence;
+    return quoted_excerpt(key.as_string()) + " belongs to the old flat format, " + consequence;
   };
   if (legacy_refused())
     return add(code::legacy_format, belongs("which Tempo " + version + " refuses"), pasteable);

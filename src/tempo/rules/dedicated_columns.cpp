@@ -110,7 +110,7 @@ struct ColumnEntry {
 };
 
 std::string given(const ColumnPart& part) {
-  return part.text.empty() ? "none" : quoted(part.text);
+  return part.text.empty() ? "none" : quoted_excerpt(part.text);
 }
 
 constexpr std::array<std::string_view, 2> types = {"string", "int"};
@@ -136,7 +136,7 @@ void check_options(const ColumnEntry& column) {
     const auto text = option.as_string();
     if (text != "array" && text != "blob")
       column.refuse({option, text}, "options",
-                    "unknown option " + quoted(text) + " of a dedicated column",
+                    "unknown option " + quoted_excerpt(text) + " of a dedicated column",
                     "supported values: array, blob");
   }
 }
@@ -149,7 +149,7 @@ void check_column(const ColumnEntry& column, SeenNames& seen) {
                   "for example name: http.url");
   else if (!seen.emplace(column.scope.text, column.name.text).second)
     column.refuse(column.name, "name",
-                  "duplicate dedicated column " + quoted(column.name.text) + " in scope " +
+                  "duplicate dedicated column " + quoted_excerpt(column.name.text) + " in scope " +
                       given(column.scope),
                   "keep one of them");
   check_options(column);

@@ -183,8 +183,8 @@ std::vector<FatalField> fatal_pairs(const Tenant& tenant, Version version) {
       (both || (*mode == "native" && version < Version::v3_0)))
     found.push_back(
         {trace_id_label,
-         {quoted(*label) + " makes the metrics-generator panic: "
-                           "native histograms do not accept this label",
+         {quoted_excerpt(*label) + " makes the metrics-generator panic: "
+                                   "native histograms do not accept this label",
           "write at most 96 characters that do not start with __, for example traceID"}});
   if (!both || version >= Version::v2_10) return found;
   for (const auto path : classic_buckets) {

@@ -178,7 +178,7 @@ class PolicyCheck {
       warn_of_attribute(key, value, type, path.below("key"));
     if (!intrinsic && !is_scoped(name))
       warn(key ? key : attribute, path.below("key"),
-           "a filter policy cannot match on " + quoted(name),
+           "a filter policy cannot match on " + quoted_excerpt(name),
            "write span.NAME or resource.NAME, or one of kind, name and status");
     if (type == MatchType::regex)
       check_regex(value ? value : attribute, path.below("value"));
@@ -192,7 +192,7 @@ class PolicyCheck {
     const auto name = text_of(key);
     const std::string intrinsic(name.substr(scope.size()));
     reading_.report.add(code::filter_intrinsic, position_of(key), path, [&] {
-      Message words{quoted(name) + " is an attribute, not the " + intrinsic + " of a span",
+      Message words{quoted_excerpt(name) + " is an attribute, not the " + intrinsic + " of a span",
                     "write key: " + intrinsic};
       if (suits_intrinsic(intrinsic, text_of(value), type))
         words.fix = yaml::ScalarFix{std::string(key.source().text()), intrinsic};
@@ -234,10 +234,10 @@ class PolicyCheck {
       return std::find(words.begin(), words.end(), text) != words.end();
     };
     if (name.ends_with("kind") && !is_one_of(kinds))
-      warn(value, path, quoted(text) + " is not a span kind",
+      warn(value, path, quoted_excerpt(text) + " is not a span kind",
            "write a kind such as SPAN_KIND_SERVER");
     if (name.ends_with("status") && !is_one_of(span_statuses))
-      warn(value, path, quoted(text) + " is not a span status",
+      warn(value, path, quoted_excerpt(text) + " is not a span status",
            "write STATUS_CODE_UNSET, STATUS_CODE_OK or STATUS_CODE_ERROR");
   }
 

@@ -176,14 +176,14 @@ std::optional<yaml::ScalarFix> processor_fix(std::string_view name, Version vers
 Message processor_words(std::string_view name, Version version) {
   const auto* const other = std::ranges::find(processors, name, &Processor::name);
   if (other == processors.end())
-    return {"unknown processor " + quoted(name) + ": Tempo logs it and ignores it",
+    return {"unknown processor " + quoted_excerpt(name) + ": Tempo logs it and ignores it",
             did_you_mean(name, processors_of(version)), processor_fix(name, version)};
   if (other->removed && *other->removed <= version)
-    return {"processor " + quoted(name) + " was removed in Tempo " +
+    return {"processor " + quoted_excerpt(name) + " was removed in Tempo " +
                 std::string(to_string(*other->removed)) + ": Tempo logs it and ignores it",
             "remove it; TraceQL metrics work without it", processor_fix(name, version)};
-  return {"processor " + quoted(name) + " needs Tempo " + std::string(to_string(other->since)) +
-              ": older versions log it and ignore it",
+  return {"processor " + quoted_excerpt(name) + " needs Tempo " +
+              std::string(to_string(other->since)) + ": older versions log it and ignore it",
           "remove it, or upgrade first"};
 }
 
@@ -235,7 +235,7 @@ void check_label_name(const Reading& reading) {
     if (name.size() > max_corrected_bytes || !may_repeat(name))
       return Message{"this is not a valid Prometheus label or metric name",
                      "write letters, digits and '_'"};
-    return Message{quoted(name) + " is not a valid Prometheus label or metric name",
+    return Message{quoted_excerpt(name) + " is not a valid Prometheus label or metric name",
                    "write " + sanitized_label(name), yaml::ScalarFix{name, sanitized_label(name)}};
   });
 }
@@ -248,7 +248,7 @@ void check_intrinsic_dimensions(const Reading& reading) {
     const auto& known = intrinsic_dimensions;
     if (std::find(known.begin(), known.end(), name) != known.end()) continue;
     reading.report.add(code::intrinsic_dimension, position_of(key), reading.path.below(name), [&] {
-      return Message{"unknown intrinsic dimension " + quoted(name) + ": it has no effect",
+      return Message{"unknown intrinsic dimension " + quoted_excerpt(name) + ": it has no effect",
                      did_you_mean(name, {known.begin(), known.end()}),
                      nearest_fix(name, {known.begin(), known.end()})};
     });

@@ -102,12 +102,12 @@ void check_org_id(const Header& header, const std::string& label) {
                        "header " + label + " sends '*' as written: it is not replaced by a name",
                        hint);
   if (value.empty() || value == tenant) return;
-  header.warn(
-      code::foreign_org_id,
-      "header " + label + " sends the metrics of " +
-          (tenant == wildcard ? "all tenants that are not listed" : "tenant " + quoted(tenant)) +
-          " to another tenant",
-      hint + "; if this is intended, turn the finding off in the policy (suppressions)");
+  header.warn(code::foreign_org_id,
+              "header " + label + " sends the metrics of " +
+                  (tenant == wildcard ? "all tenants that are not listed"
+                                      : "tenant " + quoted_excerpt(tenant)) +
+                  " to another tenant",
+              hint + "; if this is intended, turn the finding off in the policy (suppressions)");
 }
 
 void check_header(const Header& header) {
@@ -117,7 +117,7 @@ void check_header(const Header& header) {
                        "write NAME: VALUE, with a value such as ${TOKEN} that comes from a Secret");
   const auto name = lower_case(header.key.as_string());
   const auto value = header.value.as_string();
-  const auto label = quoted(header.key.as_string());
+  const auto label = quoted_excerpt(header.key.as_string());
   if (has_env_reference(header.value)) return;
   if (!header.reading.settings.expand_env && value.find("${") != value.npos)
     return header.warn(

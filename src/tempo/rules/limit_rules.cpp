@@ -176,7 +176,7 @@ void check_forwarders(const Reading& reading) {
     reading.report.add(
         code::unknown_forwarder, position_of(reading.node.item(i)), reading.path.at(i), [&] {
           const std::vector<std::string_view> candidates(known.begin(), known.end());
-          return Message{"unknown forwarder " + quoted(names[i]),
+          return Message{"unknown forwarder " + quoted_excerpt(names[i]),
                          did_you_mean(names[i], candidates), nearest_fix(names[i], candidates)};
         });
   }

@@ -187,7 +187,7 @@ void check_histogram_mode(const Reading& reading) {
   const auto& mode = std::get<std::string>(reading.value.value);
   if (std::find(modes.begin(), modes.end(), mode) != modes.end()) return;
   reading.report.add(code::histogram_mode, reading.value.position, reading.path, [&] {
-    return Message{"generate_native_histograms cannot be " + quoted(mode),
+    return Message{"generate_native_histograms cannot be " + quoted_excerpt(mode),
                    "write classic, native or both"};
   });
 }
@@ -197,7 +197,7 @@ void check_sanitization(const Reading& reading) {
   const auto& mode = std::get<std::string>(reading.value.value);
   if (std::find(modes.begin(), modes.end(), mode) != modes.end()) return;
   reading.report.add(code::span_name_sanitization, reading.value.position, reading.path, [&] {
-    return Message{"span_name_sanitization cannot be " + quoted(mode),
+    return Message{"span_name_sanitization cannot be " + quoted_excerpt(mode),
                    "write dry_run or enabled, or remove it"};
   });
 }
@@ -263,7 +263,7 @@ void check_cost_dimensions(const Reading& reading) {
     const auto& label = *known;
     const auto shown = [&] {
       const bool may_show = may_repeat(key.as_string()) && may_repeat(entry->value.as_string());
-      return may_show ? quoted(label) : "'<redacted>'";
+      return may_show ? quoted_excerpt(label) : "'<redacted>'";
     };
     const auto [first, fresh] = seen.emplace(label, key.as_string());
     const auto refuse = [&](const std::string& message, const std::string& hint) {
@@ -271,11 +271,11 @@ void check_cost_dimensions(const Reading& reading) {
                    reading.path.below(key.as_string()), [&] { return Message{message, hint}; });
     };
     if (!fresh)
-      refuse("duplicate label " + shown() + ": from " + quoted(key.as_string()) + " and " +
-                 quoted(first->second),
+      refuse("duplicate label " + shown() + ": from " + quoted_excerpt(key.as_string()) + " and " +
+                 quoted_excerpt(first->second),
              "give each one its own label");
     else if (label.starts_with("__"))
-      refuse(quoted(key.as_string()) + " becomes the label " + shown() +
+      refuse(quoted_excerpt(key.as_string()) + " becomes the label " + shown() +
                  ", but Prometheus reserves labels that start with __",
              "map it to a label of letters, digits and single underscores");
   }

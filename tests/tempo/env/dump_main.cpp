@@ -24,7 +24,7 @@ constexpr std::array<std::string_view, 5> reasons = {
     "bad substitution", "missing closing brace", "unable to parse variable name",
     "unable to parse substitution within function", "unable to parse default function"};
 
-std::string quoted(std::string_view text) {
+std::string as_string(std::string_view text) {
   std::string out = "\"";
   for (const char c : text) {
     if (c > 0x20 && c < 0x7F && c != '"' && c != '%') {
@@ -49,10 +49,10 @@ class Printer {
       close_until(part.parent, out);
       if (part.parent != EnvPart::no_parent) out += ',';
       if (!part.is_reference) {
-        out += quoted(read_.unescaped(text_, part.begin, part.end));
+        out += as_string(read_.unescaped(text_, part.begin, part.end));
         continue;
       }
-      out += "${" + quoted(part.name) + quoted(part.function);
+      out += "${" + as_string(part.name) + as_string(part.function);
       open_.push_back(static_cast<std::uint32_t>(&part - read_.parts.data()));
     }
     close_until(EnvPart::no_parent, out);

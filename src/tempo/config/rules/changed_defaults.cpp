@@ -80,7 +80,7 @@ std::string advice_for(const std::string& path, std::string_view old_value,
       std::ranges::find(restorable_in_3_0, path) == restorable_in_3_0.end())
     return {};
   const auto place = path_to_set(path, values);
-  return "set " + (place == path ? "it" : quoted(path_in_file(place))) + " to " +
+  return "set " + (place == path ? "it" : quoted_excerpt(path_in_file(place))) + " to " +
          std::string(old_value) + " to keep what runs now";
 }
 
@@ -102,13 +102,13 @@ void check_changed_defaults(const ConfigReading& reading) {
     const bool is_changed =
         old != nullptr && !old->default_value.empty() && old->default_value != row.default_value;
     if (!is_changed || !is_of_interest(path, values) || is_set(path, values)) continue;
-    reading.report().add(code::config_changed_default, values.place_for(path), Path{.name = path},
-                         [&] {
-                           return Message{quoted(path) + " is " + std::string(row.default_value) +
-                                              " by default in Tempo " + version + ", not " +
-                                              std::string(old->default_value),
-                                          advice_for(path, old->default_value, values)};
-                         });
+    reading.report().add(
+        code::config_changed_default, values.place_for(path), Path{.name = path}, [&] {
+          return Message{quoted_excerpt(path) + " is " + std::string(row.default_value) +
+                             " by default in Tempo " + version + ", not " +
+                             std::string(old->default_value),
+                         advice_for(path, old->default_value, values)};
+        });
   }
 }
 

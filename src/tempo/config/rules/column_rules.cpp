@@ -133,8 +133,8 @@ class Columns {
     const auto most = max_dedicated_columns(reading_.version(), column.type);
     if (++counts_[{column.type, column.scope}] != most + 1) return;
     add(code::config_too_many_columns, item,
-        {"too many " + quoted(column.type) + " columns: Tempo stores at most " +
-             std::to_string(most) + " in scope " + quoted(column.scope),
+        {"too many " + quoted_excerpt(column.type) + " columns: Tempo stores at most " +
+             std::to_string(most) + " in scope " + quoted_excerpt(column.scope),
          "keep the ones that are queried most"});
   }
 

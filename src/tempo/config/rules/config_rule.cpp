@@ -104,7 +104,7 @@ std::string path_in_file(std::string_view path) {
 }
 
 std::string shown_choice(std::string_view value) {
-  return may_repeat(value) ? quoted(value) : "<redacted>";
+  return may_repeat(value) ? quoted_excerpt(value) : "<redacted>";
 }
 
 void check_config_values(const ConfigReading& reading) {

@@ -51,10 +51,11 @@ void report_leaving(const Leaving& field, GoNode value, const Path& path,
                     const ConfigReading& reading) {
   if (!value) return;
   reading.report().add(code::config_leaving_field, position_of(value), path, [&] {
-    return Message{
-        "Tempo after " + std::string(to_string(reading.version())) + " has no field " +
-            quoted(field.name),
-        field.successor.empty() ? "remove it" : "it is called " + quoted(field.successor) + " now"};
+    return Message{"Tempo after " + std::string(to_string(reading.version())) + " has no field " +
+                       quoted_excerpt(field.name),
+                   field.successor.empty()
+                       ? "remove it"
+                       : "it is called " + quoted_excerpt(field.successor) + " now"};
   });
 }
 

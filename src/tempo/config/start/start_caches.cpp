@@ -72,7 +72,7 @@ class CacheList {
       return report_unknown(role, path);
     if (std::find(claimed_.begin(), claimed_.end(), name) != claimed_.end())
       return report_.add(code::config_contradiction, path, role,
-                         {"role " + quoted(name) + " of two caches" + std::string(no_start),
+                         {"role " + quoted_excerpt(name) + " of two caches" + std::string(no_start),
                           "remove it from one of them"});
     claimed_.push_back(name);
   }

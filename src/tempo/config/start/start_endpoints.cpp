@@ -54,7 +54,7 @@ void check_backend_block(const Storage& row, std::string_view backend, StartRepo
   const auto value = report.written(path);
   if (value.from != ConfigValue::From::zero) return;
   report.add(code::config_empty_value, path, value,
-             {quoted(backend) + " is empty: the " +
+             {quoted_excerpt(backend) + " is empty: the " +
                   std::string(report.scene().name_of(row.modules)) + " does not start",
               ""});
 }

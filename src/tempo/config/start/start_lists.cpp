@@ -37,7 +37,7 @@ void check_receiver(GoNode key, StartReport& report) {
                       {"Tempo 3.0 has no OpenCensus receiver: the distributor does not start",
                        "remove it, and send OTLP"});
   report.reading().report().add(code::config_unknown_value, position_of(key), map.below(id), [&] {
-    Message words{"unknown receiver " + quoted(id) + ": the distributor does not start",
+    Message words{"unknown receiver " + quoted_excerpt(id) + ": the distributor does not start",
                   did_you_mean(type, known)};
     if (type == id) words.fix = nearest_fix(type, known);
     return words;

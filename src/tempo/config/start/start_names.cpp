@@ -251,8 +251,8 @@ void check_target_flags(StartReport& report) {
   std::string hints;
   for (const std::string& target : reading.settings().targets) {
     if (is_target(target, reading.version())) continue;
-    unknown += (unknown.empty() ? "" : ", ") + quoted(target);
-    hints += (hints.empty() ? "" : "; ") + quoted(target) + ": " +
+    unknown += (unknown.empty() ? "" : ", ") + quoted_excerpt(target);
+    hints += (hints.empty() ? "" : "; ") + quoted_excerpt(target) + ": " +
              target_hint(target, reading.version());
   }
   if (unknown.empty()) return;

@@ -292,7 +292,7 @@ void check_row(const NumberRow& row, StartReport& report) {
   const auto& code = is_ticker(row.bound) ? code::config_interval : code::config_out_of_range;
   const auto name = row.path.substr(row.path.rfind('.') + 1);
   report.add(code, row.path, value,
-             {quoted(name) + " " + requirement(row.bound, is_duration(value)) + ", found " +
+             {quoted_excerpt(name) + " " + requirement(row.bound, is_duration(value)) + ", found " +
                   number->text + ": the " + std::string(scene.name_of(row.modules)) +
                   (is_panic(row, number->value) ? " panics at startup" : " does not start"),
               hint_for(value)});

@@ -79,7 +79,7 @@ void check_order(StartReport& report, std::string_view lower, std::string_view u
   const auto at = first_written(report, backend_after, lower == backend_after ? upper : lower);
   if (at.empty()) return;
   const auto words = [](std::string_view path, std::int64_t value) {
-    return quoted(last_of(path)) + " (" + duration_text(value) + ')';
+    return quoted_excerpt(last_of(path)) + " (" + duration_text(value) + ')';
   };
   report.add(code::config_contradiction, at, report.written(at),
              {words(lower, *least) + " is above " + words(upper, *most) +
@@ -258,7 +258,7 @@ void check_missing(const Missing& row, StartReport& report) {
   if (!reading.text(row.path).empty()) return;
   reading.report().add(
       code::config_empty_value, report.place_for(row.path), Path{.name = row.path}, [&] {
-        return Message{quoted(row.path) + " is not set: the " +
+        return Message{quoted_excerpt(row.path) + " is not set: the " +
                            std::string(report.scene().name_of(row.modules)) + " does not start",
                        std::string(row.hint)};
       });

@@ -58,7 +58,7 @@ struct Subprocessors {
     const bool is_default = *number >= 0 && *number < default_subprocessors;
     if (!is_default && seen.insert(*number).second) return std::nullopt;
     return ValueFault{entry.key,
-                      "duplicate key " + quoted(entry.key.as_string()) +
+                      "duplicate key " + quoted_excerpt(entry.key.as_string()) +
                           (is_default ? " (Tempo's defaults contain it)" : ""),
                       "remove the line"};
   }

@@ -114,7 +114,8 @@ TypeFault RemoteWrite::headers_fault() const {
       return ValueFault{key, "header 'Authorization' may not be set here",
                         "use basic_auth, authorization, oauth2, sigv4, azuread or google_iam"};
     if (is_reserved_header(name))
-      return ValueFault{key, "header " + quoted(name) + " may not be set: Prometheus sets it",
+      return ValueFault{key,
+                        "header " + quoted_excerpt(name) + " may not be set: Prometheus sets it",
                         "remove the line"};
   }
   return std::nullopt;
@@ -126,7 +127,8 @@ TypeFault RemoteWrite::http_headers_fault() const {
     const auto name = lower_case(key.as_string());
     if (name == "authorization" || name == "x-prometheus-scrape-timeout-seconds" ||
         is_reserved_header(name))
-      return ValueFault{key, "header " + quoted(name) + " may not be set: Prometheus sets it",
+      return ValueFault{key,
+                        "header " + quoted_excerpt(name) + " may not be set: Prometheus sets it",
                         "remove the line"};
   }
   return std::nullopt;

@@ -50,13 +50,13 @@ TypeFault not_one_of(const Choices& choices, GoNode node) {
   if (same != choices.all.data() + choices.all.size())
     hint = "write " + std::string(*same);
   else if (const auto near = nearest_name(node.as_string(), choices.all))
-    hint = "did you mean " + quoted(*near) + "?";
+    hint = "did you mean " + quoted_excerpt(*near) + "?";
   else if (const auto start = with_same_start(choices, text); !start.empty())
-    hint = "did you mean " + quoted(start) + "?";
+    hint = "did you mean " + quoted_excerpt(start) + "?";
   // A field that takes nothing but these words holds no secret.
   auto fault = unexpected(node, wanted, std::move(hint));
   if (!looks_like_secret(node.as_string()))
-    fault->message = "expected " + wanted + ", found " + quoted(node.as_string());
+    fault->message = "expected " + wanted + ", found " + quoted_excerpt(node.as_string());
   return fault;
 }
 
@@ -101,7 +101,7 @@ std::string found_words(GoNode node) {
   if (node.kind() == NodeKind::mapping) return "a mapping";
   if (node.kind() == NodeKind::sequence) return "a list";
   if (node.as_string().empty()) return "an empty value";
-  return is_plain_value(node.as_string()) ? quoted(node.as_string()) : "another string";
+  return is_plain_value(node.as_string()) ? quoted_excerpt(node.as_string()) : "another string";
 }
 
 TypeFault unexpected(GoNode node, std::string_view wanted, std::string hint) {
