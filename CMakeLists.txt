@@ -8,6 +8,7 @@ option(TEMPO_ADMISSION_FUZZ "Build the libFuzzer targets (clang only)" OFF)
 
 include(cmake/build_settings.cmake)
 include(cmake/dependencies.cmake)
+include(cmake/embed_text.cmake)
 include(cmake/rooms.cmake)
 
 add_subdirectory(src)

@@ -9,6 +9,7 @@ COPY scripts/setup.sh scripts/
 RUN scripts/setup.sh build
 COPY CMakeLists.txt CMakePresets.json ./
 COPY cmake cmake
+COPY docs/findings docs/findings
 COPY include include
 COPY src src
 RUN cmake --preset "$PRESET" -DTEMPO_ADMISSION_TESTS=OFF && cmake --build --preset "$PRESET" -j "$JOBS"

@@ -1,15 +1,9 @@
 #!/usr/bin/env python3
-"""Writes what docs/ says about findings from their declarations in the sources; the program prints them. Writes what is
-generated in the Helm chart, too (chart.py), and the picture in the README (refusal_picture.py).
+"""Writes what is generated: the list of all codes in docs/findings.md, parts of the Helm chart (chart.py), and the picture in
+the README (refusal_picture.py).
 
     scripts/docs.py PROGRAM           write the files
     scripts/docs.py --check PROGRAM   fail if a file differs from what would be written
-
-A page has pairs of markers. What is between them is generated; everything else is written by hand:
-
-    <!-- findings: table -->                 the list of all codes
-    <!-- findings: overrides/ refused -->    sections of the codes with this prefix and group (or a section's name)
-    <!-- end of findings -->
 """
 
 import difflib
@@ -24,7 +18,7 @@ import refusal_picture
 
 ROOT = Path(__file__).resolve().parents[1]
 DOCS = ROOT / "docs"
-MARKED = re.compile(r"(<!-- findings: ([^\n]*) -->\n).*?(<!-- end of findings -->\n)", re.DOTALL)
+MARKED = re.compile(r"(<!-- findings: table -->\n).*?(<!-- end of findings -->\n)", re.DOTALL)
 
 
 def table(findings):
@@ -34,34 +28,14 @@ def table(findings):
     return "\n".join(rows) + "\n"
 
 
-class Writer:
-    def __init__(self, findings):
-        self.findings = findings
-        self.placed = set()
-
-    def part(self, marker):
-        """What belongs below a marker."""
-        if marker == "table":
-            return table(self.findings)
-        prefix, _, group = marker.partition(" ")
-        chosen = [f for f in self.findings if f["code"].startswith(prefix) and group in ("", f["group"])]
-        if not chosen:
-            sys.exit(f"docs: no finding belongs below '{marker}'")
-        self.placed |= {f["code"] for f in chosen}
-        return "\n".join(f["markdown"] for f in chosen)
-
-    def page(self, text):
-        return MARKED.sub(lambda m: f"{m[1]}\n{self.part(m[2])}\n{m[3]}", text)
-
-
 def main():
     check = sys.argv[1] == "--check"
     program = sys.argv[-1]
     printed = subprocess.run([program, "check", "--explain", "all", "--format", "json"], capture_output=True, check=True)
-    writer = Writer(json.loads(printed.stdout))
-    texts = {path: writer.page(path.read_text(encoding="utf-8")) for path in sorted(DOCS.glob("*.md"))}
+    index = DOCS / "findings.md"
+    texts = {index: MARKED.sub(lambda m: f"{m[1]}\n{table(json.loads(printed.stdout))}\n{m[2]}", index.read_text(encoding="utf-8"))}
     texts |= chart.generated(program)
-    texts[DOCS / "refusal.svg"] = refusal_picture.picture(texts[DOCS / "tutorial.md"])
+    texts[DOCS / "refusal.svg"] = refusal_picture.picture((DOCS / "tutorial.md").read_text(encoding="utf-8"))
     differences = []
     for path, after in texts.items():
         before = path.read_text(encoding="utf-8") if path.exists() else ""
@@ -71,9 +45,6 @@ def main():
         elif after != before:
             path.write_text(after, encoding="utf-8")
             print(name)
-    missing = {f["code"] for f in writer.findings} - writer.placed
-    if missing:
-        sys.exit("docs: no page has a place for " + ", ".join(sorted(missing)))
     if differences:
         sys.exit("\n".join([*differences, "docs: these files differ from what they are made from; run `make docs`"]))
 

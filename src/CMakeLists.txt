@@ -1,5 +1,6 @@
 # The dependency direction, as the linker sees it; tests/architecture checks the includes.
 add_subdirectory(base)
+add_subdirectory(catalog)
 add_subdirectory(yaml)
 add_subdirectory(kube)
 add_subdirectory(helm)

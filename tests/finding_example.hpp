@@ -1,4 +1,5 @@
-// Reads the options of a finding's examples ("version=2.10 expand-env").
+// Reads the examples of a finding from its page, with the options in their comments
+// ("version=2.10 expand-env").
 #pragma once
 
 #include <sstream>
@@ -6,13 +7,49 @@
 #include <string_view>
 #include <vector>
 
-#include "tempo_admission/base/finding_info.hpp"
+#include "tempo_admission/catalog/pages.hpp"
 
 namespace tempo_admission {
 
+struct FindingExample {
+  std::string options;
+  std::string text;  // empty if the page has no example
+};
+
+// The block of YAML below the line that starts with this title.
+inline FindingExample example_of(const FindingInfo& info, std::string_view title) {
+  const auto between = [](std::string_view text, std::string_view open, std::string_view close) {
+    const auto at = text.find(open);
+    if (at == std::string_view::npos) return std::string();
+    text.remove_prefix(at + open.size());
+    return std::string(text.substr(0, text.find(close)));
+  };
+  const std::string block =
+      between(page_section(info).markdown, "\n\n" + std::string(title), "```\n");
+  return {.options = between(block, "<!-- ", " -->"), .text = between(block, "```yaml\n", "```")};
+}
+
+inline FindingExample bad_example(const FindingInfo& info) {
+  return example_of(info, "Bad");
+}
+
+inline FindingExample good_example(const FindingInfo& info) {
+  return example_of(info, "Good");
+}
+
+// The findings whose code starts with one of the prefixes.
+inline std::vector<const FindingInfo*> findings_of(
+    std::initializer_list<std::string_view> prefixes) {
+  std::vector<const FindingInfo*> found;
+  for (const FindingInfo* info : all_findings())
+    for (const std::string_view prefix : prefixes)
+      if (info->code.starts_with(prefix)) found.push_back(info);
+  return found;
+}
+
 // The value after "name=", empty if absent.
 inline std::string option(const FindingExample& example, const std::string& name) {
-  const auto options = " " + std::string(example.options);
+  const auto options = " " + example.options;
   const auto begin = options.find(" " + name + "=");
   if (begin == std::string::npos) return "";
   const auto value = options.substr(begin + name.size() + 2);
@@ -29,15 +66,14 @@ inline std::vector<std::string> list_option(const FindingExample& example,
 }
 
 inline bool has_flag(const FindingExample& example, std::string_view name) {
-  return (" " + std::string(example.options) + " ").find(" " + std::string(name) + " ") !=
-         std::string::npos;
+  return (" " + example.options + " ").find(" " + std::string(name) + " ") != std::string::npos;
 }
 
 // The documents of an example that are separated by "---".
 inline std::vector<std::string> documents_of(const FindingExample& example) {
   constexpr std::string_view separator = "---\n";
   std::vector<std::string> documents(1);
-  std::istringstream lines(example.file());
+  std::istringstream lines(example.text);
   for (std::string line; std::getline(lines, line);) {
     if (line + "\n" == separator)
       documents.emplace_back();

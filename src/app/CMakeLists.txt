@@ -51,8 +51,6 @@ add_room(app
     endpoints/endpoint_table.cpp
     endpoints/endpoints.cpp
     explain/explain_command.cpp
-    explain/finding_index.cpp
-    explain/finding_page.cpp
     flag_values.cpp
     health_command.cpp
     manual/completion.cpp

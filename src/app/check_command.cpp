@@ -13,7 +13,6 @@
 #include "app/check/scraped_twice.hpp"
 #include "app/check/text_check.hpp"
 #include "app/endpoints/endpoints.hpp"
-#include "app/explain/finding_page.hpp"
 #include "app/files/input_groups.hpp"
 #include "app/files/ordered_work.hpp"
 #include "app/files/progress.hpp"

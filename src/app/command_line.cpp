@@ -14,6 +14,7 @@
 #include "app/manual/man_page.hpp"
 #include "app/output.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/fixing.hpp"
 
 namespace tempo_admission::app {

@@ -33,4 +33,7 @@ namespace tempo_admission::app {
 // The program: runs a command line and returns its exit code. Call once, on the main thread.
 [[nodiscard]] int run(int argc, const char* const* argv) noexcept;
 
+// `check --explain`: prints what the finding with this code means, or a list for "all".
+[[nodiscard]] int explain(const std::string& code, ReportFormat format);
+
 }  // namespace tempo_admission::app

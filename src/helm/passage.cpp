@@ -11,90 +11,11 @@
 #include <variant>
 
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 
 namespace tempo_admission::helm {
-namespace code {
-
-constexpr FindingInfo changed_key{
-    .code = "values/changed-key",
-    .effect = Effect::warning,
-    .meaning =
-        "`check --values`: a key that Helm changes because YAML does not read it as a string",
-    .why = R"(
-Helm reads YAML 1.1: `no`, `on` and `y` are booleans, `010` is the number 8. The tenant `no` becomes
-`"false"`, and the tenant that was meant has no limits. Quote such keys.)",
-    .bad = {{}, R"(
-per_tenant_overrides:
-  no:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-per_tenant_overrides:
-  "no":
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo changed_value{
-    .code = "values/changed-value",
-    .effect = Effect::warning,
-    .meaning = "`check --values`: a value that Helm changes",
-    .why = R"(
-Where Tempo wants a string, `yes` becomes `true` and `010` becomes `8`: quote them. Helm also holds
-numbers as floats, so whole numbers above 9007199254740992 are rounded.)",
-    .bad = {{}, R"(
-per_tenant_overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}
-    metrics_generator:
-      processor:
-        span_metrics: {dimensions: [on]})"},
-    .good = {{}, R"(
-per_tenant_overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}
-    metrics_generator:
-      processor:
-        span_metrics: {dimensions: ["on"]})"},
-};
-
-constexpr FindingInfo lost_value{
-    .code = "values/lost-value",
-    .effect = Effect::warning,
-    .meaning = "`check --values`: a value that Helm drops because of a duplicate key",
-    .why = R"(
-Helm does not refuse a duplicate key: the last one wins, and the block above is lost. A `<<` also
-replaces what is written above it; write it first.)",
-    .bad = {{}, R"(
-per_tenant_overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 15000000, burst_size_bytes: 15000000}
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-per_tenant_overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo not_rendered{
-    .code = "values/not-rendered",
-    .effect = Effect::error,
-    .meaning = "`check --values`: a value that Helm cannot render",
-    .why = R"(
-Helm's `toYaml` gives an empty string for what it cannot write, such as a string with the control
-character DEL, and no tenant has limits any more. Charts before 1.15.2 need a string as `overrides`.)",
-    .bad = {{}, R"(
-per_tenant_overrides:
-  "team-a\x7F":
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-per_tenant_overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-}  // namespace code
-
 namespace {
 
 using yaml::Loss;
@@ -192,17 +113,6 @@ bool is_plain(const yaml::Node& node) {
 
 }  // namespace
 
-Diagnostic diagnostic_of(const FindingInfo& info, Position position, std::string message,
-                         std::string hint) {
-  Diagnostic diagnostic;
-  diagnostic.code = info.code;
-  diagnostic.severity = severity_of(info.effect);
-  diagnostic.message = std::move(message);
-  diagnostic.position = position;
-  diagnostic.hint = std::move(hint);
-  return diagnostic;
-}
-
 void Passage::add(Diagnostic change) {
   if (known_.emplace(change.position, change.code).second) changes_.push_back(std::move(change));
 }
@@ -243,9 +153,9 @@ bool Passage::pass_string(std::string& text, const yaml::Node& source, std::uint
 
 bool Passage::refuse(const yaml::Node& source, std::uint32_t number) {
   if (source)
-    add(diagnostic_of(code::not_rendered, texts_.place(source, number),
-                      "Helm cannot write this string, and renders no tenants at all",
-                      "remove the control character in it"));
+    add(diagnostic(code::values_not_rendered, texts_.place(source, number),
+                   "Helm cannot write this string, and renders no tenants at all",
+                   "remove the control character in it"));
   return false;
 }
 
@@ -254,18 +164,18 @@ void Passage::pass_number(Value& value) {
   value.scalar = as_json_number(as_float(before));
   const bool was_whole = !std::holds_alternative<double>(before);
   if (!was_whole || value.scalar == before || !value.source) return;
-  add(diagnostic_of(code::changed_value, texts_.place(value.source, value.text),
-                    "Helm rounds this number: it holds numbers as floats",
-                    "use a number below 9007199254740992"));
+  add(diagnostic(code::values_changed_value, texts_.place(value.source, value.text),
+                 "Helm rounds this number: it holds numbers as floats",
+                 "use a number below 9007199254740992"));
 }
 
 void Passage::compare_key(const Member& member) {
   if (!is_plain(member.written) || member.written.text() == member.key) return;
   const std::string written(member.written.text());
   const Position begin = texts_.place(member.written, member.value.text);
-  auto change = diagnostic_of(code::changed_key, begin,
-                              "Helm turns the key '" + written + "' into '" + member.key + "'",
-                              "quote it: " + in_quotes(written, '"'));
+  auto change = diagnostic(code::values_changed_key, begin,
+                           "Helm turns the key '" + written + "' into '" + member.key + "'",
+                           "quote it: " + in_quotes(written, '"'));
   const auto end = begin.column + static_cast<std::uint32_t>(written.size());
   if (!member.written.is_alias())
     change.edits = {{begin, {begin.line, end}, in_quotes(written, '"')}};
@@ -276,13 +186,13 @@ void Passage::compare_keys_of_one_name(const Member& member) {
   if (member.loss == Loss::none) return;
   const auto place = [&](const yaml::Node& key) { return texts_.place(key, member.value.text); };
   if (member.loss == Loss::merged)
-    return add(diagnostic_of(code::lost_value, place(member.lost),
-                             "Helm drops this '" + member.key + "': the '<<' below replaces it",
-                             "write '<<' before it"));
+    return add(diagnostic(code::values_lost_value, place(member.lost),
+                          "Helm drops this '" + member.key + "': the '<<' below replaces it",
+                          "write '<<' before it"));
   const std::string which = member.loss == Loss::either ? "Helm keeps one of the two, at random"
                                                         : "Helm drops the one above";
-  add(diagnostic_of(code::lost_value, place(member.written),
-                    "duplicate key '" + member.key + "': " + which, "remove one of them"));
+  add(diagnostic(code::values_lost_value, place(member.written),
+                 "duplicate key '" + member.key + "': " + which, "remove one of them"));
 }
 
 // The value itself may be a credential, so only words are shown.
@@ -296,14 +206,8 @@ void Passage::compare_text(const Value& value, const std::string& field) {
   const std::string message =
       is_word ? "Helm turns '" + std::string(value.source.text()) + "' into '" + written + "'"
               : "Helm reads this string as a number, and writes the number";
-  add(diagnostic_of(code::changed_value, texts_.place(value.source, value.text), message,
-                    is_word ? "quote it: " + in_quotes(value.source.text(), '"') : "quote it"));
-}
-
-FindingList passage_findings() {
-  static constexpr std::array list = {&code::changed_key, &code::changed_value, &code::lost_value,
-                                      &code::not_rendered};
-  return list;
+  add(diagnostic(code::values_changed_value, texts_.place(value.source, value.text), message,
+                 is_word ? "quote it: " + in_quotes(value.source.text(), '"') : "quote it"));
 }
 
 }  // namespace tempo_admission::helm

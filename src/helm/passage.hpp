@@ -10,17 +10,10 @@
 
 #include "helm/texts.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
-#include "tempo_admission/base/finding_info.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
-
-namespace code {
-extern const FindingInfo not_rendered;
-}  // namespace code
-
-[[nodiscard]] Diagnostic diagnostic_of(const FindingInfo& info, Position position,
-                                       std::string message, std::string hint);
 
 class Passage {
  public:
@@ -50,7 +43,5 @@ class Passage {
   Diagnostics changes_;
   std::set<std::tuple<Position, std::string>> known_;  // by code: aliases lead here again
 };
-
-[[nodiscard]] FindingList passage_findings();
 
 }  // namespace tempo_admission::helm

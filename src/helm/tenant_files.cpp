@@ -13,75 +13,10 @@
 #include "helm/passage.hpp"
 #include "helm/search.hpp"
 #include "helm/texts.hpp"
-#include "tempo_admission/helm/findings.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 
 namespace tempo_admission::helm {
-namespace code {
-
-constexpr FindingInfo ignored_key{
-    .code = "values/ignored-key",
-    .effect = Effect::warning,
-    .meaning = "`check --values`: tenants under a key that this version of the chart does not read",
-    .why = R"(
-Helm accepts every key, whether or not a template reads it. The tenants are not rendered and get the
-default limits. [The table](values.md#where-tenants-are) says which key a version of a chart reads.)",
-    .bad = {"chart=tempo@1.24.4", R"(
-per_tenant_overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {"chart=tempo@1.24.4", R"(
-tempo:
-  per_tenant_overrides:
-    "team-a":
-      ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo one_string{
-    .code = "values/one-string",
-    .effect = Effect::warning,
-    .meaning = "`check --values`: tenants as one string, which only old charts render as a file",
-    .why = R"(
-Up to tempo-distributed 1.15.1, `overrides: |` is the text of the file. Every later chart writes its
-value below `overrides:` as one string, which Tempo refuses. Name the chart with `--chart`, and the file
-is judged for that version alone.)",
-    .bad = {{}, R"(
-overrides: |
-  overrides:
-    "team-a":
-      ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-per_tenant_overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo second_document{
-    .code = "values/second-document",
-    .effect = Effect::warning,
-    .meaning =
-        "`check --values`: values in several documents, of which Helm 3 reads only the first",
-    .why = R"(
-Helm 4 merges the documents of a values file. Helm 3 ignores everything after the first one, without
-a word. The merged values are judged; write one document, and both read the same.)",
-    .bad = {{}, R"(
-per_tenant_overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}
----
-per_tenant_overrides:
-  "team-b":
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-per_tenant_overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}
-  "team-b":
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-}  // namespace code
-
 namespace {
 
 using yaml::Member;
@@ -212,16 +147,16 @@ void Renderer::render_template(const Found& found, TenantFile& file) {
   const Value& value = found.member->value;
   if (!is_text(value)) {
     file.changes.push_back(
-        diagnostic_of(code::not_rendered, file.position,
-                      "Helm fails: the chart needs a string as '" + found.member->key + "'",
-                      "write '" + found.member->key + ": |' and 'overrides:' below it"));
+        diagnostic(code::values_not_rendered, file.position,
+                   "Helm fails: the chart needs a string as '" + found.member->key + "'",
+                   "write '" + found.member->key + ": |' and 'overrides:' below it"));
     return;
   }
   file.text = std::get<std::string>(value.scalar);
   file.origin = texts_.origin_of(value);
   if (found.is_assumed && found.row->meaning == Meaning::file)
-    file.changes.push_back(diagnostic_of(
-        code::one_string, file.position,
+    file.changes.push_back(diagnostic(
+        code::values_one_string, file.position,
         "charts since tempo-distributed 1.15.2 render this as one string, which Tempo refuses",
         "remove the '|' and the 'overrides:' below it, or name the chart with --chart"));
 }
@@ -229,10 +164,10 @@ void Renderer::render_template(const Found& found, TenantFile& file) {
 // Tempo refuses a tempo.yaml with a string in place of the block.
 void Renderer::report_string(const Found& found, TenantFile& file) {
   file.kind = TenantFile::Kind::overrides;
-  file.changes.push_back(diagnostic_of(code::not_rendered, file.position,
-                                       "this chart writes '" + found.member->key +
-                                           "' into tempo.yaml as one string, which Tempo refuses",
-                                       "write the tenants as a mapping in 'per_tenant_overrides'"));
+  file.changes.push_back(diagnostic(code::values_not_rendered, file.position,
+                                    "this chart writes '" + found.member->key +
+                                        "' into tempo.yaml as one string, which Tempo refuses",
+                                    "write the tenants as a mapping in 'per_tenant_overrides'"));
 }
 
 void Renderer::render_value(const Found& found, TenantFile& file) {
@@ -245,9 +180,9 @@ void Renderer::render_value(const Found& found, TenantFile& file) {
   if (passage.pass(value, "")) written = yaml::write_as_go(value);
   file.changes = passage.take_changes();
   if (has_tenants && is_text(value))
-    file.changes.push_back(diagnostic_of(code::one_string, file.position,
-                                         "the chart renders these tenants as one string",
-                                         "remove the '|' and the 'overrides:' below it"));
+    file.changes.push_back(diagnostic(code::values_one_string, file.position,
+                                      "the chart renders these tenants as one string",
+                                      "remove the '|' and the 'overrides:' below it"));
   file.origin.emplace().spots[{1, 1}] = file.position;
   const bool is_whole = found.row->meaning == Meaning::part;
   const bool is_declared = found.row->meaning == Meaning::declared;
@@ -264,8 +199,8 @@ void Renderer::report_documents(const Found& found, TenantFile& file) {
       file.kind == TenantFile::Kind::overrides || file.kind == TenantFile::Kind::declared_tenants;
   if (!found.ignored_document || !has_tenants) return;
   if (!ignored_documents_.insert(*found.ignored_document).second) return;
-  file.changes.push_back(diagnostic_of(
-      code::second_document, *found.ignored_document,
+  file.changes.push_back(diagnostic(
+      code::values_second_document, *found.ignored_document,
       "Helm 3 ignores everything from this '---' on; Helm 4 merges it", "write one document"));
 }
 
@@ -282,9 +217,9 @@ void Renderer::report_ignored(const Found& found, TenantFile& file) {
     hint = "write the " + std::string(has_defaults ? "defaults" : "tenants") + " as " + found.root +
            (reads->holder.empty() ? "" : std::string(reads->holder) + '.') +
            std::string(reads->key);
-  file.changes.push_back(diagnostic_of(
-      code::ignored_key, file.position,
-      "this version of the chart does not read '" + found.path + "'", std::move(hint)));
+  file.changes.push_back(diagnostic(code::values_ignored_key, file.position,
+                                    "this version of the chart does not read '" + found.path + "'",
+                                    std::move(hint)));
 }
 
 Diagnostic duplicate_remark(const Member& member, const Texts& texts) {
@@ -398,17 +333,6 @@ Result<TenantFiles, UnreadableFile> tenant_files(std::span<const ValuesFile> fil
 
 bool is_known_chart(std::string_view name) {
   return is_in_table(name);
-}
-
-FindingList finding_list() {
-  static const std::vector<const FindingInfo*> all = [] {
-    std::vector<const FindingInfo*> list{&code::ignored_key, &code::one_string,
-                                         &code::second_document};
-    const auto more = passage_findings();
-    list.insert(list.end(), more.begin(), more.end());
-    return list;
-  }();
-  return all;
 }
 
 }  // namespace tempo_admission::helm

@@ -1,8 +1,6 @@
-include(embed_text.cmake)
 embed_texts(
   OUT ${CMAKE_CURRENT_BINARY_DIR}/embedded_text.cpp
   NAMESPACE tempo_admission::policy
-  NAMES default scrape-gossip-ring schema
   FILES presets/default.yaml presets/scrape-gossip-ring.yaml policy.schema.json)
 
 add_room(policy
@@ -17,9 +15,7 @@ add_room(policy
     decide.cpp
     answer/denial.cpp
     example_object.cpp
-    finding_list.cpp
     tenants/field_limits.cpp
-    load/finding_codes.cpp
     load/findings.cpp
     lint/annotation_lint.cpp
     lint/known_annotations.cpp

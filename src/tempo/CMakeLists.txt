@@ -39,7 +39,6 @@ add_room(tempo
     env/env_template.cpp
     env/letters.cpp
     field_tree.cpp
-    finding_list.cpp
     findings/foreign_fields.cpp
     findings/meant_field.cpp
     findings/name_contrast.cpp

@@ -2,7 +2,6 @@ add_room(yaml
   SOURCES
     block_lines.cpp
     document.cpp
-    finding_list.cpp
     go/decoder.cpp
     go/decoding_order.cpp
     go/duplicate_keys.cpp
@@ -29,5 +28,5 @@ add_room(yaml
     scalar_edit.cpp
     source_text.cpp
     text_origin.cpp
-  PUBLIC base
+  PUBLIC catalog
   PRIVATE PkgConfig::libyaml)

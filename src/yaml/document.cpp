@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "tempo_admission/catalog/findings.hpp"
 #include "yaml/document.hpp"
 #include "yaml/reading/fault.hpp"
 #include "yaml/reading/read_stream.hpp"
@@ -17,14 +18,13 @@ std::optional<Diagnostic> fault_of(const BuiltDocument& built, const Limits& lim
   const DocumentTree& tree = *built.tree;
   if (!built.self_references.empty()) {
     const Record& alias = tree.records[built.self_references.front()];
-    return refused(code::alias_cycle, "this alias is inside the value it refers to",
-                   tree.source->lines.position(alias.offset));
+    return diagnostic(code::yaml_alias_cycle, tree.source->lines.position(alias.offset),
+                      "this alias is inside the value it refers to");
   }
   if (built.nodes_followed > limits.max_nodes) {
-    return refused(code::alias_expansion,
-                   "with aliases expanded, the file has more than " +
-                       std::to_string(limits.max_nodes) + " nodes",
-                   {});
+    return diagnostic(code::yaml_alias_expansion, {},
+                      "with aliases expanded, the file has more than " +
+                          std::to_string(limits.max_nodes) + " nodes");
   }
   return std::nullopt;
 }

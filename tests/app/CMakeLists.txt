@@ -7,7 +7,6 @@ add_room_test(app
     endpoints/endpoint_table_test.cpp
     endpoints/endpoints_test.cpp
     explain/finding_examples_test.cpp
-    explain/finding_page_test.cpp
     serve/configuration_test.cpp
     check/annotation_place_test.cpp
     check/closeness_test.cpp
@@ -64,7 +63,6 @@ add_room_test(app
     check/config_file_test.cpp
     check/helm_values_test.cpp
     check/overrides_file_test.cpp
-    explain/finding_index_test.cpp
     serve/decision_log_test.cpp
     serve/metric_family_test.cpp
     serve/registration_check_test.cpp

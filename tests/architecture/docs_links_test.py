@@ -6,7 +6,7 @@ import unittest
 from rooms import ROOT
 
 LINK = re.compile(r"\]\(([^)\s]+)\)")
-PAGES = ["README.md", "CONTRIBUTING.md", "SECURITY.md", "charts/tempo-admission/README.md", *(f"docs/{p.name}" for p in sorted((ROOT / "docs").glob("*.md")))]
+PAGES = ["README.md", "CONTRIBUTING.md", "SECURITY.md", "charts/tempo-admission/README.md", *(str(p.relative_to(ROOT)) for p in sorted((ROOT / "docs").rglob("*.md")))]
 
 
 def without_code(markdown):

@@ -5,18 +5,19 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 
-# app -> server; app -> policy -> tempo -> yaml -> base; policy -> kube -> base; app -> helm -> yaml, kube.
+# app -> server; app -> policy -> tempo -> yaml -> catalog -> base; policy -> kube -> base; app -> helm -> yaml, kube.
 MAY_INCLUDE = {
     "base": {"base"},
-    "yaml": {"yaml", "base"},
+    "catalog": {"catalog", "base"},
+    "yaml": {"yaml", "catalog", "base"},
     "kube": {"kube", "base"},
-    "helm": {"helm", "kube", "yaml", "base"},
-    "tempo": {"tempo", "yaml", "base"},
-    "policy": {"policy", "tempo", "kube", "yaml", "base"},
+    "helm": {"helm", "kube", "yaml", "catalog", "base"},
+    "tempo": {"tempo", "yaml", "catalog", "base"},
+    "policy": {"policy", "tempo", "kube", "yaml", "catalog", "base"},
     "server": {"server", "base"},
-    "app": {"app", "server", "policy", "tempo", "helm", "kube", "yaml", "base"},
+    "app": {"app", "server", "policy", "tempo", "helm", "kube", "yaml", "catalog", "base"},
 }
-PURE = {"base", "yaml", "kube", "helm", "tempo", "policy"}
+PURE = {"base", "catalog", "yaml", "kube", "helm", "tempo", "policy"}
 
 # A header's first path component (or its whole name) and the rooms that may include it.
 LIBRARIES = {
@@ -38,6 +39,7 @@ PURE_LINKS = {
     "base": {"tl::expected"},
     "yaml": {"PkgConfig::libyaml"},
     "kube": {"nlohmann_json::nlohmann_json", "simdjson::simdjson"},
+    "catalog": set(),
     "helm": set(),
     "tempo": {"PkgConfig::re2", "PkgConfig::zlib"},
     "policy": {"nlohmann_json::nlohmann_json", "PkgConfig::re2", "PkgConfig::zlib"},

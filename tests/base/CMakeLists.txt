@@ -4,7 +4,6 @@ add_room_test(base
     blanks_test.cpp
     clean_text_test.cpp
     effort_test.cpp
-    finding_info_test.cpp
     go_duration_test.cpp
     ip_address_test.cpp
     json_text_test.cpp

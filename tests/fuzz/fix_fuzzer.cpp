@@ -6,6 +6,7 @@
 
 #include "app/fix/fix.hpp"
 #include "fuzz/invariant.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/fixing.hpp"
 #include "tempo_admission/tempo/overrides.hpp"

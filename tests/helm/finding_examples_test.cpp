@@ -6,13 +6,13 @@
 
 #include "finding_example.hpp"
 #include "helm/rendered.hpp"
-#include "tempo_admission/helm/findings.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::helm::finding_examples_test {
 namespace {
 
 bool is_found(const FindingInfo& info, const FindingExample& example) {
-  const std::vector<std::string> files{example.file()};
+  const std::vector<std::string> files{example.text};
   const auto chart = option(example, "chart");
   const auto at = chart.find('@');
   const auto all =
@@ -26,9 +26,9 @@ bool is_found(const FindingInfo& info, const FindingExample& example) {
 }
 
 TEST(Examples, ShowTheFindingAndItsAbsence) {
-  for (const FindingInfo* info : finding_list()) {
-    EXPECT_TRUE(is_found(*info, info->bad)) << info->code;
-    EXPECT_FALSE(is_found(*info, info->good)) << info->code;
+  for (const FindingInfo* info : findings_of({"values/"})) {
+    EXPECT_TRUE(is_found(*info, bad_example(*info))) << info->code;
+    EXPECT_FALSE(is_found(*info, good_example(*info))) << info->code;
   }
 }
 

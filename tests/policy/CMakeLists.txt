@@ -11,7 +11,6 @@ add_room_test(policy
     env_references_test.cpp
     example_object_test.cpp
     tenants/field_limits_test.cpp
-    load/finding_codes_test.cpp
     finding_examples_test.cpp
     golden_test.cpp
     judge/gzip_test.cpp

@@ -8,18 +8,10 @@
 
 #include "finding_example.hpp"
 #include "review.hpp"
-#include "tempo_admission/policy/findings.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::policy::finding_examples_test {
 namespace {
-
-std::vector<const FindingInfo*> with_examples(std::string_view prefix) {
-  auto found = finding_list();
-  std::erase_if(found, [&](const FindingInfo* info) {
-    return !info->code.starts_with(prefix) || info->bad.text.empty();
-  });
-  return found;
-}
 
 std::string name_of(const testing::TestParamInfo<const FindingInfo*>& info) {
   std::string name(info.param->code);
@@ -34,7 +26,7 @@ bool has(const std::string& codes, std::string_view code) {
 }
 
 std::string codes_of_policy(const FindingExample& example) {
-  const auto loaded = load_policy(example.file(), {});
+  const auto loaded = load_policy(example.text, {});
   std::string codes;
   for (const auto& found : loaded ? loaded->warnings : loaded.error()) codes += found.code + "\n";
   return codes;
@@ -43,15 +35,15 @@ std::string codes_of_policy(const FindingExample& example) {
 class PolicyExamples : public testing::TestWithParam<const FindingInfo*> {};
 
 TEST_P(PolicyExamples, TheBadOneGivesTheCode) {
-  EXPECT_TRUE(has(codes_of_policy(GetParam()->bad), GetParam()->code))
-      << codes_of_policy(GetParam()->bad);
+  EXPECT_TRUE(has(codes_of_policy(bad_example(*GetParam())), GetParam()->code))
+      << codes_of_policy(bad_example(*GetParam()));
 }
 
 TEST_P(PolicyExamples, TheGoodOneLoadsWithoutAnyFinding) {
-  EXPECT_EQ(codes_of_policy(GetParam()->good), "");
+  EXPECT_EQ(codes_of_policy(good_example(*GetParam())), "");
 }
 
-INSTANTIATE_TEST_SUITE_P(All, PolicyExamples, testing::ValuesIn(with_examples("policy/")), name_of);
+INSTANTIATE_TEST_SUITE_P(All, PolicyExamples, testing::ValuesIn(findings_of({"policy/"})), name_of);
 
 std::string indented(const std::string& text) {
   std::string result;
@@ -106,19 +98,19 @@ std::string codes_of_tenants(const FindingExample& example) {
 class TenantExamples : public testing::TestWithParam<const FindingInfo*> {};
 
 TEST_P(TenantExamples, TheBadOneGivesTheCode) {
-  EXPECT_TRUE(has(codes_of_tenants(GetParam()->bad), GetParam()->code))
-      << codes_of_tenants(GetParam()->bad);
+  EXPECT_TRUE(has(codes_of_tenants(bad_example(*GetParam())), GetParam()->code))
+      << codes_of_tenants(bad_example(*GetParam()));
 }
 
 TEST_P(TenantExamples, TheGoodOneDoesNot) {
-  EXPECT_FALSE(has(codes_of_tenants(GetParam()->good), GetParam()->code));
+  EXPECT_FALSE(has(codes_of_tenants(good_example(*GetParam())), GetParam()->code));
 }
 
-INSTANTIATE_TEST_SUITE_P(All, TenantExamples, testing::ValuesIn(with_examples("tenants/")),
+INSTANTIATE_TEST_SUITE_P(All, TenantExamples, testing::ValuesIn(findings_of({"tenants/"})),
                          name_of);
 
 std::string codes_of_size(const FindingExample& example) {
-  auto text = example.file();
+  auto text = example.text;
   while (text.size() < std::stoul(option(example, "padded-to"))) text += "# a comment that pads\n";
   const auto policy = policy_of(
       policy_text("mode: enforce\ntenants:\n- name: r\n  selector: {}\n  key: overrides.yaml\n"
@@ -132,11 +124,13 @@ std::string codes_of_size(const FindingExample& example) {
 class SizeExamples : public testing::TestWithParam<const FindingInfo*> {};
 
 TEST_P(SizeExamples, TheBadOneGivesTheCodeAndTheGoodOneDoesNot) {
-  EXPECT_TRUE(has(codes_of_size(GetParam()->bad), GetParam()->code));
-  EXPECT_FALSE(has(codes_of_size(GetParam()->good), GetParam()->code));
+  EXPECT_TRUE(has(codes_of_size(bad_example(*GetParam())), GetParam()->code));
+  EXPECT_FALSE(has(codes_of_size(good_example(*GetParam())), GetParam()->code));
 }
 
-INSTANTIATE_TEST_SUITE_P(All, SizeExamples, testing::ValuesIn(with_examples("overrides/")),
+INSTANTIATE_TEST_SUITE_P(All, SizeExamples,
+                         testing::ValuesIn(findings_of({"overrides/apply-limit",
+                                                        "overrides/configmap-limit"})),
                          name_of);
 
 }  // namespace

@@ -7,17 +7,12 @@
 #include <vector>
 
 #include "finding_example.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 
 namespace tempo_admission::tempo::config_examples_test {
 namespace {
-
-std::vector<const FindingInfo*> config_findings() {
-  auto found = finding_list();
-  std::erase_if(found, [](const FindingInfo* info) { return !info->code.starts_with("config/"); });
-  return found;
-}
 
 ConfigJudgement judged(const FindingExample& example) {
   ConfigSettings settings;
@@ -29,7 +24,7 @@ ConfigJudgement judged(const FindingExample& example) {
   }
   if (const auto before = option(example, "upgrade-from"); !before.empty())
     settings.upgraded_from = parse_version(before)->version;
-  return judge_config(example.file(), settings);
+  return judge_config(example.text, settings);
 }
 
 const Diagnostic* find(const ConfigJudgement& judgement, std::string_view code) {
@@ -41,7 +36,7 @@ const Diagnostic* find(const ConfigJudgement& judgement, std::string_view code) 
 class ConfigExamples : public testing::TestWithParam<const FindingInfo*> {};
 
 TEST_P(ConfigExamples, TheBadOneGivesTheCodeWithTheDeclaredEffect) {
-  const auto judgement = judged(GetParam()->bad);
+  const auto judgement = judged(bad_example(*GetParam()));
   const auto* found = find(judgement, GetParam()->code);
   ASSERT_NE(found, nullptr);
   EXPECT_EQ(found->severity, severity_of(GetParam()->effect));
@@ -50,12 +45,12 @@ TEST_P(ConfigExamples, TheBadOneGivesTheCodeWithTheDeclaredEffect) {
 }
 
 TEST_P(ConfigExamples, TheGoodOneIsLoadedAndDoesNot) {
-  const auto judgement = judged(GetParam()->good);
+  const auto judgement = judged(good_example(*GetParam()));
   EXPECT_EQ(judgement.tempo_accepts, true);
   EXPECT_EQ(find(judgement, GetParam()->code), nullptr);
 }
 
-INSTANTIATE_TEST_SUITE_P(All, ConfigExamples, testing::ValuesIn(config_findings()),
+INSTANTIATE_TEST_SUITE_P(All, ConfigExamples, testing::ValuesIn(findings_of({"config/"})),
                          [](const auto& instance) {
                            std::string name(instance.param->code);
                            for (char& c : name)

@@ -8,21 +8,12 @@
 
 #include "finding_example.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
 #include "tempo_admission/tempo/findings.hpp"
-#include "tempo_admission/yaml/findings.hpp"
 
 namespace tempo_admission::tempo::declared_examples_test {
 namespace {
-
-std::vector<const FindingInfo*> declared_findings() {
-  auto found = finding_list();
-  std::erase_if(found,
-                [](const FindingInfo* info) { return !info->code.starts_with("declared/"); });
-  for (const auto* info : yaml::finding_list())
-    if (info->code == "yaml/duplicate-key") found.push_back(info);
-  return found;
-}
 
 DeclaredTenantsSettings settings_of(const FindingExample& example) {
   DeclaredTenantsSettings settings;
@@ -38,7 +29,7 @@ DeclaredTenantsSettings settings_of(const FindingExample& example) {
 // With a line break after each.
 std::string codes_found(const FindingExample& example) {
   std::string codes;
-  const auto text = example.file();
+  const auto text = example.text;
   for (const auto& found :
        judge_declared_tenants({{"tenants.yaml", text}}, settings_of(example)).diagnostics)
     codes += found.diagnostic.code + "\n";
@@ -48,18 +39,18 @@ std::string codes_found(const FindingExample& example) {
 class DeclaredExamples : public testing::TestWithParam<const FindingInfo*> {};
 
 TEST_P(DeclaredExamples, TheBadOneGivesTheCode) {
-  EXPECT_NE(codes_found(GetParam()->bad).find(std::string(GetParam()->code) + "\n"),
+  EXPECT_NE(codes_found(bad_example(*GetParam())).find(std::string(GetParam()->code) + "\n"),
             std::string::npos);
 }
 
 TEST_P(DeclaredExamples, TheGoodOneDoesNot) {
-  EXPECT_EQ(codes_found(GetParam()->good).find(std::string(GetParam()->code) + "\n"),
+  EXPECT_EQ(codes_found(good_example(*GetParam())).find(std::string(GetParam()->code) + "\n"),
             std::string::npos);
 }
 
 TEST_P(DeclaredExamples, TheBadOneHasTheDeclaredSeverity) {
-  const auto text = GetParam()->bad.file();
-  const auto settings = settings_of(GetParam()->bad);
+  const auto text = bad_example(*GetParam()).text;
+  const auto settings = settings_of(bad_example(*GetParam()));
   for (const auto& found : judge_declared_tenants({{"tenants.yaml", text}}, settings).diagnostics) {
     if (found.diagnostic.code != GetParam()->code) continue;
     EXPECT_EQ(found.diagnostic.severity, severity_of(GetParam()->effect));
@@ -73,7 +64,9 @@ std::string name_of(const testing::TestParamInfo<const FindingInfo*>& info) {
   return name;
 }
 
-INSTANTIATE_TEST_SUITE_P(All, DeclaredExamples, testing::ValuesIn(declared_findings()), name_of);
+INSTANTIATE_TEST_SUITE_P(All, DeclaredExamples,
+                         testing::ValuesIn(findings_of({"declared/", "yaml/duplicate-key"})),
+                         name_of);
 
 }  // namespace
 }  // namespace tempo_admission::tempo::declared_examples_test

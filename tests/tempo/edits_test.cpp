@@ -14,7 +14,6 @@
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
 #include "tempo_admission/tempo/findings.hpp"
-#include "tempo_admission/yaml/findings.hpp"
 
 namespace tempo_admission::tempo::edits_test {
 namespace {
@@ -58,19 +57,17 @@ bool has(const Diagnostics& found, const Diagnostic& wanted) {
 // The codes whose examples have edits; each edit is applied alone.
 std::set<std::string> codes_with_edits(std::string_view prefix, Judge judge) {
   std::set<std::string> codes;
-  auto all = yaml::finding_list();
-  for (const auto* info : finding_list()) all.push_back(info);
-  for (const auto* info : all) {
+  for (const auto* info : findings_of({"yaml/", "env/", "overrides/", "config/", "declared/"})) {
     const bool is_meant =
         prefix.empty() ? !info->code.starts_with("declared/") : info->code.starts_with(prefix);
-    if (!is_meant || info->bad.text.empty() || has_flag(info->bad, "escaped")) continue;
-    const auto text = info->bad.file();
-    const auto before = judge(text, info->bad);
+    if (!is_meant || has_flag(bad_example(*info), "escaped")) continue;
+    const auto text = bad_example(*info).text;
+    const auto before = judge(text, bad_example(*info));
     for (const auto& one : before) {
       if (one.edits.empty()) continue;
       codes.insert(one.code);
       const auto edited = applied(text, one.edits);
-      const auto after = judge(edited, info->bad);
+      const auto after = judge(edited, bad_example(*info));
       EXPECT_FALSE(has(after, one)) << one.code << "\n" << edited;
       const auto old_errors = errors_of(before);
       for (const auto& error : errors_of(after))

@@ -9,20 +9,19 @@
 
 #include "finding_example.hpp"
 #include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
-#include "tempo_admission/yaml/findings.hpp"
 
 namespace tempo_admission::tempo::overrides_examples_test {
 namespace {
 
 std::vector<const FindingInfo*> findings_with_examples() {
-  std::vector<const FindingInfo*> found;
-  for (const auto& list : {yaml::finding_list(), finding_list()})
-    for (const auto* info : list)
-      if (!info->code.starts_with("declared/") && !info->code.starts_with("config/") &&
-          info->code != "yaml/duplicate-key")  // of a declaration
-        found.push_back(info);
+  auto found = findings_of({"yaml/", "env/", "overrides/"});
+  // These come from a declaration, and from the size of a ConfigMap.
+  for (const auto* other :
+       {&code::yaml_duplicate_key, &code::overrides_apply_limit, &code::overrides_configmap_limit})
+    std::erase(found, other);
   return found;
 }
 
@@ -59,7 +58,7 @@ std::string unescaped(const std::string& text) {
 }
 
 std::string text_of(const FindingExample& example) {
-  return has_flag(example, "escaped") ? unescaped(example.file()) : example.file();
+  return has_flag(example, "escaped") ? unescaped(example.text) : example.text;
 }
 
 struct Judged {
@@ -89,19 +88,21 @@ bool gives(const FindingExample& example, std::string_view code) {
 class OverridesExamples : public testing::TestWithParam<const FindingInfo*> {};
 
 TEST_P(OverridesExamples, TheBadOneGivesTheCode) {
-  EXPECT_TRUE(gives(GetParam()->bad, GetParam()->code)) << codes_found(GetParam()->bad);
+  EXPECT_TRUE(gives(bad_example(*GetParam()), GetParam()->code))
+      << codes_found(bad_example(*GetParam()));
 }
 
 TEST_P(OverridesExamples, TheGoodOneDoesNot) {
-  EXPECT_FALSE(gives(GetParam()->good, GetParam()->code)) << codes_found(GetParam()->good);
+  EXPECT_FALSE(gives(good_example(*GetParam()), GetParam()->code))
+      << codes_found(good_example(*GetParam()));
 }
 
 TEST_P(OverridesExamples, TempoLoadsTheGoodOne) {
-  EXPECT_EQ(judge(GetParam()->good).tempo_accepts, true);
+  EXPECT_EQ(judge(good_example(*GetParam())).tempo_accepts, true);
 }
 
 TEST_P(OverridesExamples, TheBadOneHasTheDeclaredEffect) {
-  for (const auto& found : judge(GetParam()->bad).diagnostics) {
+  for (const auto& found : judge(bad_example(*GetParam())).diagnostics) {
     if (found.code != GetParam()->code) continue;
     EXPECT_EQ(found.severity, severity_of(GetParam()->effect));
     EXPECT_EQ(found.tempo_rejects, is_refused(GetParam()->effect));
@@ -118,12 +119,6 @@ std::string name_of(const testing::TestParamInfo<const FindingInfo*>& info) {
 
 INSTANTIATE_TEST_SUITE_P(All, OverridesExamples, testing::ValuesIn(findings_with_examples()),
                          name_of);
-
-TEST(TempoFindings, AllHaveExamples) {
-  for (const auto& list : {yaml::finding_list(), finding_list()})
-    for (const auto* info : list)
-      EXPECT_FALSE(info->bad.text.empty() || info->good.text.empty()) << info->code;
-}
 
 }  // namespace
 }  // namespace tempo_admission::tempo::overrides_examples_test

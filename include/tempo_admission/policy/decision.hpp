@@ -95,4 +95,8 @@ struct Decision {
   std::string_view tempo_version_from;
 };
 
+// Leaves nothing of what is in a Secret: the code's meaning replaces the message. The position
+// stays, and of the path the names that are Tempo's.
+void forget_values(Diagnostic& what);
+
 }  // namespace tempo_admission::policy

@@ -1,21 +1,12 @@
-// What this room's findings mean, and what a verdict needs to know of one that is not described.
+// What a verdict needs to know of a finding that is not described.
 #pragma once
 
 #include <cstdint>
 #include <string_view>
-#include <vector>
 
 #include "tempo_admission/base/diagnostic.hpp"
-#include "tempo_admission/base/finding_info.hpp"
 
 namespace tempo_admission::tempo {
-
-namespace code {
-extern const FindingInfo config_changed_default;  // which `check --upgrade` lists apart
-}  // namespace code
-
-// Every finding that this room reports, without those of the yaml room.
-[[nodiscard]] std::vector<const FindingInfo*> finding_list();
 
 // A finding without a message, because there are too many.
 struct UnlistedFinding {

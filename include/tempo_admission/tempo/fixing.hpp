@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
 

@@ -9,74 +9,14 @@
 #include <variant>
 
 #include "app/check/json_conversion.hpp"
-#include "app/manifest_findings.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/scalar_edit.hpp"
 
 namespace tempo_admission::app {
-namespace code {
-
-constexpr FindingInfo manifest_unknown_kind{
-    .code = "manifest/unknown-kind",
-    .effect = Effect::error,
-    .meaning = "`check`: a misspelled `kind`, or the wrong `apiVersion` for it",
-    .why = R"(
-Both are case-sensitive, and the API server refuses an object whose kind it does not know. `check`
-looks for typos in ConfigMap, Secret, Service, TempoStack and TempoMonolithic.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: Configmap
-metadata: {name: notes})"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata: {name: notes})"},
-};
-
-constexpr FindingInfo manifest_unknown_field{
-    .code = "manifest/unknown-field",
-    .effect = Effect::error,
-    .meaning = "`check`: a misspelled top-level field, such as `Data`",
-    .why = R"(
-kubectl refuses an object with an unknown field. A client that does not ask for strict validation
-gets it stored without the field, and a ConfigMap then has no files.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata: {name: notes}
-Data: {owner: platform})"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata: {name: notes}
-data: {owner: platform})"},
-};
-
-constexpr FindingInfo manifest_too_large{
-    .code = "manifest/too-large",
-    .effect = Effect::error,
-    .meaning = "`check`: a ConfigMap or Secret with more than 1 MiB of data",
-    .why = R"(
-The API server refuses an object whose values have more than 1,048,576 bytes together. Keys do not
-count, and base64 counts as decoded. Larger files of tenants fit as `overrides.yaml.gz` in
-`binaryData`.)",
-    .bad = {"padded-to=1048577", R"(
-apiVersion: v1
-kind: ConfigMap
-metadata: {name: notes}
-data: {notes.txt: PADDING})"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata: {name: notes}
-data: {notes.txt: short})"},
-};
-
-}  // namespace code
-
 namespace {
 
 // MaxSecretSize of Kubernetes, which ValidateConfigMap() uses too.
@@ -114,12 +54,9 @@ std::string_view meant_field(const JudgedKind& known, std::string_view key) {
 Diagnostic unknown_name(const FindingInfo& info, const std::string& what,
                         const std::string& written, const yaml::Node& node) {
   constexpr std::size_t max_shown_bytes = 64;
-  Diagnostic error;
-  error.code = info.code;
-  error.message = "unknown " + what + " '" + shortened_to_bytes(written, max_shown_bytes) +
-                  "': the API server refuses the object";
-  if (node) error.position = node.written_at();
-  return error;
+  return diagnostic(info, node ? node.written_at() : Position{},
+                    "unknown " + what + " '" + shortened_to_bytes(written, max_shown_bytes) +
+                        "': the API server refuses the object");
 }
 
 // Only ConfigMaps and Secrets have `data` in v1. Which of them was meant is not guessed: a Secret
@@ -197,20 +134,11 @@ std::size_t data_bytes(const yaml::Value& object) {
 
 std::optional<Diagnostic> refuse_size(std::size_t bytes, Position position) {
   if (bytes <= max_data_bytes) return std::nullopt;
-  Diagnostic error;
-  error.code = code::manifest_too_large.code;
-  error.message = "the data has " + std::to_string(bytes) +
-                  " bytes: the API server refuses more than " + std::to_string(max_data_bytes) +
-                  " (1 MiB)";
-  error.position = position;
-  error.hint = "shorten it, or store the tenants gzipped as overrides.yaml.gz in binaryData";
-  return error;
-}
-
-FindingList api_refusal_findings() {
-  static constexpr std::array list = {&code::manifest_unknown_kind, &code::manifest_unknown_field,
-                                      &code::manifest_too_large};
-  return list;
+  return diagnostic(code::manifest_too_large, position,
+                    "the data has " + std::to_string(bytes) +
+                        " bytes: the API server refuses more than " +
+                        std::to_string(max_data_bytes) + " (1 MiB)",
+                    "shorten it, or store the tenants gzipped as overrides.yaml.gz in binaryData");
 }
 
 }  // namespace tempo_admission::app

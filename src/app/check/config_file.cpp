@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "app/check/excerpt.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/fixing.hpp"
 

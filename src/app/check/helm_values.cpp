@@ -14,14 +14,13 @@
 #include "app/check/excerpt.hpp"
 #include "app/check/joined_files.hpp"
 #include "app/check/subject.hpp"
-#include "app/explain/finding_page.hpp"
 #include "app/policy_source.hpp"
 #include "app/utf16.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"
 #include "tempo_admission/kube/chart_range.hpp"
 #include "tempo_admission/policy/config_versions.hpp"
-#include "tempo_admission/policy/findings.hpp"
 #include "tempo_admission/tempo/field.hpp"
 #include "tempo_admission/tempo/fixing.hpp"
 #include "tempo_admission/tempo/version.hpp"
@@ -189,9 +188,7 @@ bool installs_unknown_tempo(const TenantFile& file) {
 void hide_values(CheckResult& result) {
   result.kind = "Secret";
   const auto hide = [](ReportedFinding& found) {
-    auto& what = found.finding.what;
-    const FindingInfo* const info = find_finding(what.code);
-    policy::forget_values(what, info == nullptr ? "a problem in a Secret" : info->meaning);
+    policy::forget_values(found.finding.what);
     found.excerpt = {};
     found.edits_in_file.clear();
   };

@@ -1,7 +1,6 @@
 #include "app/check/json_conversion.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -9,45 +8,18 @@
 #include <utility>
 #include <variant>
 
-#include "app/manifest_findings.hpp"
 #include "tempo_admission/base/clean_text.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/scalar.hpp"
 
 namespace tempo_admission::app {
-namespace code {
-
-constexpr FindingInfo manifest_not_json{
-    .code = "manifest/not-json",
-    .effect = Effect::error,
-    .meaning = "`check`: a manifest that cannot be converted to JSON",
-    .why = R"(
-Kubernetes stores JSON, so a manifest must be convertible to JSON: string keys, no binary, no
-endless aliases.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata: {name: tempo-runtime}
-data: {? [a, b] : c})"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata: {name: tempo-runtime}
-data: {a: c})"},
-};
-
-}  // namespace code
-
 namespace {
 
 using Json = nlohmann::json;
 
 tl::unexpected<Diagnostic> fault_at(Position position, std::string message) {
-  Diagnostic diagnostic;
-  diagnostic.code = code::manifest_not_json.code;
-  diagnostic.message = std::move(message);
-  diagnostic.position = position;
-  return tl::unexpected(std::move(diagnostic));
+  return tl::unexpected(diagnostic(code::manifest_not_json, position, std::move(message)));
 }
 
 std::string too_deep(yaml::ConversionLimits limits) {
@@ -226,11 +198,6 @@ Result<nlohmann::json, Diagnostic> to_json(const yaml::Node& node, yaml::Convers
   auto value = value_of(node, limits);
   if (!value) return tl::unexpected(std::move(value.error()));
   return json_of(*std::move(value));
-}
-
-FindingList json_conversion_findings() {
-  static constexpr std::array list = {&code::manifest_not_json};
-  return list;
 }
 
 Result<nlohmann::json, Diagnostic> parse_json(std::string_view text,

@@ -1,7 +1,6 @@
 #include "app/check/release.hpp"
 
 #include <algorithm>
-#include <array>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <set>
@@ -10,73 +9,11 @@
 #include <utility>
 
 #include "app/check/closeness.hpp"
-#include "app/manifest_findings.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/example_object.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 
 namespace tempo_admission::app {
-namespace code {
-
-constexpr FindingInfo manifest_tenant_twice{
-    .code = "manifest/tenant-twice",
-    .effect = Effect::warning,
-    .meaning = "`check`: a tenant in two ConfigMaps of one release",
-    .why = R"(
-Tempo reads one file of tenants. Of two ConfigMaps with the same tenant, in one namespace and with
-the same label `app.kubernetes.io/instance`, at most one is mounted, and changes of the other have no
-effect. Remove the tenant, or the ConfigMap, that is left over.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/instance: traces, app.kubernetes.io/version: "3.0.3"}
-data:
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}
----
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-overrides
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/instance: traces, app.kubernetes.io/version: "3.0.3"}
-data:
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/instance: traces, app.kubernetes.io/version: "3.0.3"}
-data:
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}
----
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-overrides
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/instance: traces, app.kubernetes.io/version: "3.0.3"}
-data:
-  overrides.yaml: |
-    overrides:
-      team-b:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-}  // namespace code
-
 namespace {
 
 using Json = nlohmann::json;
@@ -124,14 +61,10 @@ ReportedFinding tenant_twice(const tempo::Tenant& tenant, const std::string& key
   found.finding.rule = "check";
   found.finding.mode = policy::Mode::warn;
   found.finding.key = key;
-  auto& what = found.finding.what;
-  what.code = code::manifest_tenant_twice.code;
-  what.severity = Severity::warning;
-  what.message = "tenant '" + tenant.name + "' is also in the ConfigMap '" + other +
-                 "' of this release: Tempo reads one of them";
-  what.path = tenant.name;
-  what.position = tenant.position;
-  what.hint = "remove it from the one that Tempo does not mount";
+  found.finding.what = diagnostic(code::manifest_tenant_twice, tenant.position,
+                                  "tenant '" + tenant.name + "' is also in the ConfigMap '" +
+                                      other + "' of this release: Tempo reads one of them",
+                                  "remove it from the one that Tempo does not mount", tenant.name);
   if (const auto origin = subject.origins.find(key); origin != subject.origins.end())
     found.in_file = origin->second.in_file(tenant.position);
   return found;
@@ -208,11 +141,6 @@ void Releases::check_tenants(const std::vector<Member>& members, const policy::P
         result.findings.push_back(tenant_twice(tenant, file->first, name, member.subject));
     }
   }
-}
-
-FindingList release_findings() {
-  static constexpr std::array list = {&code::manifest_tenant_twice};
-  return list;
 }
 
 }  // namespace tempo_admission::app

@@ -1,7 +1,6 @@
 #include "app/check/strings_only.hpp"
 
 #include <algorithm>
-#include <array>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -10,41 +9,10 @@
 
 #include "app/check/entry.hpp"
 #include "app/check/json_conversion.hpp"
-#include "app/manifest_findings.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/scalar_edit.hpp"
 
 namespace tempo_admission::app {
-namespace code {
-
-constexpr FindingInfo manifest_not_a_string{
-    .code = "manifest/not-a-string",
-    .effect = Effect::error,
-    .meaning = "`check`: a value of `data`, a label or an annotation that is not a string",
-    .why = R"(
-The API server refuses such an object before any webhook sees it. `true` and `3200` need quotes, and
-a file in a ConfigMap needs a `|` after its key.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  labels: {app.kubernetes.io/name: tempo}
-data:
-  overrides.yaml:
-    overrides: {})"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  labels: {app.kubernetes.io/name: tempo}
-data:
-  overrides.yaml: |
-    overrides: {})"},
-};
-
-}  // namespace code
-
 namespace {
 
 using yaml::Value;
@@ -67,11 +35,9 @@ const char* truth_of(const Value& value) {
 
 // What is wrong with the value of `key`, and how to write it.
 Diagnostic fault_of(const std::string& path, const std::string& key, const Value& value) {
-  Diagnostic fault;
-  fault.code = code::manifest_not_a_string.code;
-  fault.severity = Severity::error;
-  fault.path = path;
-  fault.message = path + " is not a string: the API server refuses the object";
+  Diagnostic fault =
+      diagnostic(code::manifest_not_a_string, {},
+                 path + " is not a string: the API server refuses the object", {}, path);
   if (is_structured(value))
     fault.hint = "write '" + key + ": |' and indent the text below it";
   else if (const char* const truth = truth_of(value))
@@ -153,11 +119,6 @@ std::vector<Diagnostic> make_strings(Value& object, const yaml::Node& node,
   if (kind == "ConfigMap") maker.make("data");
   if (kind == "Secret") maker.make("stringData");
   return maker.take();
-}
-
-FindingList strings_only_findings() {
-  static constexpr std::array list = {&code::manifest_not_a_string};
-  return list;
 }
 
 }  // namespace tempo_admission::app

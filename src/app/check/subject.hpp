@@ -13,9 +13,9 @@
 
 #include "app/check/annotation_place.hpp"
 #include "app/check/creation.hpp"
-#include "app/manifest_findings.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/example_object.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/tempo_flags.hpp"
@@ -45,11 +45,7 @@ struct Subject {
 using Subjects = Result<std::vector<Subject>, Diagnostic>;
 
 [[nodiscard]] inline tl::unexpected<Diagnostic> unreadable(Position position, std::string why) {
-  Diagnostic diagnostic;
-  diagnostic.code = code::manifest_unreadable.code;
-  diagnostic.message = std::move(why);
-  diagnostic.position = position;
-  return tl::unexpected(std::move(diagnostic));
+  return tl::unexpected(diagnostic(code::manifest_unreadable, position, std::move(why)));
 }
 
 // Reads manifests, Lists and AdmissionReviews from one YAML or JSON file.

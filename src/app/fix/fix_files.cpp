@@ -12,10 +12,10 @@
 #include "app/fix/edited_text.hpp"
 #include "app/fix/fix.hpp"
 #include "app/fix/replace_file.hpp"
-#include "app/manifest_findings.hpp"
 #include "app/output.hpp"
 #include "app/utf16.hpp"
 #include "tempo_admission/base/clean_text.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/fixing.hpp"
 
 namespace tempo_admission::app {

@@ -5,10 +5,11 @@
 #include <string_view>
 #include <vector>
 
-#include "app/explain/finding_page.hpp"
 #include "app/program_version.hpp"
 #include "app/report/json_parts.hpp"
 #include "app/report/report.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/catalog/pages.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -105,11 +106,12 @@ OrderedJson rule_of(const std::string& code) {
   OrderedJson rule{{"id", code}};
   const FindingInfo* info = find_finding(code);
   if (info == nullptr) return rule;
-  const std::string page = page_section(*info);
+  const std::string page = page_section(*info).shown();
   rule["shortDescription"] = {{"text", info->meaning}};
   rule["fullDescription"] = {{"text", std::string(info->meaning) + ": " + severity_words(*info)}};
   rule["help"] = {{"text", page}, {"markdown", page}};
-  if (const auto address = page_address(*info); !address.empty()) rule["helpUri"] = address;
+  if (const std::string docs(docs_address); !docs.empty())
+    rule["helpUri"] = docs + '/' + page_link(*info);
   const bool is_error = severity_of(info->effect) == Severity::error;
   rule["defaultConfiguration"] = {{"level", is_error ? "error" : "warning"}};
   return rule;

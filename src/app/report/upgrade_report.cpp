@@ -6,12 +6,11 @@
 #include <string>
 #include <vector>
 
-#include "app/manifest_findings.hpp"
 #include "app/report/markdown_text.hpp"
 #include "app/report/report.hpp"
 #include "tempo_admission/base/clean_text.hpp"
 #include "tempo_admission/base/words.hpp"
-#include "tempo_admission/policy/findings.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 
 namespace tempo_admission::app {
@@ -32,12 +31,12 @@ struct Part {
 };
 
 bool ends_cut_list(const ReportedFinding& found) {
-  return found.finding.what.code == policy::code::more_findings.code;
+  return found.finding.what.code == code::tenants_more_findings.code;
 }
 
 bool is_change(const ReportedFinding& found, const CheckResult& result) {
   const auto& what = found.finding.what;
-  if (what.code == tempo::code::config_changed_default.code) return result.kind != "Secret";
+  if (what.code == code::config_changed_default.code) return result.kind != "Secret";
   return what.code == code::manifest_unfinished_fix.code || (found.is_new && !ends_cut_list(found));
 }
 

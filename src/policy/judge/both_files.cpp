@@ -8,186 +8,12 @@
 #include <string>
 #include <utility>
 
-#include "policy/finding_lists.hpp"
 #include "policy/judge/comparison_cost.hpp"
 #include "policy/tenants/tenant_fields.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/limits.hpp"
 
 namespace tempo_admission::policy {
-namespace code {
-
-constexpr FindingInfo single_tenant{
-    .code = "configmap/single-tenant",
-    .effect = Effect::warning,
-    .meaning = "tenants in a Tempo whose `multitenancy_enabled` is off",
-    .why = R"(
-Without `multitenancy_enabled`, Tempo stores everything as the tenant `single-tenant`, whatever the
-header `X-Scope-OrgID` says. What is set for any other tenant is never used. `"*"` applies to
-`single-tenant`, too.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: "3.0.3"}
-data:
-  tempo.yaml: |
-    overrides: {per_tenant_override_config: /conf/overrides.yaml}
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: "3.0.3"}
-data:
-  tempo.yaml: |
-    multitenancy_enabled: true
-    overrides: {per_tenant_override_config: /conf/overrides.yaml}
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo overrides_not_read{
-    .code = "configmap/overrides-not-read",
-    .effect = Effect::warning,
-    .meaning = "`per_tenant_override_config` in tempo.yaml does not name the file with the tenants",
-    .why = R"(
-Tempo reads tenants from the file that `overrides.per_tenant_override_config` names, and from no
-other. Without it, or if it names another file, every tenant gets the defaults.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: "3.0.3"}
-data:
-  tempo.yaml: |
-    multitenancy_enabled: true
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: "3.0.3"}
-data:
-  tempo.yaml: |
-    multitenancy_enabled: true
-    overrides: {per_tenant_override_config: /conf/overrides.yaml}
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo missing_forwarder{
-    .code = "configmap/missing-forwarder",
-    .effect = Effect::warning,
-    .meaning = "a tenant's forwarder that `distributor.forwarders` in tempo.yaml does not have",
-    .why = R"(
-A tenant names forwarders of `distributor.forwarders`. One that is not there is logged, and the
-tenant's spans are not forwarded.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: "3.0.3"}
-data:
-  tempo.yaml: |
-    multitenancy_enabled: true
-    overrides: {per_tenant_override_config: /conf/overrides.yaml}
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}
-        forwarders: [audit])"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: "3.0.3"}
-data:
-  tempo.yaml: |
-    multitenancy_enabled: true
-    distributor:
-      forwarders:
-        - name: audit
-          backend: otlpgrpc
-          otlpgrpc: {endpoints: ["audit:4317"], tls: {insecure: true}}
-    overrides: {per_tenant_override_config: /conf/overrides.yaml}
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}
-        forwarders: [audit])"},
-};
-
-constexpr FindingInfo defaults_lost{
-    .code = "configmap/defaults-lost",
-    .effect = Effect::warning,
-    .meaning = "a tenant without what the defaults in tempo.yaml set",
-    .why = R"(
-A tenant in the overrides file replaces `overrides.defaults` of tempo.yaml altogether: nothing is
-inherited. So a tenant that only raises a rate loses processors, retention and limits. Repeat them
-in the tenant.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: "3.0.3"}
-data:
-  tempo.yaml: |
-    multitenancy_enabled: true
-    overrides:
-      defaults:
-        metrics_generator: {processors: [span-metrics]}
-      per_tenant_override_config: /conf/overrides.yaml
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: "3.0.3"}
-data:
-  tempo.yaml: |
-    multitenancy_enabled: true
-    overrides:
-      defaults:
-        metrics_generator: {processors: [span-metrics]}
-      per_tenant_override_config: /conf/overrides.yaml
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}
-        metrics_generator: {processors: [span-metrics]})"},
-};
-
-}  // namespace code
-
 namespace {
 
 constexpr std::string_view defaults = "overrides.defaults.";
@@ -226,15 +52,8 @@ bool is_zero(const tempo::FieldValue& value) {
 
 Diagnostic warning_of(const FindingInfo& info, std::string message, const tempo::Tenant* tenant,
                       std::string hint) {
-  Diagnostic what;
-  what.code = info.code;
-  what.severity = Severity::warning;
-  what.message = std::move(message);
-  what.hint = std::move(hint);
-  if (tenant == nullptr) return what;
-  what.path = tenant->name;
-  what.position = tenant->position;
-  return what;
+  return diagnostic(info, tenant == nullptr ? Position{} : tenant->position, std::move(message),
+                    std::move(hint), tenant == nullptr ? "" : tenant->name);
 }
 
 // True if a reference may bring the field: one in place of a key or of a block around it.
@@ -261,7 +80,7 @@ void check_multitenancy(const BothFiles& files, Diagnostics& found) {
         return tenant.name != only_tenant && tenant.name != wildcard_tenant;
       });
   if (first == files.tenants.end()) return;
-  found.push_back(warning_of(code::single_tenant,
+  found.push_back(warning_of(code::configmap_single_tenant,
                              "multitenancy is off in tempo.yaml: every span belongs to the tenant "
                              "'single-tenant', and this one is never used",
                              &*first, "set multitenancy_enabled: true, or name it single-tenant"));
@@ -276,7 +95,7 @@ void check_file_name(const BothFiles& files, Diagnostics& found) {
   if (file != nullptr && file->substr(file->rfind('/') + 1) == files.key) return;
   const std::string key(files.key);
   found.push_back(warning_of(
-      code::overrides_not_read,
+      code::configmap_overrides_not_read,
       file != nullptr && !file->empty()
           ? "tempo.yaml names another file in overrides.per_tenant_override_config: Tempo does not "
             "read these tenants"
@@ -300,7 +119,7 @@ void check_forwarders(const BothFiles& files, const tempo::Tenant& tenant, Diagn
   for (const auto& name : *names) {
     const bool is_from_env = field->value.has_placeholder && name.find("${") != name.npos;
     if (is_from_env || files.config.contents.forwarders.contains(name)) continue;
-    auto what = warning_of(code::missing_forwarder,
+    auto what = warning_of(code::configmap_missing_forwarder,
                            "distributor.forwarders in tempo.yaml has no '" + name + "'", &tenant,
                            "add it there, or remove it here");
     what.path += ".forwarders";
@@ -343,7 +162,7 @@ void check_defaults(const std::vector<std::string_view>& set, const tempo::Tenan
   for (const auto path : set)
     if (!sets(tenant, path)) lost.push_back(path);
   if (lost.empty()) return;
-  found.push_back(warning_of(code::defaults_lost,
+  found.push_back(warning_of(code::configmap_defaults_lost,
                              "the defaults in tempo.yaml have " + listed(lost) +
                                  "; this tenant gets none: tenants do not inherit defaults",
                              &tenant, "repeat them in the tenant"));
@@ -386,12 +205,6 @@ Diagnostics check_both_files(const BothFiles& files, Effort& effort) {
     check_defaults(set, tenant, found);
   }
   return found;
-}
-
-FindingList both_files_findings() {
-  static constexpr std::array list = {&code::single_tenant, &code::overrides_not_read,
-                                      &code::missing_forwarder, &code::defaults_lost};
-  return list;
 }
 
 }  // namespace tempo_admission::policy

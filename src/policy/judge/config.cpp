@@ -1,11 +1,9 @@
 #include "policy/judge/text_judges.hpp"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 #include <vector>
 
-#include "policy/finding_lists.hpp"
 #include "policy/judge/comparison_cost.hpp"
 #include "policy/judge/config_map_text.hpp"
 #include "policy/judge/versions_under_rule.hpp"
@@ -13,50 +11,10 @@
 #include "policy/tenants/limits_cost.hpp"
 #include "policy/tenants/tenant_changes.hpp"
 #include "policy/tenants/tenant_fields.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 
 namespace tempo_admission::policy {
-namespace code {
-
-constexpr FindingInfo plaintext_credential{
-    .code = "configmap/plaintext-credential",
-    .effect = Effect::warning,
-    .meaning = "a plaintext credential in tempo.yaml, readable by anyone who can read ConfigMaps",
-    .why = R"(
-Many people and programs can read ConfigMaps, and Git keeps their history. Tempo needs no credential
-in the file: write `${S3_SECRET_KEY}`, set the variable from a Secret and run Tempo with
-`-config.expand-env`; or use a field that names a file, or the cloud's workload identity. Then
-rotate the credential: treat it as leaked.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-config
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: "3.0.3"}
-data:
-  tempo.yaml: |
-    storage:
-      trace:
-        backend: s3
-        s3: {bucket: traces, endpoint: s3.example.com, secret_key: correct horse battery})"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-config
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: "3.0.3"}
-data:
-  tempo.yaml: |
-    storage:
-      trace:
-        backend: s3
-        s3: {bucket: traces, endpoint: s3.example.com, secret_key: "${S3_SECRET_KEY}"})"},
-};
-
-}  // namespace code
-
 namespace {
 
 // Instructions to judge by one limit, rounded up.
@@ -223,7 +181,7 @@ class ConfigJudge {
   void check_credentials() {
     for (const auto& [path, position] : new_config().contents.credentials) {
       auto what = tenant_fault(
-          code::plaintext_credential,
+          code::configmap_plaintext_credential,
           "plaintext credential in '" + path + "', readable by anyone who can read ConfigMaps",
           path, position,
           "write ${NAME} and run Tempo with -config.expand-env, name a file, or "
@@ -293,7 +251,7 @@ class ConfigJudge {
 
   void note_leaving() {
     findings_.note(old_->key,
-                   caller_fault(code::leaves_rule,
+                   caller_fault(code::configmap_leaves_rule,
                                 "rule '" + config_map_.rule.name +
                                     "' would no longer check this file, but the ConfigMap keeps it",
                                 "keep the labels and the key, or remove the file"));
@@ -316,11 +274,6 @@ class ConfigJudge {
 void judge_config_rule(const ConfigMapUnderRule& config_map, TenantFindings& findings,
                        TempoVerdict& verdict, Decision& decision) {
   ConfigJudge(config_map, findings, verdict, decision).judge();
-}
-
-FindingList config_findings() {
-  static constexpr std::array list = {&code::plaintext_credential};
-  return list;
 }
 
 }  // namespace tempo_admission::policy

@@ -1,156 +1,24 @@
 #include "policy/judge/config_map_text.hpp"
 
 #include <algorithm>
-#include <array>
 
-#include "policy/finding_lists.hpp"
 #include "tempo_admission/base/base64.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/document.hpp"
 
 namespace tempo_admission::policy {
-namespace code {
-
-constexpr FindingInfo not_base64{
-    .code = "configmap/not-base64",
-    .effect = Effect::error,
-    .meaning = "a key of `binaryData` is not valid base64",
-    .why = R"(
-The API server refuses such a ConfigMap too. What `binaryData` contains is always base64.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels:
-    app.kubernetes.io/name: tempo
-binaryData:
-  overrides.yaml: "overrides: {}")"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels:
-    app.kubernetes.io/name: tempo
-binaryData:
-  overrides.yaml: b3ZlcnJpZGVzOiB7fQo=)"},
-};
-
-constexpr FindingInfo not_gzip{
-    .code = "configmap/not-gzip",
-    .effect = Effect::refused,
-    .meaning = "the key ends in `.gz`, but its content is not gzip",
-    .why = R"(
-Tempo unpacks a file whose name ends in `.gz`, and refuses it if it is not gzip. `gzip -c
-overrides.yaml | base64` prints the value.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels:
-    app.kubernetes.io/name: tempo
-binaryData:
-  overrides.yaml.gz: b3ZlcnJpZGVzOiB7fQo=)"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels:
-    app.kubernetes.io/name: tempo
-binaryData:
-  overrides.yaml.gz: H4sIAAAAAAACA8svSy0qykxJLbZSqK7lAgBQp/psDgAAAA==)"},
-};
-
-constexpr FindingInfo empty_gzip{
-    .code = "configmap/empty-gzip",
-    .effect = Effect::refused,
-    .meaning = "the gzip file is empty or contains only comments",
-    .why = R"(
-Tempo takes an empty `overrides.yaml` for one without tenants, but refuses an empty
-`overrides.yaml.gz`: it reads the two in different ways.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels:
-    app.kubernetes.io/name: tempo
-binaryData:
-  overrides.yaml.gz: H4sIAAAAAAACA1NW4AIAF+wbsAMAAAA=)"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels:
-    app.kubernetes.io/name: tempo
-binaryData:
-  overrides.yaml.gz: H4sIAAAAAAACA8svSy0qykxJLbZSqK7lAgBQp/psDgAAAA==)"},
-};
-
-constexpr FindingInfo unpacks_too_large{
-    .code = "configmap/unpacks-too-large",
-    .effect = Effect::error,
-    .meaning = "the gzip file unpacks to more than the limit, so it was not read to the end",
-    .why = R"(
-A small gzip file can unpack to gigabytes. Nothing is unpacked beyond 4 MiB (`textLimits.bytes` in
-the policy), so what Tempo would do with the file is unknown. Use fewer tenants in one file, or
-raise the limit.)",
-    .bad = {"textLimits.bytes=100", R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels:
-    app.kubernetes.io/name: tempo
-binaryData:
-  overrides.yaml.gz: H4sIAAAAAAAC/8svSy0qykxJLbbiUlAoSU3M1TW0UqjOzEtPLS7JzM8DsosSS1LjczJzM0vikypLgAoVjA0gQEchqbSouCS+OLMqFV2uthZmnhGVzTOmsnkm1DIPAJkET/xLAQAA)"},
-    .good = {"textLimits.bytes=100", R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels:
-    app.kubernetes.io/name: tempo
-binaryData:
-  overrides.yaml.gz: H4sIAAAAAAACA8svSy0qykxJLbZSqK7lAgBQp/psDgAAAA==)"},
-};
-
-}  // namespace code
-
 namespace {
 
 constexpr std::string_view packed_suffix = ".gz";
 
-Diagnostic fault_of(const FindingInfo& info, std::string message, std::string hint) {
-  return {.code = std::string(info.code),
-          .severity = Severity::error,
-          .message = std::move(message),
-          .path = {},
-          .position = {},
-          .hint = std::move(hint)};
-}
-
 Diagnostic gzip_fault(GzipFault fault, std::size_t max_bytes, const Effort& effort) {
   if (fault == GzipFault::too_costly) return yaml::too_costly(effort, {});
   if (fault == GzipFault::too_large)
-    return fault_of(code::unpacks_too_large,
-                    "the data unpacks to more than " + std::to_string(max_bytes) + " bytes",
-                    "make it smaller, or raise textLimits.bytes in the policy");
-  auto diagnostic = fault_of(code::not_gzip, "the key ends in .gz, but its data is not gzip",
-                             "write the output of: gzip -c overrides.yaml | base64");
-  diagnostic.tempo_rejects = true;
-  return diagnostic;
+    return diagnostic(code::configmap_unpacks_too_large, {},
+                      "the data unpacks to more than " + std::to_string(max_bytes) + " bytes",
+                      "make it smaller, or raise textLimits.bytes in the policy");
+  return diagnostic(code::configmap_not_gzip, {}, "the key ends in .gz, but its data is not gzip",
+                    "write the output of: gzip -c overrides.yaml | base64");
 }
 
 // Instructions per byte of base64, rounded up.
@@ -188,7 +56,7 @@ void decode(ConfigMapText& found, const TextAllowance& allowance) {
   if (bytes)
     found.content = std::move(*bytes);
   else
-    found.fault = fault_of(code::not_base64, "binaryData must be base64", "");
+    found.fault = diagnostic(code::configmap_not_base64, {}, "binaryData must be base64", "");
 }
 
 std::optional<ConfigMapText> find_text(const kube::Object& config_map, const std::string& key,
@@ -205,16 +73,17 @@ std::optional<ConfigMapText> find_text(const kube::Object& config_map, const std
   }
   if (!found.fault && key.ends_with(packed_suffix)) unpack(found, allowance);
   if (!found.fault && key.ends_with(packed_suffix) && holds_no_document(found.text(), allowance)) {
-    found.fault = fault_of(code::empty_gzip, "the gzip file contains no YAML, which Tempo refuses",
-                           "write overrides: {}, or leave out the .gz key");
-    found.fault->tempo_rejects = true;
+    found.fault = diagnostic(code::configmap_empty_gzip, {},
+                             "the gzip file contains no YAML, which Tempo refuses",
+                             "write overrides: {}, or leave out the .gz key");
   }
   return found;
 }
 
 // Neither base64 nor gzip: nobody can read it.
 bool is_not_a_file(const Diagnostic& fault) {
-  return fault.code == code::not_base64.code || fault.code == code::not_gzip.code;
+  return fault.code == code::configmap_not_base64.code ||
+         fault.code == code::configmap_not_gzip.code;
 }
 
 bool is_gzip(std::string_view bytes) {
@@ -277,12 +146,6 @@ bool holds_key(const kube::Object& config_map, const std::string& key) {
   const auto packed = key + std::string(packed_suffix);
   return data.contains(key) || binary.contains(key) || data.contains(packed) ||
          binary.contains(packed);
-}
-
-FindingList config_map_text_findings() {
-  static constexpr std::array list = {&code::not_base64, &code::not_gzip, &code::empty_gzip,
-                                      &code::unpacks_too_large};
-  return list;
 }
 
 }  // namespace tempo_admission::policy

@@ -1,7 +1,6 @@
 #include "policy/judge/text_judges.hpp"
 
 #include <algorithm>
-#include <array>
 #include <iterator>
 #include <map>
 #include <optional>
@@ -10,7 +9,6 @@
 #include <tuple>
 #include <utility>
 
-#include "policy/finding_lists.hpp"
 #include "policy/judge/comparison_cost.hpp"
 #include "policy/judge/config_beside.hpp"
 #include "policy/judge/config_map_text.hpp"
@@ -22,48 +20,10 @@
 #include "policy/tenants/limits_cost.hpp"
 #include "policy/tenants/ratchet.hpp"
 #include "policy/tenants/tenant_names.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 
 namespace tempo_admission::policy {
-namespace code {
-
-constexpr FindingInfo apply_limit{
-    .code = "overrides/apply-limit",
-    .effect = Effect::warning,
-    .meaning = "close to the 256 KiB that client-side `kubectl apply` can store",
-    .why = R"(
-Client-side `kubectl apply` keeps a copy of the object in an annotation, and annotations can have
-256 KiB. The warning comes above nine tenths of that: 235,926 bytes of keys and values in the
-whole ConfigMap.)",
-    .bad = {"padded-to=300000", R"(
-overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {"padded-to=200000", R"(
-overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo configmap_limit{
-    .code = "overrides/configmap-limit",
-    .effect = Effect::warning,
-    .meaning = "close to the 1 MiB that a ConfigMap can hold",
-    .why = R"(
-More than nine tenths of 1 MiB, which is all that a ConfigMap can hold. Tempo also reads
-`overrides.yaml.gz` from `binaryData`.)",
-    .bad = {"padded-to=1000000", R"(
-overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {"padded-to=900000", R"(
-overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-}  // namespace code
-
 namespace {
 
 // Instructions per field that a change rule may have to look at; measured, rounded up.
@@ -130,10 +90,10 @@ void check_size(const ConfigMapUnderRule& config_map, TenantFindings& findings) 
     findings.note(key, std::move(what));
   };
   if (is_near(bytes, data_limit_bytes))
-    note(code::configmap_limit, "a ConfigMap can hold 1048576",
+    note(code::overrides_configmap_limit, "a ConfigMap can hold 1048576",
          "store it in binaryData as overrides.yaml.gz, which Tempo also reads");
   else if (is_near(bytes, apply_limit_bytes))
-    note(code::apply_limit, "client-side kubectl apply fails near 262144",
+    note(code::overrides_apply_limit, "client-side kubectl apply fails near 262144",
          "use kubectl apply --server-side, which has no such limit");
 }
 
@@ -533,11 +493,6 @@ class OverridesJudge {
 void judge_overrides_rule(const ConfigMapUnderRule& config_map, TenantFindings& findings,
                           TempoVerdict& verdict, Decision& decision) {
   OverridesJudge(config_map, findings, verdict, decision).judge();
-}
-
-FindingList size_findings() {
-  static constexpr std::array list = {&code::apply_limit, &code::configmap_limit};
-  return list;
 }
 
 }  // namespace tempo_admission::policy

@@ -2,249 +2,17 @@
 #include "tempo_admission/base/words.hpp"
 
 #include <algorithm>
-#include <array>
 #include <iterator>
 
 #include "policy/answer/finding_text.hpp"
-#include "policy/finding_lists.hpp"
 #include "policy/judge/wanted_annotations.hpp"
 #include "policy/lint/annotation_lint.hpp"
 #include "policy/tenants/suppressor.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/annotations.hpp"
 
 namespace tempo_admission::policy {
-namespace code {
-
-constexpr FindingInfo would_patch{
-    .code = "service/would-patch",
-    .effect = Effect::warning,
-    .meaning = "modes `warn` and `audit`: an annotation that `enforce` would add or update",
-    .why = R"(
-The rule is in mode `warn` or `audit`, so the Service stays as it is. In `enforce` the annotation
-would be added, or its value would follow the Service.)",
-    .bad = {"mode=audit", R"(
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-distributor
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: distributor}
-spec:
-  ports:
-  - {name: http-metrics, port: 3200})"},
-    .good = {"mode=audit", R"(
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-distributor
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: distributor}
-  annotations: {prometheus.io/scrape: "true", prometheus.io/port: "3200", prometheus.io/path: /metrics}
-spec:
-  ports:
-  - {name: http-metrics, port: 3200})"},
-};
-
-constexpr FindingInfo missing_annotation{
-    .code = "service/missing-annotation",
-    .effect = Effect::warning,
-    .cause = Cause::missing,
-    .meaning = "`/validate`: an annotation of the rule is missing",
-    .otherwise = "error if the rule has `required: true`",
-    .why = R"(
-The final object lacks the annotation: the mutating webhook was not called, or something removed
-the annotation afterwards. This is a warning so that a mutation that failed open does not block an
-installation.)",
-    .bad = {"phase=validate", R"(
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-distributor
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: distributor}
-spec:
-  ports:
-  - {name: http-metrics, port: 3200})"},
-    .good = {"phase=validate", R"(
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-distributor
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: distributor}
-  annotations: {prometheus.io/scrape: "true", prometheus.io/port: "3200", prometheus.io/path: /metrics}
-spec:
-  ports:
-  - {name: http-metrics, port: 3200})"},
-};
-
-constexpr FindingInfo different_value{
-    .code = "service/different-value",
-    .effect = Effect::warning,
-    .meaning = "an annotation has another value than the rule's; it is kept",
-    .why = R"(
-A value that somebody wrote is never overwritten: if it is wrong, fix it where the Service is
-written. A value that this webhook added is stale if the policy changed, or if the Service changed
-while the rule was not enforced. The hint has the command that repairs it.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-distributor
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: distributor}
-  annotations: {prometheus.io/scrape: "true", prometheus.io/port: "9090", prometheus.io/path: /metrics}
-spec:
-  ports:
-  - {name: http-metrics, port: 3200})"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-distributor
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: distributor}
-  annotations: {prometheus.io/scrape: "true", prometheus.io/port: "3200", prometheus.io/path: /metrics}
-spec:
-  ports:
-  - {name: http-metrics, port: 3200})"},
-};
-
-constexpr FindingInfo unresolved_template{
-    .code = "service/unresolved-template",
-    .effect = Effect::warning,
-    .meaning = "a value template that the Service cannot fill in; the annotation is left out",
-    .why = R"(
-The rule's template asks for a port or a label that this Service does not have. An incomplete value
-would be worse than none. Let the rule select only Services that have it, for example with `ports`.
-A port is a TCP port. `prometheus.io/port` needs the number that the pods listen on: if `targetPort`
-is a name, write a number there, unless the port is one of Tempo's own.)",
-    .bad = {{}, R"(
-# the rule
-annotations: {example.com/team: '{{ label "team" }}'}
----
-# the Service
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-distributor
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: distributor}
-spec:
-  ports:
-  - {name: http-metrics, port: 3200})"},
-    .good = {{}, R"(
-# the rule
-annotations: {example.com/team: '{{ label "app.kubernetes.io/component" }}'}
----
-# the Service
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-distributor
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: distributor}
-spec:
-  ports:
-  - {name: http-metrics, port: 3200})"},
-};
-
-constexpr FindingInfo annotations_too_large{
-    .code = "service/annotations-too-large",
-    .effect = Effect::warning,
-    .meaning = "the annotations would exceed 256 KiB, so none are added",
-    .why = R"(
-Kubernetes refuses an object with more than 256 KiB of annotations, so the Service would be
-refused because of the patch. Nothing is added instead.)",
-    .bad = {"padded-to=262144", R"(
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-distributor
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: distributor}
-  annotations: {example.com/notes: "PADDING"}
-spec:
-  ports:
-  - {name: http-metrics, port: 3200})"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-distributor
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: distributor}
-  annotations: {example.com/notes: "short"}
-spec:
-  ports:
-  - {name: http-metrics, port: 3200})"},
-};
-
-constexpr FindingInfo scrapes_memberlist{
-    .code = "service/scrapes-memberlist",
-    .effect = Effect::warning,
-    .meaning = "Prometheus would scrape port 7946, which does not speak HTTP",
-    .why = R"(
-Port 7946 speaks memberlist, not HTTP. Each scrape logs an error in Tempo, and the target is always
-down. The pods serve their metrics on their HTTP port, through their own Services.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-gossip-ring
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: gossip-ring}
-  annotations: {prometheus.io/scrape: "true", prometheus.io/port: "7946"}
-spec:
-  ports:
-  - {name: gossip-ring, port: 7946})"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-gossip-ring
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: gossip-ring}
-  annotations: {prometheus.io/scrape: "false"}
-spec:
-  ports:
-  - {name: gossip-ring, port: 7946})"},
-};
-
-constexpr FindingInfo malformed_metadata{
-    .code = "service/malformed-metadata",
-    .effect = Effect::warning,
-    .meaning = "labels or annotations that are not a map of strings; the Service is left alone",
-    .why = R"(
-Only an untyped client can send this, and no rule can judge it. The API server refuses the Service
-anyway.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-distributor
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: distributor}
-  annotations: [prometheus.io/scrape]
-spec:
-  ports:
-  - {name: http-metrics, port: 3200})"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-distributor
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: distributor}
-  annotations: {prometheus.io/port: "3200"}
-spec:
-  ports:
-  - {name: http-metrics, port: 3200})"},
-};
-
-}  // namespace code
-
 namespace {
 
 constexpr std::string_view scrape_key = "prometheus.io/scrape";
@@ -325,7 +93,7 @@ class ServiceJudge {
   }
 
   void note_malformed(const ServiceRule* rule, std::string message) {
-    note(*rule, code::malformed_metadata, Severity::warning, std::move(message), "metadata",
+    note(*rule, code::service_malformed_metadata, Severity::warning, std::move(message), "metadata",
          "nothing was changed");
   }
 
@@ -368,12 +136,12 @@ class ServiceJudge {
     const auto& key = claim.annotation->key;
     if (present) {
       if (follows_service(claim, *present))
-        note(*claim.rule, code::unresolved_template, Severity::warning,
+        note(*claim.rule, code::service_unresolved_template, Severity::warning,
              of_service(key) + " may be stale: " + why, annotation_path(key), "it was kept");
       return;
     }
     const bool is_port = key == scraped_port_key;
-    note(*claim.rule, code::unresolved_template, Severity::warning,
+    note(*claim.rule, code::service_unresolved_template, Severity::warning,
          "annotation " + key + " cannot be added: " + why, annotation_path(key),
          is_port ? "without a port, Prometheus would scrape every port: nothing was added"
                  : "nothing was added");
@@ -389,7 +157,7 @@ class ServiceJudge {
 
   void note_different(const Missing& wanted) {
     const auto& key = wanted.claim.annotation->key;
-    note(*wanted.claim.rule, code::different_value, Severity::warning,
+    note(*wanted.claim.rule, code::service_different_value, Severity::warning,
          of_service(key) + " is not " + in_quotes(wanted.redacted_value(), '"') +
              ", the value of the rule",
          annotation_path(key), repair_of(wanted));
@@ -449,7 +217,7 @@ class ServiceJudge {
       bytes = m.replaced ? bytes - m.replaced->size() : bytes + m.claim.annotation->key.size();
     }
     if (bytes <= kube::total_annotation_limit_bytes) return;
-    note(*missing_.front().claim.rule, code::annotations_too_large, Severity::warning,
+    note(*missing_.front().claim.rule, code::service_annotations_too_large, Severity::warning,
          "the annotations would take " + std::to_string(bytes) + " bytes; Kubernetes allows 262144",
          "metadata.annotations", "nothing was added");
     missing_.clear();
@@ -458,7 +226,7 @@ class ServiceJudge {
   void hand_out_missing() {
     for (const auto& m : missing_) {
       decision_.rules[m.claim.hit].would_patch = true;
-      if (!m.claim.is_enforced()) note_missing(m, code::would_patch, Severity::warning);
+      if (!m.claim.is_enforced()) note_missing(m, code::service_would_patch, Severity::warning);
     }
     decision_.patch = take_patch(Patch::sent);
     decision_.would_patch = take_patch(Patch::held_back);
@@ -485,9 +253,9 @@ class ServiceJudge {
   void report_missing() {
     for (const auto& m : missing_) {
       if (m.replaced)
-        note_missing(m, code::different_value, Severity::warning);
+        note_missing(m, code::service_different_value, Severity::warning);
       else
-        note_missing(m, code::missing_annotation,
+        note_missing(m, code::service_missing_annotation,
                      m.claim.rule->required ? Severity::error : Severity::warning);
     }
   }
@@ -523,7 +291,7 @@ class ServiceJudge {
     if (scrape == "false") return;
     const bool all_ports = port.empty() && scrape == "true" && has_memberlist_port();
     if (port != memberlist_port && !all_ports) return;
-    note(rule_that_gives(scraped_port_key), code::scrapes_memberlist, Severity::warning,
+    note(rule_that_gives(scraped_port_key), code::service_scrapes_memberlist, Severity::warning,
          "port 7946 speaks memberlist, not HTTP: each scrape logs an error in Tempo and the "
          "target is down",
          annotation_path(port.empty() ? scrape_key : scraped_port_key),
@@ -538,13 +306,8 @@ class ServiceJudge {
 
   void note(const ServiceRule& rule, const FindingInfo& info, Severity severity,
             std::string message, std::string path, std::string hint) {
-    Diagnostic what{.code = std::string(info.code),
-                    .severity = severity,
-                    .message = std::move(message),
-                    .path = std::move(path),
-                    .position = {},
-                    .hint = std::move(hint)};
-    what.cause = info.cause;
+    Diagnostic what = diagnostic(info, {}, std::move(message), std::move(hint), std::move(path));
+    what.severity = severity;
     what.severity = severity_of(model_, what);
     Finding finding{.rule = rule.name, .mode = rule.mode, .key = {}, .what = std::move(what)};
     if (!suppressor_.takes(finding, {})) decision_.findings.push_back(std::move(finding));
@@ -572,14 +335,6 @@ void judge_service(const Review& review, Decision& decision) {
   const bool is_write =
       operation == kube::Operation::create || operation == kube::Operation::update;
   if (is_write && review.request.object.present()) ServiceJudge(review, decision).judge();
-}
-
-FindingList service_findings() {
-  static constexpr std::array list = {&code::would_patch,           &code::missing_annotation,
-                                      &code::different_value,       &code::unresolved_template,
-                                      &code::annotations_too_large, &code::scrapes_memberlist,
-                                      &code::malformed_metadata};
-  return list;
 }
 
 }  // namespace tempo_admission::policy

@@ -1,244 +1,19 @@
 #include "policy/judge/tempo_version.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cstdlib>
 
-#include "policy/finding_lists.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::policy {
-namespace code {
-
-constexpr FindingInfo version_older{
-    .code = "tempo/version-older",
-    .effect = Effect::warning,
-    .meaning = "the version label is older than any known version; the oldest known is used",
-    .why = R"(
-The label `app.kubernetes.io/version` names a Tempo that this release does not know. The file is
-judged as Tempo 2.9. Set `tempoVersion` in the rule to the version that runs.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels:
-    app.kubernetes.io/name: tempo
-    app.kubernetes.io/version: "2.3.0"
-data:
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels:
-    app.kubernetes.io/name: tempo
-    app.kubernetes.io/version: "2.10.1"
-data:
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo version_newer{
-    .code = "tempo/version-newer",
-    .effect = Effect::warning,
-    .meaning = "the version label is newer than any known version; the newest known is used",
-    .why = R"(
-The label `app.kubernetes.io/version` names a Tempo that this release does not know. The file is
-judged as the newest known version, so new fields are reported as unknown. Update tempo-admission,
-or set `tempoVersion` in the rule.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels:
-    app.kubernetes.io/name: tempo
-    app.kubernetes.io/version: "9.0.0"
-data:
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels:
-    app.kubernetes.io/name: tempo
-    app.kubernetes.io/version: "3.0.3"
-data:
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo version_unreadable{
-    .code = "tempo/version-unreadable",
-    .effect = Effect::warning,
-    .meaning = "the version label is not a version; the default version is used",
-    .why = R"(
-The label `app.kubernetes.io/version` is not a version, such as the tag of a custom image. The
-policy's default version is used. Set `tempoVersion` in the rule.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels:
-    app.kubernetes.io/name: tempo
-    app.kubernetes.io/version: main-1a2b3c4
-data:
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels:
-    app.kubernetes.io/name: tempo
-    app.kubernetes.io/version: "3.0.3"
-data:
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo version_not_allowed{
-    .code = "tempo/version-not-allowed",
-    .effect = Effect::error,
-    .meaning = "the label `app.kubernetes.io/version` is not in `tempo.versions` of the policy",
-    .why = R"(
-`tempo.versions` lists what runs here. The file is judged for the nearest listed version, or the
-newer of two that are equally near. Write the version of the Tempo that reads this ConfigMap.)",
-    .bad = {{}, R"(
-# the policy
-tempo: {versions: ["3.0"]}
----
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels:
-    app.kubernetes.io/version: "2.10.5"
-data:
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-# the policy
-tempo: {versions: ["3.0"]}
----
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels:
-    app.kubernetes.io/version: "3.0.3"
-data:
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo version_lowered{
-    .code = "tempo/version-lowered",
-    .effect = Effect::warning,
-    .meaning =
-        "an update changes the file and lowers or removes the label `app.kubernetes.io/version`",
-    .why = R"(
-Without `tempo.versions`, the label decides which Tempo the file is judged for, so an update that
-changes both could pick the version that accepts it. Change them one after the other, or list the
-versions that run in `tempo.versions`.)",
-    .bad = {{}, R"(
-# the object before
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: "3.0.3"}
-data:
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 20000000, burst_size_bytes: 30000000}
----
-# the object
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: "2.10.1"}
-data:
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-# the object before
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: "3.0.3"}
-data:
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 20000000, burst_size_bytes: 30000000}
----
-# the object
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/version: "3.0.3"}
-data:
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-}  // namespace code
-
 namespace {
 
 constexpr std::string_view version_label = "app.kubernetes.io/version";
 constexpr std::size_t max_label = 63;
 
 Diagnostic doubt_of(const FindingInfo& info, std::string message) {
-  return {.code = std::string(info.code),
-          .severity = Severity::warning,
-          .message = std::move(message),
-          .path = {},
-          .position = {},
-          .hint = "set tempoVersion in the rule, or --tempo-version, to the version that runs"};
+  return diagnostic(info, {}, std::move(message),
+                    "set tempoVersion in the rule, or --tempo-version, to the version that runs");
 }
 
 std::string label_text(std::string_view value) {
@@ -255,19 +30,16 @@ Diagnostic not_allowed(const TempoSettings& settings, std::string_view value,
                        const ChosenVersion& chosen) {
   std::string list;
   for (const auto& release : settings.releases) list += (list.empty() ? "" : ", ") + release;
-  return {.code = std::string(code::version_not_allowed.code),
-          .severity = Severity::error,
-          .message =
-              label_text(value) + ", which does not run here (" + list + "): " + judged_as(chosen),
-          .path = {},
-          .position = {},
-          .hint = "write the version of the Tempo that reads this ConfigMap"};
+  return diagnostic(
+      code::tempo_version_not_allowed, {},
+      label_text(value) + ", which does not run here (" + list + "): " + judged_as(chosen),
+      "write the version of the Tempo that reads this ConfigMap");
 }
 
 std::optional<Diagnostic> doubt_about(const tempo::ParsedVersion& parsed, std::string_view value) {
   if (parsed.fit == tempo::ParsedVersion::Fit::known) return std::nullopt;
   const bool is_older = parsed.fit == tempo::ParsedVersion::Fit::older;
-  return doubt_of(is_older ? code::version_older : code::version_newer,
+  return doubt_of(is_older ? code::tempo_version_older : code::tempo_version_newer,
                   label_text(value) + (is_older ? ", older" : ", newer") +
                       " than any known version: judged as Tempo " +
                       std::string(tempo::to_string(parsed.version)));
@@ -322,7 +94,7 @@ ChosenVersion by_label(const TempoSettings& settings, std::string_view label) {
     if (chosen.from == "unknown" && settings.versions.empty()) chosen.is_foreign = true;
     chosen.doubt =
         settings.versions.empty()
-            ? doubt_of(code::version_unreadable,
+            ? doubt_of(code::tempo_version_unreadable,
                        label_text(label) + ", which is not a version: " + judged_as(chosen))
             : not_allowed(settings, label, chosen);
     return chosen;
@@ -359,21 +131,11 @@ Diagnostics check_lowered(const TempoSettings& settings, const ChosenVersion& be
                           const ChosenVersion& after) {
   const bool is_lower = after.from != "label" || after.version < before.version;
   if (!settings.versions.empty() || before.from != "label" || !is_lower) return {};
-  return {{.code = std::string(code::version_lowered.code),
-           .severity = Severity::warning,
-           .message = "the update changes the file and lowers its label " +
-                      std::string(version_label) + " from Tempo " +
-                      std::string(tempo::to_string(before.version)) + ": " + judged_as(after),
-           .path = {},
-           .position = {},
-           .hint = "list the versions that run in tempo.versions of the policy"}};
-}
-
-FindingList tempo_version_findings() {
-  static constexpr std::array list = {&code::version_older, &code::version_newer,
-                                      &code::version_unreadable, &code::version_not_allowed,
-                                      &code::version_lowered};
-  return list;
+  return {diagnostic(code::tempo_version_lowered, {},
+                     "the update changes the file and lowers its label " +
+                         std::string(version_label) + " from Tempo " +
+                         std::string(tempo::to_string(before.version)) + ": " + judged_as(after),
+                     "list the versions that run in tempo.versions of the policy")};
 }
 
 }  // namespace tempo_admission::policy

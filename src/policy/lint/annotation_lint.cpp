@@ -1,215 +1,17 @@
 #include "policy/lint/annotation_lint.hpp"
 
-#include <array>
 #include <charconv>
 #include <cstdint>
 #include <optional>
 
-#include "policy/finding_lists.hpp"
 #include "policy/lint/known_annotations.hpp"
 #include "policy/model/value_template.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::policy {
-namespace code {
-
-constexpr FindingInfo annotation_value{
-    .code = "annotation/bad-value",
-    .effect = Effect::warning,
-    .meaning = "a value that is ignored or rejected by whatever reads the annotation",
-    .why = R"(
-Nothing reports this when the Service is written: Prometheus does not scrape a Service with
-`prometheus.io/scrape: "True"`, and ignores a port that is a name. A load balancer's controller that
-rejects a value stops updating the load balancer. The message says which of the two happens, and the
-hint has the address of the documentation.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-distributor
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: distributor}
-  annotations: {prometheus.io/scrape: "true", prometheus.io/port: http-metrics, prometheus.io/path: /metrics}
-spec:
-  ports:
-  - {name: http-metrics, port: 3200})"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-distributor
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: distributor}
-  annotations: {prometheus.io/scrape: "true", prometheus.io/port: "3200", prometheus.io/path: /metrics}
-spec:
-  ports:
-  - {name: http-metrics, port: 3200})"},
-};
-
-constexpr FindingInfo annotation_elsewhere{
-    .code = "annotation/wrong-object",
-    .effect = Effect::warning,
-    .meaning = "an annotation that is read on other objects, not on Services",
-    .why = R"(
-Many annotations belong on an Ingress or a pod. On a Service they have no effect. Annotations that
-a controller writes are reported as well: they do not belong in a manifest.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-gossip-ring
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: gossip-ring}
-  annotations: {prometheus.io/scrape: "false", alb.ingress.kubernetes.io/scheme: internal}
-spec:
-  ports:
-  - {name: gossip-ring, port: 7946})"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-gossip-ring
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: gossip-ring}
-  annotations: {prometheus.io/scrape: "false"}
-spec:
-  ports:
-  - {name: gossip-ring, port: 7946})"},
-};
-
-constexpr FindingInfo annotation_headless{
-    .code = "annotation/headless-service",
-    .effect = Effect::warning,
-    .meaning = "a load balancer or DNS annotation on a headless Service",
-    .why = R"(
-A headless Service has no address of its own, so it gets no load balancer, and external-dns creates a
-record for each of its pods. This happens when annotations of a component's Service are copied to
-its headless twin (`*-discovery`).)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-gossip-ring
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: gossip-ring}
-  annotations: {prometheus.io/scrape: "false", external-dns.kubernetes.io/hostname: tempo.example.com}
-spec:
-  clusterIP: None
-  ports:
-  - {name: gossip-ring, port: 7946})"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-gossip-ring
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: gossip-ring}
-  annotations: {prometheus.io/scrape: "false"}
-spec:
-  clusterIP: None
-  ports:
-  - {name: gossip-ring, port: 7946})"},
-};
-
-constexpr FindingInfo annotation_fixed{
-    .code = "annotation/fixed-at-creation",
-    .effect = Effect::warning,
-    .meaning = "a change of an annotation that is read only when a Service is created",
-    .why = R"(
-The AWS Load Balancer Controller warns against adding or changing `aws-load-balancer-type` on an
-existing Service: load balancers can leak, or be exposed to the internet. A new
-`aws-load-balancer-name` has no effect.)",
-    .bad = {{}, R"(
-# the object before
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-gateway
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: gateway}
-  annotations: {service.beta.kubernetes.io/aws-load-balancer-type: external}
-spec:
-  type: LoadBalancer
-  ports:
-  - {name: http, port: 80}
----
-# the object
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-gateway
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: gateway}
-  annotations: {service.beta.kubernetes.io/aws-load-balancer-type: nlb}
-spec:
-  type: LoadBalancer
-  ports:
-  - {name: http, port: 80})"},
-    .good = {{}, R"(
-# the object before
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-gateway
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: gateway}
-  annotations: {service.beta.kubernetes.io/aws-load-balancer-type: external}
-spec:
-  type: LoadBalancer
-  ports:
-  - {name: http, port: 80}
----
-# the object
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-gateway
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: gateway}
-  annotations: {service.beta.kubernetes.io/aws-load-balancer-type: external}
-spec:
-  type: LoadBalancer
-  ports:
-  - {name: http, port: 8080})"},
-};
-
-constexpr FindingInfo annotation_deprecated{
-    .code = "annotation/deprecated",
-    .effect = Effect::warning,
-    .meaning = "a deprecated or removed annotation or value",
-    .why = R"(
-A deprecated one works, but a later version of its reader may drop it. For a removed one, the message
-names the first version that ignores it. The hint names the replacement.)",
-    .bad = {{}, R"(
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-distributor
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: distributor}
-  annotations: {cloud.google.com/load-balancer-type: Internal}
-spec:
-  type: LoadBalancer
-  ports:
-  - {name: http-metrics, port: 3200})"},
-    .good = {{}, R"(
-apiVersion: v1
-kind: Service
-metadata:
-  name: tempo-distributor
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo, app.kubernetes.io/component: distributor}
-  annotations: {networking.gke.io/load-balancer-type: Internal}
-spec:
-  type: LoadBalancer
-  ports:
-  - {name: http-metrics, port: 3200})"},
-};
-
-}  // namespace code
-
 namespace {
 
 constexpr std::string_view aws_type = "service.beta.kubernetes.io/aws-load-balancer-type";
@@ -247,7 +49,7 @@ class Linter {
     if (!entry.family->new_prefix.empty()) check_prefix(entry, key);
     if (known.read_on == ReadOn::nothing) return check_written_by_controller(entry, key);
     if (known.read_on == ReadOn::ingress || known.read_on == ReadOn::pod)
-      return add(entry, code::annotation_elsewhere, key,
+      return add(entry, code::annotation_wrong_object, key,
                  std::string(key) + " has no effect on a Service: " + std::string(reader(entry)) +
                      " reads it on " + (known.read_on == ReadOn::pod ? "pods" : "an Ingress"),
                  "move it there");
@@ -290,7 +92,7 @@ class Linter {
   void check_probe_time(const AnnotationEntry& entry, std::string_view key) {
     constexpr std::int64_t limit_seconds = 120;
     if (number_in(azure_interval) * number_in(azure_probes) < limit_seconds) return;
-    add(entry, code::annotation_value, key,
+    add(entry, code::annotation_bad_value, key,
         std::string(key) + " is rejected by " + std::string(reader(entry)) +
             ": with this interval the probes take 120 seconds or more",
         "lower the number of probes or their interval");
@@ -321,7 +123,7 @@ class Linter {
   // A controller's own annotations are there after every update.
   void check_written_by_controller(const AnnotationEntry& entry, std::string_view key) {
     if (stored_.present()) return;
-    add(entry, code::annotation_elsewhere, key,
+    add(entry, code::annotation_wrong_object, key,
         std::string(key) + " is written by a controller of " + std::string(reader(entry)),
         "remove it");
   }
@@ -334,7 +136,7 @@ class Linter {
 
   void add_headless(const AnnotationEntry& entry, std::string_view key) {
     const bool is_record = entry.annotation->read_on == ReadOn::dns_record;
-    add(entry, code::annotation_headless, key,
+    add(entry, code::annotation_headless_service, key,
         std::string(key) + (is_record ? " on a headless Service: each of its pods gets a DNS record"
                                       : " has no effect on a headless Service: it never gets a "
                                         "load balancer"),
@@ -342,14 +144,14 @@ class Linter {
   }
 
   void add_fixed(const AnnotationEntry& entry, std::string_view key) {
-    add(entry, code::annotation_fixed, key,
+    add(entry, code::annotation_fixed_at_creation, key,
         std::string(key) + " must not change after the Service was created",
         "put the old value back, or create a new Service");
   }
 
   void add_bad_value(const AnnotationEntry& entry, std::string_view key, std::string_view value) {
     const auto outcome = entry.annotation->bad_value.value_or(entry.family->bad_value);
-    add(entry, code::annotation_value, key,
+    add(entry, code::annotation_bad_value, key,
         quoted_or_redacted(value) + " in " + std::string(key) +
             (outcome == BadValue::ignored ? " is ignored by " : " is rejected by ") +
             std::string(reader(entry)),
@@ -402,13 +204,6 @@ class Linter {
 std::vector<AnnotationFault> lint_annotations(const kube::Object& service,
                                               const kube::Object& stored) {
   return Linter(service, stored).lint();
-}
-
-FindingList annotation_findings() {
-  static constexpr std::array list = {&code::annotation_value, &code::annotation_elsewhere,
-                                      &code::annotation_headless, &code::annotation_fixed,
-                                      &code::annotation_deprecated};
-  return list;
 }
 
 }  // namespace tempo_admission::policy

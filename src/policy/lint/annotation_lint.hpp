@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "tempo_admission/base/finding_info.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/object.hpp"
 
 namespace tempo_admission::policy {

@@ -3,43 +3,16 @@
 #include <algorithm>
 #include <array>
 
+#include "tempo_admission/catalog/findings.hpp"
+
 namespace tempo_admission::policy {
-namespace code {
-
-constexpr FindingInfo bad_selector{
-    .code = "policy/bad-selector",
-    .effect = Effect::error,
-    .meaning = "not a valid label selector",
-    .why = R"(
-A selector follows the rules of Kubernetes label selectors: `In` and `NotIn` need values, `Exists`
-and `DoesNotExist` must not have any.)",
-    .bad = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-services:
-- name: metrics
-  selector:
-    matchExpressions: [{key: app.kubernetes.io/component, operator: In}]
-  annotations: {example.com/team: tracing})"},
-    .good = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-services:
-- name: metrics
-  selector:
-    matchExpressions: [{key: app.kubernetes.io/component, operator: In, values: [ingester]}]
-  annotations: {example.com/team: tracing})"},
-};
-
-}  // namespace code
-
 namespace {
 
 constexpr std::size_t max_glob = 256;
 constexpr std::size_t max_rule_name = 63;
 
 void note_fault(const Result<void>& checked, const Location& location, LoadReport& report) {
-  if (!checked) report.error(location, code::bad_selector, checked.error().message);
+  if (!checked) report.error(location, code::policy_bad_selector, checked.error().message);
 }
 
 void read_match_labels(const Location& location, LoadReport& report,
@@ -80,7 +53,7 @@ void read_expression(const Location& location, LoadReport& report, kube::LabelSe
   const auto parsed = kube::parse_selector_operator(*op);
   if (!parsed) {
     report.error(
-        *operator_location, code::bad_selector,
+        *operator_location, code::policy_bad_selector,
         parsed.error().message + did_you_mean(*op, {"In", "NotIn", "Exists", "DoesNotExist"}));
     return;
   }
@@ -88,7 +61,7 @@ void read_expression(const Location& location, LoadReport& report, kube::LabelSe
   const bool wants_values =
       *parsed == kube::SelectorOperator::in || *parsed == kube::SelectorOperator::not_in;
   if (wants_values != !requirement.values.empty())
-    report.error(values_location.value_or(location), code::bad_selector,
+    report.error(values_location.value_or(location), code::policy_bad_selector,
                  *op + (wants_values ? " needs at least one value" : " takes no values"));
   selector.requirements.push_back(std::move(requirement));
 }
@@ -108,7 +81,7 @@ std::optional<kube::ChartRange> read_chart(const Location& location, LoadReport&
   if (!text) return std::nullopt;
   auto range = kube::parse_chart_range(*text);
   if (range) return std::move(*range);
-  report.error(location, code::bad_value, range.error().message,
+  report.error(location, code::policy_bad_value, range.error().message,
                "for example \"tempo-distributed >=1.21.1 <4\"");
   return std::nullopt;
 }
@@ -121,7 +94,7 @@ void read_operations(const Location& location, LoadReport& report, ObjectFilter&
       filter.operations.set(static_cast<std::size_t>(operations[*word]));
   if (filter.operations.none() && location.node.kind() == yaml::NodeKind::sequence &&
       location.node.size() == 0)
-    report.error(location, code::bad_value, "must contain at least one operation");
+    report.error(location, code::policy_bad_value, "must contain at least one operation");
 }
 
 bool is_rule_name(std::string_view name) {
@@ -167,7 +140,7 @@ RuleHead read_head(const Section& rule, const InheritedMode& inherited) {
   if (const auto location = rule.require("name")) {
     head.name = read_string(*location, report).value_or("");
     if (!head.name.empty() && !is_rule_name(head.name))
-      report.error(*location, code::bad_value,
+      report.error(*location, code::policy_bad_value,
                    "must be at most 63 of a-z 0-9 - _ . with a letter or digit at both ends");
   }
   if (const auto location = rule.find("reason"))
@@ -197,11 +170,6 @@ ObjectFilter read_filter(const Section& rule,
     for (const auto operation : default_operations)
       filter.operations.set(static_cast<std::size_t>(operation));
   return filter;
-}
-
-FindingList filter_findings() {
-  static constexpr std::array list = {&code::bad_selector};
-  return list;
 }
 
 }  // namespace tempo_admission::policy

@@ -1,70 +1,13 @@
 #include "policy/load/rule_readers.hpp"
 
-#include <array>
 #include <limits>
 
 #include "policy/load/filter.hpp"
 #include "policy/model/limit_value.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/scalar.hpp"
 
 namespace tempo_admission::policy {
-namespace code {
-
-constexpr FindingInfo bad_pattern{
-    .code = "policy/bad-pattern",
-    .effect = Effect::error,
-    .meaning = "a regular expression that does not compile",
-    .why = R"(
-Patterns are RE2: no lookaround, no backreferences.)",
-    .bad = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-tenants:
-- name: overrides
-  selector: {}
-  key: overrides.yaml
-  format: overrides
-  tenantIds: {pattern: "(?!admin).*"})"},
-    .good = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-tenants:
-- name: overrides
-  selector: {}
-  key: overrides.yaml
-  format: overrides
-  tenantIds: {pattern: "team-[a-z0-9-]+"})"},
-};
-
-constexpr FindingInfo unknown_field{
-    .code = "policy/unknown-field",
-    .effect = Effect::error,
-    .meaning = "a limit for a field that no version of Tempo has",
-    .why = R"(
-A limit for a field that does not exist would never apply. `path` is the scoped path without the
-tenant.)",
-    .bad = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-tenants:
-- name: overrides
-  selector: {}
-  key: overrides.yaml
-  format: overrides
-  limits: [{path: ingestion.rate_limit_byte, max: 50000000}])"},
-    .good = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-tenants:
-- name: overrides
-  selector: {}
-  key: overrides.yaml
-  format: overrides
-  limits: [{path: ingestion.rate_limit_bytes, max: 50000000}])"},
-};
-
-}  // namespace code
-
 namespace {
 
 constexpr std::size_t max_pattern = 1024;
@@ -91,12 +34,12 @@ std::string nearest_path(std::string_view path) {
 std::optional<tempo::FieldValue> read_bound(const Location& location, const std::string& path,
                                             const LimitedFields& fields, LoadReport& report) {
   if (location.node.kind() != yaml::NodeKind::scalar) {
-    report.error(location, code::wrong_type, "must be a single value");
+    report.error(location, code::policy_wrong_type, "must be a single value");
     return std::nullopt;
   }
   auto value = read_limit_value(path, as_yaml(location.node), fields.read);
   if (value) return std::move(*value);
-  report.error(location, code::bad_value, value.error().message);
+  report.error(location, code::policy_bad_value, value.error().message);
   return std::nullopt;
 }
 
@@ -108,7 +51,7 @@ Pattern read_pattern(const Location& location, LoadReport& report) {
   options.set_max_mem(pattern_memory_bytes);
   auto pattern = std::make_shared<const re2::RE2>(*text, options);
   if (text->size() <= max_pattern && pattern->ok()) return pattern;
-  report.error(location, code::bad_pattern,
+  report.error(location, code::policy_bad_pattern,
                text->size() > max_pattern
                    ? "a pattern must be at most 1024 bytes long"
                    : "not a valid regular expression (RE2): " + pattern->error());
@@ -118,12 +61,12 @@ Pattern read_pattern(const Location& location, LoadReport& report) {
 void check_bounds(const Limit& limit, const Section& section) {
   const auto max_location = section.find("max");
   if (limit.min && limit.max && max_location && compare(*limit.min, *limit.max) > 0)
-    section.report().error(*max_location, code::bad_value, "max must not be below min");
+    section.report().error(*max_location, code::policy_bad_value, "max must not be below min");
   if (limit.is_section && limit.pattern)
-    section.report().error(*section.find("pattern"), code::bad_value,
+    section.report().error(*section.find("pattern"), code::policy_bad_value,
                            "a section has no value: only required and forbidden apply to it");
   if (limit.required && limit.forbidden)
-    section.report().error(*section.find("forbidden"), code::bad_value,
+    section.report().error(*section.find("forbidden"), code::policy_bad_value,
                            "a field cannot be both required and forbidden");
 }
 
@@ -155,7 +98,7 @@ std::optional<std::string> read_path(const Location& location, const LimitedFiel
   if (!path || fields.is_field(*path)) return path;
   if (what == PathOf::field_or_section && fields.is_section(*path)) return path;
   report.error(
-      location, code::unknown_field, "unknown field '" + *path + "'" + fields.nearest(*path),
+      location, code::policy_unknown_field, "unknown field '" + *path + "'" + fields.nearest(*path),
       "write a " + std::string(fields.of_tenants ? "scoped path without the tenant" : "path") +
           ", for example " + std::string(fields.example));
   return std::nullopt;
@@ -165,7 +108,7 @@ void check_tenants(const Section& section, const LimitedFields& fields) {
   if (fields.of_tenants) return;
   for (const auto* key : {"tenants", "except"})
     if (const auto location = section.find(key))
-      section.report().error(*location, code::bad_value,
+      section.report().error(*location, code::policy_bad_value,
                              std::string(key) + " is only valid in rules for tenants");
 }
 
@@ -191,7 +134,7 @@ Limit read_limit(const Location& location, const LimitedFields& fields, LoadRepo
     limit.placeholders_allowed = read_choice(*p, {"refused", "allowed"}, report) == std::size_t{1};
   if (const auto p = section.find("reason")) limit.reason = read_string(*p, report).value_or("");
   if (!asks_something(section) && location.node.kind() == yaml::NodeKind::mapping)
-    report.error(location, code::missing_key,
+    report.error(location, code::policy_missing_key,
                  "a limit must have one of min, max, allowed, required, forbidden, pattern");
   check_bounds(limit, section);
   return limit;
@@ -209,7 +152,7 @@ void read_spelling(const Section& section, TenantNameRules& names) {
     if (const auto length = read_integer(*p, 1, max_tenant_name, report))
       names.max_length = static_cast<std::size_t>(*length);
   if (names.max_length && *names.max_length < names.min_length)
-    report.error(*section.find("maxLength"), code::bad_value,
+    report.error(*section.find("maxLength"), code::policy_bad_value,
                  "maxLength must not be below minLength");
   if (const auto p = section.find("pattern")) names.pattern = read_pattern(*p, report);
 }
@@ -257,11 +200,6 @@ TenantNameRules read_tenant_id_rules(const Location& location, LoadReport& repor
   read_spelling(section, names);
   read_name_lists(section, names);
   return names;
-}
-
-FindingList limit_rule_findings() {
-  static constexpr std::array list = {&code::bad_pattern, &code::unknown_field};
-  return list;
 }
 
 }  // namespace tempo_admission::policy

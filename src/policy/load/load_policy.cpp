@@ -1,47 +1,15 @@
 #include "tempo_admission/policy/load_policy.hpp"
 
 #include <algorithm>
-#include <array>
 #include <set>
 
 #include "policy/load/filter.hpp"
 #include "policy/load/policy_reader.hpp"
 #include "policy/load/rule_readers.hpp"
 #include "policy/model/model.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::policy {
-namespace code {
-
-constexpr FindingInfo duplicate_rule{
-    .code = "policy/duplicate-rule",
-    .effect = Effect::error,
-    .meaning = "two rules with the same name",
-    .why = R"(
-Logs, metrics and audit annotations identify a rule by its name.)",
-    .bad = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-services:
-- name: metrics
-  selector: {matchLabels: {app.kubernetes.io/name: tempo}}
-  annotations: {example.com/team: tracing}
-- name: metrics
-  selector: {matchLabels: {app.kubernetes.io/name: tempo}}
-  annotations: {example.com/tier: backend})"},
-    .good = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-services:
-- name: metrics
-  selector: {matchLabels: {app.kubernetes.io/name: tempo}}
-  annotations: {example.com/team: tracing}
-- name: tiers
-  selector: {matchLabels: {app.kubernetes.io/name: tempo}}
-  annotations: {example.com/tier: backend})"},
-};
-
-}  // namespace code
-
 namespace {
 
 constexpr std::string_view api_version = "tempo-admission.io/v1alpha1";
@@ -55,7 +23,7 @@ void expect(const Section& file, std::string_view key, std::string_view wanted) 
   if (!location) return;
   const auto value = read_string(*location, file.report());
   if (value && *value != wanted)
-    file.report().error(*location, code::bad_value,
+    file.report().error(*location, code::policy_bad_value,
                         "must be '" + std::string(wanted) + "', not '" + *value + "'");
 }
 
@@ -70,7 +38,7 @@ void read_versions(const Location& location, TempoSettings& tempo, LoadReport& r
   tempo.versions.erase(std::unique(tempo.versions.begin(), tempo.versions.end()),
                        tempo.versions.end());
   if (location.node.kind() == yaml::NodeKind::sequence && location.node.size() == 0)
-    report.error(location, code::bad_value, "must name at least one version");
+    report.error(location, code::policy_bad_value, "must name at least one version");
 }
 
 // nullopt for `auto`.
@@ -138,7 +106,7 @@ void warn_of_exempt_garbage_collector(const Section& file, const Model& model, L
   const bool is_at_risk = std::any_of(model.texts.begin(), model.texts.end(), judges_deletion) &&
                           matches_any(model.exempt.users, collector);
   if (const auto location = file.find("exempt"); location && is_at_risk)
-    report.warning(*location, code::bad_value,
+    report.warning(*location, code::policy_bad_value,
                    "the garbage collector is exempt: an ownerReference gets around "
                    "deleteProtection and allowedChangers");
 }
@@ -191,7 +159,7 @@ class Loader {
     if (!location) return {};
     auto locations = read_list(*location, report_);
     if (locations.size() <= max_rules) return locations;
-    report_.error(*location, code::bad_value,
+    report_.error(*location, code::policy_bad_value,
                   "must have at most " + std::to_string(max_rules) + " rules");
     return {};
   }
@@ -203,7 +171,7 @@ class Loader {
       model_->services.push_back(read_service_rule(location, inherited_, options_, report_));
       const bool is_readable = report_.error_count() == errors_before;
       if (is_readable && !has_key(location, "annotations") && model_->common_annotations.empty())
-        report_.error(location, code::missing_key,
+        report_.error(location, code::policy_missing_key,
                       "the rule must have annotations, or the policy commonAnnotations",
                       "write annotations: {} for a rule that adds none and only checks them");
     }
@@ -230,7 +198,8 @@ class Loader {
     std::set<std::string_view> seen;
     const auto add = [&](const auto& rule, const Location& location, std::string_view section) {
       if (!rule.name.empty() && !seen.insert(rule.name).second)
-        report_.error(location, code::duplicate_rule, "duplicate rule name '" + rule.name + "'");
+        report_.error(location, code::policy_duplicate_rule,
+                      "duplicate rule name '" + rule.name + "'");
       model_->rule_names.push_back({rule.name, rule.mode, section});
     };
     for (std::size_t i = 0; i < model_->services.size(); ++i)
@@ -259,23 +228,13 @@ Result<LoadedPolicy, Diagnostics> load_policy(std::string_view text, const LoadO
   if (!document) return tl::unexpected(Diagnostics{document.error()});
   if (!document->root())
     return tl::unexpected(
-        Diagnostics{{.code = std::string(code::missing_key.code),
-                     .message = "the file is empty",
-                     .path = {},
-                     .position = {1, 1},
-                     .hint = "write one; 'tempo-admission policy default' prints an example"}});
+        Diagnostics{diagnostic(code::policy_missing_key, {1, 1}, "the file is empty",
+                               "write one; 'tempo-admission policy default' prints an example")});
   if (document->more_documents())
-    return tl::unexpected(Diagnostics{{.code = std::string(code::bad_value.code),
-                                       .message = "a policy file must contain one YAML document",
-                                       .path = {},
-                                       .position = document->root().position(),
-                                       .hint = {}}});
+    return tl::unexpected(
+        Diagnostics{diagnostic(code::policy_bad_value, document->root().position(),
+                               "a policy file must contain one YAML document")});
   return Loader(document->root(), options).load();
-}
-
-FindingList policy_file_findings() {
-  static constexpr std::array list = {&code::duplicate_rule};
-  return list;
 }
 
 }  // namespace tempo_admission::policy

@@ -1,146 +1,15 @@
 #include "policy/load/policy_reader.hpp"
 
 #include <algorithm>
-#include <array>
 #include <set>
 
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/scalar.hpp"
 
 namespace tempo_admission::policy {
-namespace code {
-
-constexpr FindingInfo unknown_key{
-    .code = "policy/unknown-key",
-    .effect = Effect::error,
-    .meaning = "an unknown key",
-    .why = R"(
-A policy with a key that nothing reads would not do what its author meant, so it is not loaded.)",
-    .bad = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-services:
-- name: metrics
-  selector: {matchLabels: {app.kubernetes.io/name: tempo}}
-  anotations: {example.com/team: tracing})"},
-    .good = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-services:
-- name: metrics
-  selector: {matchLabels: {app.kubernetes.io/name: tempo}}
-  annotations: {example.com/team: tracing})"},
-};
-
-constexpr FindingInfo duplicate_key{
-    .code = "policy/duplicate-key",
-    .effect = Effect::error,
-    .meaning = "a duplicate key",
-    .why = R"(
-YAML readers disagree about which of the two values counts.)",
-    .bad = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-mode: audit
-mode: enforce)"},
-    .good = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-mode: enforce)"},
-};
-
-constexpr FindingInfo missing_key{
-    .code = "policy/missing-key",
-    .effect = Effect::error,
-    .meaning = "a required key is missing",
-    .why = R"(
-A rule without this key selects nothing, or has nothing to do.)",
-    .bad = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-services:
-- name: metrics
-  annotations: {example.com/team: tracing})"},
-    .good = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-services:
-- name: metrics
-  selector: {matchLabels: {app.kubernetes.io/name: tempo}}
-  annotations: {example.com/team: tracing})"},
-};
-
-constexpr FindingInfo missing_value{
-    .code = "policy/missing-value",
-    .effect = Effect::error,
-    .meaning = "a key without a value",
-    .why = R"(
-A key with nothing after it reads as null. Remove the key to get its default.)",
-    .bad = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-mode:)"},
-    .good = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-mode: audit)"},
-};
-
-constexpr FindingInfo wrong_type{
-    .code = "policy/wrong-type",
-    .effect = Effect::error,
-    .meaning = "a value of the wrong type",
-    .why = R"(
-Annotation values are strings, and YAML reads `true` and `3200` as something else: quote them.)",
-    .bad = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-services:
-- name: metrics
-  selector: {matchLabels: {app.kubernetes.io/name: tempo}}
-  annotations: {prometheus.io/scrape: true})"},
-    .good = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-services:
-- name: metrics
-  selector: {matchLabels: {app.kubernetes.io/name: tempo}}
-  annotations: {prometheus.io/scrape: "true"})"},
-};
-
-constexpr FindingInfo bad_value{
-    .code = "policy/bad-value",
-    .effect = Effect::error,
-    .meaning = "a value that this key cannot have",
-    .otherwise = "warning if it is a `severity` that changes nothing",
-    .why = R"(
-The key exists, but the value is out of range, in conflict with another key, or names a finding
-that does not exist. A `severity` for a finding that stops Tempo is only a warning: such a finding
-is always an error.)",
-    .bad = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-severity: {overrides/no-rate-limits: error})"},
-    .good = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-severity: {overrides/no-rate-limit: error})"},
-};
-
-}  // namespace code
-
 namespace {
-
-Diagnostic fault(const Location& location, Severity severity, const FindingInfo& info,
-                 std::string message, std::string hint) {
-  return {.code = std::string(info.code),
-          .severity = severity,
-          .message = std::move(message),
-          .path = location.path,
-          .position = location.position(),
-          .hint = std::move(hint)};
-}
 
 std::string below(const std::string& path, std::string_view key) {
   return path.empty() ? std::string(key) : path + "." + std::string(key);
@@ -150,13 +19,13 @@ std::optional<yaml::Scalar> scalar_of(const Location& location, std::string_view
                                       LoadReport& report) {
   if (location.node.kind() != yaml::NodeKind::scalar) {
     const bool is_list = location.node.kind() == yaml::NodeKind::sequence;
-    report.error(location, code::wrong_type,
+    report.error(location, code::policy_wrong_type,
                  "must be " + std::string(wanted) + ", not " + (is_list ? "a list" : "a mapping"));
     return std::nullopt;
   }
   auto value = yaml::resolve(location.node);
   if (!value) {
-    report.error(location, code::wrong_type, value.error().message);
+    report.error(location, code::policy_wrong_type, value.error().message);
     return std::nullopt;
   }
   return *value;
@@ -171,7 +40,7 @@ bool is_null(const yaml::Node& node) {
 // The string of a quoted or plain key, however YAML would resolve it.
 std::optional<std::string> key_text(const Location& key, LoadReport& report) {
   if (key.node.kind() == yaml::NodeKind::scalar) return std::string(key.node.text());
-  report.error(key, code::wrong_type, "a key must be a string");
+  report.error(key, code::policy_wrong_type, "a key must be a string");
   return std::nullopt;
 }
 
@@ -179,13 +48,15 @@ std::optional<std::string> key_text(const Location& key, LoadReport& report) {
 
 void LoadReport::error(const Location& location, const FindingInfo& info, std::string message,
                        std::string hint) {
-  errors_.push_back(fault(location, Severity::error, info, std::move(message), std::move(hint)));
+  errors_.push_back(
+      diagnostic(info, location.position(), std::move(message), std::move(hint), location.path));
 }
 
 void LoadReport::warning(const Location& location, const FindingInfo& info, std::string message,
                          std::string hint) {
   warnings_.push_back(
-      fault(location, Severity::warning, info, std::move(message), std::move(hint)));
+      diagnostic(info, location.position(), std::move(message), std::move(hint), location.path));
+  warnings_.back().severity = Severity::warning;
 }
 
 Diagnostics LoadReport::take_errors() {
@@ -208,7 +79,7 @@ Section::Section(Location location, std::initializer_list<std::string_view> know
     const auto name = std::find(known.begin(), known.end(), key);
     if (name == known.end()) {
       const auto hint = did_you_mean(key, known);
-      report.error(key_location, code::unknown_key, "unknown key " + in_quotes(key) + hint,
+      report.error(key_location, code::policy_unknown_key, "unknown key " + in_quotes(key) + hint,
                    hint.empty() ? "supported keys: " + joined(known) : "");
       continue;
     }
@@ -225,7 +96,7 @@ std::optional<Location> Section::find(std::string_view key) const {
 std::optional<Location> Section::require(std::string_view key) const {
   auto location = find(key);
   if (!location && location_.node.kind() == yaml::NodeKind::mapping)
-    report_.error(location_, code::missing_key, "missing key " + in_quotes(key));
+    report_.error(location_, code::policy_missing_key, "missing key " + in_quotes(key));
   return location;
 }
 
@@ -234,7 +105,7 @@ std::optional<std::string> read_string(const Location& location, LoadReport& rep
   if (!value) return std::nullopt;
   if (const auto* text = std::get_if<std::string>(&*value)) return *text;
   report.error(
-      location, code::wrong_type,
+      location, code::policy_wrong_type,
       "must be a string, but YAML does not read " + in_quotes(location.node.text()) + " as one",
       "quote it: \"" + std::string(location.node.text()) + "\"");
   return std::nullopt;
@@ -244,7 +115,7 @@ std::optional<bool> read_bool(const Location& location, LoadReport& report, cons
   const auto value = scalar_of(location, expected, report);
   if (!value) return std::nullopt;
   if (const auto* flag = std::get_if<bool>(&*value)) return *flag;
-  report.error(location, code::wrong_type,
+  report.error(location, code::policy_wrong_type,
                "must be " + std::string(expected) + ", not " + in_quotes(location.node.text()));
   return std::nullopt;
 }
@@ -255,12 +126,12 @@ std::optional<std::int64_t> read_integer(const Location& location, std::int64_t 
   if (!value) return std::nullopt;
   const auto* number = std::get_if<std::int64_t>(&*value);
   if (!number) {
-    report.error(location, code::wrong_type,
+    report.error(location, code::policy_wrong_type,
                  "must be a whole number, not " + in_quotes(location.node.text()));
     return std::nullopt;
   }
   if (*number < least || *number > most) {
-    report.error(location, code::bad_value,
+    report.error(location, code::policy_bad_value,
                  "must be from " + std::to_string(least) + " to " + std::to_string(most));
     return std::nullopt;
   }
@@ -270,7 +141,7 @@ std::optional<std::int64_t> read_integer(const Location& location, std::int64_t 
 std::vector<Location> read_list(const Location& location, LoadReport& report) {
   std::vector<Location> items;
   if (location.node.kind() != yaml::NodeKind::sequence) {
-    report.error(location, code::wrong_type, "must be a list");
+    report.error(location, code::policy_wrong_type, "must be a list");
     return items;
   }
   items.reserve(location.node.size());
@@ -282,7 +153,7 @@ std::vector<Location> read_list(const Location& location, LoadReport& report) {
 std::vector<MapEntry> read_map(const Location& location, LoadReport& report) {
   std::vector<MapEntry> entries;
   if (location.node.kind() != yaml::NodeKind::mapping) {
-    report.error(location, code::wrong_type, "must be a mapping");
+    report.error(location, code::policy_wrong_type, "must be a mapping");
     return entries;
   }
   std::set<std::string, std::less<>> seen;
@@ -293,12 +164,12 @@ std::vector<MapEntry> read_map(const Location& location, LoadReport& report) {
     if (!key) continue;
     key_location.path = below(location.path, *key);
     if (!seen.insert(*key).second) {
-      report.error(key_location, code::duplicate_key, "duplicate key " + in_quotes(*key));
+      report.error(key_location, code::policy_duplicate_key, "duplicate key " + in_quotes(*key));
       continue;
     }
     if (is_null(value_node)) {
-      report.error(key_location, code::missing_value, "key " + in_quotes(*key) + " has no value",
-                   "add a value, or remove the key");
+      report.error(key_location, code::policy_missing_value,
+                   "key " + in_quotes(*key) + " has no value", "add a value, or remove the key");
       continue;
     }
     Location value{value_node, key_location.path};
@@ -317,7 +188,7 @@ std::vector<std::string> read_strings(const Location& location, LoadReport& repo
     if (wrong.empty())
       texts.push_back(std::move(*text));
     else
-      report.error(item, code::bad_value, wrong);
+      report.error(item, code::policy_bad_value, wrong);
   }
   return texts;
 }
@@ -327,22 +198,15 @@ std::optional<std::size_t> read_choice(const Location& location,
                                        LoadReport& report) {
   // "off" is a boolean in YAML 1.1; the author meant the word.
   if (location.node.kind() != yaml::NodeKind::scalar) {
-    report.error(location, code::wrong_type, "must be one of " + joined(words));
+    report.error(location, code::policy_wrong_type, "must be one of " + joined(words));
     return std::nullopt;
   }
   const auto text = location.node.text();
   const auto word = std::find(words.begin(), words.end(), text);
   if (word != words.end()) return static_cast<std::size_t>(word - words.begin());
-  report.error(location, code::bad_value,
+  report.error(location, code::policy_bad_value,
                in_quotes(text) + " is not one of " + joined(words) + did_you_mean(text, words));
   return std::nullopt;
-}
-
-FindingList policy_reader_findings() {
-  static constexpr std::array list = {&code::unknown_key, &code::duplicate_key,
-                                      &code::missing_key, &code::missing_value,
-                                      &code::wrong_type,  &code::bad_value};
-  return list;
 }
 
 }  // namespace tempo_admission::policy

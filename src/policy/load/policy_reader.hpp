@@ -10,8 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "policy/finding_lists.hpp"
-#include "tempo_admission/base/finding_info.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/document.hpp"
 
 namespace tempo_admission::policy {

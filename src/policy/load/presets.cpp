@@ -17,7 +17,7 @@ constexpr std::array<std::string_view, 2> built_in = {"default", "scrape-gossip-
 
 std::optional<std::string_view> preset(std::string_view name) {
   if (std::find(built_in.begin(), built_in.end(), name) == built_in.end()) return std::nullopt;
-  return embedded_text(name);
+  return embedded_text(std::string(name) + ".yaml");
 }
 
 std::vector<std::string_view> preset_names() {
@@ -25,7 +25,7 @@ std::vector<std::string_view> preset_names() {
 }
 
 std::string_view policy_schema() {
-  return embedded_text("schema");
+  return embedded_text("policy.schema.json");
 }
 
 }  // namespace tempo_admission::policy

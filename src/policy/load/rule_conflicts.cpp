@@ -1,43 +1,10 @@
 #include "policy/load/rule_readers.hpp"
 
 #include <algorithm>
-#include <array>
+
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::policy {
-namespace code {
-
-constexpr FindingInfo conflict{
-    .code = "policy/conflict",
-    .effect = Effect::warning,
-    .meaning =
-        "two rules that can both match set one annotation to different values; the first wins",
-    .why = R"(
-Both rules can select the same Service, and give one annotation different values. The first rule
-wins, so the second one has no effect there.)",
-    .bad = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-services:
-- name: metrics
-  selector: {matchLabels: {app.kubernetes.io/name: tempo}}
-  annotations: {example.com/team: tracing}
-- name: teams
-  selector: {matchLabels: {app.kubernetes.io/name: tempo}}
-  annotations: {example.com/team: platform})"},
-    .good = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-services:
-- name: metrics
-  selector: {matchLabels: {app.kubernetes.io/name: tempo}}
-  annotations: {example.com/team: tracing}
-- name: teams
-  selector: {matchLabels: {app.kubernetes.io/name: loki}}
-  annotations: {example.com/team: platform})"},
-};
-
-}  // namespace code
-
 namespace {
 
 // Returns true if `outer` excludes every port that `inner` requires.
@@ -68,7 +35,7 @@ void warn_of_pair(const ServiceRule& first, const ServiceRule& second, const Loc
     const auto value = literal_of(later);
     const auto winner = literal_of(*earlier);
     if (!value || !winner || *value == *winner) continue;
-    report.warning(location, code::conflict,
+    report.warning(location, code::policy_conflict,
                    "rules '" + first.name + "' and '" + second.name + "' can both match and set " +
                        later.key + " to \"" + std::string(*winner) + "\" and \"" +
                        std::string(*value) + "\"; the first one wins",
@@ -87,11 +54,6 @@ void warn_of_conflicts(const Model& model, const std::vector<Location>& location
       const bool both_on = first.mode != Mode::off && second.mode != Mode::off;
       if (both_on && can_meet(first, second)) warn_of_pair(first, second, locations[j], report);
     }
-}
-
-FindingList rule_conflict_findings() {
-  static constexpr std::array list = {&code::conflict};
-  return list;
 }
 
 }  // namespace tempo_admission::policy

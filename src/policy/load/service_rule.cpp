@@ -1,60 +1,9 @@
 #include "policy/load/rule_readers.hpp"
 
-#include <array>
-
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/annotations.hpp"
 
 namespace tempo_admission::policy {
-namespace code {
-
-constexpr FindingInfo bad_annotation_key{
-    .code = "policy/bad-annotation-key",
-    .effect = Effect::error,
-    .meaning = "not a valid annotation key",
-    .why = R"(
-The API server would refuse the patched Service: a key is a name of at most 63 characters, with an
-optional DNS prefix.)",
-    .bad = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-services:
-- name: metrics
-  selector: {matchLabels: {app.kubernetes.io/name: tempo}}
-  annotations: {"prometheus.io/scrape me": "true"})"},
-    .good = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-services:
-- name: metrics
-  selector: {matchLabels: {app.kubernetes.io/name: tempo}}
-  annotations: {prometheus.io/scrape: "true"})"},
-};
-
-constexpr FindingInfo bad_template{
-    .code = "policy/bad-template",
-    .effect = Effect::error,
-    .meaning = "a value template with an unknown function or broken braces",
-    .why = R"(
-A template has the functions `port`, `label`, `namespace` and `name`. Literal braces are `{{ "{{"
-}}`.)",
-    .bad = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-services:
-- name: metrics
-  selector: {matchLabels: {app.kubernetes.io/name: tempo}}
-  annotations: {prometheus.io/port: '{{ prot "http-metrics" }}'})"},
-    .good = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-services:
-- name: metrics
-  selector: {matchLabels: {app.kubernetes.io/name: tempo}}
-  annotations: {prometheus.io/port: '{{ port "http-metrics" }}'})"},
-};
-
-}  // namespace code
-
 namespace {
 
 // The API server's bound for one object; a single value near it can never be added.
@@ -67,7 +16,7 @@ std::optional<InjectedValue> read_injected(const Location& location, const LoadO
   auto file = file_location ? read_string(*file_location, report) : std::nullopt;
   if (!file) return std::nullopt;
   const auto fail = [&](const std::string& why) {
-    report.error(*file_location, code::bad_value, why);
+    report.error(*file_location, code::policy_bad_value, why);
     return std::nullopt;
   };
   if (file->empty() || file->front() == '.' || file->find('/') != file->npos)
@@ -84,12 +33,12 @@ std::optional<ValueTemplate> read_template(const Location& location, LoadReport&
   const auto text = read_string(location, report);
   if (!text) return std::nullopt;
   if (text->size() > max_value) {
-    report.error(location, code::bad_value, "must be at most 256 KiB");
+    report.error(location, code::policy_bad_value, "must be at most 256 KiB");
     return std::nullopt;
   }
   auto value = parse_template(*text);
   if (value) return std::move(*value);
-  report.error(location, code::bad_template, value.error().message);
+  report.error(location, code::policy_bad_template, value.error().message);
   return std::nullopt;
 }
 
@@ -97,7 +46,8 @@ std::optional<ValueTemplate> read_template(const Location& location, LoadReport&
 std::vector<LabelGlobs> read_skip(const Location& location, bool is_required, LoadReport& report) {
   auto skip = read_value_globs(location, kube::check_annotation_key, report);
   if (!is_required) return skip;
-  report.warning(location, code::bad_value, "skipWhenAnnotation has no effect with required: true");
+  report.warning(location, code::policy_bad_value,
+                 "skipWhenAnnotation has no effect with required: true");
   return {};
 }
 
@@ -108,7 +58,7 @@ std::vector<AnnotationRule> read_annotations(const Location& location, const Loa
   std::vector<AnnotationRule> annotations;
   for (const auto& [key, key_location, value_location] : read_map(location, report)) {
     if (const auto checked = kube::check_annotation_key(key); !checked)
-      report.error(key_location, code::bad_annotation_key, checked.error().message);
+      report.error(key_location, code::policy_bad_annotation_key, checked.error().message);
     if (value_location.node.kind() == yaml::NodeKind::mapping) {
       if (auto value = read_injected(value_location, options, report))
         annotations.push_back({key, std::move(*value)});
@@ -133,7 +83,7 @@ ServiceRule read_service_rule(const Location& location, const InheritedMode& inh
   rule.mode = head.mode;
   rule.filter = read_filter(section, {kube::Operation::create, kube::Operation::update});
   if (rule.filter.operations.test(static_cast<std::size_t>(kube::Operation::remove)))
-    report.error(*section.find("operations"), code::bad_value,
+    report.error(*section.find("operations"), code::policy_bad_value,
                  "must be CREATE or UPDATE: annotations cannot be added to a deleted Service");
   if (const auto ports = section.find("ports")) rule.ports = read_strings(*ports, report);
   if (const auto ports = section.find("withoutPorts"))
@@ -145,11 +95,6 @@ ServiceRule read_service_rule(const Location& location, const InheritedMode& inh
   if (const auto annotations = section.find("annotations"))
     rule.annotations = read_annotations(*annotations, options, report);
   return rule;
-}
-
-FindingList service_rule_findings() {
-  static constexpr std::array list = {&code::bad_annotation_key, &code::bad_template};
-  return list;
 }
 
 }  // namespace tempo_admission::policy

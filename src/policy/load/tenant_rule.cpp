@@ -1,60 +1,10 @@
 #include "policy/load/rule_readers.hpp"
 
-#include <array>
-
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/annotations.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 
 namespace tempo_admission::policy {
-namespace code {
-
-constexpr FindingInfo unknown_version{
-    .code = "policy/unknown-version",
-    .effect = Effect::warning,
-    .meaning = "an unknown version of Tempo; the nearest known one is used",
-    .why = R"(
-The policy names a version of Tempo that this release of tempo-admission does not know. Files are
-judged for the nearest known version, which may be wrong about new fields.)",
-    .bad = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-tempo: {version: "9.0"})"},
-    .good = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-tempo: {version: "3.0"})"},
-};
-
-constexpr FindingInfo changes_undone{
-    .code = "policy/deletion-not-protected",
-    .effect = Effect::warning,
-    .meaning = "`changes` without `deleteProtection`: a new ConfigMap can have any values",
-    .why = R"(
-`changes` compares tenants with those of the stored ConfigMap. Without `deleteProtection`, anyone who
-may delete the ConfigMap can create it again without some of its tenants, or with other values.)",
-    .bad = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-tenants:
-- name: overrides
-  selector: {}
-  key: overrides.yaml
-  format: overrides
-  changes: {removalAnnotation: example.com/remove-tenants})"},
-    .good = {{}, R"(
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-tenants:
-- name: overrides
-  selector: {}
-  key: overrides.yaml
-  format: overrides
-  changes: {removalAnnotation: example.com/remove-tenants}
-  deleteProtection: true)"},
-};
-
-}  // namespace code
-
 namespace {
 
 constexpr std::int64_t max_tenants_allowed = 1'000'000;
@@ -93,7 +43,7 @@ ChangeRules read_changes(const Location& location, LoadReport& report) {
   if (const auto p = section.find("removalAnnotation")) {
     changes.removal_annotation = read_string(*p, report).value_or("");
     if (const auto checked = kube::check_annotation_key(changes.removal_annotation); !checked)
-      report.error(*p, code::bad_annotation_key, checked.error().message);
+      report.error(*p, code::policy_bad_annotation_key, checked.error().message);
   }
   return changes;
 }
@@ -123,10 +73,10 @@ void check_format(const Section& section, TextFormat format) {
   const bool is_overrides = format == TextFormat::overrides;
   for (const auto* key : {"limits", "forwarders", "tempoVersion"})
     if (const auto location = section.find(key); location && !is_overrides)
-      section.report().error(*location, code::bad_value,
+      section.report().error(*location, code::policy_bad_value,
                              std::string(key) + " is only valid for the format overrides");
   if (const auto location = section.find("declared"); location && is_overrides)
-    section.report().error(*location, code::bad_value,
+    section.report().error(*location, code::policy_bad_value,
                            "declared is only valid for the format tenants");
 }
 
@@ -154,7 +104,7 @@ void read_change_control(const Section& section, TextRule& rule) {
     rule.delete_protection = read_bool(*p, report).value_or(false);
   if (const auto p = section.find("changes");
       p && !rule.delete_protection && rule.allowed_changers.empty())
-    report.warning(*p, code::changes_undone,
+    report.warning(*p, code::policy_deletion_not_protected,
                    "changes does not apply to deletions: the ConfigMap can be deleted and created "
                    "again with any values",
                    "set deleteProtection: true");
@@ -168,18 +118,19 @@ std::vector<std::string> read_keys(const Section& rule) {
   std::vector<std::string> keys;
   const auto one = rule.find("key");
   const auto many = rule.find("keys");
-  if (one && many) report.error(*many, code::bad_value, "write either key or keys, not both");
+  if (one && many)
+    report.error(*many, code::policy_bad_value, "write either key or keys, not both");
   if (!one && !many) (void)rule.require("key");
   if (one) {
     if (auto key = read_string(*one, report)) {
       if (const auto fault = data_key_fault(*key); !fault.empty())
-        report.error(*one, code::bad_value, fault);
+        report.error(*one, code::policy_bad_value, fault);
       keys.push_back(std::move(*key));
     }
   } else if (many) {
     keys = read_strings(*many, report, data_key_fault);
     if (many->node.kind() == yaml::NodeKind::sequence && many->node.size() == 0)
-      report.error(*many, code::bad_value, "must contain at least one key");
+      report.error(*many, code::policy_bad_value, "must contain at least one key");
   }
   return keys;
 }
@@ -189,11 +140,11 @@ std::optional<tempo::ParsedVersion> read_version(const Location& location, LoadR
   if (!text) return std::nullopt;
   const auto parsed = tempo::parse_version(*text);
   if (!parsed) {
-    report.error(location, code::bad_value, parsed.error().message, "for example \"3.0\"");
+    report.error(location, code::policy_bad_value, parsed.error().message, "for example \"3.0\"");
     return std::nullopt;
   }
   if (parsed->fit != tempo::ParsedVersion::Fit::known)
-    report.warning(location, code::unknown_version,
+    report.warning(location, code::policy_unknown_version,
                    "unknown Tempo version " + *text + "; using " +
                        std::string(tempo::to_string(parsed->version)) + " instead");
   return *parsed;
@@ -228,11 +179,6 @@ TextRule read_tenant_rule(const Location& location, const InheritedMode& inherit
   read_judging(section, rule);
   read_change_control(section, rule);
   return rule;
-}
-
-FindingList tenant_rule_findings() {
-  static constexpr std::array list = {&code::unknown_version, &code::changes_undone};
-  return list;
 }
 
 }  // namespace tempo_admission::policy

@@ -1,295 +1,17 @@
 #include "policy/tenants/change_control.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <set>
 #include <utility>
 
-#include "policy/finding_lists.hpp"
 #include "policy/model/limit_value.hpp"
 #include "policy/tenants/field_limits.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "policy/tenants/tenant_findings.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::policy {
-namespace code {
-
-constexpr FindingInfo immutable_field{
-    .code = "tenants/immutable-field",
-    .effect = Effect::error,
-    .meaning = "`changes.immutable`: a field that must not change",
-    .why = R"(
-The policy says that this field stays as it is once the tenant exists, set or unset.)",
-    .bad = {{}, R"(
-# the rule
-changes: {immutable: [compaction.block_retention]}
----
-# the file before
-overrides:
-  team-a:
-    compaction: {block_retention: 336h}
----
-# the file
-overrides:
-  team-a:
-    compaction: {block_retention: 24h})"},
-    .good = {{}, R"(
-# the rule
-changes: {immutable: [compaction.block_retention]}
----
-# the file before
-overrides:
-  team-a:
-    compaction: {block_retention: 336h}
----
-# the file
-overrides:
-  team-a:
-    compaction: {block_retention: 336h})"},
-};
-
-constexpr FindingInfo change_too_large{
-    .code = "tenants/change-too-large",
-    .effect = Effect::error,
-    .meaning = "`changes.maxChange`: a value changes by more than the policy allows at once",
-    .why = R"(
-A large change in one step is usually a typo. Change the value in several steps. NaN and a value from
-the environment exceed every percentage.)",
-    .bad = {{}, R"(
-# the rule
-changes: {maxChange: [{path: ingestion.rate_limit_bytes, percent: 50}]}
----
-# the file before
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}
----
-# the file
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 90000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-# the rule
-changes: {maxChange: [{path: ingestion.rate_limit_bytes, percent: 50}]}
----
-# the file before
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}
----
-# the file
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 45000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo removed{
-    .code = "tenants/removed",
-    .effect = Effect::error,
-    .meaning =
-        "`changes.removalAnnotation`: a tenant is removed without the annotation that announces it",
-    .why = R"(
-A tenant that is lost in a bad merge gets Tempo's defaults at the next reload. The annotation that
-the policy names must list the tenant first (separated by commas).)",
-    .bad = {{}, R"(
-# the rule
-changes: {removalAnnotation: example.com/remove-tenants}
----
-# the file before
-overrides:
-  team-a: {ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}}
-  team-b: {ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}}
----
-# the file
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-# the rule
-changes: {removalAnnotation: example.com/remove-tenants}
----
-# the file before
-overrides:
-  team-a: {ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}}
-  team-b: {ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}}
----
-# the file
-overrides:
-  team-a: {ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}}
-  team-b: {ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}})"},
-};
-
-constexpr FindingInfo changer_not_allowed{
-    .code = "tenants/changer-not-allowed",
-    .effect = Effect::error,
-    .cause = Cause::caller,
-    .meaning = "`allowedChangers`: this user may not change these tenants",
-    .why = R"(
-The policy lists who may change these tenants in `allowedChangers`; everybody else is refused with
-403. `check` does not know who will apply a manifest, so it skips this rule.)",
-    .bad = {"user=jane@example.com", R"(
-# the rule
-allowedChangers: ["system:serviceaccount:tempo:provisioner"]
----
-# the file before
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 20000000, burst_size_bytes: 30000000}
----
-# the file
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {"user=system:serviceaccount:tempo:provisioner", R"(
-# the rule
-allowedChangers: ["system:serviceaccount:tempo:provisioner"]
----
-# the file before
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 20000000, burst_size_bytes: 30000000}
----
-# the file
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo delete_protected{
-    .code = "tenants/delete-protected",
-    .effect = Effect::error,
-    .cause = Cause::caller,
-    .meaning = "`deleteProtection`: deleting a ConfigMap that contains tenants",
-    .why = R"(
-The ConfigMap contains tenants and the rule has `deleteProtection`. Deleting it, emptying it, or
-removing the label or the key that puts it under the rule, is refused with 403, unless the removal
-annotation names all of its tenants.)",
-    .bad = {"operation=DELETE", R"(
-# the rule
-deleteProtection: true
----
-# the file
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 20000000, burst_size_bytes: 30000000})"},
-    .good = {"operation=DELETE", R"(
-# the rule
-deleteProtection: true
----
-# the file
-overrides: {})"},
-};
-
-constexpr FindingInfo not_compared{
-    .code = "tenants/not-compared",
-    .effect = Effect::warning,
-    .meaning = "`changes`: the stored file could not be read, so nothing could be compared with it",
-    .otherwise = "error for anyone who is not in `allowedChangers`, where set",
-    .why = R"(
-The stored file exceeds `textLimits`, so its tenants are unknown. It can be replaced, or else nobody
-could repair it, but what `changes` protects cannot be checked this time. Compare both files
-yourself, or raise `textLimits`.)",
-    .bad = {"textLimits.nodes=12", R"(
-# the rule
-changes: {immutable: [compaction.block_retention]}
----
-# the file before
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 20000000, burst_size_bytes: 30000000}
-  team-b:
-    ingestion: {rate_limit_bytes: 20000000, burst_size_bytes: 30000000}
----
-# the file
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 20000000, burst_size_bytes: 30000000})"},
-    .good = {"textLimits.nodes=12", R"(
-# the rule
-changes: {immutable: [compaction.block_retention]}
----
-# the file before
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 20000000, burst_size_bytes: 30000000}
----
-# the file
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo leaves_rule{
-    .code = "configmap/leaves-rule",
-    .effect = Effect::error,
-    .cause = Cause::caller,
-    .meaning =
-        "an update takes a file or its tenants out of a rule and keeps them in the ConfigMap",
-    .why = R"(
-Tempo mounts a ConfigMap by name, and a pod can mount any key of it. A file that loses its labels,
-and tenants that move to another key, can still be read by Tempo, but no rule would check them any
-more. Keep the labels, and keep the tenants under the rule's key or remove them altogether. Under a
-rule that protects tenants (`allowedChangers`, `deleteProtection`, `changes`), `tempo.yaml` in the
-same ConfigMap must also keep naming their file in `overrides.per_tenant_override_config`. A file
-without tenants can always leave. `allowedChangers`, where set, may do all of this, and so may
-anybody once `removalAnnotation` on the new object names every tenant that leaves; everybody else is
-refused with 403.)",
-    .bad = {{}, R"(
-# the object before
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo}
-data:
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 20000000, burst_size_bytes: 30000000}
----
-# the object
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-data:
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 20000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-# the object before
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo}
-data:
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 20000000, burst_size_bytes: 30000000}
----
-# the object
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: tempo-runtime
-  namespace: tempo
-  labels: {app.kubernetes.io/name: tempo}
-data:
-  overrides.yaml: |
-    overrides:
-      team-a:
-        ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-}  // namespace code
-
 namespace {
 
 constexpr std::string_view namespace_controller =
@@ -407,13 +129,14 @@ class FieldChanges {
     for (const auto& path : rules_.immutable)
       if (immutable_ <= max_findings && differ(pair, path)) {
         ++immutable_;
-        faults_.push_back(change_fault(code::immutable_field, pair, path, "must not change"));
+        faults_.push_back(
+            change_fault(code::tenants_immutable_field, pair, path, "must not change"));
       }
     for (const auto& most : rules_.maximum)
       if (too_large_ <= max_findings && is_meant(most, pair) && changes_too_much(most, pair)) {
         ++too_large_;
         faults_.push_back(
-            change_fault(code::change_too_large, pair, most.path,
+            change_fault(code::tenants_change_too_large, pair, most.path,
                          "may change by at most " + std::to_string(most.percent) + " % at a time"));
       }
   }
@@ -450,12 +173,12 @@ Diagnostic hidden_fault(const FindingInfo& info, const tempo::Tenant& tenant,
 
 void check_hidden(const ChangeRules& rules, const tempo::Tenant& tenant, Diagnostics& faults) {
   if (!rules.immutable.empty())
-    faults.push_back(hidden_fault(code::immutable_field, tenant, rules.immutable.front()));
+    faults.push_back(hidden_fault(code::tenants_immutable_field, tenant, rules.immutable.front()));
   const TenantFields fields(tenant);
   for (const auto& most : rules.maximum) {
     const bool is_meant = most.tenants.empty() || matches_any(most.tenants, tenant.name);
     if (is_meant && number_of(fields.find(most.path)))
-      return faults.push_back(hidden_fault(code::change_too_large, tenant, most.path));
+      return faults.push_back(hidden_fault(code::tenants_change_too_large, tenant, most.path));
   }
 }
 
@@ -484,7 +207,7 @@ bool may_leave(const TextRule& rule, const std::optional<std::vector<std::string
 Diagnostics check_changer(const TextRule& rule, const kube::AdmissionRequest& request) {
   if (rule.allowed_changers.empty() || is_allowed_changer(rule, request)) return {};
   if (request.operation == kube::Operation::remove && is_being_taken_down(request)) return {};
-  return {caller_fault(code::changer_not_allowed,
+  return {caller_fault(code::tenants_changer_not_allowed,
                        "'" + std::string(request.username) + "' may not change these tenants",
                        rule.reason)};
 }
@@ -511,8 +234,8 @@ Diagnostics check_removals(const ChangeRules& rules, const std::vector<std::stri
   if (rules.removal_annotation.empty()) return {};
   Diagnostics faults;
   for (const auto& tenant : not_announced(rules, removed, announced))
-    faults.push_back(tenant_fault(code::removed, "tenant '" + tenant + "' would be removed", tenant,
-                                  {},
+    faults.push_back(tenant_fault(code::tenants_removed, "tenant '" + tenant + "' would be removed",
+                                  tenant, {},
                                   "to allow it, annotate the ConfigMap first with " +
                                       rules.removal_annotation + ": " + as_announced(tenant)));
   return faults;
@@ -525,7 +248,7 @@ Diagnostics check_deletion(const TextRule& rule, const std::vector<std::string>&
                             not_announced(rule.changes, tenants, announced).empty();
   if (is_announced) return {};
   return {caller_fault(
-      code::delete_protected,
+      code::tenants_delete_protected,
       "this ConfigMap is protected because it contains tenants: " + name_list(tenants),
       rule.changes.removal_annotation.empty()
           ? rule.reason
@@ -536,7 +259,7 @@ Diagnostics check_unread_change(const TextRule& rule, const kube::AdmissionReque
   const auto unchecked = protections_of(rule.changes);
   if (unchecked.empty()) return {};
   auto fault = tenant_fault(
-      code::not_compared,
+      code::tenants_not_compared,
       "the stored file could not be read within the policy's limits: " + unchecked +
           " cannot be checked for this change",
       {}, {}, "compare both files before you apply this, or raise textLimits in the policy");
@@ -556,8 +279,8 @@ Diagnostics check_unread_removal(const TextRule& rule, const kube::AdmissionRequ
       "the stored file could not be read within the policy's limits, and may hold tenants";
   const std::string hint =
       "replace it first with a file that can be read, or raise textLimits in the policy";
-  if (is_protected) return {caller_fault(code::delete_protected, what, hint)};
-  return {tenant_fault(code::removed, what, {}, {}, hint)};
+  if (is_protected) return {caller_fault(code::tenants_delete_protected, what, hint)};
+  return {tenant_fault(code::tenants_removed, what, {}, {}, hint)};
 }
 
 WayOfLeaving by_labels(const TextRule& rule) {
@@ -574,16 +297,8 @@ Diagnostics check_leaving(const TextRule& rule, const WayOfLeaving& way,
   const auto way_out = tenants && !annotation.empty()
                            ? "name every tenant that leaves in the annotation " + annotation
                            : way.allowed_by;
-  return {caller_fault(code::leaves_rule, way.message,
+  return {caller_fault(code::configmap_leaves_rule, way.message,
                        way.hint + (way_out.empty() ? "" : ", or " + way_out))};
-}
-
-FindingList change_findings() {
-  static constexpr std::array list = {&code::immutable_field,  &code::change_too_large,
-                                      &code::removed,          &code::changer_not_allowed,
-                                      &code::delete_protected, &code::not_compared,
-                                      &code::leaves_rule};
-  return list;
 }
 
 }  // namespace tempo_admission::policy

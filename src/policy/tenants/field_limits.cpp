@@ -8,225 +8,12 @@
 #include <utility>
 #include <variant>
 
-#include "policy/finding_lists.hpp"
 #include "policy/model/limit_value.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "policy/tenants/tenant_findings.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::policy {
-namespace code {
-
-constexpr FindingInfo below_minimum{
-    .code = "tenants/below-minimum",
-    .effect = Effect::error,
-    .meaning = "`limits`: a value below `min`",
-    .why = R"(
-The policy's `min` keeps a tenant usable. For rate limits, nothing counts as 0, as it does for
-Tempo.)",
-    .bad = {{}, R"(
-# the rule
-limits: [{path: ingestion.rate_limit_bytes, min: 1000000}]
----
-# the file
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 1000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-# the rule
-limits: [{path: ingestion.rate_limit_bytes, min: 1000000}]
----
-# the file
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 1000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo above_maximum{
-    .code = "tenants/above-maximum",
-    .effect = Effect::error,
-    .meaning = "`limits`: a value above `max`",
-    .why = R"(
-The policy's `max` protects what all tenants share.)",
-    .bad = {{}, R"(
-# the rule
-limits: [{path: ingestion.rate_limit_bytes, max: 50000000}]
----
-# the file
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 60000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-# the rule
-limits: [{path: ingestion.rate_limit_bytes, max: 50000000}]
----
-# the file
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 50000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo unlimited{
-    .code = "tenants/unlimited",
-    .effect = Effect::error,
-    .meaning =
-        "`limits`: 0 or nothing, which Tempo reads as unlimited, where the policy has a `max`",
-    .why = R"(
-For this field Tempo reads 0, and a missing field, as unlimited. With a `max` in the policy, that
-is too much.)",
-    .bad = {{}, R"(
-# the rule
-limits: [{path: global.max_bytes_per_trace, max: 5000000}]
----
-# the file
-overrides:
-  team-a:
-    global: {max_bytes_per_trace: 0})"},
-    .good = {{}, R"(
-# the rule
-limits: [{path: global.max_bytes_per_trace, max: 5000000}]
----
-# the file
-overrides:
-  team-a:
-    global: {max_bytes_per_trace: 5000000})"},
-};
-
-constexpr FindingInfo value_not_allowed{
-    .code = "tenants/value-not-allowed",
-    .effect = Effect::error,
-    .cause = Cause::not_allowed,
-    .meaning = "`limits`: a value that is not in `allowed`",
-    .why = R"(
-The policy lists the values that this field can have. For a list, each item counts.)",
-    .bad = {{}, R"(
-# the rule
-limits: [{path: read.unsafe_query_hints, allowed: [false]}]
----
-# the file
-overrides:
-  team-a:
-    read: {unsafe_query_hints: true})"},
-    .good = {{}, R"(
-# the rule
-limits: [{path: read.unsafe_query_hints, allowed: [false]}]
----
-# the file
-overrides:
-  team-a:
-    read: {unsafe_query_hints: false})"},
-};
-
-constexpr FindingInfo required_field{
-    .code = "tenants/required-field",
-    .effect = Effect::error,
-    .cause = Cause::missing,
-    .meaning = "`limits`: a required field is not set",
-    .why = R"(
-The policy requires the field, with any value but null.)",
-    .bad = {{}, R"(
-# the rule
-limits: [{path: compaction.block_retention, required: true}]
----
-# the file
-overrides:
-  team-a:
-    compaction: {})"},
-    .good = {{}, R"(
-# the rule
-limits: [{path: compaction.block_retention, required: true}]
----
-# the file
-overrides:
-  team-a:
-    compaction: {block_retention: 336h})"},
-};
-
-constexpr FindingInfo forbidden_field{
-    .code = "tenants/forbidden-field",
-    .effect = Effect::error,
-    .cause = Cause::forbidden,
-    .meaning = "`limits`: a field that must not be set",
-    .why = R"(
-The policy does not let a tenant set the field.)",
-    .bad = {{}, R"(
-# the rule
-limits: [{path: compaction.compaction_disabled, forbidden: true}]
----
-# the file
-overrides:
-  team-a:
-    compaction: {compaction_disabled: true})"},
-    .good = {{}, R"(
-# the rule
-limits: [{path: compaction.compaction_disabled, forbidden: true}]
----
-# the file
-overrides:
-  team-a:
-    compaction: {block_retention: 336h})"},
-};
-
-constexpr FindingInfo pattern_mismatch{
-    .code = "tenants/pattern-mismatch",
-    .effect = Effect::error,
-    .meaning = "`limits`: a value that does not match `pattern`",
-    .why = R"(
-The whole value must match the RE2 pattern. For a list, each item must.)",
-    .bad = {{}, R"(
-# the rule
-limits: [{path: metrics_generator.trace_id_label_name, pattern: '[a-z_]+'}]
----
-# the file
-overrides:
-  team-a:
-    metrics_generator: {trace_id_label_name: TraceID})"},
-    .good = {{}, R"(
-# the rule
-limits: [{path: metrics_generator.trace_id_label_name, pattern: '[a-z_]+'}]
----
-# the file
-overrides:
-  team-a:
-    metrics_generator: {trace_id_label_name: trace_id})"},
-};
-
-constexpr FindingInfo placeholder{
-    .code = "tenants/placeholder",
-    .effect = Effect::error,
-    .meaning =
-        "a limited value depends on the environment of Tempo, so the limit cannot be checked",
-    .why = R"(
-With `tempo.expandEnv`, Tempo replaces `${NAME}` before it decodes the file, and the value is unknown
-here. Write the value itself, or let such values pass with `placeholders: allowed` in the limit.
-`required` alone accepts a reference in a string. Where
-tenants themselves may come from the environment, neither their limits nor their names and number
-(`tenantIds`, `maxTenants`) can be checked.)",
-    .bad = {"expand-env", R"(
-# the rule
-limits: [{path: ingestion.max_traces_per_user, max: 5}]
----
-# the file
-overrides:
-  team-a:
-    ingestion:
-      rate_limit_bytes: 30000000
-      burst_size_bytes: 30000000
-      max_traces_per_user: ${LIMIT})"},
-    .good = {{}, R"(
-# the rule
-limits: [{path: ingestion.max_traces_per_user, max: 5}]
----
-# the file
-overrides:
-  team-a:
-    ingestion:
-      rate_limit_bytes: 30000000
-      burst_size_bytes: 30000000
-      max_traces_per_user: 5)"},
-};
-
-}  // namespace code
-
 namespace {
 
 constexpr std::string_view not_checkable =
@@ -306,7 +93,7 @@ class ValueCheck {
       : limit_(limit), tenant_(tenant), path_(path), value_(value), out_(out) {}
 
   void run() {
-    if (limit_.forbidden) return note(code::forbidden_field, "must not be set");
+    if (limit_.forbidden) return note(code::tenants_forbidden_field, "must not be set");
     if (value_.has_placeholder)
       check_placeholder();
     else
@@ -317,7 +104,8 @@ class ValueCheck {
  private:
   // The value is unknown, so no bound holds for it. A pattern is about the text as written.
   void check_placeholder() {
-    if (limit_.refuses_placeholder(value_)) note(code::placeholder, std::string(not_checkable));
+    if (limit_.refuses_placeholder(value_))
+      note(code::tenants_placeholder, std::string(not_checkable));
   }
 
   // A 0 that selects Tempo's own setting is not the tenant's choice.
@@ -334,8 +122,8 @@ class ValueCheck {
     const auto meaning = zero_means(limit_.path);
     if (meaning != ZeroMeans::unlimited && meaning != ZeroMeans::unlimited_if_written) return false;
     if (limit_.max) {
-      note(code::unlimited, "is " + value_.text + ", which means unlimited; at most " +
-                                limit_.max->text + " is allowed");
+      note(code::tenants_unlimited, "is " + value_.text + ", which means unlimited; at most " +
+                                        limit_.max->text + " is allowed");
       return true;
     }
     return sign == 0;
@@ -344,10 +132,10 @@ class ValueCheck {
   // NaN is outside every range.
   void check_range() {
     if (limit_.min && !(compare(value_, *limit_.min) >= 0))
-      note(code::below_minimum,
+      note(code::tenants_below_minimum,
            "is " + value_.text + "; at least " + limit_.min->text + " is required");
     if (limit_.max && !(compare(value_, *limit_.max) <= 0))
-      note(code::above_maximum,
+      note(code::tenants_above_maximum,
            "is " + value_.text + "; at most " + limit_.max->text + " is allowed");
   }
 
@@ -370,7 +158,8 @@ class ValueCheck {
       wrong = holds_but_for(*items, [&](const auto& item) { return is_allowed_item(item); });
     else if (!is_allowed(value_))
       wrong = "is " + value_.text;
-    if (!wrong.empty()) note(code::value_not_allowed, wrong + "; " + supported_values(limit_));
+    if (!wrong.empty())
+      note(code::tenants_value_not_allowed, wrong + "; " + supported_values(limit_));
   }
 
   [[nodiscard]] const std::vector<std::string>* list_items() const {
@@ -400,7 +189,8 @@ class ValueCheck {
     else if (!fits_pattern(text ? *text : value_.text))
       wrong = value_.has_placeholder && !value_.secret ? "has ${...}" : "is " + value_.text;
     if (!wrong.empty())
-      note(code::pattern_mismatch, wrong + ", which does not match " + limit_.pattern->pattern());
+      note(code::tenants_pattern_mismatch,
+           wrong + ", which does not match " + limit_.pattern->pattern());
   }
 
   void note(const FindingInfo& info, const std::string& what) {
@@ -462,14 +252,14 @@ class LimitCheck {
       if (is_inside && (limit_.forbidden || !limit_.is_section)) {
         check(*placeholder);
       } else if (!limit_.placeholders_allowed) {
-        note_at(placeholder->value.position, code::placeholder, std::string(not_checkable));
+        note_at(placeholder->value.position, code::tenants_placeholder, std::string(not_checkable));
       }
     }
     return !placeholders.empty();
   }
 
   void check_absent() {
-    if (limit_.required) return note_absent(code::required_field, "must be set");
+    if (limit_.required) return note_absent(code::tenants_required_field, "must be set");
     if (limit_.forbidden) return;
     const auto null = limit_.zero ? fields_.null_at(limit_.path) : std::nullopt;
     if (!null) return check_unwritten();
@@ -482,13 +272,13 @@ class LimitCheck {
     const auto meaning = zero_means(limit_.path);
     if (meaning != ZeroMeans::unlimited && meaning != ZeroMeans::nothing) return;
     if (!allows_zero(limit_))
-      return note_absent(code::value_not_allowed,
+      return note_absent(code::tenants_value_not_allowed,
                          "is not set, which means 0; " + supported_values(limit_));
     if (meaning == ZeroMeans::unlimited && limit_.max)
-      return note_absent(code::unlimited, "is not set, which means unlimited; at most " +
-                                              limit_.max->text + " is allowed");
+      return note_absent(code::tenants_unlimited, "is not set, which means unlimited; at most " +
+                                                      limit_.max->text + " is allowed");
     if (meaning == ZeroMeans::nothing && limit_.min && sign_of(*limit_.min) > 0)
-      note_absent(code::below_minimum,
+      note_absent(code::tenants_below_minimum,
                   "is not set, which means 0; at least " + limit_.min->text + " is required");
   }
 
@@ -544,7 +334,7 @@ Diagnostics check_hidden_tenants(const TextRule& rule) {
   if (limits_names(rule)) unknown += unknown.empty() ? "names" : " and names";
   if (unknown.empty()) return {};
   return {tenant_fault(
-      code::placeholder,
+      code::tenants_placeholder,
       "the tenants depend on the environment (${...}), so " + unknown + " cannot be checked",
       "overrides", {})};
 }
@@ -559,13 +349,6 @@ bool check_limits(const std::vector<Limit>& limits, const tempo::Tenant& tenant,
     if (faults.is_done()) return false;
   }
   return true;
-}
-
-FindingList field_limit_findings() {
-  static constexpr std::array list = {
-      &code::below_minimum, &code::above_maximum,  &code::unlimited,       &code::value_not_allowed,
-      &code::placeholder,   &code::required_field, &code::forbidden_field, &code::pattern_mismatch};
-  return list;
 }
 
 }  // namespace tempo_admission::policy

@@ -1,6 +1,7 @@
 #include "policy/tenants/ratchet.hpp"
 
 #include "policy/tenants/tenant_names.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::policy {
 
@@ -19,7 +20,7 @@ bool Ratchet::is_old(const Diagnostic& fault, const tempo::Tenant* tenant) const
       !old_faults_.contains({fault.code, fault.path}))
     return false;
   if (view_.is_same_text) return true;
-  if (fault.code == code::too_many.code)
+  if (fault.code == code::tenants_too_many.code)
     return view_.after.tenants.size() <= view_.before.tenants.size();
   return !fault.stops_tempo() &&
          sameness_of(tenant) >= (fault.from_policy ? same_fields : same_text);

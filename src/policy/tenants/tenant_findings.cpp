@@ -1,44 +1,13 @@
 #include "policy/tenants/tenant_findings.hpp"
 
 #include <algorithm>
-#include <array>
 #include <iterator>
 
-#include "policy/finding_lists.hpp"
 #include "policy/model/model.hpp"
-#include "tempo_admission/policy/findings.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/fixing.hpp"
-#include "tempo_admission/yaml/findings.hpp"
 
 namespace tempo_admission::policy {
-namespace code {
-
-constexpr FindingInfo more_findings{
-    .code = "tenants/more-findings",
-    .effect = Effect::warning,
-    .meaning = "more findings than are reported",
-    .why = R"(
-At most 100 findings of one rule are reported; the rest are counted. What stops Tempo is always
-reported. Fix the reported ones and check again. In the example the last line stands for as many
-tenants as the option says.)",
-    .bad = {"tenants=101", R"(
-# the rule
-limits: [{path: ingestion.rate_limit_bytes, max: 20000000}]
----
-# the file
-overrides:
-  team-N: {ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}})"},
-    .good = {"tenants=101", R"(
-# the rule
-limits: [{path: ingestion.rate_limit_bytes, max: 20000000}]
----
-# the file
-overrides:
-  team-N: {ingestion: {rate_limit_bytes: 20000000, burst_size_bytes: 30000000}})"},
-};
-
-}  // namespace code
-
 namespace {
 
 constexpr const char* old_fault = "already present before this change";
@@ -155,7 +124,7 @@ void TenantFindings::note_unlisted_error(const std::string& key, std::string_vie
 }
 
 void TenantFindings::keep(const std::string& key, Diagnostic&& what, std::string_view tenant) {
-  if (what.code == yaml::code::too_costly.code) covers_spent_effort_ = true;
+  if (what.code == code::yaml_too_costly.code) covers_spent_effort_ = true;
   if (withholds_edits_) tempo::withhold_edits(what);
   Finding finding{.rule = rule_.name, .mode = rule_.mode, .key = key, .what = std::move(what)};
   if (suppressor_.takes(finding, tenant)) {
@@ -190,37 +159,26 @@ void TenantFindings::end_list() {
   const std::string key = findings_.empty() ? "" : findings_.back().key;
   const auto listed = findings_.size();
   kept_ = {};  // the cap must not hide the finding about the cap
-  keep(key, {.code = std::string(code::more_findings.code),
-             .severity = Severity::warning,
-             .message = is_cut_ ? "and more findings"
-                                : "and " + std::to_string(more_) +
-                                      (more_ == 1 ? " more finding" : " more findings"),
-             .path = {},
-             .position = {},
-             .hint = "fix these first"});
+  keep(key, diagnostic(code::tenants_more_findings, {},
+                       is_cut_ ? "and more findings"
+                               : "and " + std::to_string(more_) +
+                                     (more_ == 1 ? " more finding" : " more findings"),
+                       "fix these first"));
   if (findings_.size() > listed)
     findings_.back().omitted = Omitted{more_errors_, more_ - more_errors_, is_cut_};
 }
 
 Diagnostic tenant_fault(const FindingInfo& info, std::string message, std::string path,
                         Position position, std::string hint) {
-  return {.code = std::string(info.code),
-          .severity = Severity::error,
-          .message = std::move(message),
-          .path = std::move(path),
-          .position = position,
-          .hint = std::move(hint),
-          .cause = info.cause,
-          .from_policy = true};
+  Diagnostic fault =
+      diagnostic(info, position, std::move(message), std::move(hint), std::move(path));
+  fault.severity = Severity::error;
+  fault.from_policy = true;
+  return fault;
 }
 
 Diagnostic caller_fault(const FindingInfo& info, std::string message, std::string hint) {
   return tenant_fault(info, std::move(message), {}, {}, std::move(hint));
-}
-
-FindingList capped_findings() {
-  static constexpr std::array list = {&code::more_findings};
-  return list;
 }
 
 }  // namespace tempo_admission::policy

@@ -17,7 +17,7 @@
 #include "policy/model/model.hpp"
 #include "policy/tenants/suppressor.hpp"
 #include "tempo_admission/base/effort.hpp"
-#include "tempo_admission/base/finding_info.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 

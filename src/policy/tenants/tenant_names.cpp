@@ -1,236 +1,13 @@
 #include "policy/tenants/tenant_names.hpp"
 
 #include <algorithm>
-#include <array>
 
-#include "policy/finding_lists.hpp"
 #include "policy/tenants/tenant_findings.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::policy {
-namespace code {
-
-constexpr FindingInfo name_charset{
-    .code = "tenants/name-charset",
-    .effect = Effect::error,
-    .meaning = "`tenantIds.charset`: a character that the policy does not allow",
-    .why = R"(
-The character set `dns-label` lets a tenant's name be used in names of Kubernetes objects.)",
-    .bad = {{}, R"(
-# the rule
-tenantIds: {charset: dns-label}
----
-# the file
-overrides:
-  Team_A:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-# the rule
-tenantIds: {charset: dns-label}
----
-# the file
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo name_length{
-    .code = "tenants/name-length",
-    .effect = Effect::error,
-    .meaning = "`tenantIds`: a name that is too short or too long",
-    .why = R"(
-The policy sets `minLength` and `maxLength`.)",
-    .bad = {{}, R"(
-# the rule
-tenantIds: {minLength: 3}
----
-# the file
-overrides:
-  ab:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-# the rule
-tenantIds: {minLength: 3}
----
-# the file
-overrides:
-  abc:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo name_pattern{
-    .code = "tenants/name-pattern",
-    .effect = Effect::error,
-    .meaning = "`tenantIds.pattern`: a name that does not match the pattern",
-    .why = R"(
-The whole name must match the RE2 pattern.)",
-    .bad = {{}, R"(
-# the rule
-tenantIds: {pattern: "team-[a-z0-9-]+"}
----
-# the file
-overrides:
-  payments:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-# the rule
-tenantIds: {pattern: "team-[a-z0-9-]+"}
----
-# the file
-overrides:
-  team-payments:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo name_reserved{
-    .code = "tenants/name-reserved",
-    .effect = Effect::error,
-    .meaning = "`tenantIds.reserved`: a reserved name",
-    .why = R"(
-The policy reserves the name for something else.)",
-    .bad = {{}, R"(
-# the rule
-tenantIds: {reserved: [admin]}
----
-# the file
-overrides:
-  admin:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-# the rule
-tenantIds: {reserved: [admin]}
----
-# the file
-overrides:
-  team-admin:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo name_not_allowed{
-    .code = "tenants/name-not-allowed",
-    .effect = Effect::error,
-    .meaning = "`tenantIds.allow`: a tenant that matches no allowed tenant",
-    .why = R"(
-With `allow` in the policy, a tenant must match one of its globs.)",
-    .bad = {{}, R"(
-# the rule
-tenantIds: {allow: ["team-*"]}
----
-# the file
-overrides:
-  payments:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-# the rule
-tenantIds: {allow: ["team-*"]}
----
-# the file
-overrides:
-  team-payments:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo name_denied{
-    .code = "tenants/name-denied",
-    .effect = Effect::error,
-    .meaning = "`tenantIds.deny`: a tenant that matches the list of denied tenants",
-    .why = R"(
-A tenant must not match any glob of `deny`.)",
-    .bad = {{}, R"(
-# the rule
-tenantIds: {deny: ["*-test"]}
----
-# the file
-overrides:
-  team-test:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-# the rule
-tenantIds: {deny: ["*-test"]}
----
-# the file
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo wildcard_forbidden{
-    .code = "tenants/wildcard-forbidden",
-    .effect = Effect::error,
-    .meaning = "`tenantIds.wildcard`: the tenant `*` is forbidden",
-    .why = R"(
-The tenant `"*"` applies to every tenant that is not in the file, including those that nobody
-planned for.)",
-    .bad = {{}, R"(
-# the rule
-tenantIds: {wildcard: forbidden}
----
-# the file
-overrides:
-  "*":
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-# the rule
-tenantIds: {wildcard: forbidden}
----
-# the file
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo wildcard_required{
-    .code = "tenants/wildcard-required",
-    .effect = Effect::error,
-    .meaning = "`tenantIds.wildcard`: the tenant `*` is missing",
-    .why = R"(
-Without the tenant `"*"`, a tenant that is not in the file gets Tempo's defaults, which may be far
-too high.)",
-    .bad = {{}, R"(
-# the rule
-tenantIds: {wildcard: required}
----
-# the file
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-    .good = {{}, R"(
-# the rule
-tenantIds: {wildcard: required}
----
-# the file
-overrides:
-  "*":
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo too_many{
-    .code = "tenants/too-many",
-    .effect = Effect::error,
-    .meaning = "`maxTenants`: more tenants than the policy allows",
-    .why = R"(
-Each tenant costs Tempo memory and blocks, even if it is idle.)",
-    .bad = {{}, R"(
-# the rule
-maxTenants: 1
----
-# the file
-overrides:
-  team-a: {ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}}
-  team-b: {ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}})"},
-    .good = {{}, R"(
-# the rule
-maxTenants: 1
----
-# the file
-overrides:
-  team-a:
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-}  // namespace code
-
 namespace {
 
 constexpr std::string_view wildcard = "*";
@@ -269,21 +46,23 @@ class NameCheck {
   void run() {
     const auto name = tenant_.name;
     if (!fits_charset(rules_.charset, name))
-      note(code::name_charset, "may only contain " + std::string(charset_of(rules_.charset).words));
+      note(code::tenants_name_charset,
+           "may only contain " + std::string(charset_of(rules_.charset).words));
     if (name.size() < rules_.min_length)
-      note(code::name_length,
+      note(code::tenants_name_length,
            "is shorter than " + std::to_string(rules_.min_length) + " characters");
     if (rules_.max_length && name.size() > *rules_.max_length)
-      note(code::name_length,
+      note(code::tenants_name_length,
            "is longer than " + std::to_string(*rules_.max_length) + " characters");
     if (rules_.pattern &&
         !re2::RE2::FullMatch(re2::StringPiece(name.data(), name.size()), *rules_.pattern))
-      note(code::name_pattern, "does not match " + rules_.pattern->pattern());
+      note(code::tenants_name_pattern, "does not match " + rules_.pattern->pattern());
     if (std::find(rules_.reserved.begin(), rules_.reserved.end(), name) != rules_.reserved.end())
-      note(code::name_reserved, "is reserved");
+      note(code::tenants_name_reserved, "is reserved");
     if (!rules_.allow.empty() && !matches_any(rules_.allow, name))
-      note(code::name_not_allowed, "is not on the list of allowed tenants");
-    if (matches_any(rules_.deny, name)) note(code::name_denied, "is on the list of denied tenants");
+      note(code::tenants_name_not_allowed, "is not on the list of allowed tenants");
+    if (matches_any(rules_.deny, name))
+      note(code::tenants_name_denied, "is on the list of denied tenants");
   }
 
  private:
@@ -303,10 +82,11 @@ void check_wildcard(const TextRule& rule, const std::vector<TenantName>& tenants
                                   [](const TenantName& tenant) { return tenant.name == wildcard; });
   const bool is_there = found != tenants.end();
   if (is_there && rule.names.wildcard == WildcardTenant::forbidden)
-    out.push_back(tenant_fault(code::wildcard_forbidden, "the wildcard tenant \"*\" is not allowed",
-                               std::string(wildcard), found->position));
+    out.push_back(tenant_fault(code::tenants_wildcard_forbidden,
+                               "the wildcard tenant \"*\" is not allowed", std::string(wildcard),
+                               found->position));
   if (!is_there && rule.names.wildcard == WildcardTenant::required)
-    out.push_back(tenant_fault(code::wildcard_required,
+    out.push_back(tenant_fault(code::tenants_wildcard_required,
                                "the wildcard tenant \"*\" is required, for tenants that are "
                                "not listed",
                                {}, {}));
@@ -333,7 +113,7 @@ void check_names(const TextRule& rule, const std::vector<TenantName>& tenants,
   }
   if (rule.max_tenants && tenants.size() > *rule.max_tenants) {
     const auto& first_over = tenants[*rule.max_tenants];
-    found.push_back(tenant_fault(code::too_many,
+    found.push_back(tenant_fault(code::tenants_too_many,
                                  std::to_string(tenants.size()) + " tenants; at most " +
                                      std::to_string(*rule.max_tenants) + " are allowed",
                                  {}, first_over.position));
@@ -357,14 +137,6 @@ std::uint64_t steps_for_names(const TextRule& rule, const std::vector<TenantName
   const bool reads_bytes = names.pattern || names.charset != NameCharset::any;
   return steps_of(tenants.size() * for_one +
                   bytes * ((reads_bytes ? for_byte : 0) + allow.for_byte + deny.for_byte));
-}
-
-FindingList tenant_name_findings() {
-  static constexpr std::array list = {
-      &code::name_charset,       &code::name_length,       &code::name_pattern,
-      &code::name_reserved,      &code::name_not_allowed,  &code::name_denied,
-      &code::wildcard_forbidden, &code::wildcard_required, &code::too_many};
-  return list;
 }
 
 }  // namespace tempo_admission::policy

@@ -8,14 +8,9 @@
 
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
-#include "tempo_admission/base/finding_info.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 
 namespace tempo_admission::policy {
-
-namespace code {
-extern const FindingInfo too_many;  // which the ratchet compares in its own way
-}  // namespace code
 
 struct TenantName {
   std::string_view name;

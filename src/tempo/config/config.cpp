@@ -17,62 +17,11 @@
 #include "tempo/findings/report.hpp"
 #include "tempo/findings/scoped_edit.hpp"
 #include "tempo/schema/field_value.hpp"
-#include "tempo_admission/yaml/findings.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 #include "tempo_admission/yaml/nested_entries.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo config_dies_on_null{
-    .code = "config/dies-on-null",
-    .effect = Effect::fatal_load,
-    .meaning = "a null that crashes Tempo while it loads tempo.yaml",
-    .why = R"(
-A null empties the block, defaults included, and Tempo crashes at once: `panic: invalid memory
-address or nil pointer dereference`. It happens where a key is left without a value because
-everything below it is a comment. The block of a storage backend (`s3:`) is needed if `backend`
-is `s3`, or if traces and user-configurable overrides both name that backend.)",
-    .bad = {{}, R"(
-storage:
-  trace:)"},
-    .good = {{}, R"(
-storage:
-  trace: {})"},
-};
-
-constexpr FindingInfo config_not_open_source{
-    .code = "config/not-open-source",
-    .effect = Effect::warning,
-    .meaning = "the configuration of a commercial build of Tempo",
-    .why = R"(
-Fields such as `license` and `admin_api` belong to Grafana Enterprise Traces. Its other fields are
-not known here, so the file is not judged.)",
-    .bad = {{}, R"(
-license:
-  path: /license/license.jwt)"},
-    .good = {{}, R"(
-target: all)"},
-};
-
-constexpr FindingInfo config_open_structure{
-    .code = "config/open-structure",
-    .effect = Effect::warning,
-    .meaning = "a variable in place of a whole block: the file is not judged",
-    .why = R"(
-With `-config.expand-env` a reference may be a value, and what the variable holds is not known here.
-One in place of a block, a list or a key can expand to anything, and so can one with a default such as
-`${LEVEL:-info, port: 1}` between braces. Whether Tempo loads the file then depends on the environment,
-and `limits` of a policy refuse it where they cannot be checked.)",
-    .bad = {"expand-env", R"(
-storage: ${STORAGE})"},
-    .good = {"expand-env", R"(
-storage:
-  trace: {backend: "${BACKEND}"})"},
-};
-
-}  // namespace code
-
 namespace {
 
 using yaml::GoDocument;
@@ -187,8 +136,8 @@ std::optional<bool> verdict(const GoDocument& document, const Report& report,
   if (document.outcome() == yaml::GoOutcome::limited || settings.yaml.effort->is_spent())
     return std::nullopt;
   constexpr std::array unknown = {&code::config_newer_field, &code::config_leaving_field,
-                                  &code::config_open_structure, &code::yaml_syntax,
-                                  &yaml::code::too_deep};
+                                  &code::config_open_structure, &code::env_yaml_syntax,
+                                  &code::yaml_too_deep};
   const bool is_unknown = std::any_of(unknown.begin(), unknown.end(), [&](const FindingInfo* info) {
     return report.holds(info->code);
   });
@@ -243,7 +192,7 @@ ConfigJudgement judge_config(std::string_view text, const ConfigSettings& given)
   const bool is_parsed = root && document.outcome() == yaml::GoOutcome::accepted;
   const bool is_cut_short = (is_parsed && !read_root(root, leaving, settings, report)) ||
                             settings.yaml.effort->is_spent();
-  if (settings.yaml.effort->is_spent() && !report.holds(yaml::code::too_costly.code))
+  if (settings.yaml.effort->is_spent() && !report.holds(code::yaml_too_costly.code))
     report.add(yaml::too_costly(*settings.yaml.effort, {}));
   ConfigJudgement judgement;
   judgement.tempo_accepts = verdict(document, report, settings);
@@ -261,12 +210,6 @@ ConfigJudgement judge_config(std::string_view text, const ConfigSettings& given)
   judgement.more_diagnostics = report.more();
   judgement.unlisted = report.take_unlisted();
   return judgement;
-}
-
-FindingList config_file_findings() {
-  static constexpr std::array list = {&code::config_dies_on_null, &code::config_not_open_source,
-                                      &code::config_open_structure};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

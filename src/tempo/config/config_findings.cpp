@@ -1,7 +1,6 @@
 #include "tempo/config/config_findings.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -14,98 +13,9 @@
 #include "tempo/schema/schema.hpp"
 #include "tempo/schema/tempo_fields.hpp"
 #include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo config_unknown_field{
-    .code = "config/unknown-field",
-    .effect = Effect::refused,
-    .meaning = "an unknown field in tempo.yaml",
-    .why = R"(
-A key that this version of Tempo does not have here. Tempo decodes strictly: with one unknown key it
-does not start. A major release removes many fields: `compactor` and `ingester` do not exist in 3.0.)",
-    .bad = {{}, R"(
-server:
-  http_listen_prot: 3200)"},
-    .good = {{}, R"(
-server:
-  http_listen_port: 3200)"},
-};
-
-constexpr FindingInfo config_newer_field{
-    .code = "config/newer-field",
-    .effect = Effect::warning,
-    .meaning = "a field that no version known here has, and this Tempo is newer than those",
-    .why = R"(
-The configured version of Tempo is newer than those that this program knows. The field may be new
-in it, or misspelled.)",
-    .bad = {"version=99.0", R"(
-server:
-  http_listen_prot: 3200)"},
-    .good = {"version=99.0", R"(
-server:
-  http_listen_port: 3200)"},
-};
-
-constexpr FindingInfo config_wrong_type{
-    .code = "config/wrong-type",
-    .effect = Effect::refused,
-    .meaning = "a value of the wrong type in tempo.yaml",
-    .why = R"(
-A value that does not fit the field. Numbers have no unit and no quotes; durations need a unit, and
-most of them do not take days (`d`). Log levels, sizes, encodings, TLS versions and URLs are read by
-their own rules.)",
-    .bad = {{}, R"(
-storage:
-  trace:
-    blocklist_poll: 1d)"},
-    .good = {{}, R"(
-storage:
-  trace:
-    blocklist_poll: 24h)"},
-};
-
-constexpr FindingInfo config_duplicate_key{
-    .code = "config/duplicate-key",
-    .effect = Effect::refused,
-    .cause = Cause::duplicate,
-    .meaning = "a duplicate key in tempo.yaml",
-    .why = R"(
-The same key twice in one mapping.)",
-    .bad = {{}, R"(
-server:
-  http_listen_port: 3200
-server:
-  log_level: warn)"},
-    .good = {{}, R"(
-server:
-  http_listen_port: 3200
-  log_level: warn)"},
-};
-
-constexpr FindingInfo config_invalid_block{
-    .code = "config/invalid-block",
-    .effect = Effect::refused,
-    .meaning = "fields of tempo.yaml that conflict",
-    .why = R"(
-Some blocks are checked as a whole while the file is loaded: a remote-write endpoint needs a `url`
-and at most one way to authenticate, a client certificate needs its key.)",
-    .bad = {{}, R"(
-metrics_generator:
-  storage:
-    remote_write:
-      - name: mimir)"},
-    .good = {{}, R"(
-metrics_generator:
-  storage:
-    remote_write:
-      - name: mimir
-        url: http://mimir/api/v1/push)"},
-};
-
-}  // namespace code
-
 namespace {
 
 // The defaults of tenants may be shown as in a tenant.
@@ -182,13 +92,6 @@ void report_faults(const std::vector<ConfigFault>& faults, const ConfigSettings&
           settings.yaml.effort->spend(steps_of(for_limit_search), "describing what is wrong");
     report_fault(fault, settings, is_thorough ? Search::thorough : Search::quick, report);
   }
-}
-
-FindingList config_fault_findings() {
-  static constexpr std::array list = {&code::config_unknown_field, &code::config_newer_field,
-                                      &code::config_wrong_type, &code::config_duplicate_key,
-                                      &code::config_invalid_block};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

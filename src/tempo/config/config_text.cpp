@@ -6,6 +6,7 @@
 
 #include "tempo/env/env_findings.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
 namespace {
@@ -107,7 +108,7 @@ ConfigText::ConfigText(std::string_view original, const ConfigSettings& settings
 
 void ConfigText::refuse(const EnvFault& fault, const LineIndex& lines, Report& report) {
   const auto position = lines.position(fault.reference);
-  EnvProblem problem{.code = &code::bad_reference,
+  EnvProblem problem{.code = &code::env_bad_reference,
                      .position = position,
                      .reference = std::string(without_arguments(original_.substr(fault.reference))),
                      .is_in_comment = is_in_comment(lines, position)};
@@ -124,7 +125,7 @@ void ConfigText::report_crashes(const EnvTemplate& read, const LineIndex& lines,
   for (std::size_t i = 0; i < read.parts.size(); ++i) {
     const auto& part = read.parts[i];
     if (!part.is_reference || env_crash(read, i, original_) == EnvCrash::never) continue;
-    report_env_problem({.code = &code::negative_length,
+    report_env_problem({.code = &code::env_negative_length,
                         .position = lines.position(part.begin),
                         .reference = std::string(without_arguments(original_.substr(part.begin)))},
                        report);
@@ -147,7 +148,7 @@ void ConfigText::replace(const EnvTemplate& read, const LineIndex& lines, Report
     const auto reference = original_.substr(part.begin, part.end - part.begin);
     if (may_be_syntax(reference) || references_.size() == mark_count) {
       unknown_from_ = lines.position(part.begin);
-      report_env_problem({.code = &code::yaml_syntax, .position = *unknown_from_}, report);
+      report_env_problem({.code = &code::env_yaml_syntax, .position = *unknown_from_}, report);
       text_.emplace();
       return;
     }

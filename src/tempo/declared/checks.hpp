@@ -10,16 +10,12 @@
 #include "tempo/declared/declaration.hpp"
 #include "tempo/declared/report.hpp"
 #include "tempo/values/values.hpp"
-#include "tempo_admission/base/finding_info.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
 #include "tempo_admission/yaml/document.hpp"
 
 namespace tempo_admission::tempo {
-
-// Reads one part of the declared tenants and reports structural problems: unknown and missing
-// fields, wrong types. Knows nothing of names, references or scopes.
-[[nodiscard]] FindingList form_findings();
 
 // Appends what the part declares to `declaration`, which points into `document`.
 void read_declared(const yaml::Document& document, std::size_t part, DeclaredReport& report,
@@ -38,28 +34,15 @@ struct NameFault {
   std::string hint;
 };
 
-[[nodiscard]] FindingList name_findings();
-
 // nullopt for a valid name. Never repeats a name that looks like a credential.
 [[nodiscard]] std::optional<NameFault> check_declared_name(NamedThing thing, std::string_view name);
 
 // RFC 1123 label: a-z 0-9 -, a letter or digit at both ends, at most 63 characters.
 [[nodiscard]] bool is_dns_label(std::string_view text);
 
-// Checks declared tenants as a whole: names, references, scopes, realms, expiry.
-[[nodiscard]] FindingList rule_findings();
-
 // Reports every broken rule. References are resolved across all parts.
 void check_declared(const Declaration& declaration, const DeclaredTenantsSettings& settings,
                     DeclaredReport& report);
-
-// Finds plaintext credentials anywhere in a part: values, keys and comments. Reports
-// declared/secret-in-clear without repeating the credential.
-namespace declared {
-extern const FindingInfo secret_in_clear;
-}  // namespace declared
-
-[[nodiscard]] FindingList secret_findings();
 
 // Values and keys of a parsed part.
 void check_values_for_secrets(const yaml::Document& document, std::size_t part,
@@ -74,8 +57,5 @@ void check_lines_for_secrets(std::string_view text, std::size_t part, DeclaredRe
 // Checks the selector of a label policy, {env="dev", team=~"a|b"}: Prometheus matchers. Error: what
 // is wrong, worded to follow "the selector ...". Charges `regexes` for each regular expression.
 [[nodiscard]] Result<void> check_label_matchers(std::string_view selector, TenantRegexes& regexes);
-
-// The findings about a declaration's file as a whole.
-[[nodiscard]] FindingList document_findings();
 
 }  // namespace tempo_admission::tempo

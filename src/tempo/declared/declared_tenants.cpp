@@ -1,36 +1,13 @@
 #include "tempo_admission/tempo/declared_tenants.hpp"
 
 #include <algorithm>
-#include <array>
 
 #include "tempo/declared/checks.hpp"
 #include "tempo/declared/report.hpp"
 #include "tempo/overrides/file_checks.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
-namespace declared {
-
-constexpr FindingInfo more_documents{
-    .code = "declared/more-documents",
-    .effect = Effect::warning,
-    .meaning = "a second YAML document, which nothing reads",
-    .section = "Form",
-    .why = R"(
-A second YAML document, which nothing reads.)",
-    .bad = {{}, R"(
-tenants:
-- name: team-a
----
-tenants:
-- name: team-b)"},
-    .good = {{}, R"(
-tenants:
-- name: team-a
-- name: team-b)"},
-};
-
-}  // namespace declared
-
 namespace {
 
 constexpr std::size_t max_nesting = 100;  // the format itself nests six levels
@@ -68,7 +45,7 @@ std::vector<std::pair<std::size_t, yaml::Document>> read_parts(
       continue;
     }
     if (document->more_documents())
-      report.add(declared::more_documents, {i, "", find_second_document(parts[i].text)},
+      report.add(code::declared_more_documents, {i, "", find_second_document(parts[i].text)},
                  "a second YAML document follows, which nothing reads",
                  "put everything into the first document, or into separate keys");
     limits.max_bytes -= std::min(limits.max_bytes, parts[i].text.size());
@@ -108,11 +85,6 @@ DeclaredTenantsJudgement judge_declared_tenants(const std::vector<DeclaredTenant
   for (const auto& tenant : declaration.tenants)
     if (tenant.name) judgement.tenants.emplace_back(tenant.name->text);
   return judgement;
-}
-
-FindingList document_findings() {
-  static constexpr std::array list = {&declared::more_documents};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

@@ -1,83 +1,15 @@
 #include "tempo/declared/checks.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cstddef>
 
 #include "tempo/declared/report.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::tempo {
-namespace declared {
-
-constexpr FindingInfo bad_name{
-    .code = "declared/bad-name",
-    .effect = Effect::error,
-    .meaning = "a name that Tempo, the admin API or Kubernetes refuses",
-    .section = "Names",
-    .why = R"(
-A name that one of the three refuses. `Team_A` is valid for Tempo, and fails when the Secret is
-created.)",
-    .bad = {{}, R"(
-tenants:
-- name: Team_A)"},
-    .good = {{}, R"(
-tenants:
-- name: team-a)"},
-};
-
-constexpr FindingInfo shell_metacharacter{
-    .code = "declared/shell-metacharacter",
-    .effect = Effect::error,
-    .meaning = "a name with a character that a shell would interpret",
-    .section = "Names",
-    .why = R"(
-The chart's provisioner Job puts names into a shell command without quotes, and into arguments
-separated by `:` and `,`. Any character with a meaning there breaks the Job, or is executed.)",
-    .bad = {{}, R"(
-tenants:
-- name: "team;reboot")"},
-    .good = {{}, R"(
-tenants:
-- name: team-reboot)"},
-};
-
-constexpr FindingInfo reserved_name{
-    .code = "declared/reserved-name",
-    .effect = Effect::error,
-    .meaning = "a name that Tempo uses for its own objects",
-    .section = "Names",
-    .why = R"(
-Tempo keeps its own objects next to the tenants in its bucket; a tenant called `overrides` would
-collide with them.)",
-    .bad = {{}, R"(
-tenants:
-- name: overrides)"},
-    .good = {{}, R"(
-tenants:
-- name: overrides-team)"},
-};
-
-constexpr FindingInfo long_name{
-    .code = "declared/long-name",
-    .effect = Effect::warning,
-    .meaning = "a tenant name so long that names derived from it are refused",
-    .section = "Names",
-    .why = R"(
-The chart derives the access policies `write-NAME` and `read-NAME`. A name of more than 58
-characters makes them longer than the admin API accepts.)",
-    .bad = {{}, R"(
-tenants:
-- name: a-tenant-whose-name-tells-the-whole-story-of-the-team-behind-it)"},
-    .good = {{}, R"(
-tenants:
-- name: a-tenant-whose-name-is-short-enough)"},
-};
-
-}  // namespace declared
-
 namespace {
 
 constexpr std::size_t shortest_name = 3;  // admin API v3, like max_name
@@ -117,22 +49,24 @@ std::string subject(NamedThing thing, std::string_view name) {
 
 std::optional<NameFault> length_fault(NamedThing thing, std::string_view name) {
   if (name.size() < shortest_name)
-    return NameFault{&declared::bad_name, subject(thing, name) + " is shorter than 3 characters",
+    return NameFault{&code::declared_bad_name,
+                     subject(thing, name) + " is shorter than 3 characters",
                      "use 3 to 64 characters"};
   if (name.size() > max_name)
-    return NameFault{&declared::bad_name, subject(thing, name) + " is longer than 64 characters",
+    return NameFault{&code::declared_bad_name,
+                     subject(thing, name) + " is longer than 64 characters",
                      "use 3 to 64 characters"};
   return std::nullopt;
 }
 
 std::optional<NameFault> tenant_fault(std::string_view name) {
   if (check_tenant_id(name) == TenantIdFault::reserved)
-    return NameFault{&declared::reserved_name,
+    return NameFault{&code::declared_reserved_name,
                      quoted_or_redacted(name) +
                          " is reserved: Tempo stores an object of that name in its bucket",
                      "choose another name"};
   if (name.size() + derived_prefix.size() > max_derived)
-    return NameFault{&declared::long_name,
+    return NameFault{&code::declared_long_name,
                      "tenant name is longer than 58 characters: the admin API refuses the access "
                      "policies write-NAME and read-NAME",
                      "use at most 58 characters"};
@@ -155,16 +89,16 @@ std::string_view to_string(NamedThing thing) {
 
 std::optional<NameFault> check_declared_name(NamedThing thing, std::string_view name) {
   if (name.empty())
-    return NameFault{&declared::bad_name, std::string(to_string(thing)) + " name is empty",
+    return NameFault{&code::declared_bad_name, std::string(to_string(thing)) + " name is empty",
                      naming_hint(name)};
   if (!std::all_of(name.begin(), name.end(), is_harmless_in_a_shell))
-    return NameFault{&declared::shell_metacharacter,
+    return NameFault{&code::declared_shell_metacharacter,
                      "shell metacharacter in " + subject(thing, name) +
                          ": the provisioner's Job would interpret it",
                      naming_hint(name)};
   if (!has_dns_label_form(name))
     return NameFault{
-        &declared::bad_name,
+        &code::declared_bad_name,
         subject(thing, name) + " is not valid for all of Tempo, the admin API and Kubernetes",
         naming_hint(name)};
   if (auto fault = length_fault(thing, name)) return fault;
@@ -173,12 +107,6 @@ std::optional<NameFault> check_declared_name(NamedThing thing, std::string_view 
 
 bool is_dns_label(std::string_view text) {
   return has_dns_label_form(text) && text.size() <= max_dns_label;
-}
-
-FindingList name_findings() {
-  static constexpr std::array list = {&declared::bad_name, &declared::shell_metacharacter,
-                                      &declared::reserved_name, &declared::long_name};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

@@ -7,86 +7,11 @@
 #include "tempo/findings/path.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 #include "tempo_admission/yaml/scalar.hpp"
 
 namespace tempo_admission::tempo {
-namespace declared {
-
-constexpr FindingInfo wrong_type{
-    .code = "declared/wrong-type",
-    .effect = Effect::error,
-    .meaning = "a value of the wrong type",
-    .section = "Form",
-    .why = R"(
-A list instead of a value, or a value that YAML reads as a number, a boolean or null. A name of
-digits needs quotes.)",
-    .bad = {{}, R"(
-tenants:
-- name: 2024)"},
-    .good = {{}, R"(
-tenants:
-- name: "2024")"},
-};
-
-constexpr FindingInfo unknown_field{
-    .code = "declared/unknown-field",
-    .effect = Effect::error,
-    .meaning = "an unknown field",
-    .section = "Form",
-    .why = R"(
-An unknown field. `created_at` is set by the admin API; merge keys (`<<`) are not supported.)",
-    .bad = {{}, R"(
-tenants:
-- name: team-a
-  secret_namespace: tempo)"},
-    .good = {{}, R"(
-tenants:
-- name: team-a
-  secretNamespace: tempo)"},
-};
-
-constexpr FindingInfo missing_field{
-    .code = "declared/missing-field",
-    .effect = Effect::error,
-    .meaning = "a required field is missing",
-    .section = "Form",
-    .why = R"(
-A required field is missing. A required list must have at least one item.)",
-    .bad = {{}, R"(
-access_policies:
-- name: write-team-a
-  realms: []
-  scopes: [traces:write])"},
-    .good = {{}, R"(
-tenants:
-- name: team-a
-access_policies:
-- name: write-team-a
-  realms: [{tenant: team-a}]
-  scopes: [traces:write])"},
-};
-
-constexpr FindingInfo unrendered_template{
-    .code = "declared/unrendered-template",
-    .effect = Effect::error,
-    .meaning = "an unrendered `{{ ... }}` template",
-    .section = "Form",
-    .why = R"(
-Helm does not render templates inside values, so `secretNamespace: "{{ .Release.Namespace }}"` can
-arrive like this.)",
-    .bad = {{}, R"(
-tenants:
-- name: team-a
-  secretNamespace: "{{ .Release.Namespace }}")"},
-    .good = {{}, R"(
-tenants:
-- name: team-a
-  secretNamespace: tempo)"},
-};
-
-}  // namespace declared
-
 namespace {
 
 using yaml::Node;
@@ -240,14 +165,14 @@ class PartReader {
     const bool is_secret = names_a_secret(name);
     if (is_secret && !is_null(entry.value)) {
       report_.add(
-          declared::secret_in_clear, location(entry.value.written_at(), path),
+          code::declared_secret_in_clear, location(entry.value.written_at(), path),
           quoted_or_redacted(name) +
               " contains a plaintext credential, readable by anyone who can read ConfigMaps",
           std::string(secret_hint));
       return;
     }
-    if (!report_.admits(declared::unknown_field)) return;
-    report_.add(declared::unknown_field, location(entry.key.written_at(), path),
+    if (!report_.admits(code::declared_unknown_field)) return;
+    report_.add(code::declared_unknown_field, location(entry.key.written_at(), path),
                 "unknown field " + quoted_or_redacted(name), unknown_field_hint(name, names),
                 rename_of(name, names, siblings));
   }
@@ -292,12 +217,12 @@ class PartReader {
     if (!node || !expect(NodeKind::scalar, node, path)) return std::nullopt;
     const Location where = location(node.written_at(), path);
     if (node.text().find("{{") != std::string_view::npos) {
-      report_.add(declared::unrendered_template, where, "unrendered template",
+      report_.add(code::declared_unrendered_template, where, "unrendered template",
                   "render it before it reaches the cluster, or write the value");
       return std::nullopt;
     }
     if (!is_text(node)) {
-      report_.add(declared::wrong_type, where,
+      report_.add(code::declared_wrong_type, where,
                   "YAML does not read " + quoted_or_redacted(node.text()) + " as a string",
                   "quote it", in_quotes(node.text()));
       return std::nullopt;
@@ -320,7 +245,7 @@ class PartReader {
   // If the parent is not a mapping, that has already been reported.
   void report_missing(Node parent, const Path& path, std::string_view name) {
     if (!has_fields(parent)) return;
-    report_.add(declared::missing_field, {part_, path.below(name).text(), parent.written_at()},
+    report_.add(code::declared_missing_field, {part_, path.below(name).text(), parent.written_at()},
                 "required field '" + std::string(name) + "' is missing or empty");
   }
 
@@ -329,7 +254,7 @@ class PartReader {
   bool expect(NodeKind kind, Node node, const Path& path) {
     if (node.kind() == kind) return true;
     report_.add(
-        declared::wrong_type, location(node.written_at(), path),
+        code::declared_wrong_type, location(node.written_at(), path),
         "expected " + std::string(in_words(kind)) + ", found " + std::string(in_words(node.kind())),
         std::string(example_of(kind)));
     return false;
@@ -349,12 +274,6 @@ class PartReader {
 void read_declared(const yaml::Document& document, std::size_t part, DeclaredReport& report,
                    Declaration& declaration) {
   PartReader(part, report, declaration).read(document.root());
-}
-
-FindingList form_findings() {
-  static constexpr std::array list = {&declared::wrong_type, &declared::unknown_field,
-                                      &declared::missing_field, &declared::unrendered_template};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

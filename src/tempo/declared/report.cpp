@@ -6,6 +6,7 @@
 
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::tempo {
@@ -32,12 +33,7 @@ void DeclaredReport::note_unlisted(std::string_view code, Severity severity) {
 void DeclaredReport::add(const FindingInfo& code, const Location& location, std::string message,
                          std::string hint, std::optional<yaml::ScalarFix> fix) {
   add(location.part,
-      {.code = std::string(code.code),
-       .severity = severity_of(code.effect),
-       .message = std::move(message),
-       .path = location.path,
-       .position = location.position,
-       .hint = std::move(hint)},
+      diagnostic(code, location.position, std::move(message), std::move(hint), location.path),
       std::move(fix));
 }
 

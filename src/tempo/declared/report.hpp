@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "tempo_admission/base/diagnostic.hpp"
-#include "tempo_admission/base/finding_info.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
 #include "tempo_admission/yaml/scalar_edit.hpp"
 

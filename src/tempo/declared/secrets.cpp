@@ -1,42 +1,14 @@
 #include "tempo/declared/checks.hpp"
 
 #include <algorithm>
-#include <array>
 
 #include "tempo/findings/path.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::tempo {
-namespace declared {
-
-constexpr FindingInfo secret_in_clear{
-    .code = "declared/secret-in-clear",
-    .effect = Effect::error,
-    .meaning = "a plaintext credential, in the declaration or in another key of its ConfigMap",
-    .section = "Secrets",
-    .why = R"(
-Many people can read a ConfigMap. The admin API creates a token and shows it once; it belongs in a
-Secret. The search covers fields called `token`, `secret`, `password` and the like, documented
-token prefixes, and strings that look random; in values, keys and comments, and in every other key
-of the ConfigMap, including `binaryData`. Line and column are those of the credential within its
-own key. A finding never repeats the value itself.)",
-    .bad = {{}, R"(
-tokens:
-- name: write-team-a
-  access_policy: write-team-a
-  expiration: "2027-01-01T00:00:00Z"
-  token: not-a-real-one)"},
-    .good = {{}, R"(
-tokens:
-- name: write-team-a
-  access_policy: write-team-a
-  expiration: "2027-01-01T00:00:00Z")"},
-};
-
-}  // namespace declared
-
 namespace {
 
 using yaml::Node;
@@ -63,7 +35,7 @@ class SecretSearch {
   // Returns true if it is a credential.
   bool check_scalar(Node node, const Path& path) {
     if (!looks_like_secret(node.text())) return false;
-    report_.add(declared::secret_in_clear, {part_, path.text(), node.written_at()},
+    report_.add(code::declared_secret_in_clear, {part_, path.text(), node.written_at()},
                 std::string(message), std::string(hint));
     return true;
   }
@@ -87,12 +59,8 @@ class SecretSearch {
 };
 
 Diagnostic credential_at(Position position) {
-  return {.code = std::string(declared::secret_in_clear.code),
-          .severity = severity_of(declared::secret_in_clear.effect),
-          .message = std::string(message),
-          .path = {},
-          .position = position,
-          .hint = std::string(hint)};
+  return diagnostic(code::declared_secret_in_clear, position, std::string(message),
+                    std::string(hint));
 }
 
 // Searches each line from the offset start_in() returns (npos: skip the line) and passes each
@@ -154,11 +122,6 @@ Diagnostics find_secrets_by_line(std::string_view text, std::size_t most) {
     return found.size() < most;
   });
   return found;
-}
-
-FindingList secret_findings() {
-  static constexpr std::array list = {&declared::secret_in_clear};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

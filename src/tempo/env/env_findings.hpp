@@ -6,18 +6,10 @@
 #include <string_view>
 
 #include "tempo/findings/report.hpp"
-#include "tempo_admission/base/finding_info.hpp"
 #include "tempo_admission/base/position.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
-
-namespace code {
-extern const FindingInfo bad_reference;
-extern const FindingInfo negative_length;
-extern const FindingInfo open_reference;
-extern const FindingInfo yaml_syntax;
-extern const FindingInfo whole_tenant;
-}  // namespace code
 
 // One problem with a reference to a variable.
 struct EnvProblem {
@@ -32,7 +24,5 @@ struct EnvProblem {
 [[nodiscard]] std::string_view without_arguments(std::string_view reference);
 
 void report_env_problem(const EnvProblem& problem, Report& report);
-
-[[nodiscard]] FindingList env_findings();
 
 }  // namespace tempo_admission::tempo

@@ -12,22 +12,11 @@
 #include "tempo/findings/report.hpp"
 #include "tempo/schema/retired_fields.hpp"
 #include "tempo/schema/schema.hpp"
-#include "tempo_admission/base/finding_info.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/version.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 
 namespace tempo_admission::tempo {
-
-// Findings about fields that several readers report; the others are declared in their own files.
-namespace code {
-extern const FindingInfo unknown_field;
-extern const FindingInfo newer_field;
-extern const FindingInfo other_version_field;
-extern const FindingInfo wrong_type;
-}  // namespace code
-
-[[nodiscard]] FindingList unknown_field_findings();
-[[nodiscard]] FindingList wrong_type_findings();
 
 enum class Part : std::uint8_t { whole, item };  // the value itself, or an item or entry of it
 

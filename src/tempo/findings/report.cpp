@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 #include "tempo_admission/yaml/block_lines.hpp"
 
@@ -118,8 +119,9 @@ void Report::keep_described(const FindingInfo& code, Position position, const Pa
 
 void Report::add(Diagnostic diagnostic) {
   // Without a code it is a YAML error.
-  const bool is_ours = diagnostic.code == code::duplicate_key.code;
-  const auto unlisted = unlisted_form(diagnostic, is_ours ? code::duplicate_key.code : "");
+  const bool is_ours = diagnostic.code == code::overrides_duplicate_key.code;
+  const auto unlisted =
+      unlisted_form(diagnostic, is_ours ? code::overrides_duplicate_key.code : "");
   if (admits(diagnostic.severity, unlisted)) keep(std::move(diagnostic), unlisted);
 }
 

@@ -16,16 +16,12 @@
 #include "tempo/findings/path.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
-#include "tempo_admission/base/finding_info.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 #include "tempo_admission/yaml/nested_entries.hpp"
 #include "tempo_admission/yaml/scalar_edit.hpp"
 
 namespace tempo_admission::tempo {
-
-namespace code {
-extern const FindingInfo duplicate_key;  // which other rooms report, too
-}  // namespace code
 
 // What is wrong, and how to fix it.
 struct Message {

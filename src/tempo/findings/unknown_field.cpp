@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <array>
 #include <utility>
 #include <vector>
 
@@ -8,103 +7,9 @@
 #include "tempo/schema/field_value.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo unknown_field{
-    .code = "overrides/unknown-field",
-    .effect = Effect::refused,
-    .meaning = "an unknown field",
-    .why = R"(
-A key that Tempo does not know in this place. Tempo decodes strictly: one unknown key, and the
-file is refused for all tenants.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    ingestion: {rate_limit_byte: 30000000})"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 30000000})"},
-};
-
-constexpr FindingInfo newer_field{
-    .code = "overrides/newer-field",
-    .effect = Effect::warning,
-    .meaning = "a field that no version known here has, and this Tempo is newer than those",
-    .why = R"(
-The version of Tempo is newer than those that this program knows. The field may be new in it, or
-misspelled.)",
-    .bad = {"version=99.0", R"(
-overrides:
-  "team-a":
-    read: {unsafe_query_hint: false})"},
-    .good = {"version=99.0", R"(
-overrides:
-  "team-a":
-    read: {unsafe_query_hints: false})"},
-};
-
-constexpr FindingInfo other_version_field{
-    .code = "overrides/field-of-other-version",
-    .effect = Effect::refused,
-    .meaning = "a field that only another version of Tempo has",
-    .why = R"(
-The field exists in another version of Tempo. The message says since or until which one. Old limits
-such as `max_spans_per_trace` (until 0.6) counted spans: what replaced them counts bytes, so the
-value cannot stay. `max_search_bytes_per_trace` (until 2.0) was not replaced.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator:
-      processor:
-        local_blocks: {max_live_traces: 1000})"},
-    .good = {"version=2.10", R"(
-overrides:
-  "team-a":
-    metrics_generator:
-      processor:
-        local_blocks: {max_live_traces: 1000})"},
-};
-
-constexpr FindingInfo misplaced_field{
-    .code = "overrides/misplaced-field",
-    .effect = Effect::refused,
-    .meaning = "a field in the wrong section",
-    .why = R"(
-The field exists, but in another section, in the other format, or only in `tempo.yaml`. The hint is
-YAML to write in the tenant. tempo-operator is known to write `max_bytes_per_trace` below
-`ingestion`, where Tempo does not look for it.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    ingestion: {max_bytes_per_trace: 5000000})"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    global: {max_bytes_per_trace: 5000000})"},
-};
-
-constexpr FindingInfo foreign_field{
-    .code = "overrides/foreign-field",
-    .effect = Effect::refused,
-    .meaning = "a limit of Loki or Mimir",
-    .why = R"(
-A limit of Loki or Mimir. Their files look alike and are easily mixed up. The finding names the
-closest limit of Tempo, if there is one.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    ingestion_rate_mb: 15)"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 15000000})"},
-};
-
-}  // namespace code
-
 namespace {
 
 constexpr std::size_t max_shown_bytes = 64;
@@ -217,9 +122,10 @@ UnknownField::UnknownField(const UnknownKey& key) : key_(key) {
 }
 
 const FindingInfo& UnknownField::code() const {
-  if (other_version_ != nullptr || retired_ != nullptr) return code::other_version_field;
-  if (!elsewhere_.empty() || setting_ != nullptr) return code::misplaced_field;
-  return foreign_ == nullptr ? code::unknown_field : code::foreign_field;
+  if (other_version_ != nullptr || retired_ != nullptr)
+    return code::overrides_field_of_other_version;
+  if (!elsewhere_.empty() || setting_ != nullptr) return code::overrides_misplaced_field;
+  return foreign_ == nullptr ? code::overrides_unknown_field : code::overrides_foreign_field;
 }
 
 Message UnknownField::words() const {
@@ -349,13 +255,6 @@ Message UnknownField::unknown_message() const {
   if (meant.is_here && meant.is_typo && can_be_renamed(*meant.spec))
     words.fix = {std::string(key_.entry.key.source().text()), std::string(name)};
   return words;
-}
-
-FindingList unknown_field_findings() {
-  static constexpr std::array list = {&code::unknown_field, &code::newer_field,
-                                      &code::other_version_field, &code::misplaced_field,
-                                      &code::foreign_field};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

@@ -14,9 +14,9 @@
 #include "tempo/schema/tempo_fields.hpp"
 #include "tempo/strict/strict_reader.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/secret.hpp"
-#include "tempo_admission/yaml/findings.hpp"
 
 namespace tempo_admission::tempo {
 namespace {
@@ -55,7 +55,7 @@ std::optional<yaml::ScalarFix> root_fix(GoNode root, GoNode key, GoNode value) {
 }
 
 void refuse_root_key(GoNode root, GoNode key, GoNode value, Report& report) {
-  report.add(code::unknown_field, position_of(key), Path{.name = key.as_string()}, [&] {
+  report.add(code::overrides_unknown_field, position_of(key), Path{.name = key.as_string()}, [&] {
     return Message{"unknown key " + quoted_excerpt(key.as_string()) + " next to overrides",
                    root_hint(key.as_string(), value), root_fix(root, key, value)};
   });
@@ -68,7 +68,7 @@ std::string found_instead_of_tenants(GoNode found) {
 }
 
 void refuse_tenants(GoNode tenants, Report& report) {
-  report.add(code::wrong_type, position_of(tenants), Path{.name = root_key}, [&] {
+  report.add(code::overrides_wrong_type, position_of(tenants), Path{.name = root_key}, [&] {
     return Message{
         "overrides must be a mapping of tenants, not " + found_instead_of_tenants(tenants),
         "for example overrides: {\"team-a\": {ingestion: {rate_limit_bytes: 15000000}}}"};

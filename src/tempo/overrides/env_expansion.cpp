@@ -11,6 +11,7 @@
 #include "tempo/schema/field_value.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/scalar.hpp"
 
 namespace tempo_admission::tempo {
@@ -102,7 +103,8 @@ class Expander {
   yaml::Rewritten refuse(const GoNode& string, std::string_view written, const EnvFault& fault) {
     const bool is_open = fault.is_at_end && can_go_on_;
     expansion_.may_change_structure = expansion_.may_change_structure || is_open;
-    note(is_open ? code::open_reference : code::bad_reference, string, written, fault.reference);
+    note(is_open ? code::env_open_reference : code::env_bad_reference, string, written,
+         fault.reference);
     if (!fault.is_at_end && fault.offset < written.size()) {
       const auto rest = written.substr(fault.offset);
       expansion_.problems.back().next = rest.substr(0, first_code_point(rest).length);
@@ -113,7 +115,7 @@ class Expander {
   void note_crashes(const GoNode& string, std::string_view written, const EnvTemplate& read) {
     for (std::size_t i = 0; i < read.parts.size(); ++i)
       if (read.parts[i].is_reference && env_crash(read, i, written) != EnvCrash::never)
-        note(code::negative_length, string, written, read.parts[i].begin);
+        note(code::env_negative_length, string, written, read.parts[i].begin);
   }
 
   yaml::Rewritten unescaped(const GoNode& string, std::string_view written, const EnvTemplate& read,
@@ -129,7 +131,8 @@ class Expander {
 
   void note_syntax(const GoNode& string) {
     expansion_.may_change_structure = true;
-    expansion_.problems.push_back({.code = &code::yaml_syntax, .position = position_of(string)});
+    expansion_.problems.push_back(
+        {.code = &code::env_yaml_syntax, .position = position_of(string)});
   }
 
   void note(const FindingInfo& code, const GoNode& string, std::string_view written,

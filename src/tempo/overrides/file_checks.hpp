@@ -12,9 +12,6 @@
 
 namespace tempo_admission::tempo {
 
-// Warnings about a tenant's name. Of its fields they know only whether they are fields.
-[[nodiscard]] FindingList tenant_name_findings();
-
 // Reports what is wrong with the name at `key` of this block; `path` is the tenant's.
 void check_tenant_name(yaml::GoNode key, yaml::GoNode block, Report& report, const Path& path);
 // True for the inner block of `overrides: {tenants: {team-a: {ingestion: ...}}}`: a level too many.
@@ -31,8 +28,5 @@ void check_tenant_name(yaml::GoNode key, yaml::GoNode block, Report& report, con
 // more than `max_tenants`.
 void add_format_edits(std::string_view text, std::size_t max_tenants,
                       OverridesJudgement& judgement);
-
-// The findings about an overrides file as a whole.
-[[nodiscard]] FindingList file_findings();
 
 }  // namespace tempo_admission::tempo

@@ -10,13 +10,15 @@
 #include "tempo/overrides/tenant_reader.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
 namespace {
 
 constexpr auto is_about_format = [](const auto& finding) {
-  return finding.code == code::legacy_format.code || finding.code == code::mixed_formats.code ||
-         finding.code == code::legacy_deprecated.code;
+  return finding.code == code::overrides_legacy_format.code ||
+         finding.code == code::overrides_mixed_formats.code ||
+         finding.code == code::overrides_legacy_deprecated.code;
 };
 
 // The block is a whole entry of a block mapping, and its text holds nothing but keys and values.
@@ -75,7 +77,8 @@ class FormatEdits {
     for (const auto& found : judgement_.unlisted)
       if (found.stops_tempo())
         (is_about_format(found) ? written_flat : faulty_).insert(found.tenant);
-    if (first->code == code::legacy_deprecated.code)  // which is said once for all of them
+    if (first->code ==
+        code::overrides_legacy_deprecated.code)  // which is said once for all of them
       for (std::uint32_t i = 0; i < judgement_.tenants.size(); ++i) written_flat.insert(i);
     first->edits = edits_of(written_flat, first->no_edits_because);
   }

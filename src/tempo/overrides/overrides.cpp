@@ -1,7 +1,6 @@
 #include "tempo_admission/tempo/overrides.hpp"
 
 #include <algorithm>
-#include <array>
 #include <functional>
 #include <string>
 #include <utility>
@@ -16,31 +15,11 @@
 #include "tempo/schema/field_value.hpp"
 #include "tempo/schema/schema.hpp"
 #include "tempo_admission/base/blanks.hpp"
-#include "tempo_admission/base/finding_info.hpp"
 #include "tempo_admission/base/line_index.hpp"
-#include "tempo_admission/yaml/findings.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo second_document{
-    .code = "overrides/second-document",
-    .effect = Effect::warning,
-    .meaning = "a second YAML document, which Tempo does not read",
-    .why = R"(
-Tempo reads the first YAML document of a file. What follows `---` has no effect.)",
-    .bad = {{}, R"(
-overrides: {}
----
-overrides:
-  "team-a": {})"},
-    .good = {{}, R"(
-overrides: {})"},
-};
-
-}  // namespace code
-
 namespace {
 
 using yaml::GoDocument;
@@ -52,8 +31,8 @@ void adopt_yaml_faults(const GoDocument& document, Report& report) {
   constexpr std::string_view prefix = "overrides.";
   for (auto diagnostic : document.diagnostics()) {
     if (diagnostic.path.starts_with(prefix)) diagnostic.path.erase(0, prefix.size());
-    if (diagnostic.code == yaml::code::duplicate_key.code)
-      diagnostic.code = code::duplicate_key.code;
+    if (diagnostic.code == code::yaml_duplicate_key.code)
+      diagnostic.code = code::overrides_duplicate_key.code;
     report.add(std::move(diagnostic));
   }
 }
@@ -95,7 +74,7 @@ void cut_blocks(std::string_view text, GoNode root, std::vector<Tenant>& tenants
 
 void check_file(std::string_view text, const GoDocument& document, Report& report) {
   if (document.more_documents())
-    report.add(code::second_document, find_second_document(text), {}, [] {
+    report.add(code::overrides_second_document, find_second_document(text), {}, [] {
       return Message{"Tempo reads only the first YAML document: the rest of the file has no effect",
                      "put everything into one document"};
     });
@@ -112,7 +91,7 @@ std::optional<bool> verdict(const GoDocument& document, const Report& report,
                             const Effort& effort) {
   if (report.tempo_rejects()) return false;
   if (document.outcome() == GoOutcome::limited || effort.is_spent()) return std::nullopt;
-  if (report.holds(code::newer_field.code) || report.holds(yaml::code::too_deep.code))
+  if (report.holds(code::overrides_newer_field.code) || report.holds(code::yaml_too_deep.code))
     return std::nullopt;
   return true;
 }
@@ -166,7 +145,7 @@ OverridesJudgement judge_document(std::string_view text, const GoDocument& docum
     read_tenants(root, settings, report, judgement);
     cut_blocks(text, root, judgement.tenants);
   }
-  if (settings.yaml.effort->is_spent() && !report.holds(yaml::code::too_costly.code))
+  if (settings.yaml.effort->is_spent() && !report.holds(code::yaml_too_costly.code))
     report.add(yaml::too_costly(*settings.yaml.effort, {}));
   check_file(text, document, report);
   depends_on_version = report.depends_on_version();
@@ -245,11 +224,6 @@ std::vector<std::string_view> known_fields() {
   for (const auto* row : Schema::compiled_in().rows())
     if (row->path.find("[]") == std::string_view::npos) paths.push_back(row->path);
   return paths;
-}
-
-FindingList file_findings() {
-  static constexpr std::array list = {&code::second_document};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

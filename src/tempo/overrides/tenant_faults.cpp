@@ -6,6 +6,7 @@
 #include "tempo/findings/messages.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
 
@@ -14,8 +15,8 @@ using yaml::GoNode;
 void refuse_duplicate(Report& report, GoNode key, const Path& path) {
   const auto position = position_of(key);
   // If the keys are equal as written, the yaml room has already reported them.
-  if (report.locate(code::duplicate_key, position, path)) return;
-  report.add(code::duplicate_key, position, path, [&] { return duplicate_message(key); });
+  if (report.locate(code::overrides_duplicate_key, position, path)) return;
+  report.add(code::overrides_duplicate_key, position, path, [&] { return duplicate_message(key); });
 }
 
 void refuse_structure(Report& report, const Fault& fault, const Path& path) {
@@ -43,11 +44,13 @@ void TenantFaults::refuse_name(const FieldSpec& section, Format format, const Fa
   const UnknownKey unknown_key{section, fault.mapping, entry, settings_.version, format, search};
   const UnknownField unknown(unknown_key);
   ++unknown_names_;
-  const bool may_be_new = settings_.is_newer && &unknown.code() != &code::other_version_field;
-  report_.add(may_be_new ? code::newer_field : unknown.code(), position_of(entry.key), path, [&] {
-    const auto cost = search == Search::quick ? for_quick_search : for_thorough_search;
-    return effort.spend(steps_of(cost), doing) ? unknown.words() : Message{"unknown field", {}};
-  });
+  const bool may_be_new =
+      settings_.is_newer && &unknown.code() != &code::overrides_field_of_other_version;
+  report_.add(
+      may_be_new ? code::overrides_newer_field : unknown.code(), position_of(entry.key), path, [&] {
+        const auto cost = search == Search::quick ? for_quick_search : for_thorough_search;
+        return effort.spend(steps_of(cost), doing) ? unknown.words() : Message{"unknown field", {}};
+      });
 }
 
 void TenantFaults::refuse_value(const FieldSpec& spec, const Fault& fault, const Path& path) {
@@ -58,9 +61,9 @@ void TenantFaults::refuse_value(const FieldSpec& spec, const Fault& fault, const
     if (const auto list = position_of(fault.slot.owner); list.line == position.line)
       position = list;
   if (fault.is_too_long)
-    return report_.add(code::wrong_type, position, path,
+    return report_.add(code::overrides_wrong_type, position, path,
                        [&] { return long_value_message(fault.node); });
-  report_.add(code::wrong_type, position, path, [&] {
+  report_.add(code::overrides_wrong_type, position, path, [&] {
     return wrong_type_message(spec, is_part ? Part::item : Part::whole, fault.node);
   });
 }

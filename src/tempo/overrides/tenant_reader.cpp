@@ -16,110 +16,9 @@
 #include "tempo/schema/entry_cursor.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
-#include "tempo_admission/yaml/findings.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo null_tenant{
-    .code = "overrides/null-tenant",
-    .effect = Effect::fatal_load,
-    .meaning = "an empty tenant: running pods crash when they reload the file",
-    .why = R"(
-Fatal on load: a tenant's name with nothing after it. Tempo decodes it into a null pointer and
-dereferences it, so every running component panics at its next reload. `{}` loads, but refuses
-every span of the tenant (see `overrides/no-rate-limit`).)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":)"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000})"},
-};
-
-constexpr FindingInfo legacy_format{
-    .code = "overrides/legacy-format",
-    .effect = Effect::refused,
-    .meaning = "the flat format, in a version of Tempo that refuses it",
-    .why = R"(
-The flat format of older versions. Tempo 3.0 refuses it unless `enable_legacy_overrides` is set.
-The hint is the tenant in the scoped format, ready to paste; fill in the values of
-`remote_write_headers`.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    ingestion_rate_limit_bytes: 30000000
-    ingestion_burst_size_bytes: 30000000)"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    ingestion:
-      rate_limit_bytes: 30000000
-      burst_size_bytes: 30000000)"},
-};
-
-constexpr FindingInfo mixed_formats{
-    .code = "overrides/mixed-formats",
-    .effect = Effect::refused,
-    .meaning = "the flat and the scoped format in one file",
-    .why = R"(
-Fields of both formats in one file. Tempo reads a file in one format, so the other tenants' fields
-are unknown.)",
-    .bad = {"version=2.10", R"(
-overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 30000000}
-  "team-b":
-    ingestion_rate_limit_bytes: 30000000)"},
-    .good = {"version=2.10", R"(
-overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 30000000}
-  "team-b":
-    ingestion: {rate_limit_bytes: 30000000})"},
-};
-
-constexpr FindingInfo no_rate_limit{
-    .code = "overrides/no-rate-limit",
-    .effect = Effect::warning,
-    .meaning = "a tenant without a rate limit: every span of the tenant is refused",
-    .why = R"(
-The most common mistake. A tenant does not inherit the defaults: a limit that it does not set is
-0, and with a `rate_limit_bytes` or `burst_size_bytes` of 0 every span of the tenant is refused.
-This is also true of the tenant `"*"`, and of other fields with less harm: since Tempo 2.10 a tenant
-without `retry_info_enabled: true` gets no hint when to retry.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    compaction: {block_retention: 336h})"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}
-    compaction: {block_retention: 336h})"},
-};
-
-constexpr FindingInfo legacy_deprecated{
-    .code = "overrides/legacy-deprecated",
-    .effect = Effect::warning,
-    .meaning = "the flat format, which Tempo 3.0 refuses by default",
-    .why = R"(
-The flat format, which this version of Tempo still accepts. It is reported once per file, with the
-first tenant in the scoped format as the hint. Check the file with `--tempo-version 3.0` to see
-all of them.)",
-    .bad = {"version=2.10", R"(
-overrides:
-  "team-a":
-    ingestion_rate_limit_bytes: 30000000)"},
-    .good = {"version=2.10", R"(
-overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 30000000})"},
-};
-
-}  // namespace code
-
 namespace {
 
 using yaml::GoNode;
@@ -189,8 +88,8 @@ bool is_written_otherwise(GoNode tenant, const FieldSpec& spec) {
 // An alias without a target reads as null; the yaml room has already reported it.
 bool is_broken_alias(GoNode node, Report& report, const Path& path) {
   return node.source().is_alias() &&
-         (report.locate(yaml::code::unknown_anchor, position_of(node), path) ||
-          report.locate(yaml::code::alias_cycle, position_of(node), path));
+         (report.locate(code::yaml_unknown_anchor, position_of(node), path) ||
+          report.locate(code::yaml_alias_cycle, position_of(node), path));
 }
 
 // Missing limits without which all spans of a tenant are refused.
@@ -262,7 +161,7 @@ void TenantReader::check_whole(const RawTenant& raw, const Tenant& tenant, const
 }
 
 void TenantReader::check_reference(GoNode block, const Path& path) {
-  report_.add(code::whole_tenant, position_of(block), path, [&] {
+  report_.add(code::env_whole_tenant, position_of(block), path, [&] {
     return Message{"tenant " + quoted_excerpt(path.text()) +
                        " is only a reference: if it expands to nothing, running pods crash",
                    "write the tenant's fields here, and references as their values"};
@@ -270,7 +169,7 @@ void TenantReader::check_reference(GoNode block, const Path& path) {
 }
 
 void TenantReader::check_null(GoNode key, const Path& path) {
-  report_.add(code::null_tenant, position_of(key), path, [&] {
+  report_.add(code::overrides_null_tenant, position_of(key), path, [&] {
     const auto name = quoted_excerpt(key.as_string());
     return Message{
         "tenant " + name + " is empty: running pods crash when they reload this",
@@ -312,13 +211,14 @@ void TenantReader::check_format(const Tenant& tenant, const Path& path) {
     return quoted_excerpt(key.as_string()) + " belongs to the old flat format, " + consequence;
   };
   if (legacy_refused())
-    return add(code::legacy_format, belongs("which Tempo " + version + " refuses"), pasteable);
+    return add(code::overrides_legacy_format, belongs("which Tempo " + version + " refuses"),
+               pasteable);
   if (file_.format() == FileFormat::mixed)
-    return add(code::mixed_formats,
+    return add(code::overrides_mixed_formats,
                belongs("but this file also has scoped fields: Tempo reads a file in one format"),
                pasteable);
   if (std::exchange(deprecation_told_, true)) return;
-  add(code::legacy_deprecated, belongs("which Tempo 3.0 refuses by default"), [&] {
+  add(code::overrides_legacy_deprecated, belongs("which Tempo 3.0 refuses by default"), [&] {
     return "write all tenants in the scoped format at once; for this one, " + pasteable();
   });
 }
@@ -372,7 +272,7 @@ void TenantReader::check_rate_limit(const RawTenant& raw, const Tenant& tenant, 
                        ", and tenants do not inherit defaults",
                    rate_limit_hint(missing, section != raw.key)};
   };
-  report_.add(code::no_rate_limit, position, path, words);
+  report_.add(code::overrides_no_rate_limit, position, path, words);
 }
 
 }  // namespace
@@ -394,13 +294,6 @@ void read_tenants(GoNode root, const OverridesSettings& settings, Report& report
   }
   report.set_no_tenant();
   judgement.is_complete = !file.is_cut_short() && !reader.is_cut_short();
-}
-
-FindingList tenant_findings() {
-  static constexpr std::array list = {&code::null_tenant, &code::legacy_format,
-                                      &code::mixed_formats, &code::no_rate_limit,
-                                      &code::legacy_deprecated};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

@@ -7,14 +7,6 @@
 
 namespace tempo_admission::tempo {
 
-namespace code {
-extern const FindingInfo legacy_format;
-extern const FindingInfo mixed_formats;
-extern const FindingInfo legacy_deprecated;
-}  // namespace code
-
-[[nodiscard]] FindingList tenant_findings();
-
 // Sets `tenants`, `hides_tenants` and `is_complete` of the judgement. `root` is a mapping; the
 // settings must have an effort. Tenant::block extends to the end of the file.
 void read_tenants(yaml::GoNode root, const OverridesSettings& settings, Report& report,

@@ -13,61 +13,9 @@
 #include "tempo/schema/entry_cursor.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo dedicated_column{
-    .code = "overrides/dedicated-column",
-    .effect = Effect::refused,
-    .meaning = "a dedicated column with an unknown name, type or scope, or a duplicate",
-    .why = R"(
-A dedicated column has a name, a type (`string` or `int`) and a scope (`resource`, `span` or
-`event`): none of them has a default in this file. No name may appear twice in a scope; the
-options are `array` and `blob`. Tempo refuses other columns since 3.0.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    storage:
-      parquet_dedicated_columns:
-        - {name: http.url})"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    storage:
-      parquet_dedicated_columns:
-        - {name: http.url, type: string, scope: span})"},
-};
-
-constexpr FindingInfo too_many_columns{
-    .code = "overrides/too-many-dedicated-columns",
-    .effect = Effect::warning,
-    .meaning = "more dedicated columns than Tempo stores",
-    .why = R"(
-More dedicated columns of one type and scope than Tempo stores: 20 strings (10 before 3.0), 5
-integers.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    storage:
-      parquet_dedicated_columns:
-        - {name: a, type: int, scope: span}
-        - {name: b, type: int, scope: span}
-        - {name: c, type: int, scope: span}
-        - {name: d, type: int, scope: span}
-        - {name: e, type: int, scope: span}
-        - {name: f, type: int, scope: span})"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    storage:
-      parquet_dedicated_columns:
-        - {name: a, type: int, scope: span}
-        - {name: b, type: int, scope: span})"},
-};
-
-}  // namespace code
-
 namespace {
 
 using yaml::GoNode;
@@ -104,8 +52,8 @@ struct ColumnEntry {
               const std::string& hint) const {
     if (part.node && part.node.kind() != NodeKind::scalar) return;
     const auto position = position_of(part.node ? part.node : node);
-    refuse_since(Version::v3_0, code::dedicated_column, reading, position, path.below(field),
-                 [&] { return Message{message, hint}; });
+    refuse_since(Version::v3_0, code::overrides_dedicated_column, reading, position,
+                 path.below(field), [&] { return Message{message, hint}; });
   }
 };
 
@@ -169,11 +117,12 @@ using Counts = std::map<std::pair<std::string_view, std::string_view>, std::size
 void count_column(const ColumnEntry& column, Counts& counts) {
   const auto most = max_dedicated_columns(column.reading.settings.version, column.type.text);
   if (++counts[{column.type.text, column.scope.text}] != most + 1) return;
-  column.reading.report.add(code::too_many_columns, position_of(column.node), column.path, [&] {
-    return Message{"too many " + given(column.type) + " columns: Tempo stores at most " +
-                       std::to_string(most) + " in scope " + given(column.scope),
-                   "keep the ones that are queried most"};
-  });
+  column.reading.report.add(
+      code::overrides_too_many_dedicated_columns, position_of(column.node), column.path, [&] {
+        return Message{"too many " + given(column.type) + " columns: Tempo stores at most " +
+                           std::to_string(most) + " in scope " + given(column.scope),
+                       "keep the ones that are queried most"};
+      });
 }
 
 bool is_env_placeholder(const ColumnEntry& column) {
@@ -211,11 +160,6 @@ const std::vector<FieldRule>& dedicated_column_rules() {
   static const std::vector<FieldRule> rules = {
       {"storage.parquet_dedicated_columns", check_columns}};
   return rules;
-}
-
-FindingList dedicated_column_findings() {
-  static constexpr std::array list = {&code::dedicated_column, &code::too_many_columns};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

@@ -11,45 +11,9 @@
 #include "tempo/rules/rule.hpp"
 #include "tempo/schema/schema.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo fatal_value{
-    .code = "overrides/fatal-value",
-    .effect = Effect::fatal_later,
-    .meaning = "a value that crashes Tempo when it is used",
-    .why = R"(
-Tempo loads the file, and a running pod ends when it uses the value. `tempoAccepts` stays true,
-`tempoRuns` is false. A restart does not help: the pod dies again at the tenant's next spans, or
-at the next round of compaction. These bounds apply from Tempo 2.9 to 3.0:
-
-| field | fatal | what happens | where in Tempo's source |
-| --- | --- | --- | --- |
-| `metrics_generator.collection_interval` | below 0 (0 is Tempo's default) | `panic: non-positive interval for NewTicker` in the metrics-generator, within 15 s of the reload or at the tenant's first span; seen on 2.10.8 and 3.0.3 | `modules/generator/registry/job.go`, `job()` |
-| `metrics_generator.forwarder.queue_size` | below 0 (0 is Tempo's default), or above 35184372088818 (256 TiB of pointers) | every push of the tenant fails at once; the distributor ends within a minute of the reload with `panic: makechan: size out of range`; seen on 2.10.8 and 3.0.3 | `modules/distributor/queue/queue.go`, `New()`; `modules/distributor/forwarder.go`, `watchOverrides()` |
-| `metrics_generator.forwarder.queue_size` | 1073741824 or more (8 GiB: 8 bytes for each request, allocated at once) | the distributor ends: `runtime: out of memory`; 1e11 asks for 800 GB | `modules/distributor/queue/queue.go`, `New()`: `make(chan *request, size)` |
-| `metrics_generator.forwarder.workers` | 4194304 or more (8 GiB: a goroutine of at least 2 KiB for each) | the distributor runs out of memory; above 2147483647 it can also end with `panic: sync: negative WaitGroup counter` | `modules/distributor/queue/queue.go`, `StartWorkers()` |
-| `compaction.compaction_window` | above 0 and below 1s (0 is Tempo's default) | `panic: runtime error: integer divide by zero` in the compactor (2.x) or the backend-scheduler (3.0) when it looks at the tenant's blocks | `tempodb/blockselector/compaction_block_selector.go`, `windowForTime()` |
-| `metrics_generator.trace_id_label_name`, where the tenant's `generate_native_histograms` is `both`, or `native` on 2.x | begins with `__`, or has more than 96 characters (with the 32 of a trace ID, more than 128) | the metrics-generator panics at the tenant's next span: `ObserveWithExemplar` of the Prometheus client refuses the label | `modules/generator/registry/native_histogram.go`, `updateSeries()` |
-| `histogram_buckets` of `span_metrics` and `service_graphs` on 2.9, where the tenant's `generate_native_histograms` is `both` | not in ascending order (2.10 refuses the file instead) | the metrics-generator panics at the tenant's next span: `histogram buckets must be in increasing order` | `modules/generator/registry/native_histogram.go`, `newSeries()` |
-
-Not errors, because Tempo survives them or nobody can say when it does not: a negative number of
-workers (no worker runs, so the tenant's metrics stop), and queues and worker counts below 8 GiB
-that are too large for the pod's memory. A file that does not load is never fatal `later`: running
-pods keep the old one.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator: {collection_interval: -1s})"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator: {collection_interval: 15s})"},
-};
-
-}  // namespace code
-
 namespace {
 
 // sync.WaitGroup counts goroutines in a signed 32-bit integer.
@@ -222,7 +186,7 @@ std::vector<FatalField> fatal_fields(const Tenant& tenant, Version version) {
 bool check_fatal_value(std::string_view path, const Reading& reading) {
   const auto* fatal = find_fatal(path, reading.value);
   if (fatal == nullptr) return false;
-  reading.report.add(code::fatal_value, reading.value.position, reading.path,
+  reading.report.add(code::overrides_fatal_value, reading.value.position, reading.path,
                      [&] { return fatal_words(*fatal, reading.value); });
   return true;
 }
@@ -233,14 +197,9 @@ void check_fatal_pairs(const Tenant& tenant, Version version, WrittenIn format,
     const auto written = format == WrittenIn::scoped_format
                              ? fatal.path
                              : Schema::compiled_in().find(fatal.path)->legacy_path;
-    report.add(code::fatal_value, tenant.field(fatal.path)->value.position,
+    report.add(code::overrides_fatal_value, tenant.field(fatal.path)->value.position,
                tenant_path.below(written), [&] { return fatal.words; });
   }
-}
-
-FindingList fatal_value_findings() {
-  static constexpr std::array list = {&code::fatal_value};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

@@ -9,89 +9,9 @@
 #include "tempo/findings/messages.hpp"
 #include "tempo/rules/rule.hpp"
 #include "tempo/schema/field_value.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo filter_policy{
-    .code = "overrides/filter-policy",
-    .effect = Effect::warning,
-    .meaning = "a filter policy that Tempo cannot use: the tenant has no metrics",
-    .why = R"(
-A filter policy that Tempo cannot use. It is compiled when the tenant's first span arrives; if
-that fails, the tenant has no metrics. A policy has `include`, `exclude` or, since 3.0, `include_any`; each
-has a `match_type` (`strict` or `regex`) and attributes whose key is `span.NAME`, `resource.NAME`,
-`kind`, `name` or `status`.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator:
-      processor:
-        span_metrics:
-          filter_policies:
-            - include: {match_type: strict, attributes: [{key: http.method, value: GET}]})"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator:
-      processor:
-        span_metrics:
-          filter_policies:
-            - include: {match_type: strict, attributes: [{key: span.http.method, value: GET}]})"},
-};
-
-constexpr FindingInfo filter_regex{
-    .code = "overrides/filter-regex",
-    .effect = Effect::warning,
-    .meaning = "a filter's regular expression that does not compile",
-    .why = R"(
-The value of a filter with `match_type: regex` does not compile. Go's regular expressions are RE2:
-no lookaround, no backreferences.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator:
-      processor:
-        span_metrics:
-          filter_policies:
-            - exclude: {match_type: regex, attributes: [{key: name, value: "(?!health).*"}]})"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator:
-      processor:
-        span_metrics:
-          filter_policies:
-            - exclude: {match_type: regex, attributes: [{key: name, value: "health.*"}]})"},
-};
-
-constexpr FindingInfo filter_intrinsic{
-    .code = "overrides/filter-intrinsic",
-    .effect = Effect::warning,
-    .meaning = "a filter on an attribute that is called like an intrinsic of spans",
-    .why = R"(
-`span.kind` and `span.status` are attributes with these names, which hardly any span has: the
-filter matches nothing. The kind and the status of a span are `kind` and `status`.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator:
-      processor:
-        span_metrics:
-          filter_policies:
-            - include: {match_type: strict, attributes: [{key: span.kind, value: SPAN_KIND_SERVER}]})"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator:
-      processor:
-        span_metrics:
-          filter_policies:
-            - include: {match_type: strict, attributes: [{key: kind, value: SPAN_KIND_SERVER}]})"},
-};
-
-}  // namespace code
-
 namespace {
 
 using yaml::GoNode;
@@ -151,7 +71,7 @@ class PolicyCheck {
   void warn(GoNode at, const Path& path, const std::string& message,
             const std::string& hint) const {
     if (has_env_reference(at)) return;
-    reading_.report.add(code::filter_policy, position_of(at), path,
+    reading_.report.add(code::overrides_filter_policy, position_of(at), path,
                         [&] { return Message{message, hint}; });
   }
 
@@ -191,7 +111,7 @@ class PolicyCheck {
     constexpr std::string_view scope = "span.";
     const auto name = text_of(key);
     const std::string intrinsic(name.substr(scope.size()));
-    reading_.report.add(code::filter_intrinsic, position_of(key), path, [&] {
+    reading_.report.add(code::overrides_filter_intrinsic, position_of(key), path, [&] {
       Message words{quoted_excerpt(name) + " is an attribute, not the " + intrinsic + " of a span",
                     "write key: " + intrinsic};
       if (suits_intrinsic(intrinsic, text_of(value), type))
@@ -221,7 +141,7 @@ class PolicyCheck {
                                : std::optional<std::string>("it must be a string");
     reading_.report.regexes().charge(*reading_.settings.yaml.effort);
     if (!fault) return;
-    reading_.report.add(code::filter_regex, position_of(value), path, [&] {
+    reading_.report.add(code::overrides_filter_regex, position_of(value), path, [&] {
       return Message{"not a valid regular expression: " + *fault,
                      "use RE2 syntax (no lookaround, no backreferences), in single quotes to keep "
                      "backslashes"};
@@ -258,12 +178,6 @@ const std::vector<FieldRule>& filter_policy_rules() {
       {"metrics_generator.processor.span_metrics.filter_policies", check_policies},
   };
   return rules;
-}
-
-FindingList filter_policy_findings() {
-  static constexpr std::array list = {&code::filter_policy, &code::filter_regex,
-                                      &code::filter_intrinsic};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

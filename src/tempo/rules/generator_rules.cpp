@@ -9,123 +9,10 @@
 #include "tempo/schema/entry_cursor.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/values/values.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo unknown_processor{
-    .code = "overrides/unknown-processor",
-    .effect = Effect::warning,
-    .meaning = "an unknown processor",
-    .why = R"(
-Tempo logs a processor that it does not know and skips it. `local-blocks` was removed in 3.0.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator: {processors: [service-graphs, local-blocks]})"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator: {processors: [service-graphs, span-metrics]})"},
-};
-
-constexpr FindingInfo collection_interval{
-    .code = "overrides/collection-interval",
-    .effect = Effect::warning,
-    .meaning = "a collection interval outside 15 seconds to 5 minutes",
-    .why = R"(
-Tempo's own API for overrides accepts 15 seconds to 5 minutes; the file accepts anything.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator: {collection_interval: 10m})"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator: {collection_interval: 15s})"},
-};
-
-constexpr FindingInfo ingestion_slack{
-    .code = "overrides/ingestion-slack",
-    .effect = Effect::warning,
-    .meaning = "an ingestion slack of more than 12 hours",
-    .why = R"(
-Tempo's own API for overrides accepts an `ingestion_time_range_slack` of at most 12 hours; the
-file accepts anything.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator: {ingestion_time_range_slack: 24h})"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator: {ingestion_time_range_slack: 30s})"},
-};
-
-constexpr FindingInfo label_name{
-    .code = "overrides/label-name",
-    .effect = Effect::warning,
-    .meaning = "not a valid Prometheus label or metric name",
-    .why = R"(
-A `trace_id_label_name`, or a `metric_name` of host-info, that is not a valid Prometheus name.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator: {trace_id_label_name: "trace id"})"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator: {trace_id_label_name: trace_id})"},
-};
-
-constexpr FindingInfo intrinsic_dimension{
-    .code = "overrides/intrinsic-dimension",
-    .effect = Effect::warning,
-    .meaning = "an unknown intrinsic dimension",
-    .why = R"(
-A key of `intrinsic_dimensions` that is not one of `service`, `span_name`, `span_kind`,
-`status_code`, `status_message`.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator:
-      processor:
-        span_metrics:
-          intrinsic_dimensions: {spanname: true})"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator:
-      processor:
-        span_metrics:
-          intrinsic_dimensions: {span_name: true})"},
-};
-
-constexpr FindingInfo dimension_mapping{
-    .code = "overrides/dimension-mapping",
-    .effect = Effect::warning,
-    .meaning = "a dimension mapping without a name or source labels",
-    .why = R"(
-A dimension mapping needs a name and source labels.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator:
-      processor:
-        span_metrics:
-          dimension_mappings: [{name: endpoint}])"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator:
-      processor:
-        span_metrics:
-          dimension_mappings: [{name: endpoint, source_labels: [http.method, http.route], join: "/"}])"},
-};
-
-}  // namespace code
-
 namespace {
 
 using yaml::NodeKind;
@@ -196,7 +83,7 @@ void check_processors(const Reading& reading) {
     });
     const auto item = reading.node.item(i);
     if (known || has_env_reference(item)) continue;
-    reading.report.add(code::unknown_processor, position_of(item), reading.path.at(i),
+    reading.report.add(code::overrides_unknown_processor, position_of(item), reading.path.at(i),
                        [&] { return processor_words(names[i], version); });
   }
 }
@@ -209,17 +96,19 @@ void check_collection_interval(const Reading& reading) {
   const bool bare = interval < second && reading.node.is_plain() &&
                     !std::holds_alternative<std::string>(reading.node.value());
   if (by_default || bare || (interval >= 15 * second && interval <= 5 * minute)) return;
-  reading.report.add(code::collection_interval, reading.value.position, reading.path, [&] {
-    return Message{
-        "collection_interval " + reading.value.text + " is outside the range 15s to 5m",
-        "write 15s to 60s, as is usual; Tempo's overrides API refuses values outside the range"};
-  });
+  reading.report.add(
+      code::overrides_collection_interval, reading.value.position, reading.path, [&] {
+        return Message{
+            "collection_interval " + reading.value.text + " is outside the range 15s to 5m",
+            "write 15s to 60s, as is usual; Tempo's overrides API refuses values outside the "
+            "range"};
+      });
 }
 
 void check_slack(const Reading& reading) {
   const auto slack = std::get<std::int64_t>(reading.value.value);
   if (slack >= 0 && slack <= 12 * hour) return;
-  reading.report.add(code::ingestion_slack, reading.value.position, reading.path, [&] {
+  reading.report.add(code::overrides_ingestion_slack, reading.value.position, reading.path, [&] {
     return Message{
         "ingestion_time_range_slack " + reading.value.text + " is outside the range 0s to 12h",
         "write a value such as 30s, the default; Tempo's overrides API refuses values outside the "
@@ -230,7 +119,7 @@ void check_slack(const Reading& reading) {
 void check_label_name(const Reading& reading) {
   const auto& name = std::get<std::string>(reading.value.value);
   if (name.empty() || is_label_name(name)) return;
-  reading.report.add(code::label_name, reading.value.position, reading.path, [&] {
+  reading.report.add(code::overrides_label_name, reading.value.position, reading.path, [&] {
     constexpr std::size_t max_corrected_bytes = 256;
     if (name.size() > max_corrected_bytes || !may_repeat(name))
       return Message{"this is not a valid Prometheus label or metric name",
@@ -247,11 +136,13 @@ void check_intrinsic_dimensions(const Reading& reading) {
     const auto name = key.as_string();
     const auto& known = intrinsic_dimensions;
     if (std::find(known.begin(), known.end(), name) != known.end()) continue;
-    reading.report.add(code::intrinsic_dimension, position_of(key), reading.path.below(name), [&] {
-      return Message{"unknown intrinsic dimension " + quoted_excerpt(name) + ": it has no effect",
-                     did_you_mean(name, {known.begin(), known.end()}),
-                     nearest_fix(name, {known.begin(), known.end()})};
-    });
+    reading.report.add(
+        code::overrides_intrinsic_dimension, position_of(key), reading.path.below(name), [&] {
+          return Message{
+              "unknown intrinsic dimension " + quoted_excerpt(name) + ": it has no effect",
+              did_you_mean(name, {known.begin(), known.end()}),
+              nearest_fix(name, {known.begin(), known.end()})};
+        });
   }
 }
 
@@ -264,12 +155,13 @@ void check_dimension_mappings(const Reading& reading) {
     const bool named = name && (name.kind() != NodeKind::scalar || !name.as_string().empty());
     const bool has_labels = labels && labels.kind() == NodeKind::sequence && labels.size() > 0;
     if (named && has_labels) continue;
-    reading.report.add(code::dimension_mapping, position_of(mapping), reading.path.at(i), [&] {
-      return Message{
-          "a mapping without " + std::string(named ? "source_labels" : "a name") +
-              " produces no label",
-          "for example {name: endpoint, source_labels: [http.method, http.route], join: /}"};
-    });
+    reading.report.add(
+        code::overrides_dimension_mapping, position_of(mapping), reading.path.at(i), [&] {
+          return Message{
+              "a mapping without " + std::string(named ? "source_labels" : "a name") +
+                  " produces no label",
+              "for example {name: endpoint, source_labels: [http.method, http.route], join: /}"};
+        });
   }
 }
 
@@ -286,13 +178,6 @@ const std::vector<FieldRule>& generator_rules() {
       {"metrics_generator.processor.span_metrics.dimension_mappings", check_dimension_mappings},
   };
   return rules;
-}
-
-FindingList generator_findings() {
-  static constexpr std::array list = {&code::unknown_processor,   &code::collection_interval,
-                                      &code::ingestion_slack,     &code::label_name,
-                                      &code::intrinsic_dimension, &code::dimension_mapping};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

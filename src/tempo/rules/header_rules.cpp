@@ -1,6 +1,5 @@
 // Headers of the metrics-generator's remote write: plaintext credentials, and metrics of one tenant
 // sent to another. Never repeats a header's value.
-#include <array>
 #include <string>
 
 #include "tempo/findings/messages.hpp"
@@ -9,73 +8,10 @@
 #include "tempo/schema/field_value.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo literal_credential{
-    .code = "overrides/literal-credential",
-    .effect = Effect::warning,
-    .meaning = "a plaintext credential in remote-write headers",
-    .why = R"(
-A header of `remote_write_headers` with a plaintext credential, readable by anyone who can read
-ConfigMaps. No finding, log or report of `tempo-admission` shows the value of a header, or a name
-that is not a valid header name (`"Bearer abc": x`).)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator:
-      remote_write_headers: {Authorization: "Bearer abcdefghijklmnop"})"},
-    .good = {"expand-env", R"(
-overrides:
-  "team-a":
-    metrics_generator:
-      remote_write_headers: {Authorization: "Bearer ${TEAM_A_TOKEN}"})"},
-};
-
-constexpr FindingInfo unexpanded_env{
-    .code = "overrides/unexpanded-env",
-    .effect = Effect::warning,
-    .meaning = "`${...}`, in a Tempo that does not expand it",
-    .why = R"(
-A header with `${NAME}`, but this Tempo does not expand variables: the header is sent as written.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator:
-      remote_write_headers: {X-Env: "${ENVIRONMENT}"})"},
-    .good = {"expand-env", R"(
-overrides:
-  "team-a":
-    metrics_generator:
-      remote_write_headers: {X-Env: "${ENVIRONMENT}"})"},
-};
-
-constexpr FindingInfo foreign_org_id{
-    .code = "overrides/foreign-org-id",
-    .effect = Effect::warning,
-    .meaning = "remote-write headers with another tenant's `X-Scope-OrgID`",
-    .why = R"(
-A header `X-Scope-OrgID` with a name other than the tenant's: one tenant's metrics are written to
-another. Tempo supports this, to collect the metrics of several tenants in one; if that is what you
-want, turn the finding off with `suppressions` in the [policy](policy.md#suppressing-findings).
-Without the header each tenant's metrics are written to the tenant of the same name. The value is sent
-as it is: `"*"` is not replaced by a name.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator:
-      remote_write_headers: {X-Scope-OrgID: team-b})"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator:
-      remote_write_headers: {X-Scope-OrgID: team-a})"},
-};
-
-}  // namespace code
-
 namespace {
 
 struct Header {
@@ -98,11 +34,11 @@ void check_org_id(const Header& header, const std::string& label) {
   const auto tenant = header.reading.tenant;
   const std::string hint = "remove the header, and Tempo sends the tenant's own name";
   if (value == wildcard)
-    return header.warn(code::foreign_org_id,
+    return header.warn(code::overrides_foreign_org_id,
                        "header " + label + " sends '*' as written: it is not replaced by a name",
                        hint);
   if (value.empty() || value == tenant) return;
-  header.warn(code::foreign_org_id,
+  header.warn(code::overrides_foreign_org_id,
               "header " + label + " sends the metrics of " +
                   (tenant == wildcard ? "all tenants that are not listed"
                                       : "tenant " + quoted_excerpt(tenant)) +
@@ -112,7 +48,7 @@ void check_org_id(const Header& header, const std::string& label) {
 
 void check_header(const Header& header) {
   if (!has_env_reference(header.key) && !is_header_name(header.key.as_string()))
-    return header.warn(code::literal_credential,
+    return header.warn(code::overrides_literal_credential,
                        "not a valid header name; it may be a plaintext credential",
                        "write NAME: VALUE, with a value such as ${TOKEN} that comes from a Secret");
   const auto name = lower_case(header.key.as_string());
@@ -121,12 +57,12 @@ void check_header(const Header& header) {
   if (has_env_reference(header.value)) return;
   if (!header.reading.settings.expand_env && value.find("${") != value.npos)
     return header.warn(
-        code::unexpanded_env, "header " + label + " would be sent with ${...} unexpanded",
+        code::overrides_unexpanded_env, "header " + label + " would be sent with ${...} unexpanded",
         "run Tempo with -config.expand-env=true; if Flux replaces it, check what flux "
         "build prints");
   if (name == "x-scope-orgid") return check_org_id(header, label);
   if (!value.empty() && (is_credential_header(name) || looks_like_secret(value)))
-    header.warn(code::literal_credential,
+    header.warn(code::overrides_literal_credential,
                 "header " + label +
                     " contains a plaintext credential, readable by anyone who can read ConfigMaps",
                 "write ${NAME}, set the variable from a Secret, and run Tempo with "
@@ -147,12 +83,6 @@ const std::vector<FieldRule>& header_rules() {
   static const std::vector<FieldRule> rules = {
       {"metrics_generator.remote_write_headers", check_headers}};
   return rules;
-}
-
-FindingList header_findings() {
-  static constexpr std::array list = {&code::literal_credential, &code::unexpanded_env,
-                                      &code::foreign_org_id};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

@@ -1,119 +1,14 @@
 // Limits that Tempo loads and users regret: switches, values that nothing reads, unknown
 // forwarders.
 #include <algorithm>
-#include <array>
 #include <cmath>
 
 #include "tempo/findings/messages.hpp"
 #include "tempo/rules/rule.hpp"
 #include "tempo/schema/field_value.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo bare_duration{
-    .code = "overrides/bare-duration",
-    .effect = Effect::warning,
-    .meaning = "a duration without a unit, which means nanoseconds",
-    .why = R"(
-A number without a unit is nanoseconds in fields that take Go durations.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator: {collection_interval: 30})"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    metrics_generator: {collection_interval: 30s})"},
-};
-
-constexpr FindingInfo cut_float{
-    .code = "overrides/cut-float",
-    .effect = Effect::warning,
-    .meaning = "a fraction that Tempo truncates to a whole number",
-    .why = R"(
-Tempo silently truncates a fraction where a whole number is expected.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    ingestion: {max_traces_per_user: 1.9})"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    ingestion: {max_traces_per_user: 2})"},
-};
-
-constexpr FindingInfo negative_number{
-    .code = "overrides/negative-number",
-    .effect = Effect::warning,
-    .meaning = "a negative limit, which is undefined",
-    .why = R"(
-Tempo accepts negative limits, but what they do is undefined. One that crashes Tempo is
-`overrides/fatal-value` instead.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    global: {max_bytes_per_trace: -1})"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    global: {max_bytes_per_trace: 0})"},
-};
-
-constexpr FindingInfo ignored_field{
-    .code = "overrides/ignored-field",
-    .effect = Effect::warning,
-    .meaning = "a field that has no effect here",
-    .why = R"(
-A field that Tempo takes from its defaults only (`rate_strategy`,
-`max_condition_groups_per_tag_query`), or no longer enforces (`max_global_traces_per_user` since
-3.0).)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    ingestion: {rate_strategy: global})"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 30000000})"},
-};
-
-constexpr FindingInfo dangerous_switch{
-    .code = "overrides/dangerous-switch",
-    .effect = Effect::warning,
-    .meaning = "a switch that should not stay on",
-    .why = R"(
-`unsafe_query_hints` or `compaction_disabled` is on, or `artificial_delay` is more than five
-seconds. They are useful for a while, and harmful if they are forgotten.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    compaction: {compaction_disabled: true})"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    compaction: {compaction_disabled: false})"},
-};
-
-constexpr FindingInfo unknown_forwarder{
-    .code = "overrides/unknown-forwarder",
-    .effect = Effect::warning,
-    .meaning = "a forwarder that is not in the policy's list",
-    .why = R"(
-The policy lists Tempo's forwarders, and this one is not in the list. Without that list, nothing
-is reported.)",
-    .bad = {"forwarders=otlp,kafka", R"(
-overrides:
-  "team-a":
-    forwarders: [otlp, kafkaa])"},
-    .good = {"forwarders=otlp,kafka", R"(
-overrides:
-  "team-a":
-    forwarders: [otlp, kafka])"},
-};
-
-}  // namespace code
-
 namespace {
 
 constexpr std::int64_t max_artificial_delay = 5 * second;
@@ -126,33 +21,33 @@ void warn(const Reading& reading, const FindingInfo& code, std::string_view mess
 
 void check_query_hints(const Reading& reading) {
   if (!std::get<bool>(reading.value.value)) return;
-  warn(reading, code::dangerous_switch,
+  warn(reading, code::overrides_dangerous_switch,
        "unsafe_query_hints lets every query of this tenant change how Tempo executes it",
        "turn it on only while debugging");
 }
 
 void check_compaction_disabled(const Reading& reading) {
   if (!std::get<bool>(reading.value.value)) return;
-  warn(reading, code::dangerous_switch,
+  warn(reading, code::overrides_dangerous_switch,
        "compaction_disabled leaves this tenant with many small blocks, which slow down queries",
        "use it only during a migration, and remove it afterwards");
 }
 
 void check_artificial_delay(const Reading& reading) {
   if (std::get<std::int64_t>(reading.value.value) <= max_artificial_delay) return;
-  warn(reading, code::dangerous_switch,
+  warn(reading, code::overrides_dangerous_switch,
        "artificial_delay delays every push of this tenant by " + reading.value.text,
        "keep it to a few seconds: collectors time out and retry");
 }
 
 void check_rate_strategy(const Reading& reading) {
-  warn(reading, code::ignored_field,
+  warn(reading, code::overrides_ignored_field,
        "rate_strategy has no effect in a tenant: Tempo reads it only from the defaults",
        "remove it, and set it in the defaults in tempo.yaml");
 }
 
 void check_condition_groups(const Reading& reading) {
-  warn(reading, code::ignored_field,
+  warn(reading, code::overrides_ignored_field,
        "max_condition_groups_per_tag_query has no effect in a tenant: Tempo reads it only from the "
        "defaults",
        "remove it, and set it in the defaults in tempo.yaml");
@@ -160,7 +55,8 @@ void check_condition_groups(const Reading& reading) {
 
 void check_global_traces(const Reading& reading) {
   if (reading.settings.version < Version::v3_0 || reading.value.text == "0") return;
-  warn(reading, code::ignored_field, "Tempo 3.0 does not enforce max_global_traces_per_user",
+  warn(reading, code::overrides_ignored_field,
+       "Tempo 3.0 does not enforce max_global_traces_per_user",
        "use max_traces_per_user, which applies to each live-store");
 }
 
@@ -173,12 +69,13 @@ void check_forwarders(const Reading& reading) {
   if (!reading.settings.yaml.effort->spend(steps, "checking the forwarders")) return;
   for (std::size_t i = 0; i < names.size(); ++i) {
     if (std::find(known.begin(), known.end(), names[i]) != known.end()) continue;
-    reading.report.add(
-        code::unknown_forwarder, position_of(reading.node.item(i)), reading.path.at(i), [&] {
-          const std::vector<std::string_view> candidates(known.begin(), known.end());
-          return Message{"unknown forwarder " + quoted_excerpt(names[i]),
-                         did_you_mean(names[i], candidates), nearest_fix(names[i], candidates)};
-        });
+    reading.report.add(code::overrides_unknown_forwarder, position_of(reading.node.item(i)),
+                       reading.path.at(i), [&] {
+                         const std::vector<std::string_view> candidates(known.begin(), known.end());
+                         return Message{"unknown forwarder " + quoted_excerpt(names[i]),
+                                        did_you_mean(names[i], candidates),
+                                        nearest_fix(names[i], candidates)};
+                       });
   }
 }
 
@@ -196,7 +93,7 @@ bool is_negative(const FieldValue& value) {
 }
 
 void warn_of_negative(const Reading& reading) {
-  reading.report.add(code::negative_number, reading.value.position, reading.path, [&] {
+  reading.report.add(code::overrides_negative_number, reading.value.position, reading.path, [&] {
     return Message{"Tempo accepts " + reading.value.text + ", but negative limits are undefined",
                    "write 0 or more"};
   });
@@ -204,7 +101,7 @@ void warn_of_negative(const Reading& reading) {
 
 void check_bare_duration(const Reading& reading) {
   if (!reading.node.is_plain() || reading.value.text == "0s") return;
-  reading.report.add(code::bare_duration, reading.value.position, reading.path, [&] {
+  reading.report.add(code::overrides_bare_duration, reading.value.position, reading.path, [&] {
     const auto number = std::string(reading.node.text());
     return Message{
         number + " has no unit; Tempo reads it as " + reading.value.text + " (nanoseconds)",
@@ -216,7 +113,7 @@ void check_cut(const Reading& reading) {
   const auto written = reading.node.value();
   const auto* real = std::get_if<double>(&written);
   if (real == nullptr || !is_cut(*real, reading.value)) return;
-  reading.report.add(code::cut_float, reading.value.position, reading.path, [&] {
+  reading.report.add(code::overrides_cut_float, reading.value.position, reading.path, [&] {
     return Message{std::string(reading.node.text()) +
                        " is not a whole number; Tempo truncates it to " + reading.value.text,
                    "write a whole number"};
@@ -249,13 +146,6 @@ const std::vector<FieldRule>& limit_rules() {
       {"forwarders", check_forwarders},
   };
   return rules;
-}
-
-FindingList limit_findings() {
-  static constexpr std::array list = {&code::bare_duration,    &code::cut_float,
-                                      &code::negative_number,  &code::ignored_field,
-                                      &code::dangerous_switch, &code::unknown_forwarder};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

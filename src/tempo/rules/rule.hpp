@@ -54,13 +54,6 @@ struct FieldRule {
 [[nodiscard]] const std::vector<FieldRule>& header_rules();
 [[nodiscard]] const std::vector<FieldRule>& dedicated_column_rules();
 
-// The findings that each file of rules declares.
-[[nodiscard]] FindingList validator_findings();
-[[nodiscard]] FindingList limit_findings();
-[[nodiscard]] FindingList generator_findings();
-[[nodiscard]] FindingList filter_policy_findings();
-[[nodiscard]] FindingList header_findings();
-[[nodiscard]] FindingList dedicated_column_findings();
 // How many dedicated columns of a type each scope can store.
 [[nodiscard]] std::size_t max_dedicated_columns(Version version, std::string_view type);
 
@@ -79,9 +72,6 @@ class Rules {
   Rules();
   std::vector<std::vector<void (*)(const Reading&)>> by_order_;
 };
-
-// Values that Tempo loads but that make it panic when it uses them.
-[[nodiscard]] FindingList fatal_value_findings();
 
 // Reports a number that is fatal on its own. Returns true if it did.
 bool check_fatal_value(std::string_view path, const Reading& reading);

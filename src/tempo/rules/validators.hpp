@@ -6,12 +6,9 @@
 #include <utility>
 
 #include "tempo/rules/rule.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
-
-namespace code {
-extern const FindingInfo unchecked_value;
-}  // namespace code
 
 // Reports `refused` if this version is `since` or newer, else the warning
 // overrides/unchecked-value.
@@ -20,7 +17,7 @@ void refuse_since(Version since, const FindingInfo& refused, const Reading& read
                   Position position, const Path& path, MakeWords&& make_message) {
   if (reading.settings.version >= since)
     return reading.report.add(refused, position, path, std::forward<MakeWords>(make_message));
-  reading.report.add(code::unchecked_value, position, path, [&] {
+  reading.report.add(code::overrides_unchecked_value, position, path, [&] {
     Message words = make_message();
     words.message += "; Tempo " + std::string(to_string(reading.settings.version)) +
                      " loads it unchecked, but " + std::string(to_string(since)) + " refuses it";

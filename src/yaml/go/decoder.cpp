@@ -1,72 +1,18 @@
 #include "yaml/go/decoder.hpp"
 
 #include <algorithm>
-#include <array>
 #include <bit>
 #include <cmath>
 #include <limits>
 #include <type_traits>
 
-#include "tempo_admission/yaml/findings.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "yaml/document.hpp"
 #include "yaml/go/literal_text.hpp"
 #include "yaml/go/resolve.hpp"
 #include "yaml/reading/fault.hpp"
 
 namespace tempo_admission::yaml {
-namespace code {
-
-constexpr FindingInfo merge{
-    .code = "yaml/merge",
-    .effect = Effect::refused,
-    .meaning = "a merge key (`<<`) with something other than a mapping",
-    .why = R"(
-A merge key (`<<`) takes a mapping, an alias of one, or a list of them.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    <<: 5)"},
-    .good = {{}, R"(
-overrides:
-  base: &base
-    ingestion: {rate_limit_bytes: 30000000}
-  "team-a":
-    <<: *base)"},
-};
-
-constexpr FindingInfo tag{
-    .code = "yaml/tag",
-    .effect = Effect::refused,
-    .meaning = "a tag that does not fit the value",
-    .why = R"(
-A tag that does not fit the value.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: !!int 30MB})"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    ingestion: {rate_limit_bytes: 30000000})"},
-};
-
-constexpr FindingInfo complex_key{
-    .code = "yaml/complex-key",
-    .effect = Effect::refused,
-    .meaning = "a mapping or a list as a key",
-    .why = R"(
-A list or a mapping as a key.)",
-    .bad = {{}, R"(
-overrides:
-  [team-a, team-b]: {})"},
-    .good = {{}, R"(
-overrides:
-  "team-a": {}
-  "team-b": {})"},
-};
-
-}  // namespace code
-
 namespace {
 
 constexpr std::string_view merge_key = "<<";
@@ -224,8 +170,9 @@ void Decoder::check_second_merge(std::uint32_t record) {
 }
 
 void Decoder::report_merge(std::uint32_t record) {
-  report(refused(code::merge, "'<<' must be a mapping or a list of mappings", position(record),
-                 "write an alias of a mapping, or a list of them: <<: [*first, *second]"));
+  report(diagnostic(code::yaml_merge, position(record),
+                    "'<<' must be a mapping or a list of mappings",
+                    "write an alias of a mapping, or a list of them: <<: [*first, *second]"));
 }
 
 void Decoder::step_merge() {
@@ -299,10 +246,10 @@ std::optional<std::uint32_t> Decoder::follow(std::uint32_t alias, bool merges) {
   if (target == no_record) return std::nullopt;
   if (!out_.nodes[merges ? alias : target].is_open) return target;
   if (!out_.nodes[alias].is_cut) {
-    report(refused(
-        code::alias_cycle,
+    report(diagnostic(
+        code::yaml_alias_cycle, position(alias),
         "alias '*" + std::string(tree_.anchor_of(alias)) + "' is inside the value it refers to",
-        position(alias), "refer to a value that ends above this line"));
+        "refer to a value that ends above this line"));
   }
   out_.nodes[alias].is_cut = true;
   return std::nullopt;
@@ -411,7 +358,8 @@ std::optional<GoKey> Decoder::decode_key(std::uint32_t record, bool as_string) {
   spend(1);
   if (is_alias) --open_aliases_;
   if (record_at(record).kind == RecordKind::scalar) return go_key(record, as_string);
-  report(refused(code::complex_key, "a mapping or a list cannot be a key", position(written),
+  report(
+      diagnostic(code::yaml_complex_key, position(written), "a mapping or a list cannot be a key",
                  "render the template if it is one, or quote a key that starts with '{' or '['"));
   return std::nullopt;
 }
@@ -470,8 +418,8 @@ void Decoder::decode_scalar(std::uint32_t record) {
   charge(for_other_value);
   node.rewriting = Rewriting::text;
   if (!*resolved) {
-    return report(refused(code::tag, resolved->error().message, position(record),
-                          "remove the tag, or write a value that matches it"));
+    return report(diagnostic(code::yaml_tag, position(record), resolved->error().message,
+                             "remove the tag, or write a value that matches it"));
   }
   const Scalar& value = **resolved;
   if (std::holds_alternative<Null>(value)) {
@@ -533,8 +481,9 @@ void Decoder::forbid_keys_of(const Record& mapping, KeyIndex& merged) {
 void Decoder::spend(std::uint64_t steps) {
   if (budget_.spend(steps, open_aliases_ > 0) || gave_up_) return;
   gave_up_ = true;
-  report(refused(code::alias_expansion, "aliases expand this file to many times its size",
-                 position(last_alias_), "use fewer aliases, and write out what is used once"));
+  report(diagnostic(code::yaml_alias_expansion, position(last_alias_),
+                    "aliases expand this file to many times its size",
+                    "use fewer aliases, and write out what is used once"));
 }
 
 // Does not stop here: the loop checks gave_up_ before each step.
@@ -561,10 +510,9 @@ void Decoder::finish() {
   // go-yaml v2 reads what v3 wrote, all in block style.
   const std::size_t v2_limit = Limits{}.max_depth;
   if (!gave_up_ && out_.nodes[0].height > v2_limit) {
-    report(refused(code::too_deep,
-                   "with aliases expanded, the file is nested deeper than " +
-                       std::to_string(v2_limit) + " levels",
-                   position(0)));
+    report(too_deep(out_.nodes[0].height, position(0),
+                    "with aliases expanded, the file is nested deeper than " +
+                        std::to_string(v2_limit) + " levels"));
   }
 }
 
@@ -579,11 +527,6 @@ ScalarSource Decoder::source_of(std::uint32_t record) const {
 
 Position Decoder::position(std::uint32_t record) const {
   return tree_.source->lines.position(record_at(record).offset);
-}
-
-FindingList decoder_findings() {
-  static constexpr std::array list = {&code::merge, &code::tag, &code::complex_key};
-  return list;
 }
 
 }  // namespace tempo_admission::yaml

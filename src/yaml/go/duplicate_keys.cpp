@@ -1,38 +1,15 @@
 #include "yaml/go/duplicate_keys.hpp"
 
 #include <algorithm>
-#include <array>
 #include <bit>
 #include <string>
 #include <tuple>
 
+#include "tempo_admission/catalog/findings.hpp"
 #include "yaml/document.hpp"
 #include "yaml/reading/fault.hpp"
 
 namespace tempo_admission::yaml {
-
-namespace code {
-
-constexpr FindingInfo duplicate_key{
-    .code = "yaml/duplicate-key",
-    .effect = Effect::refused,
-    .cause = Cause::duplicate,
-    .meaning = "a duplicate key in a mapping",
-    .why = R"(
-The same key twice in one mapping of a declaration. In an overrides file the code is
-`overrides/duplicate-key`.)",
-    .bad = {{}, R"(
-tenants:
-- name: team-a
-  status: active
-  status: inactive)"},
-    .good = {{}, R"(
-tenants:
-- name: team-a
-  status: active)"},
-};
-
-}  // namespace code
 
 // Quickly, because most mappings are small.
 bool DuplicateKeys::is_distinct_pair(const Record& mapping) const {
@@ -59,10 +36,9 @@ void DuplicateKeys::collect(const Record& mapping) {
 Diagnostic DuplicateKeys::duplicate(const Key& first, const Key& again) const {
   const LineIndex& lines = tree_.source->lines;
   const Position above = lines.position(tree_.records[first.record].offset);
-  return refused(
-      code::duplicate_key,
+  return diagnostic(
+      code::yaml_duplicate_key, lines.position(tree_.records[again.record].offset),
       again.text.empty() ? "duplicate key" : "duplicate key '" + std::string(again.text) + "'",
-      lines.position(tree_.records[again.record].offset),
       "the first one is on line " + std::to_string(above.line) + " of this YAML; keep one of them");
 }
 
@@ -124,11 +100,6 @@ Diagnostics duplicate_keys(const Document& document) {
   std::stable_sort(diagnostics.begin(), diagnostics.end(),
                    [](const auto& a, const auto& b) { return a.position < b.position; });
   return diagnostics;
-}
-
-FindingList duplicate_key_findings() {
-  static constexpr std::array list = {&code::duplicate_key};
-  return list;
 }
 
 }  // namespace tempo_admission::yaml

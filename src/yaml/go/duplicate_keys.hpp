@@ -8,12 +8,9 @@
 #include <vector>
 
 #include "tempo_admission/base/effort.hpp"
-#include "tempo_admission/base/finding_info.hpp"
 #include "yaml/tree.hpp"
 
 namespace tempo_admission::yaml {
-
-[[nodiscard]] FindingList duplicate_key_findings();
 
 // Borrows the tree, which must outlive it. Reuses its buffer: not thread-safe.
 class DuplicateKeys {

@@ -5,6 +5,7 @@
 #include <numeric>
 #include <utility>
 
+#include "tempo_admission/catalog/findings.hpp"
 #include "yaml/document.hpp"
 #include "yaml/go/decoded_tree.hpp"
 #include "yaml/go/decoder.hpp"
@@ -376,9 +377,8 @@ GoDocument read_as_go(std::string_view text, const Limits& limits) {
                           std::back_inserter(diagnostics));
       }
     } else if (!is_null_root(written)) {
-      diagnostics.push_back(refused(code::not_a_mapping, "the file is not a mapping",
-                                    tree->document.root().written_at(),
-                                    "write 'key: value' lines"));
+      diagnostics.push_back(diagnostic(code::yaml_not_a_mapping, tree->document.root().written_at(),
+                                       "the file is not a mapping", "write 'key: value' lines"));
     }
   }
   conclude(*tree);

@@ -1,33 +1,12 @@
 #include "yaml/go/literal_text.hpp"
 
-#include <array>
 #include <vector>
 
+#include "tempo_admission/catalog/findings.hpp"
 #include "yaml/go/go_string.hpp"
 #include "yaml/reading/fault.hpp"
 
 namespace tempo_admission::yaml {
-namespace code {
-
-constexpr FindingInfo indented_text{
-    .code = "yaml/indented-text",
-    .effect = Effect::refused,
-    .meaning = "a string of several lines, the first indented, which go-yaml cannot read back",
-    .why = R"(
-A string of several lines whose first line is indented: go-yaml writes it in a form that it cannot
-read back.)",
-    .bad = {{}, R"(
-overrides:
-  "team-a":
-    forwarders: ["  kafka\notlp\n"])"},
-    .good = {{}, R"(
-overrides:
-  "team-a":
-    forwarders: ["kafka\notlp\n"])"},
-};
-
-}  // namespace code
-
 namespace {
 
 // True if a line is indented by less than the hint can be off.
@@ -131,14 +110,9 @@ Diagnostics indented_literals(const GoNode& root) {
 }
 
 Diagnostic indented_literal_fault(Position position) {
-  return refused(code::indented_text,
-                 "go-yaml cannot read back an indented string of several lines", position,
-                 "start the string with something other than white space");
-}
-
-FindingList literal_text_findings() {
-  static constexpr std::array list = {&code::indented_text};
-  return list;
+  return diagnostic(code::yaml_indented_text, position,
+                    "go-yaml cannot read back an indented string of several lines",
+                    "start the string with something other than white space");
 }
 
 }  // namespace tempo_admission::yaml

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/limits.hpp"
 #include "yaml/reading/fault.hpp"
 
@@ -70,10 +71,9 @@ class StreamReading {
 StreamRead StreamReading::run() {
   constexpr std::size_t addressable = std::size_t{1} << 31U;
   if (raw_.size() > std::min(limits_.max_bytes, addressable)) {
-    result_.fault = limited(code::too_large,
-                            "the file has " + std::to_string(raw_.size()) +
-                                " bytes; the limit is " + std::to_string(limits_.max_bytes),
-                            {});
+    result_.fault = diagnostic(code::yaml_too_large, {},
+                               "the file has " + std::to_string(raw_.size()) +
+                                   " bytes; the limit is " + std::to_string(limits_.max_bytes));
     return std::move(result_);
   }
   if (!effort_.spend(steps_of(raw_.size() * for_plain_byte), "reading the YAML")) {
@@ -108,8 +108,9 @@ bool StreamReading::is_marked_twice_wrongly() {
   const auto fault = skip_first_columns(patched_, effort_);
   if (!fault) return false;
   const auto position = result_.source->lines.position(*fault);
-  result_.fault = refused(code::syntax, "after two byte order marks, go-yaml expects a key here",
-                          position, "remove the byte order marks at the start of the file");
+  result_.fault = diagnostic(code::yaml_syntax, position,
+                             "after two byte order marks, go-yaml expects a key here",
+                             "remove the byte order marks at the start of the file");
   return true;
 }
 
@@ -120,9 +121,9 @@ bool StreamReading::attempt() {
     switch (builder.build(reader)) {
       case TreeBuilder::Outcome::repair:
         if (apply(builder.repair())) return false;
-        result_.fault =
-            limited(code::too_costly, "the file uses too many different characters to be read here",
-                    result_.source->lines.position(builder.repair().offset));
+        result_.fault = diagnostic(code::yaml_too_costly,
+                                   result_.source->lines.position(builder.repair().offset),
+                                   "the file uses too many different characters to be read here");
         return true;
       case TreeBuilder::Outcome::fault:
         take_fault(builder);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/limits.hpp"
 #include "yaml/reading/fault.hpp"
 
@@ -217,10 +218,10 @@ bool TreeBuilder::add_alias(EventReader& reader, const yaml_event_t& event) {
   if (known == anchor_names_.end()) {
     reader.charge_finding();
     // Does not quote the name: a credential may begin with '*'.
-    built_.unknown_anchors.push_back(refused(
-        code::unknown_anchor, "unknown anchor: this alias must refer to one defined above it",
-        position(record.offset),
-        "define the anchor with '&', or quote the value if '*' is part of it"));
+    built_.unknown_anchors.push_back(
+        diagnostic(code::yaml_unknown_anchor, position(record.offset),
+                   "unknown anchor: this alias must refer to one defined above it",
+                   "define the anchor with '&', or quote the value if '*' is part of it"));
   } else {
     const Anchored& anchored = anchors_[known->second];
     record.first = anchored.record;
@@ -276,12 +277,9 @@ bool TreeBuilder::open_collection(RecordKind kind, bool flow, const NodeProperti
 bool TreeBuilder::check_depth(bool flow, std::size_t offset) {
   const std::size_t depth = ++(flow ? flow_depth_ : block_depth_);
   if (depth <= limits_.max_depth) return true;
-  const std::size_t go_yaml_limit = Limits{}.max_depth;
   std::string message =
       "the file is nested deeper than " + std::to_string(limits_.max_depth) + " levels";
-  return stop(depth > go_yaml_limit ? refused(code::too_deep, std::move(message), position(offset))
-                                    : limited(code::too_deep, std::move(message), position(offset)),
-              offset);
+  return stop(too_deep(depth, position(offset), std::move(message)), offset);
 }
 
 void TreeBuilder::close_collection() {
@@ -303,10 +301,10 @@ void TreeBuilder::count_followed(std::uint64_t followed) {
 
 bool TreeBuilder::check_costs(const Record& record) {
   if (++nodes_ > limits_.max_nodes) {
-    return stop(limited(code::too_many_nodes,
-                        "the file has more than " + std::to_string(limits_.max_nodes) + " nodes",
-                        position(record.offset)),
-                record.offset);
+    return stop(
+        diagnostic(code::yaml_too_many_nodes, position(record.offset),
+                   "the file has more than " + std::to_string(limits_.max_nodes) + " nodes"),
+        record.offset);
   }
   return true;
 }

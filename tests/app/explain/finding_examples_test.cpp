@@ -14,8 +14,8 @@
 #include "app/check/scraped_twice.hpp"
 #include "app/check/subject.hpp"
 #include "app/check/unfinished_fixes.hpp"
-#include "app/explain/finding_page.hpp"
 #include "finding_example.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 
 namespace tempo_admission::app::finding_examples_test {
@@ -24,12 +24,7 @@ namespace {
 constexpr std::string_view object_before = "# the object before\n";
 
 std::vector<const FindingInfo*> findings_of_manifests() {
-  std::vector<const FindingInfo*> found;
-  for (const auto* info : all_findings())
-    for (const std::string_view prefix :
-         {"service/", "annotation/", "configmap/", "tempo/", "manifest/"})
-      if (info->code.starts_with(prefix) && !info->bad.text.empty()) found.push_back(info);
-  return found;
+  return findings_of({"service/", "annotation/", "configmap/", "tempo/", "manifest/"});
 }
 
 std::string text_limits(const FindingExample& example) {
@@ -129,21 +124,15 @@ bool gives(const FindingExample& example, std::string_view code) {
   return ("\n" + codes_found(example)).find("\n" + std::string(code) + "\n") != std::string::npos;
 }
 
-TEST(Findings, EachHaveABadAndAGoodExample) {
-  std::string without;
-  for (const auto* info : all_findings())
-    if (info->bad.text.empty() || info->good.text.empty()) without.append(info->code).append("\n");
-  EXPECT_EQ(without, "");
-}
-
 class ManifestExamples : public testing::TestWithParam<const FindingInfo*> {};
 
 TEST_P(ManifestExamples, TheBadOneGivesTheCode) {
-  EXPECT_TRUE(gives(GetParam()->bad, GetParam()->code)) << codes_found(GetParam()->bad);
+  EXPECT_TRUE(gives(bad_example(*GetParam()), GetParam()->code))
+      << codes_found(bad_example(*GetParam()));
 }
 
 TEST_P(ManifestExamples, TheGoodOneGivesNothing) {
-  EXPECT_EQ(codes_found(GetParam()->good), "");
+  EXPECT_EQ(codes_found(good_example(*GetParam())), "");
 }
 
 std::string name_of(const testing::TestParamInfo<const FindingInfo*>& info) {

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "app/report/report.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 
 namespace tempo_admission::app::upgrade_report_test {
@@ -31,9 +32,8 @@ CheckReport report() {
   result.kind = "ConfigMap";
   result.namespace_name = "tempo";
   result.name = "config";
-  result.findings = {
-      finding("no compactor", true, "a"), finding("odd", false, "b"),
-      finding("more bytes", false, std::string(tempo::code::config_changed_default.code))};
+  result.findings = {finding("no compactor", true, "a"), finding("odd", false, "b"),
+                     finding("more bytes", false, std::string(code::config_changed_default.code))};
   result.findings[0].after_fix = FixOutcome::fixed;
   return all;
 }

@@ -2,6 +2,7 @@
 // characters, so the first 100 name the field and say what is wrong.
 #include <gmock/gmock.h>
 
+#include "finding_example.hpp"
 #include "policy/answer/answer.hpp"
 #include "policy/review.hpp"
 #include "tempo_admission/kube/status.hpp"
@@ -20,9 +21,7 @@ struct Page {
 
 std::vector<std::string> bad_examples(const std::string& prefix) {
   std::vector<std::string> examples;
-  for (const auto* info : tempo::finding_list())
-    if (info->code.starts_with(prefix) && !info->bad.text.empty())
-      examples.push_back(info->bad.file());
+  for (const auto* info : findings_of({prefix})) examples.push_back(bad_example(*info).text);
   return examples;
 }
 

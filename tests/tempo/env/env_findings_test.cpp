@@ -4,6 +4,8 @@
 
 #include <string>
 
+#include "tempo_admission/catalog/findings.hpp"
+
 namespace tempo_admission::tempo::env_findings_test {
 namespace {
 
@@ -15,7 +17,7 @@ TEST(EnvFindings, ShowTheNameAndNoArgument) {
 
 TEST(EnvFindings, SayWhereTheReferenceBreaks) {
   Report report(10);
-  report_env_problem({.code = &code::bad_reference,
+  report_env_problem({.code = &code::env_bad_reference,
                       .position = {2, 3},
                       .reference = "${A",
                       .next = "-",

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/fixing.hpp"
 
 namespace tempo_admission::tempo {
@@ -101,12 +102,12 @@ TEST(Report, AWarningIsNoRejection) {
 TEST(Report, SetsThePathOfWhatAnotherRoomFound) {
   Report report(10);
   Diagnostic twice;
-  twice.code = code::duplicate_key.code;
+  twice.code = code::overrides_duplicate_key.code;
   twice.position = {4, 2};
   twice.tempo_rejects = true;
   report.add(twice);
-  EXPECT_TRUE(report.locate(code::duplicate_key, {4, 2}, tenant));
-  EXPECT_FALSE(report.locate(code::duplicate_key, {5, 2}, tenant));
+  EXPECT_TRUE(report.locate(code::overrides_duplicate_key, {4, 2}, tenant));
+  EXPECT_FALSE(report.locate(code::overrides_duplicate_key, {5, 2}, tenant));
   EXPECT_EQ(report.take("").diagnostics.front().path, "t");
 }
 

@@ -1,5 +1,4 @@
 // Durations of tempo.yaml that lack their unit.
-#include <array>
 #include <cstdint>
 #include <map>
 #include <set>
@@ -11,27 +10,9 @@
 #include "tempo/schema/field_value.hpp"
 #include "tempo/schema/tempo_fields.hpp"
 #include "tempo/values/values.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo config_bare_duration{
-    .code = "config/bare-duration",
-    .effect = Effect::warning,
-    .meaning = "a duration without a unit in tempo.yaml, which means nanoseconds",
-    .why = R"(
-Tempo reads a number without a unit as nanoseconds: with `block_retention: 168` it deletes every
-block at once. A number that amounts to whole seconds is taken to be meant that way.)",
-    .bad = {{}, R"(
-server:
-  http_server_read_timeout: 30)"},
-    .good = {{}, R"(
-server:
-  http_server_read_timeout: 30s)"},
-};
-
-}  // namespace code
-
 namespace {
 
 // Of a row that is not inside a list or a map.
@@ -98,11 +79,6 @@ void advise_units_first(Diagnostics& diagnostics) {
   for (Diagnostic& found : diagnostics)
     if (const auto hint = hints.find(found.position); hint != hints.end())
       found.hint = hint->second;
-}
-
-FindingList config_duration_findings() {
-  static constexpr std::array list = {&code::config_bare_duration};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

@@ -1,6 +1,5 @@
 // Defaults that another version of Tempo has: what an upgrade changes without a word.
 #include <algorithm>
-#include <array>
 #include <optional>
 #include <string>
 
@@ -9,35 +8,10 @@
 #include "tempo/schema/field_value.hpp"
 #include "tempo/schema/schema.hpp"
 #include "tempo/schema/tempo_fields.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo config_changed_default{
-    .code = "config/changed-default",
-    .effect = Effect::warning,
-    .meaning = "`check --upgrade`: the new version has another default, and the file sets nothing",
-    .why = R"(
-The file stays as it is, and Tempo does something else after the upgrade. The hint names the old value
-only where a real Tempo was seen to write and query traces with it. Two old values do harm in 3.0:
-with `query_frontend.metrics.query_backend_after: 30m` metrics queries fail, and so do queries with
-`query_end_cutoff: 0s` while live-stores lag behind Kafka.)",
-    .bad = {"version=3.0 upgrade-from=2.10", R"(
-query_frontend:
-  metrics: {max_duration: 3h})"},
-    .good = {"version=3.0 upgrade-from=2.10", R"(
-distributor: {retry_after_on_resource_exhausted: 0s}
-overrides:
-  defaults:
-    ingestion: {rate_limit_bytes: 15000000, burst_size_bytes: 20000000}
-query_frontend:
-  query_end_cutoff: 30s
-  metrics: {max_duration: 3h, query_backend_after: 15m})"},
-};
-
-}  // namespace code
-
 namespace {
 
 // Blocks of 3.0's architecture: nobody depends on what they did before, unless the file has them.
@@ -110,11 +84,6 @@ void check_changed_defaults(const ConfigReading& reading) {
                          advice_for(path, old->default_value, values)};
         });
   }
-}
-
-FindingList config_upgrade_findings() {
-  static constexpr std::array list = {&code::config_changed_default};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

@@ -11,60 +11,9 @@
 #include "tempo/rules/rule.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/strict/types/block_fields.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo config_dedicated_column{
-    .code = "config/dedicated-column",
-    .effect = Effect::fatal_start,
-    .meaning = "a dedicated column in storage.trace with an unknown name, type or scope",
-    .why = R"(
-A dedicated column has a name, a type (`string`; since 2.10 also `int`) and a scope (`resource` or
-`span`; since 2.10 also `event`). With any other value Tempo loads the file, but the storage does
-not start.)",
-    .bad = {{}, R"(
-storage:
-  trace:
-    block:
-      parquet_dedicated_columns:
-        - {name: http.url, type: text, scope: span})"},
-    .good = {{}, R"(
-storage:
-  trace:
-    block:
-      parquet_dedicated_columns:
-        - {name: http.url, type: string, scope: span})"},
-};
-
-constexpr FindingInfo config_too_many_columns{
-    .code = "config/too-many-dedicated-columns",
-    .effect = Effect::warning,
-    .meaning = "more dedicated columns in storage.trace than Tempo stores",
-    .why = R"(
-More dedicated columns of one type and scope than Tempo stores: 20 strings (10 before 3.0), 5
-integers. It ignores the others.)",
-    .bad = {{}, R"(
-storage:
-  trace:
-    block:
-      parquet_dedicated_columns:
-        - {name: a, type: int, scope: span}
-        - {name: b, type: int, scope: span}
-        - {name: c, type: int, scope: span}
-        - {name: d, type: int, scope: span}
-        - {name: e, type: int, scope: span}
-        - {name: f, type: int, scope: span})"},
-    .good = {{}, R"(
-storage:
-  trace:
-    block:
-      parquet_dedicated_columns:
-        - {name: a, type: int, scope: span})"},
-};
-
-}  // namespace code
-
 namespace {
 
 using yaml::GoNode;
@@ -132,7 +81,7 @@ class Columns {
     if (reading_.version() < Version::v2_10) return;
     const auto most = max_dedicated_columns(reading_.version(), column.type);
     if (++counts_[{column.type, column.scope}] != most + 1) return;
-    add(code::config_too_many_columns, item,
+    add(code::config_too_many_dedicated_columns, item,
         {"too many " + quoted_excerpt(column.type) + " columns: Tempo stores at most " +
              std::to_string(most) + " in scope " + quoted_excerpt(column.scope),
          "keep the ones that are queried most"});
@@ -160,12 +109,6 @@ void check_columns(const ConfigReading& reading) {
 std::span<const ConfigRule> config_column_rules() {
   static constexpr std::array rules = {ConfigRule{columns_paths, check_columns}};
   return rules;
-}
-
-FindingList config_column_findings() {
-  static constexpr std::array list = {&code::config_dedicated_column,
-                                      &code::config_too_many_columns};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

@@ -8,133 +8,9 @@
 #include "tempo/findings/messages.hpp"
 #include "tempo/strict/types/block_fields.hpp"
 #include "tempo/values/values.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo config_span_logging{
-    .code = "config/span-logging",
-    .effect = Effect::warning,
-    .meaning = "every span is logged",
-    .why = R"(
-`distributor.log_received_spans` and `log_discarded_spans` write a line for each span. They are
-meant for debugging, not for production.)",
-    .bad = {{}, R"(
-distributor:
-  log_received_spans: {enabled: true})"},
-    .good = {{}, R"(
-distributor:
-  log_received_spans: {enabled: false})"},
-};
-
-constexpr FindingInfo config_mcp_server{
-    .code = "config/mcp-server",
-    .effect = Effect::warning,
-    .meaning = "the MCP server is enabled: traces may reach a language model",
-    .why = R"(
-`query_frontend.mcp_server` lets language models query traces. Their data leaves Tempo through the
-client that asks.)",
-    .bad = {{}, R"(
-query_frontend:
-  mcp_server: {enabled: true})"},
-    .good = {{}, R"(
-query_frontend:
-  mcp_server: {enabled: false})"},
-};
-
-constexpr FindingInfo config_concurrent_shards{
-    .code = "config/concurrent-shards",
-    .effect = Effect::warning,
-    .meaning = "`concurrent_shards` above `query_shards`",
-    .why = R"(
-`query_frontend.trace_by_id.concurrent_shards` is larger than `query_shards`, which Tempo then uses
-for both.)",
-    .bad = {{}, R"(
-query_frontend:
-  trace_by_id: {concurrent_shards: 100})"},
-    .good = {{}, R"(
-query_frontend:
-  trace_by_id: {concurrent_shards: 50})"},
-};
-
-constexpr FindingInfo config_prune_age{
-    .code = "config/prune-age",
-    .effect = Effect::warning,
-    .meaning = "finished jobs are dropped before all pods have polled the blocklist",
-    .why = R"(
-`backend_scheduler.work.prune_age` should be at least twice `storage.trace.blocklist_poll`, or the
-scheduler may plan work for blocks that were compacted already.)",
-    .bad = {{}, R"(
-backend_scheduler:
-  work: {prune_age: 1m})"},
-    .good = {{}, R"(
-backend_scheduler:
-  work: {prune_age: 1h})"},
-};
-
-constexpr FindingInfo config_block_versions{
-    .code = "config/block-versions",
-    .effect = Effect::warning,
-    .meaning = "a block builder whose blocks and WAL have different versions",
-    .why = R"(
-`block_builder.wal.version` must be that of `block_builder.block`, and Tempo sets it so. Before 3.0
-only.)",
-    .bad = {"version=2.10", R"(
-block_builder:
-  block: {version: vParquet3})"},
-    .good = {"version=2.10", R"(
-block_builder:
-  block: {version: vParquet3}
-  wal: {version: vParquet3})"},
-};
-
-constexpr FindingInfo config_partition_assignment{
-    .code = "config/partition-assignment",
-    .effect = Effect::warning,
-    .meaning = "a block builder whose partitions are assigned in two ways",
-    .why = R"(
-`block_builder.partitions_per_instance` and `assigned_partitions` are mutually exclusive. Since 2.10.)",
-    .bad = {{}, R"(
-block_builder:
-  partitions_per_instance: 2
-  assigned_partitions: {block-builder-0: [0, 1]})"},
-    .good = {{}, R"(
-block_builder:
-  partitions_per_instance: 2)"},
-};
-
-constexpr FindingInfo config_ast_transformation{
-    .code = "config/ast-transformation",
-    .effect = Effect::warning,
-    .meaning = "an unknown name in `query_frontend.skip_ast_transformations`",
-    .why = R"(
-The known names are `or_to_in`, and `all`. Tempo ignores others. Since 3.0.)",
-    .bad = {{}, R"(
-query_frontend:
-  skip_ast_transformations: [or-to-in])"},
-    .good = {{}, R"(
-query_frontend:
-  skip_ast_transformations: [or_to_in])"},
-};
-
-constexpr FindingInfo config_legacy_overrides{
-    .code = "config/legacy-overrides",
-    .effect = Effect::warning,
-    .meaning = "overrides in the deprecated flat format",
-    .why = R"(
-The block `overrides` holds limits in the flat format (`ingestion_rate_limit_bytes: ...`). It will
-be removed: write them below `defaults`.)",
-    .bad = {"version=2.10", R"(
-overrides:
-  ingestion_rate_limit_bytes: 5000000)"},
-    .good = {"version=2.10", R"(
-overrides:
-  defaults:
-    ingestion: {rate_limit_bytes: 5000000})"},
-};
-
-}  // namespace code
-
 namespace {
 
 constexpr std::array<std::string_view, 2> logging_paths = {
@@ -261,16 +137,6 @@ std::span<const ConfigRule> config_component_rules() {
       ConfigRule{overrides_paths, check_legacy_overrides},
   };
   return rules;
-}
-
-FindingList config_component_findings() {
-  static constexpr std::array list = {
-      &code::config_span_logging,       &code::config_mcp_server,
-      &code::config_concurrent_shards,  &code::config_prune_age,
-      &code::config_block_versions,     &code::config_partition_assignment,
-      &code::config_ast_transformation, &code::config_legacy_overrides,
-  };
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

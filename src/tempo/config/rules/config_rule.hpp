@@ -12,15 +12,10 @@
 
 #include "tempo/config/config_values.hpp"
 #include "tempo/findings/report.hpp"
-#include "tempo_admission/base/finding_info.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/settings.hpp"
 
 namespace tempo_admission::tempo {
-
-namespace code {
-extern const FindingInfo config_leaving_field;
-extern const FindingInfo config_legacy_overrides;
-}  // namespace code
 
 // The values as Go holds them, and what the file does not show. Borrows everything. A path that the
 // version does not know has none; nullopt also for a value that Tempo could not have stored.
@@ -76,15 +71,6 @@ struct ConfigRule {
 [[nodiscard]] std::span<const ConfigRule> config_column_rules();
 [[nodiscard]] std::span<const ConfigRule> config_release_rules();
 [[nodiscard]] std::span<const ConfigRule> config_fatal_rules();
-
-// The findings that each file of rules declares.
-[[nodiscard]] FindingList config_storage_findings();
-[[nodiscard]] FindingList config_component_findings();
-[[nodiscard]] FindingList config_column_findings();
-[[nodiscard]] FindingList config_release_findings();
-[[nodiscard]] FindingList config_upgrade_findings();
-[[nodiscard]] FindingList config_fatal_findings();
-[[nodiscard]] FindingList config_duration_findings();
 
 // Reports durations that are numbers without a unit. The file must be one that Tempo loads.
 void check_bare_durations(const std::vector<Stored>& stored, const ConfigReading& reading);

@@ -10,34 +10,9 @@
 #include "tempo/schema/schema.hpp"
 #include "tempo/schema/tempo_fields.hpp"
 #include "tempo/values/values.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo config_fatal_default{
-    .code = "config/fatal-default",
-    .effect = Effect::warning,
-    .meaning = "a default that crashes Tempo when a tenant uses it",
-    .why = R"(
-A value that would be `overrides/fatal-value` in a tenant is in `overrides.defaults`, in the flat
-`overrides`, or in a setting that tenants fall back to: `metrics_generator.registry.collection_interval`
-(where 0 is fatal, too), or the `compaction_window` of the compactor or the backend-scheduler.
-
-Tempo starts, and runs until a tenant without a value of its own sends spans or is compacted. The
-file does not show whether there is such a tenant, so this is a warning and `tempoRuns` stays true.
-To refuse such files, write `severity: {config/fatal-default: error}` in the policy.)",
-    .bad = {{}, R"(
-overrides:
-  defaults:
-    metrics_generator: {collection_interval: -1s})"},
-    .good = {{}, R"(
-overrides:
-  defaults:
-    metrics_generator: {collection_interval: 15s})"},
-};
-
-}  // namespace code
-
 namespace {
 
 void report_fatal_default(std::string_view path, Position position, const Message& words,
@@ -114,11 +89,6 @@ std::span<const ConfigRule> config_fatal_rules() {
                                        ConfigRule{window_paths, check_fallback_windows},
                                        ConfigRule{registry_paths, check_fallback_interval}};
   return rules;
-}
-
-FindingList config_fatal_findings() {
-  static constexpr std::array list = {&code::config_fatal_default};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

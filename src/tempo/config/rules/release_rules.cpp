@@ -7,31 +7,9 @@
 #include "tempo/findings/messages.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/strict/types/block_fields.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo config_leaving_field{
-    .code = "config/leaving-field",
-    .effect = Effect::warning,
-    .meaning = "a field that Tempo removed or renamed after the newest version known here",
-    .why = R"(
-The configured version of Tempo is newer than those that this program knows. Its upgrade notes say that
-the field is gone or renamed, so it will not load the file.)",
-    .bad = {"version=99.0", R"(
-cache:
-  caches:
-    - redis: {endpoint: "redis:6379", idle_timeout: 5m}
-      roles: [bloom])"},
-    .good = {"version=99.0", R"(
-cache:
-  caches:
-    - redis: {endpoint: "redis:6379"}
-      roles: [bloom])"},
-};
-
-}  // namespace code
-
 namespace {
 
 using yaml::GoNode;
@@ -103,11 +81,6 @@ std::span<const ConfigRule> config_release_rules() {
       ConfigRule{subprocessor_paths, check_subprocessors},
   };
   return rules;
-}
-
-FindingList config_release_findings() {
-  static constexpr std::array list = {&code::config_leaving_field};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

@@ -9,6 +9,7 @@
 #include "tempo/findings/messages.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/strict/types/block_fields.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

@@ -1,36 +1,12 @@
 // Object stores that their client cannot open: an empty block, or an address that minio-go refuses.
-#include <array>
 #include <string>
 
 #include "tempo/config/start/start_rule.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo/schema/field_value.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo config_endpoint{
-    .code = "config/endpoint",
-    .effect = Effect::fatal_start,
-    .meaning = "an S3 endpoint that is a URL, or has a path",
-    .why = R"(
-The endpoint is a host, and a port if it needs one: Tempo adds `https://` itself, or `http://` with
-`insecure: true`. With a URL it does not start: `Endpoint url cannot have fully qualified paths`.
-Name the bucket in `bucket`.)",
-    .bad = {{}, R"(
-storage:
-  trace:
-    backend: s3
-    s3: {bucket: tempo, endpoint: "https://s3.eu-central-1.amazonaws.com"})"},
-    .good = {{}, R"(
-storage:
-  trace:
-    backend: s3
-    s3: {bucket: tempo, endpoint: s3.eu-central-1.amazonaws.com})"},
-};
-
-}  // namespace code
-
 namespace {
 
 // A block that names a backend, and has the settings of each one.
@@ -83,11 +59,6 @@ void check_endpoint(const Storage& row, StartReport& report) {
 
 void check_start_endpoints(StartReport& report) {
   for (const auto& row : storages) check_endpoint(row, report);
-}
-
-FindingList start_endpoint_findings() {
-  static constexpr std::array list = {&code::config_endpoint};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

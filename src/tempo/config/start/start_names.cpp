@@ -1,6 +1,5 @@
 // Strings that must be one of a few: backends, codecs, versions, networks.
 #include <algorithm>
-#include <array>
 #include <optional>
 #include <span>
 #include <string>
@@ -8,33 +7,9 @@
 
 #include "tempo/config/start/start_rule.hpp"
 #include "tempo/findings/messages.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo config_unknown_value{
-    .code = "config/unknown-value",
-    .effect = Effect::fatal_start,
-    .cause = Cause::not_allowed,
-    .meaning =
-        "an unknown name in tempo.yaml: of a backend, codec, store, network, target and so on",
-    .why = R"(
-The file loads, because the field is a string. Then the module rejects the name and the process
-exits: `unknown backend bogus`, `invalid codec: bogus`, `TLS version "bogus" not recognized`. Only
-modules that run are judged: those of `target`, or of the single binary (`all`) if the file has no
-target. The stores of rings are judged with a target other than `all`, which keeps rings in memory.)",
-    .bad = {{}, R"(
-storage:
-  trace:
-    backend: s4)"},
-    .good = {{}, R"(
-storage:
-  trace:
-    backend: s3)"},
-};
-
-}  // namespace code
-
 namespace {
 
 using From = ConfigValue::From;
@@ -315,11 +290,6 @@ bool is_known_name(std::string_view path, std::string_view text) {
   return std::any_of(name_rows.begin(), name_rows.end(), [&](const NameRow& row) {
     return row.path == path && is_among(text, row.names);
   });
-}
-
-FindingList start_name_findings() {
-  static constexpr std::array list = {&code::config_unknown_value};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

@@ -1,6 +1,5 @@
 // Numbers and durations that end Tempo while it starts. The bounds are those of its sources and of
 // the libraries it starts with.
-#include <array>
 #include <limits>
 #include <optional>
 #include <string>
@@ -11,44 +10,9 @@
 #include "tempo/schema/tempo_fields.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/go_duration.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo config_interval{
-    .code = "config/interval",
-    .effect = Effect::fatal_start,
-    .meaning = "an interval of 0 or less, which makes Tempo panic at startup",
-    .why = R"(
-Tempo passes the interval to a Go ticker, which panics: `panic: non-positive interval for
-NewTicker`. Where 0 turns the ticker off, only negative intervals do.)",
-    .bad = {{}, R"(
-backend_scheduler:
-  maintenance_interval: 0s)"},
-    .good = {{}, R"(
-backend_scheduler:
-  maintenance_interval: 1m)"},
-};
-
-constexpr FindingInfo config_out_of_range{
-    .code = "config/out-of-range",
-    .effect = Effect::fatal_start,
-    .meaning = "a number or duration that keeps a module of Tempo from starting",
-    .why = R"(
-The file loads. Then the module checks its configuration and the process exits: `max_batch_size must
-be positive`, `positive prune age required`, or a panic such as `makechan: size out of range`. Only
-modules that run are judged: those of `target`, or of the single binary (`all`) if the file has no
-target.)",
-    .bad = {{}, R"(
-query_frontend:
-  max_batch_size: 0)"},
-    .good = {{}, R"(
-query_frontend:
-  max_batch_size: 7)"},
-};
-
-}  // namespace code
-
 namespace {
 
 using From = ConfigValue::From;
@@ -302,11 +266,6 @@ void check_row(const NumberRow& row, StartReport& report) {
 
 void check_start_numbers(StartReport& report) {
   for (const auto& row : number_rows) check_row(row, report);
-}
-
-FindingList start_number_findings() {
-  static constexpr std::array list = {&code::config_interval, &code::config_out_of_range};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

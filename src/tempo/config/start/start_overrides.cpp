@@ -1,37 +1,14 @@
 // Overrides of tempo.yaml in the flat format, which Tempo 3.0 loads and does not start with
 // (modules/overrides/overrides.go).
-#include <array>
 #include <string>
 
 #include "tempo/config/start/start_rule.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo/schema/field_value.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo config_legacy_overrides_disabled{
-    .code = "config/legacy-overrides-disabled",
-    .effect = Effect::fatal_start,
-    .cause = Cause::forbidden,
-    .meaning = "overrides in the flat format, with which Tempo 3.0 does not start",
-    .why = R"(
-Until 2.10 the block `overrides` could hold limits in the flat format (`ingestion_rate_limit_bytes:
-...`). Tempo 3.0 loads them and exits with `legacy overrides are disabled by default`. The hint
-shows the same block in the scoped format. `enable_legacy_overrides: true` postpones the change by a
-release.)",
-    .bad = {{}, R"(
-overrides:
-  ingestion_rate_limit_bytes: 5000000)"},
-    .good = {{}, R"(
-overrides:
-  defaults:
-    ingestion: {rate_limit_bytes: 5000000})"},
-};
-
-}  // namespace code
-
 namespace {
 
 constexpr std::string_view block = "overrides";
@@ -60,11 +37,6 @@ void check_start_overrides(StartReport& report) {
               scoped.empty()
                   ? "write them below 'overrides.defaults' in the scoped format; check --fix does"
                   : "write them in the scoped format:\n" + scoped});
-}
-
-FindingList start_overrides_findings() {
-  static constexpr std::array list = {&code::config_legacy_overrides_disabled};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

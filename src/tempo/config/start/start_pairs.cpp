@@ -1,61 +1,14 @@
 // Values that contradict each other, and those that must not be empty or missing.
 #include <algorithm>
-#include <array>
 #include <string>
 
 #include "tempo/config/start/start_rule.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/values/values.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
-namespace code {
-
-constexpr FindingInfo config_contradiction{
-    .code = "config/contradiction",
-    .effect = Effect::fatal_start,
-    .meaning = "contradictory values that keep Tempo from starting",
-    .why = R"(
-Each value is fine alone. Recent data comes from the ingesters or live-stores, the rest from the
-backend: `query_frontend.search.query_backend_after` must not be below `query_end_cutoff`, and before
-3.0 not above `query_ingesters_until`. `log_source_ips_header` and `log_source_ips_regex` of a server
-need each other, and its HTTP and gRPC ports must differ. A cache has one client, and each role
-belongs to one cache. Distributors of 3.0 that run alone check how they log in to Kafka and how far
-consumers may lag.)",
-    .bad = {{}, R"(
-query_frontend:
-  query_end_cutoff: 30s
-  search: {query_backend_after: 10s})"},
-    .good = {{}, R"(
-query_frontend:
-  query_end_cutoff: 30s
-  search: {query_backend_after: 15m})"},
-};
-
-constexpr FindingInfo config_empty_value{
-    .code = "config/empty-value",
-    .effect = Effect::fatal_start,
-    .cause = Cause::missing,
-    .meaning = "an empty value that a module of Tempo needs to start",
-    .why = R"(
-Directories for blocks, WAL and markers, what the host-info processor writes, and the roles and the
-client of a cache. Some settings have no default, and are needed only by a process that runs alone
-(any `target` but `all`): queriers need the address of the query-frontend
-(`querier.frontend_worker.frontend_address`), metrics-generators a directory
-(`metrics_generator.storage.path`), and since 3.0 distributors a Kafka topic
-(`ingest.kafka.topic`).)",
-    .bad = {{}, R"(
-storage:
-  trace:
-    wal: {path: ""})"},
-    .good = {{}, R"(
-storage:
-  trace:
-    wal: {path: /var/tempo/wal})"},
-};
-
-}  // namespace code
-
 namespace {
 
 using From = ConfigValue::From;
@@ -276,11 +229,6 @@ void check_start_pairs(StartReport& report) {
   for (const auto& row : needed_rows) check_needed(row, report);
   for (const auto& row : missing_rows) check_missing(row, report);
   check_kafka(report);
-}
-
-FindingList start_pair_findings() {
-  static constexpr std::array list = {&code::config_contradiction, &code::config_empty_value};
-  return list;
 }
 
 }  // namespace tempo_admission::tempo

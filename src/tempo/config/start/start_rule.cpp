@@ -4,6 +4,7 @@
 #include <string>
 
 #include "tempo/schema/field_value.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

@@ -7,16 +7,9 @@
 #include <vector>
 
 #include "tempo/config/start/start_scene.hpp"
-#include "tempo_admission/base/finding_info.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
-
-namespace code {
-extern const FindingInfo config_unknown_value;
-extern const FindingInfo config_empty_value;
-extern const FindingInfo config_contradiction;
-extern const FindingInfo config_legacy_overrides_disabled;
-}  // namespace code
 
 class StartReport;
 
@@ -60,12 +53,5 @@ void check_start_endpoints(StartReport& report);
 // True for a value that Tempo has a name for in this field ("s3" as a storage backend), so that it
 // may be shown.
 [[nodiscard]] bool is_known_name(std::string_view path, std::string_view text);
-
-// The findings that each file of rules declares.
-[[nodiscard]] FindingList start_number_findings();
-[[nodiscard]] FindingList start_name_findings();
-[[nodiscard]] FindingList start_pair_findings();
-[[nodiscard]] FindingList start_overrides_findings();
-[[nodiscard]] FindingList start_endpoint_findings();
 
 }  // namespace tempo_admission::tempo

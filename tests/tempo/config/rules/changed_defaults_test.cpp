@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 

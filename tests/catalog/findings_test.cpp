@@ -1,6 +1,7 @@
-#include "tempo_admission/base/finding_info.hpp"
 
 #include <gtest/gtest.h>
+
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission {
 namespace {
@@ -22,6 +23,10 @@ TEST_P(EffectOf, DecidesWhatAFindingSays) {
   FindingInfo info;
   info.effect = effect;
   EXPECT_EQ(info.stops_tempo(), refused || fatal != Fatal::never);
+  const Diagnostic made = diagnostic(info, {}, "a thing");
+  EXPECT_EQ(made.tempo_rejects, refused);
+  EXPECT_EQ(made.tempo_fatal, fatal);
+  EXPECT_EQ(made.severity, severity);
 }
 
 INSTANTIATE_TEST_SUITE_P(
@@ -32,6 +37,12 @@ INSTANTIATE_TEST_SUITE_P(
                     EffectCase{Effect::fatal_later, false, Fatal::later, Severity::error},
                     EffectCase{Effect::error, false, Fatal::never, Severity::error},
                     EffectCase{Effect::warning, false, Fatal::never, Severity::warning}));
+
+TEST(Catalog, FindsEachRowByItsCodeAndNothingElse) {
+  for (const FindingInfo* info : all_findings()) EXPECT_EQ(find_finding(info->code), info);
+  EXPECT_EQ(find_finding("overrides/null-tenant"), &code::overrides_null_tenant);
+  EXPECT_EQ(find_finding("overrides/null-tenent"), nullptr);
+}
 
 }  // namespace
 }  // namespace tempo_admission

@@ -1,6 +1,5 @@
-// What a kind of finding means, declared once, next to its check: reports, --explain, the pages in
-// docs/ and the tests of the examples all come from this declaration. Knows nothing of when a
-// finding applies.
+// The catalog of findings: a constant in `code` for each row of findings.inc, and the one way to
+// make a diagnostic. Knows nothing of when a finding applies.
 #pragma once
 
 #include <span>
@@ -38,27 +37,13 @@ enum class Effect : unsigned char {
   return effect == Effect::warning ? Severity::warning : Severity::error;
 }
 
-// A file that a test judges, as a raw string: it starts with a line break that is not part of the
-// file, and lacks the last one.
-struct FindingExample {
-  std::string_view options;  // what the example needs, as in "version=2.10"; may be empty
-  std::string_view text;     // empty: no example
-
-  [[nodiscard]] std::string file() const { return std::string(text.substr(1)) + '\n'; }
-};
-
-// All strings are literals, so a declaration costs nothing until somebody reads it. Immutable: any
-// thread may use it.
 struct FindingInfo {
   std::string_view code;  // "overrides/unknown-field": never renamed, its meaning never changes
   Effect effect = Effect::error;
+  std::string_view meaning;  // one line, for the list of all codes
   Cause cause = Cause::invalid;
-  std::string_view meaning;         // one line, for the list of all codes
   std::string_view otherwise = {};  // when it has another severity: "error if ..."; may be empty
-  std::string_view section = {};    // heading in the page; empty: the page sorts by effect
-  std::string_view why = {};        // why it matters and what to do; Markdown
-  FindingExample bad = {};          // gives the finding; empty if no short file can
-  FindingExample good = {};         // the same, fixed
+  bool check_only = false;          // only `check` finds it, so a policy cannot name it
 
   // Tempo refuses the file or crashes: always an error, whatever a policy says.
   [[nodiscard]] constexpr bool stops_tempo() const {
@@ -66,7 +51,23 @@ struct FindingInfo {
   }
 };
 
-// The findings that one file declares, in the order of their page.
-using FindingList = std::span<const FindingInfo* const>;
+namespace code {
+#define FINDING(constant, name, consequence, ...) \
+  inline constexpr FindingInfo constant{          \
+      .code = name, .effect = Effect::consequence, .meaning = __VA_ARGS__};
+#include "tempo_admission/catalog/findings.inc"
+#undef FINDING
+}  // namespace code
+
+// Every row, in the order of the file.
+[[nodiscard]] std::span<const FindingInfo* const> all_findings();
+
+// Returns null if the code is unknown. Linear time.
+[[nodiscard]] const FindingInfo* find_finding(std::string_view code);
+
+// A diagnostic with the severity, the cause and the effect on Tempo that its row has. A caller for
+// which one of them differs sets it afterwards.
+[[nodiscard]] Diagnostic diagnostic(const FindingInfo& info, Position position, std::string message,
+                                    std::string hint = {}, std::string path = {});
 
 }  // namespace tempo_admission

@@ -1,11 +1,13 @@
 # Text files that go into the program as they are:
-#   embed_texts(OUT generated.cpp NAMESPACE a::b NAMES default.yaml ... FILES presets/default.yaml ...)
-# defines `std::string_view embedded_text(std::string_view name)` in that namespace.
+#   embed_texts(OUT generated.cpp NAMESPACE a::b FILES presets/default.yaml ...)
+# defines `std::string_view embedded_text(std::string_view name)` in that namespace; a name has no folder.
 function(embed_texts)
-  cmake_parse_arguments(EMBED "" "OUT;NAMESPACE" "NAMES;FILES" ${ARGN})
+  cmake_parse_arguments(EMBED "" "OUT;NAMESPACE" "FILES" ${ARGN})
   set(cases "")
-  foreach(name file IN ZIP_LISTS EMBED_NAMES EMBED_FILES)
-    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${file})
+  foreach(file ${EMBED_FILES})
+    cmake_path(ABSOLUTE_PATH file)
+    cmake_path(GET file FILENAME name)
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${file})
     file(READ ${file} text)
     string(APPEND cases "  if (name == \"${name}\")\n    return R\"embedded(${text})embedded\";\n")
   endforeach()

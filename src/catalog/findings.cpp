@@ -1,0 +1,36 @@
+#include "tempo_admission/catalog/findings.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace tempo_admission {
+
+std::span<const FindingInfo* const> all_findings() {
+  static constexpr const FindingInfo* rows[] = {
+#define FINDING(constant, ...) &code::constant,
+#include "tempo_admission/catalog/findings.inc"
+#undef FINDING
+  };
+  return rows;
+}
+
+const FindingInfo* find_finding(std::string_view code) {
+  const auto all = all_findings();
+  const auto found = std::ranges::find(all, code, &FindingInfo::code);
+  return found == all.end() ? nullptr : *found;
+}
+
+Diagnostic diagnostic(const FindingInfo& info, Position position, std::string message,
+                      std::string hint, std::string path) {
+  return {.code = std::string(info.code),
+          .severity = severity_of(info.effect),
+          .message = std::move(message),
+          .path = std::move(path),
+          .position = position,
+          .hint = std::move(hint),
+          .tempo_rejects = is_refused(info.effect),
+          .tempo_fatal = fatal_of(info.effect),
+          .cause = info.cause};
+}
+
+}  // namespace tempo_admission

@@ -1,0 +1,49 @@
+#include "tempo_admission/catalog/pages.hpp"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <string>
+
+#include "finding_example.hpp"
+
+namespace tempo_admission::pages_test {
+namespace {
+
+using testing::AllOf;
+using testing::EndsWith;
+using testing::HasSubstr;
+using testing::Not;
+
+TEST(Pages, HaveASectionForEachRowWithItsSeverityItsMeaningAReasonAndTwoExamples) {
+  for (const FindingInfo* info : all_findings()) {
+    const std::string head = "### " + std::string(info->code) + "\n\n*" + severity_words(*info) +
+                             "*: " + std::string(info->meaning) + ".\n\n";
+    const std::string_view section = page_section(*info).markdown;
+    EXPECT_EQ(section.substr(0, head.size()), head);
+    EXPECT_GT(section.find("\n\nBad"), head.size() + 20) << info->code;
+    EXPECT_NE(bad_example(*info).text, "") << info->code;
+    EXPECT_NE(good_example(*info).text, "") << info->code;
+  }
+}
+
+TEST(Pages, ShowOneSectionWithoutWhatOnlyTestsNeed) {
+  EXPECT_EQ(bad_example(code::overrides_apply_limit).options, "padded-to=300000");
+  EXPECT_THAT(page_section(code::overrides_apply_limit).shown(),
+              AllOf(HasSubstr("300,000 bytes:\n\n```yaml\n"), Not(HasSubstr("padded-to")),
+                    Not(HasSubstr("\n##")), EndsWith("```\n")));
+}
+
+TEST(Pages, NameWhatTempoDoes) {
+  EXPECT_EQ(severity_words(code::overrides_unknown_field), "error, Tempo refuses");
+  EXPECT_EQ(severity_words(code::overrides_null_tenant), "error, Tempo crashes");
+  EXPECT_EQ(severity_words(code::declared_bad_name), "error");
+}
+
+TEST(Pages, AreLinkedAndGrouped) {
+  EXPECT_EQ(page_link(code::declared_bad_name), "findings/declared.md#declaredbad-name");
+  EXPECT_EQ(page_section(code::declared_bad_name).group, "Names");
+}
+
+}  // namespace
+}  // namespace tempo_admission::pages_test
