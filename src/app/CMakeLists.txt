@@ -40,7 +40,6 @@ add_room(app
     report/text_report.cpp
     serve/admission_endpoint.cpp
     serve/decision_log.cpp
-    serve/json_line.cpp
     serve/log.cpp
     serve/worker_metrics.cpp
     terminal_text.cpp

@@ -7,7 +7,6 @@ add_room(kube
     json_patch.cpp
     json_text.cpp
     json_value.cpp
-    json_writer.cpp
     label_selector.cpp
     object.cpp
     qualified_name.cpp

@@ -3,24 +3,19 @@
 #include <algorithm>
 #include <cstddef>
 
-#include "kube/json_writer.hpp"
+#include "tempo_admission/base/json_writer.hpp"
 
 namespace tempo_admission::kube {
 namespace {
 
-void append_value(TextBuffer& json, const std::string& value) {
-  append_quoted(json, value);
+void add_value(JsonWriter& json, const std::string& value) {
+  json.text("value", value);
 }
 
-void append_value(TextBuffer& json, const std::map<std::string, std::string>& members) {
-  json.append('{');
-  for (const auto& [key, value] : members) {
-    append_comma_between(json);
-    append_quoted(json, key);
-    json.append(':');
-    append_quoted(json, value);
-  }
-  json.append('}');
+void add_value(JsonWriter& json, const std::map<std::string, std::string>& members) {
+  json.begin_object("value");
+  for (const auto& [key, value] : members) json.key(key).item(value);
+  json.end_object();
 }
 
 }  // namespace
@@ -45,18 +40,16 @@ std::string last_token(std::string_view pointer) {
 }
 
 std::string encode_patch(const std::vector<PatchOp>& patch) {
-  TextBuffer json(128 * patch.size() + 2);
-  json.append('[');
+  TextBuffer out(128 * patch.size() + 2);
+  JsonWriter json(out);
+  json.begin_list();
   for (const auto& op : patch) {
-    append_comma_between(json);
-    json.append("{\"op\":\"add\"");
-    append_member(json, "path", op.path);
-    append_name(json, "value");
-    std::visit([&json](const auto& value) { append_value(json, value); }, op.value);
-    json.append('}');
+    json.begin_object().text("op", "add").text("path", op.path);
+    std::visit([&json](const auto& value) { add_value(json, value); }, op.value);
+    json.end_object();
   }
-  json.append(']');
-  return json.take();
+  json.end_list();
+  return out.take();
 }
 
 }  // namespace tempo_admission::kube

@@ -12,7 +12,6 @@ add_room_test(app
     check/closeness_test.cpp
     check/excerpt_test.cpp
     check/json_conversion_test.cpp
-    serve/json_line_test.cpp
     files/file_groups_test.cpp
     files/file_search_test.cpp
     files/input_groups_test.cpp

@@ -6,7 +6,7 @@ add_room_test(base
     effort_test.cpp
     go_duration_test.cpp
     ip_address_test.cpp
-    json_text_test.cpp
+    json_text_test.cpp json_writer_test.cpp
     line_index_test.cpp
     nearest_name_test.cpp
     rfc3339_test.cpp

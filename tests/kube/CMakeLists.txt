@@ -7,7 +7,6 @@ add_room_test(kube
     json_patch_test.cpp
     json_text_test.cpp
     json_value_test.cpp
-    json_writer_test.cpp
     label_selector_test.cpp
     object_test.cpp
     recorded_reviews_test.cpp

@@ -1,4 +1,5 @@
 #include "app/check/creation.hpp"
+#include "tempo_admission/base/json_writer.hpp"
 
 #include <algorithm>
 #include <cctype>
@@ -89,13 +90,9 @@ Result<std::string> with_annotations(const Creation& creation,
   TextBuffer out(object.size() + 1024);
   out.append(object.substr(0, begin));
   if (present.empty()) out.append(",\"annotations\":");
-  char before = '{';
-  for (const auto& [key, value] : added) {
-    out.append(std::exchange(before, ','));
-    append_json(out, {.scalar = key, .members = {}});
-    out.append(':');
-    append_json(out, {.scalar = value, .members = {}});
-  }
+  JsonWriter json(out);
+  json.begin_object();
+  for (const auto& [key, value] : added) json.key(key).item(value);
   const bool has_others = present.size() > 2 && present.front() == '{';
   out.append(has_others ? "," : "}");
   if (has_others) out.append(present.substr(1));

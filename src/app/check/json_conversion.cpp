@@ -8,7 +8,7 @@
 #include <utility>
 #include <variant>
 
-#include "tempo_admission/base/clean_text.hpp"
+#include "tempo_admission/base/json_writer.hpp"
 #include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/scalar.hpp"
@@ -59,17 +59,21 @@ Json json_of(yaml::Value&& value) {
   return object;
 }
 
-void append_scalar(TextBuffer& out, const yaml::Scalar& scalar) {
-  if (const auto* const text = std::get_if<std::string>(&scalar)) {
-    out.append('"');
-    append_json_string_content(out, *text);
-    out.append('"');
-  } else if (const auto* const number = std::get_if<std::int64_t>(&scalar)) {
-    out.append(std::to_string(*number));
-  } else if (std::holds_alternative<yaml::Null>(scalar)) {
-    out.append("null");
+void add_json(JsonWriter& json, const yaml::Value& value) {
+  if (value.kind == yaml::NodeKind::sequence) {
+    json.begin_list();
+    for (const yaml::Value& item : value.items) add_json(json, item);
+    json.end_list();
+  } else if (value.kind != yaml::NodeKind::scalar) {
+    json.begin_object();
+    for (const yaml::Member& member : value.members) add_json(json.key(member.key), member.value);
+    json.end_object();
+  } else if (const auto* const text = std::get_if<std::string>(&value.scalar)) {
+    json.item(*text);
+  } else if (const auto* const number = std::get_if<std::int64_t>(&value.scalar)) {
+    json.raw(std::to_string(*number));
   } else {
-    out.append(json_of(yaml::Scalar(scalar)).dump());
+    json.raw(json_of(yaml::Scalar(value.scalar)).dump());
   }
 }
 
@@ -170,27 +174,10 @@ std::string text_of(const yaml::Value& object, std::string_view key) {
   return text ? *text : std::string();
 }
 
-void append_json(TextBuffer& out, const yaml::Value& value) {
-  if (value.kind == yaml::NodeKind::scalar) return append_scalar(out, value.scalar);
-  const bool is_list = value.kind == yaml::NodeKind::sequence;
-  char before = is_list ? '[' : '{';
-  for (const yaml::Value& item : value.items) {
-    out.append(std::exchange(before, ','));
-    append_json(out, item);
-  }
-  for (const yaml::Member& member : value.members) {
-    out.append(std::exchange(before, ','));
-    append_scalar(out, member.key);
-    out.append(':');
-    append_json(out, member.value);
-  }
-  if (before != ',') out.append(before);
-  out.append(is_list ? ']' : '}');
-}
-
 std::string json_text(const yaml::Value& value) {
   TextBuffer text;
-  append_json(text, value);
+  JsonWriter json(text);
+  add_json(json, value);
   return text.take();
 }
 

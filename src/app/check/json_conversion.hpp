@@ -7,7 +7,6 @@
 #include <string_view>
 
 #include "tempo_admission/base/result.hpp"
-#include "tempo_admission/base/text_buffer.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::app {
@@ -22,7 +21,6 @@ namespace tempo_admission::app {
 [[nodiscard]] std::string text_of(const yaml::Value& object, std::string_view key);
 
 // Valid JSON whatever the strings hold: what is not UTF-8 is replaced.
-void append_json(TextBuffer& out, const yaml::Value& value);
 [[nodiscard]] std::string json_text(const yaml::Value& value);
 
 // value_of(), for those who need nlohmann's type.

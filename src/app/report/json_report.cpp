@@ -111,7 +111,7 @@ OrderedJson to_json(const Summary& summary) {
 }
 
 // One object, written as its parts come.
-class JsonWriter : public ReportWriter {
+class JsonReportWriter : public ReportWriter {
  public:
   std::string add(CheckReport part) override {
     summary_ += summarize(part);
@@ -135,7 +135,7 @@ class JsonWriter : public ReportWriter {
 }  // namespace
 
 std::unique_ptr<ReportWriter> json_writer() {
-  return std::make_unique<JsonWriter>();
+  return std::make_unique<JsonReportWriter>();
 }
 
 }  // namespace tempo_admission::app

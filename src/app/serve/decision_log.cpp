@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <variant>
 
-#include "app/serve/json_line.hpp"
 #include "app/serve/outcome.hpp"
+#include "tempo_admission/base/json_writer.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -17,7 +17,7 @@ std::uint64_t microseconds(std::chrono::nanoseconds duration) {
       std::chrono::duration_cast<std::chrono::microseconds>(duration).count());
 }
 
-void add_who_and_what(JsonLine& line, const kube::AdmissionRequest& request) {
+void add_who_and_what(JsonWriter& line, const kube::AdmissionRequest& request) {
   line.text("uid", request.uid).text("operation", to_string(request.operation));
   line.text("kind", request.kind.kind);
   if (request.request_kind.kind != request.kind.kind ||
@@ -35,7 +35,7 @@ void add_who_and_what(JsonLine& line, const kube::AdmissionRequest& request) {
   line.text("user", request.username).boolean("dryRun", request.dry_run);
 }
 
-void add_rules(JsonLine& line, const policy::Policy& policy, kube::Phase phase,
+void add_rules(JsonWriter& line, const policy::Policy& policy, kube::Phase phase,
                const policy::Decision& decision) {
   line.begin_list("rules");
   std::size_t items = 0;
@@ -51,7 +51,8 @@ void add_rules(JsonLine& line, const policy::Policy& policy, kube::Phase phase,
 }
 
 // Keys only: values may come from a Secret.
-void add_patch_keys(JsonLine& line, const JsonName& name, const std::vector<kube::PatchOp>& patch) {
+void add_patch_keys(JsonWriter& line, const JsonName& name,
+                    const std::vector<kube::PatchOp>& patch) {
   if (patch.empty()) return;
   line.begin_list(name);
   std::size_t items = 0;
@@ -67,7 +68,7 @@ void add_patch_keys(JsonLine& line, const JsonName& name, const std::vector<kube
   line.end_list();
 }
 
-void add_findings(JsonLine& line, const policy::Decision& decision) {
+void add_findings(JsonWriter& line, const policy::Decision& decision) {
   if (decision.findings.empty()) return;
   line.begin_list("findings");
   for (std::size_t index = 0; index < std::min(decision.findings.size(), max_items); ++index) {
@@ -89,7 +90,7 @@ void add_findings(JsonLine& line, const policy::Decision& decision) {
   line.number("findingCount", decision.findings.size());
 }
 
-void add_tenant_changes(JsonLine& line, const policy::Decision& decision) {
+void add_tenant_changes(JsonWriter& line, const policy::Decision& decision) {
   using What = policy::TenantChange::What;
   if (decision.changes.empty()) return;
   line.begin_list("tenantChanges");
@@ -110,14 +111,14 @@ void add_tenant_changes(JsonLine& line, const policy::Decision& decision) {
 }
 
 // The kinds of files that Tempo would read.
-void add_files(JsonLine& line, const policy::Decision& decision) {
+void add_files(JsonWriter& line, const policy::Decision& decision) {
   if (decision.files.empty()) return;
   line.begin_list("files");
   for (const policy::FileVerdict& file : decision.files) line.item(to_string(file.kind));
   line.end_list();
 }
 
-void add_verdict(JsonLine& line, const policy::Policy& policy, kube::Phase phase,
+void add_verdict(JsonWriter& line, const policy::Policy& policy, kube::Phase phase,
                  const policy::Decision& decision) {
   line.text("outcome", to_string(outcome_of(decision)));
   add_rules(line, policy, phase, decision);
@@ -141,7 +142,7 @@ void DecisionLog::write_fault(kube::Phase phase) {
   TextBuffer text;
   begin_line(text, LogLevel::error, "internal error, answered 500")
       .text("phase", to_string(phase))
-      .finish();
+      .end_line();
   channel_->append(text.text());
 }
 
@@ -149,7 +150,8 @@ void DecisionLog::write(const policy::Policy& policy, kube::Phase phase,
                         const policy::Admission& admission, const StageTimes& times) {
   if (!wanted_) return;
   line_.clear();
-  JsonLine line(line_);
+  JsonWriter line(line_, log_text_limit_bytes);
+  line.begin_object();
   line.text("time", time_.now()).text("level", "info");
   line.text("message", "admission decision").text("phase", to_string(phase));
   if (admission.http_status == 200) {
@@ -162,7 +164,7 @@ void DecisionLog::write(const policy::Policy& policy, kube::Phase phase,
   line.number("decode", microseconds(times.decode)).number("decide", microseconds(times.decide));
   line.number("encode", microseconds(times.encode));
   line.end_object();
-  line.finish();
+  line.end_line();
   channel_->append(line_.text());
 }
 

@@ -216,14 +216,15 @@ std::uint64_t Log::dropped_lines() const {
 void Log::say(LogLevel level, std::string_view message, std::string_view detail) {
   if (!wants(level)) return;
   TextBuffer text;
-  JsonLine line = begin_line(text, level, message);
+  JsonWriter line = begin_line(text, level, message);
   if (!detail.empty()) line.text("detail", detail, detail_limit_bytes);
-  line.finish();
+  line.end_line();
   append(text.text());
 }
 
-JsonLine begin_line(TextBuffer& out, LogLevel level, std::string_view message) {
-  JsonLine line(out);
+JsonWriter begin_line(TextBuffer& out, LogLevel level, std::string_view message) {
+  JsonWriter line(out, log_text_limit_bytes);
+  line.begin_object();
   line.text("time", LogTime().now());
   line.text("level", log_level_names[static_cast<std::size_t>(level)]);
   line.text("message", message);

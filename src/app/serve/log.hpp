@@ -11,7 +11,7 @@
 #include <string>
 #include <string_view>
 
-#include "app/serve/json_line.hpp"
+#include "tempo_admission/base/json_writer.hpp"
 #include "tempo_admission/base/result.hpp"
 
 namespace tempo_admission::app {
@@ -73,7 +73,10 @@ class LogTime {
   std::string text_;
 };
 
-// Starts a line with time, level and message; the caller adds members and calls finish().
-[[nodiscard]] JsonLine begin_line(TextBuffer& out, LogLevel level, std::string_view message);
+// Where a string of a log line is cut, unless its field has another limit.
+inline constexpr std::size_t log_text_limit_bytes = 256;
+
+// Starts a line with time, level and message; the caller adds members and calls end_line().
+[[nodiscard]] JsonWriter begin_line(TextBuffer& out, LogLevel level, std::string_view message);
 
 }  // namespace tempo_admission::app

@@ -68,7 +68,7 @@ void forbid_core_dumps() {
   ::setrlimit(RLIMIT_CORE, &none);
 }
 
-void log_rules(JsonLine& line, const policy::Policy& policy) {
+void log_rules(JsonWriter& line, const policy::Policy& policy) {
   constexpr std::size_t max_items = 100;
   const auto& rules = policy.rules();
   line.begin_list("rules");
@@ -87,7 +87,7 @@ void log_start(Log& log, const ServeCommand& command, const Prepared& prepared,
     log.say(LogLevel::warn, "policy warning", warning);
   if (!log.wants(LogLevel::info)) return;
   TextBuffer text;
-  JsonLine line = begin_line(text, LogLevel::info, "serving");
+  JsonWriter line = begin_line(text, LogLevel::info, "serving");
   line.text("version", program_version);
   line.text("listen", prepared.options.listen.host).number("port", server.port());
   line.text("healthListen", prepared.options.health_listen.host);
@@ -103,7 +103,7 @@ void log_start(Log& log, const ServeCommand& command, const Prepared& prepared,
   line.number("maxConnections", command.limits.connections);
   line.number("drainDelayMilliseconds",
               static_cast<std::uint64_t>(command.limits.drain_delay.count()));
-  line.finish();
+  line.end_line();
   log.append(text.text());
 }
 

@@ -7,7 +7,7 @@
 #include <exception>
 #include <string>
 
-#include "app/serve/json_line.hpp"
+#include "tempo_admission/base/json_writer.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -26,11 +26,11 @@ LogLevel level_of(server::Event::Level level) {
 
 std::string line_of(const server::Event& event, LogLevel level) {
   TextBuffer text;
-  JsonLine line = begin_line(text, level, event.message);
+  JsonWriter line = begin_line(text, level, event.message);
   if (!event.peer.empty()) line.text("peer", event.peer);
   if (!event.detail.empty()) line.text("detail", event.detail);
   if (event.suppressed > 0) line.number("suppressed", event.suppressed);
-  line.finish();
+  line.end_line();
   return text.take();
 }
 
