@@ -1,4 +1,4 @@
-# One executable a room, mirroring src/; then what looks at the program from outside.
+# One executable a room; then what looks at the program from outside.
 if(EXISTS ${PROJECT_SOURCE_DIR}/.venv/bin/python)
   set(Python3_EXECUTABLE ${PROJECT_SOURCE_DIR}/.venv/bin/python) # scripts/setup.sh test
 endif()

@@ -97,5 +97,5 @@ add_room(tempo
     values/uuid.cpp
   PUBLIC base yaml
   PRIVATE PkgConfig::re2)
-# tests/budgets/table_size.py measures its object.
+# The table is only data, and need not be compiled again with every source of a batch.
 set_source_files_properties(schema/tempo_fields.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
