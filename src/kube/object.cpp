@@ -23,10 +23,11 @@ StringMap::State state_of(JsonValue value) {
 }
 
 ServicePort service_port(JsonValue port) {
+  const JsonValue target = port["targetPort"];
   return {.name = port["name"].string_or_empty(),
           .port = port["port"].integer().value_or(0),
-          .target_port = port["targetPort"].integer(),
-          .target_name = port["targetPort"].string_or_empty(),
+          .target_port = target.integer(),
+          .target_name = target.string_or_empty(),
           .is_tcp = port["protocol"].string().value_or("TCP") == "TCP"};
 }
 
