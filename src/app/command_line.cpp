@@ -291,7 +291,7 @@ void judge_for_upgrade(CheckCommand& check) {
     throw CLI::ValidationError("--upgrade", "must be newer than the Tempo that runs now (" +
                                                 std::string(tempo::to_string(before)) + ")");
   check.tempo.upgraded_from = before;
-  check.tempo.max_findings = tempo::all_findings;
+  check.tempo.max_findings = tempo::no_findings_cap;
   check.names_running_version = now.has_value();
   check.policy.tempo_version = check.upgrade_to;
 }

@@ -19,7 +19,7 @@ using fuzz::expect;
 std::pair<std::optional<bool>, Diagnostics> findings_in(const std::string& text) {
   if (text.starts_with("overrides")) {
     tempo::OverridesSettings settings;
-    settings.max_diagnostics = tempo::all_findings;
+    settings.max_diagnostics = tempo::no_findings_cap;
     auto judgement = tempo::judge_overrides(text, settings);
     return {judgement.tempo_accepts, std::move(judgement.diagnostics)};
   }

@@ -5,12 +5,11 @@
 #include <string_view>
 
 #include "tempo_admission/base/diagnostic.hpp"
-#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
 
 // As max_diagnostics: every finding is listed.
-inline constexpr std::size_t all_findings = 1'000'000;
+inline constexpr std::size_t no_findings_cap = 1'000'000;
 
 // For a finding about a Tempo whose version is not known here: the file may be right as it is.
 inline void withhold_edits(Diagnostic& what) {

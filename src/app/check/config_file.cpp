@@ -20,7 +20,7 @@ tempo::ConfigSettings settings_of(const CheckCommand& command) {
   settings.expand_env = command.tempo.expand_env.value_or(false);
   settings.targets = command.tempo.targets;
   settings.upgraded_from = command.tempo.upgraded_from;
-  settings.max_diagnostics = tempo::all_findings;
+  settings.max_diagnostics = tempo::no_findings_cap;
   const auto& choice = command.policy;
   if (!choice.tempo_version) return settings;
   settings.version = choice.tempo_version->version;

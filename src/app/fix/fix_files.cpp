@@ -164,7 +164,7 @@ std::size_t fail_on_comments(const NamedText& fixed, CheckReport& report) {
 // budget of the webhook, which the search for edits does not have.
 void fix_batch(const CheckCommand& command, const std::vector<NamedText>& before,
                const Judge& judge, Checker& checker, Judged& judged) {
-  checker.set_max_findings(tempo::all_findings);
+  checker.set_max_findings(tempo::no_findings_cap);
   const Fixed fixed = fix_unless_sealed(before, judge);
   checker.set_max_findings(0);
   bool is_written = true;

@@ -119,7 +119,7 @@ TEST(Report, HoldsTheCodesOfUnlistedFindings) {
 }
 
 TEST(Report, StopsDescribingWhatAliasesRepeat) {
-  Report report(all_findings);
+  Report report(no_findings_cap);
   std::size_t described = 0;
   for (std::uint32_t index = 0; index < 100; ++index) {
     report.set_tenant(index);
