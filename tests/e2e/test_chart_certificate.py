@@ -7,12 +7,11 @@ import subprocess
 from datetime import UTC, date, datetime, timedelta
 
 import pytest
+import yaml
 from harness.installation import CONFIGURATIONS, NAME
 from harness.release import CHART, Release
 from harness.sources import patches_and_refuses
 from harness.tools import tool
-
-import yaml
 
 RENEW_AFTER = "tempo-admission.io/renew-after"
 

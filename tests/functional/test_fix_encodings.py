@@ -5,9 +5,8 @@ import itertools
 import random
 
 import pytest
-from program import run
-
 import yaml
+from program import run
 
 ENCODINGS = {"utf-8": ("utf-8", b""), "utf-8-bom": ("utf-8", codecs.BOM_UTF8),
              "utf-16-le": ("utf-16-le", codecs.BOM_UTF16_LE), "utf-16-be": ("utf-16-be", codecs.BOM_UTF16_BE)}
