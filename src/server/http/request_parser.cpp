@@ -18,6 +18,9 @@ constexpr std::size_t chunk_line_limit_bytes = 4096;
 // the last chunk's size Beast 1.81 fails an assertion.
 constexpr std::size_t least_chunk_bytes = 5;
 
+// A colon, a space, CR and LF.
+constexpr std::size_t field_punctuation_bytes = 4;
+
 HeadField* slot_of(RequestHead& head, http::field field) {
   switch (field) {
     case http::field::host:
@@ -65,13 +68,13 @@ std::optional<Refusal> RequestParser::parse_head(std::string_view bytes) {
 
 RequestParser::Progress RequestParser::parse_chunks(std::string_view bytes) {
   Progress progress;
-  if (bytes.size() < least_chunk_bytes) return progress;
+  if (bytes.size() < (trailer_bytes_ ? 1 : least_chunk_bytes)) return progress;
   ErrorCode error;
   eager(true);
   progress.consumed = Base::put({bytes.data(), bytes.size()}, error);
   progress.complete = is_done();
   if (error == http::error::need_more) {
-    if (bytes.size() - progress.consumed > chunk_line_limit_bytes)
+    if (bytes.size() - progress.consumed + trailer_bytes_.value_or(0) > chunk_line_limit_bytes)
       progress.refusal = Refusal{400, "chunk header or trailer too long"};
   } else if (error) {
     progress.refusal = refusal_of(error);
@@ -86,9 +89,14 @@ void RequestParser::on_request_impl(http::verb, StringView method_name, StringVi
   head_.version = static_cast<unsigned>(version);
 }
 
-void RequestParser::on_field_impl(http::field field, StringView, StringView value, ErrorCode&) {
+void RequestParser::on_field_impl(http::field field, StringView name, StringView value,
+                                  ErrorCode&) {
   // Fields after the header are trailers: read and discarded, never merged (RFC 9110, section 6.5).
-  if (is_header_done()) return;
+  if (is_header_done()) {
+    trailer_bytes_ =
+        trailer_bytes_.value_or(0) + name.size() + value.size() + field_punctuation_bytes;
+    return;
+  }
   ++head_.field_count;
   if (HeadField* slot = slot_of(head_, field)) {
     slot->value = view(value);
@@ -108,6 +116,7 @@ std::size_t RequestParser::on_body_impl(StringView, ErrorCode& error) {
 
 void RequestParser::on_chunk_header_impl(std::uint64_t size, StringView extensions,
                                          ErrorCode& error) {
+  if (size == 0) trailer_bytes_ = 0;
   if (!extensions.empty())
     error = http::error::bad_chunk_extension;
   else if (size > limits_.body_bytes - body_.size())

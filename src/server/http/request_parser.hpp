@@ -43,9 +43,11 @@ class RequestParser final : private boost::beast::http::basic_parser<true> {
   void on_field_impl(boost::beast::http::field field, StringView name, StringView value,
                      ErrorCode& error) override;
 #if BOOST_VERSION >= 109000
-  // Trailers are discarded; before Boost 1.90 they come to on_field_impl().
-  void on_trailer_field_impl(boost::beast::http::field, StringView, StringView,
-                             ErrorCode&) override {}
+  // Before Boost 1.90, trailers come to on_field_impl().
+  void on_trailer_field_impl(boost::beast::http::field field, StringView name, StringView value,
+                             ErrorCode& error) override {
+    on_field_impl(field, name, value, error);
+  }
 #endif
   void on_header_impl(ErrorCode& error) override;
   void on_body_init_impl(const boost::optional<std::uint64_t>& length, ErrorCode& error) override;
@@ -59,6 +61,9 @@ class RequestParser final : private boost::beast::http::basic_parser<true> {
   const Limits& limits_;
   BodyBuffer& body_;
   RequestHead head_;
+  // Set once the last chunk was seen. Newer versions of Beast then consume each trailer as it
+  // comes.
+  std::optional<std::size_t> trailer_bytes_;
 };
 
 }  // namespace tempo_admission::server
