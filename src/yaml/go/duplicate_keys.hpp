@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "yaml/tree.hpp"
 
