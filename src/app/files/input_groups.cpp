@@ -1,4 +1,5 @@
 #include "app/files/input_groups.hpp"
+#include "app/utf16.hpp"
 
 #include <algorithm>
 #include <array>
@@ -24,14 +25,11 @@ bool is_output_of_command(const std::string& file) {
 }
 
 // True if the text has only comments and empty documents. jq and yq print a missing value as null.
-bool has_no_content(std::string_view text) {
+bool has_no_content(std::string_view bytes) {
   constexpr std::array<std::string_view, 5> empty_lines = {"", "---", "...", "null", "~"};
-  std::string ascii;
-  if (has_utf16_mark(text)) {
-    ascii = text.substr(2);
-    std::erase(ascii, '\0');
-    text = ascii;
-  }
+  const auto decoded = as_utf8(bytes);
+  if (!decoded) return false;
+  std::string_view text = *decoded;
   if (text.starts_with(byte_order_mark)) text.remove_prefix(byte_order_mark.size());
   while (!text.empty()) {
     const std::string_view line = take_line(text);
@@ -44,7 +42,7 @@ bool has_no_content(std::string_view text) {
 // A pipe hides the exit code of the command before it, which prints nothing if it fails.
 Result<std::string> read_with_content(const InputFile& file) {
   auto text = file.text ? Result<std::string>(*file.text) : read_input(file.name);
-  if (!text || !has_no_content(*text) || !is_output_of_command(file.name)) return text;
+  if (!text || !is_output_of_command(file.name) || !has_no_content(*text)) return text;
   return failure((file.name == "-" ? "standard input" : file.name) +
                  " is empty: nothing to check; did the command that writes it fail?");
 }
