@@ -51,6 +51,7 @@ CheckOptions options_for(const Group& group, CheckOptions given) {
   given.tempo.image_tag = task.image_tag;
   given.tempo.containers = task.containers;
   if (!given.tempo.expand_env) given.tempo.expand_env = task.expands_env;
+  if (task.has_variables) given.tempo.likely_expand_env = true;
   if (given.tempo.targets.empty()) given.tempo.targets = task.targets;
   return given;
 }

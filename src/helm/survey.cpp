@@ -199,7 +199,7 @@ void Surveyor::add_lone_file(const FileFacts& facts) {
   if (kind == Content::values && !files_.from(directory_of(facts.file), "Chart.yaml").empty())
     return add_gap(other_chart);
   Task& task = survey_.tasks.emplace_back(Task{.kind = kind, .files = {facts.file}});
-  if (kind != Content::values && facts.has_variables) task.expands_env = true;
+  task.has_variables = kind != Content::values && facts.has_variables;
   task.installation = {{facts.file},
                        kind == Content::values   ? "values"
                        : kind == Content::config ? "tempo.yaml"

@@ -24,11 +24,11 @@ add_room(policy
     answer/finding_text.cpp
     judge/gzip.cpp
     judge/kept_elsewhere.cpp
+    judge/bare_config.cpp
     judge/both_files.cpp
     judge/config.cpp
     judge/config_beside.cpp
     judge/config_map.cpp
-    judge/config_versions.cpp
     judge/declared_tenants.cpp
     judge/either_reading.cpp
     judge/new_owner.cpp

@@ -21,6 +21,7 @@ struct Task {
   std::optional<Release> release = {};  // of values; nullopt: the file is all that is known
   std::string image_tag = {};
   std::optional<bool> expands_env = {};
+  bool has_variables = false;  // of a file that no known container reads
   std::vector<std::string> targets = {};
   std::optional<TempoInstallation> installation = {};
   std::vector<TempoContainer> containers = {};

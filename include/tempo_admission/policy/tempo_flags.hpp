@@ -24,8 +24,9 @@ struct TempoFlags {
   // The version that runs before an upgrade to the one that objects are judged for.
   std::optional<tempo::Version> upgraded_from = {};
   std::size_t max_findings = 0;  // in one file, for those who correct all; 0: as usual
-  // Values without the flag: that decides where the policy says `auto`, and nowhere else.
-  bool shows_no_expand_env = false;
+  // What the files suggest about the flag: that decides where the policy says `auto`, and nowhere
+  // else.
+  std::optional<bool> likely_expand_env = {};
   std::optional<tempo::ParsedVersion> version = {};  // as --tempo-version: it always decides
   std::vector<TempoContainer> containers = {};       // as in tempo::ConfigSettings
   std::vector<std::string> files_without_tenants =

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <utility>
-#include <vector>
 
 #include "check/run/source_map.hpp"
+#include "tempo_admission/policy/bare_config.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/fixing.hpp"
 
@@ -13,12 +13,8 @@ namespace {
 
 constexpr std::string_view key = "tempo.yaml";  // of the ConfigMap that would hold it
 
-std::optional<tempo::ParsedVersion> release_to_judge_for(const CheckOptions& options) {
-  const auto of_image = tempo::parse_version(options.tempo.image_tag);
-  return options.tempo.version || !of_image ? options.tempo.version : *of_image;
-}
-
-tempo::ConfigSettings settings_of(const CheckOptions& options) {
+tempo::ConfigSettings settings_of(const CheckOptions& options,
+                                  const policy::ChosenVersion& chosen) {
   tempo::ConfigSettings settings;
   settings.expand_env = options.tempo.expand_env.value_or(false);
   settings.targets = options.tempo.targets;
@@ -26,31 +22,19 @@ tempo::ConfigSettings settings_of(const CheckOptions& options) {
   settings.files_without_tenants = options.tempo.files_without_tenants;
   settings.upgraded_from = options.tempo.upgraded_from;
   settings.max_diagnostics = tempo::no_findings_cap;
-  const auto release = release_to_judge_for(options);
-  if (!release) return settings;
-  settings.version = release->version;
-  settings.is_newer = release->fit == tempo::ParsedVersion::Fit::newer;
-  settings.is_older = release->fit == tempo::ParsedVersion::Fit::older &&
-                      release->version == tempo::known_versions.front();
+  settings.version = chosen.version;
+  settings.is_newer = chosen.is_newer;
+  settings.is_older = chosen.is_older;
   return settings;
 }
 
 }  // namespace
 
-bool has_denial(const CheckResult& result) {
-  return std::ranges::any_of(
-      result.findings, [](const ReportedFinding& found) { return policy::denies(found.finding); });
-}
-
-CheckResult check_config(const CheckOptions& options, const std::string& text,
-                         const LineIndex& lines) {
-  const auto settings = settings_of(options);
-  const bool is_known = release_to_judge_for(options).has_value();
-  std::vector<tempo::Version> others;  // that may run, if nothing says which one does
-  if (!is_known) others.assign(tempo::known_versions.begin(), tempo::known_versions.end() - 1);
-  auto judgement = tempo::judge_config_of_any(text, settings, others);
-  if (is_known && release_to_judge_for(options)->fit != tempo::ParsedVersion::Fit::known)
-    std::ranges::for_each(judgement.diagnostics, tempo::withhold_edits);
+CheckResult config_findings(const CheckOptions& options, const policy::ChosenVersion& chosen,
+                            const std::string& text, const LineIndex& lines) {
+  const auto settings = settings_of(options, chosen);
+  auto judgement = tempo::judge_config_of_any(text, settings, chosen.others);
+  if (chosen.is_foreign) std::ranges::for_each(judgement.diagnostics, tempo::withhold_edits);
   CheckResult result;
   result.kind = "ConfigMap";
   result.namespace_name = options.namespace_name;
@@ -61,14 +45,39 @@ CheckResult check_config(const CheckOptions& options, const std::string& text,
   result.loaded_by = judgement.loaded_by;
   result.upgraded_from = settings.upgraded_from;
   result.tempo_version = to_string(settings.version);
-  result.tempo_version_from = options.tempo.version ? "flag" : is_known ? "image" : "unknown";
+  result.tempo_version_from = chosen.from;
   const auto mode = options.ceiling.value_or(policy::Mode::enforce);
   const Subject whole_file;
   SourceMap map(whole_file, lines);
   for (Diagnostic& diagnostic : judgement.diagnostics)
     result.findings.push_back(map.in_file(
         {.rule = "config", .mode = mode, .key = std::string(key), .what = std::move(diagnostic)}));
-  result.allowed = !has_denial(result);
+  return result;
+}
+
+void weigh_findings(const policy::Policy& policy, std::chrono::sys_seconds now,
+                    CheckResult& result) {
+  for (ReportedFinding& found : std::exchange(result.findings, {})) {
+    if (const auto* suppression = policy::weigh(policy, found.finding.what, now)) {
+      result.suppressed.push_back({std::move(found), suppression->reason});
+      continue;
+    }
+    if (policy::denies(found.finding)) result.allowed = false;
+    result.findings.push_back(std::move(found));
+  }
+  result.suppressed_count = result.suppressed.size();
+}
+
+CheckResult check_config(CheckOptions options, const policy::Policy& policy,
+                         const std::string& text, const LineIndex& lines) {
+  const policy::Policy informed = policy::with_flags(policy, options.tempo);
+  options.tempo.expand_env = policy::expands_env(informed);
+  CheckResult result;
+  for (const auto& chosen : policy::config_versions(informed, std::nullopt)) {
+    result = config_findings(options, chosen, text, lines);
+    if (!result.findings.empty()) break;
+  }
+  weigh_findings(policy, options.now, result);
   return result;
 }
 

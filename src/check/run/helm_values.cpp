@@ -141,7 +141,7 @@ Result<CheckResult> ValuesCheck::check_as(const policy::ExampleObject& example,
   }
   if (tempo::parse_version(file.tempo.image_tag)) subject.reader.image_tag = file.tempo.image_tag;
   if (file.tempo.expands_env) subject.reader.expand_env = true;
-  subject.reader.shows_no_expand_env = !file.tempo.expands_env;
+  subject.reader.likely_expand_env = file.tempo.expands_env;
   auto checked = checker_.check(subject, lines);
   if (!checked) return failure("the webhook cannot process it: " + checked.error().message);
   if (!checked->result)

@@ -95,10 +95,12 @@ Result<ReadText> read_text(const CheckOptions& options, NamedText input, const C
   return read;
 }
 
-void add_config(const CheckOptions& options, const ReadText& read, CheckReport& report) {
+void add_config(const CheckOptions& options, const ReadText& read, const Checker& checker,
+                CheckReport& report) {
   ++report.files;
   ++report.objects;
-  report.results.push_back(check_config(options, read.source->text, read.source->lines));
+  report.results.push_back(
+      check_config(options, checker.policy_in_use(), read.source->text, read.source->lines));
   report.results.back().file = read.file;
 }
 
@@ -113,7 +115,7 @@ Result<void> check_text(const CheckOptions& options, const ReadText& read, Check
                         Judged& judged) {
   CheckReport& report = judged.report;
   if (options.input == InputKind::config) {
-    add_config(options, read, report);
+    add_config(options, read, checker, report);
     return {};
   }
   ++report.files;

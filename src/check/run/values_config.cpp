@@ -7,12 +7,11 @@
 #include <utility>
 #include <vector>
 
-#include "check/input/creation.hpp"
 #include "check/input/subject.hpp"
 #include "check/run/config_file.hpp"
 #include "check/run/source_map.hpp"
 #include "tempo_admission/catalog/findings.hpp"
-#include "tempo_admission/policy/config_versions.hpp"
+#include "tempo_admission/policy/bare_config.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
@@ -28,15 +27,26 @@ std::optional<tempo::ParsedVersion> installed_version(const TenantFile& file) {
 }
 
 // The policy chooses as it does for the tenants.
-std::vector<policy::PossibleVersions> versions_for(const policy::Policy& policy,
-                                                   const TenantFile& file) {
-  nlohmann::json object = nlohmann::json::object();
-  if (const auto label = deciding_label(file); !label.empty())
-    object["metadata"]["labels"][kube::version_label] = label;
-  const std::string json = dump(object);
-  kube::JsonReader reader;
-  return policy::config_versions(policy::with_flags(policy, {.image_tag = file.tempo.image_tag}),
-                                 kube::Object(reader.read({json, 0}).value()));
+std::vector<policy::ChosenVersion> versions_for(const CheckOptions& options,
+                                                const policy::Policy& policy,
+                                                const TenantFile& file) {
+  const std::string label = deciding_label(file);
+  return policy::config_versions(
+      policy::with_flags(policy,
+                         {.image_tag = file.tempo.image_tag, .version = options.tempo.version}),
+      label.empty() ? std::nullopt : std::optional<std::string_view>(label));
+}
+
+// The charts differ from one Tempo to the next, so each version that may run is asked on its own.
+std::vector<policy::ChosenVersion> one_by_one(policy::ChosenVersion newest) {
+  std::vector<policy::ChosenVersion> all;
+  for (const tempo::Version version : std::exchange(newest.others, {})) {
+    all.push_back(newest);
+    all.back().version = version;
+    all.back().is_newer = false;
+  }
+  all.push_back(std::move(newest));
+  return all;
 }
 
 // The file of the first chart that installs this Tempo or a later one; else the last.
@@ -96,10 +106,10 @@ struct Opinion {
 };
 
 // Whether findings in the chart's own fields count: only if this Tempo surely reads them.
-bool runs_chart(const CheckOptions& options, const TenantFile& file) {
+bool runs_chart(const CheckOptions& options, tempo::Version version, const TenantFile& file) {
   const auto installed = installed_version(file);
-  return file.is_exact && (options.tempo.upgraded_from ||
-                           (installed && installed->version == options.tempo.version->version));
+  return file.is_exact &&
+         (options.tempo.upgraded_from || (installed && installed->version == version));
 }
 
 // The user can act on few warnings about the chart's own fields. If Helm refuses the values, that
@@ -111,11 +121,10 @@ bool matters_in_chart(const Diagnostic& what, const TenantFile& file) {
          (what.stops_tempo() && std::ranges::none_of(file.changes, &Diagnostic::stops_tempo));
 }
 
-Opinion opinion_of(CheckOptions options, tempo::ParsedVersion version, const TenantFile& file,
-                   const LineIndex& lines) {
-  options.tempo.version = version;
+Opinion opinion_of(const CheckOptions& options, const policy::ChosenVersion& chosen,
+                   const TenantFile& file, const LineIndex& lines) {
   const LineIndex text(file.text);
-  CheckResult result = check_config(options, file.text, text);
+  CheckResult result = config_findings(options, chosen, file.text, text);
   const bool loads = result.tempo_accepts.value_or(true);
   const auto forget_verdict = [&result] {
     result.tempo_accepts = result.tempo_runs = std::nullopt;
@@ -131,7 +140,7 @@ Opinion opinion_of(CheckOptions options, tempo::ParsedVersion version, const Ten
     if (!is_users) found = map.in_file(as_of_chart(whole.finding, file));
     adapt_hint(found, file);
     if (is_certain(what, file, text) &&
-        (is_users || (runs_chart(options, file) && matters_in_chart(what, file))))
+        (is_users || (runs_chart(options, chosen.version, file) && matters_in_chart(what, file))))
       result.findings.push_back(std::move(found));
     else if (what.stops_tempo())
       forget_verdict();
@@ -162,15 +171,6 @@ CheckResult agreed(std::vector<Opinion> opinions) {
     });
   });
   return std::move(best.result);
-}
-
-std::string source_of_version(const CheckOptions& options, const TenantFile& file,
-                              const policy::PossibleVersions& versions) {
-  if (options.tempo.version) return "flag";
-  if (versions.size() > 1) return "unknown";
-  const auto installed = installed_version(file);
-  if (!installed || installed->version != versions.front().version) return "rule";
-  return deciding_label(file).empty() ? "image" : "label";
 }
 
 // Flags win over what the values say. Variables are expanded if any component does it: the others
@@ -214,12 +214,11 @@ CheckResult check_config_of_values(CheckOptions options, const policy::Policy& p
   const TenantFile& last = files.back();
   add_flags(policy, last, options);
   CheckResult result;
-  for (const auto& versions : versions_for(policy, last)) {
+  for (const auto& chosen : versions_for(options, policy, last)) {
     std::vector<Opinion> opinions;
-    for (const auto version : versions)
-      opinions.push_back(opinion_of(options, version, file_for(files, version.version), lines));
+    for (const auto& one : one_by_one(chosen))
+      opinions.push_back(opinion_of(options, one, file_for(files, one.version), lines));
     result = agreed(std::move(opinions));
-    result.tempo_version_from = source_of_version(options, last, versions);
     if (!result.findings.empty()) break;
   }
   const Subject none;
@@ -230,7 +229,7 @@ CheckResult check_config_of_values(CheckOptions options, const policy::Policy& p
   std::ranges::stable_sort(result.findings, {}, &ReportedFinding::in_file);
   result.name = last.path;
   result.line = last.position.line;
-  result.allowed = !has_denial(result);
+  weigh_findings(policy, options.now, result);
   return result;
 }
 

@@ -165,7 +165,11 @@ void take_patch(const tempo::ParsedVersion& release, ChosenVersion& chosen) {
 
 ChosenVersion choose_version(const TempoSettings& settings, const TextRule& rule,
                              const kube::Object& config_map) {
-  const auto label = config_map.labels().find(kube::version_label);
+  return choose_version(settings, rule, config_map.labels().find(kube::version_label));
+}
+
+ChosenVersion choose_version(const TempoSettings& settings, const TextRule& rule,
+                             std::optional<std::string_view> label) {
   auto fixed = fixed_version(settings, rule);
   if (!fixed && settings.from_image) return by_image(settings, label);
   if (!fixed) return label ? by_label(settings, *label) : without_label(settings);

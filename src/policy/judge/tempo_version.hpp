@@ -5,36 +5,18 @@
 
 #include <optional>
 #include <string_view>
-#include <vector>
 
 #include "policy/model/model.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/chosen_version.hpp"
 
 namespace tempo_admission::policy {
 
-struct ChosenVersion {
-  tempo::Version version = tempo::known_versions.back();
-  // "flag", "rule", "label", "image", "default", or "unknown": `version` is the newest of those
-  // that may run.
-  std::string_view from;
-  std::optional<Diagnostic> doubt;     // about the label
-  std::vector<tempo::Version> others;  // that may run as well, ascending; only if "unknown"
-  bool is_newer = false;               // the release is newer than `version`
-  bool is_older = false;               // or older
-  bool enables_legacy = false;         // its tempo.yaml has enable_legacy_overrides
-  bool is_foreign = false;             // the release that is named is none of the known ones
-
-  [[nodiscard]] bool is_same_release(const ChosenVersion& other) const {
-    return version == other.version && others == other.others && is_newer == other.is_newer &&
-           is_older == other.is_older;
-  }
-  [[nodiscard]] bool is_same(const ChosenVersion& other) const {
-    return is_same_release(other) && enables_legacy == other.enables_legacy;
-  }
-};
-
 [[nodiscard]] ChosenVersion choose_version(const TempoSettings& settings, const TextRule& rule,
                                            const kube::Object& config_map);
+// The same for a file that would be in a ConfigMap with this version label.
+[[nodiscard]] ChosenVersion choose_version(const TempoSettings& settings, const TextRule& rule,
+                                           std::optional<std::string_view> label);
 
 // A warning if an update lowers or removes the label that gave the version. Where the policy lists
 // the versions that run, the list decides instead.

@@ -27,7 +27,7 @@ std::string_view to_string(Mode mode) {
 Policy with_flags(const Policy& policy, const TempoFlags& flags) {
   Model model = policy.model();
   if (flags.expand_env) model.tempo.expand_env = flags.expand_env;
-  if (!model.tempo.expand_env && flags.shows_no_expand_env) model.tempo.expand_env = false;
+  if (!model.tempo.expand_env) model.tempo.expand_env = flags.likely_expand_env;
   if (flags.version) model.tempo.from_flag = flags.version;
   model.tempo.targets = flags.targets;
   model.tempo.containers = flags.containers;

@@ -2,11 +2,14 @@
 
 #include <gtest/gtest.h>
 
+#include "tempo_admission/policy/load_policy.hpp"
+
 namespace tempo_admission::check::config_file_test {
 namespace {
 
 CheckResult checked(const std::string& text, const CheckOptions& options = {}) {
-  return check_config(options, text, LineIndex(text));
+  const auto loaded = policy::load_policy(*policy::preset("default"));
+  return check_config(options, loaded.value().policy, text, LineIndex(text));
 }
 
 TEST(ConfigFile, IsRefusedForWhatTempoRefuses) {

@@ -1,0 +1,34 @@
+// The Tempo that a file is judged for, and why.
+#pragma once
+
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/tempo/version.hpp"
+
+namespace tempo_admission::policy {
+
+struct ChosenVersion {
+  tempo::Version version = tempo::known_versions.back();
+  // "flag", "rule", "label", "image", "default", or "unknown": `version` is the newest of those
+  // that may run.
+  std::string_view from;
+  std::optional<Diagnostic> doubt;     // about the label
+  std::vector<tempo::Version> others;  // that may run as well, ascending; only if "unknown"
+  bool is_newer = false;               // the release is newer than `version`
+  bool is_older = false;               // or older
+  bool enables_legacy = false;         // its tempo.yaml has enable_legacy_overrides
+  bool is_foreign = false;             // the release that is named is none of the known ones
+
+  [[nodiscard]] bool is_same_release(const ChosenVersion& other) const {
+    return version == other.version && others == other.others && is_newer == other.is_newer &&
+           is_older == other.is_older;
+  }
+  [[nodiscard]] bool is_same(const ChosenVersion& other) const {
+    return is_same_release(other) && enables_legacy == other.enables_legacy;
+  }
+};
+
+}  // namespace tempo_admission::policy
