@@ -3,7 +3,6 @@
 #include <iterator>
 #include <memory>
 #include <span>
-#include <string_view>
 #include <utility>
 
 #include "check/input/api_refusals.hpp"
@@ -16,25 +15,6 @@
 
 namespace tempo_admission::check {
 namespace {
-
-Subjects read_subjects(const CheckOptions& options, const policy::Policy& policy,
-                       const std::string& text, const LineIndex& lines) {
-  switch (options.input) {
-    case InputKind::overrides:
-      return read_overrides_file(text, policy, options.namespace_name);
-    case InputKind::helm_values:
-    case InputKind::config:
-    case InputKind::manifests:
-      break;
-  }
-  return read_manifests(text, lines, options.namespace_name,
-                        options.is_search ? Strays::skipped : Strays::refused);
-}
-
-// A rule selects its own example unless the namespace is exempt or the selector contradicts itself.
-std::string not_selected(const std::string& file) {
-  return file + ": the policy exempts this namespace, or its rule selects nothing";
-}
 
 void add(Checked checked, const std::string& file, Judged& judged) {
   CheckReport& report = judged.report;
@@ -55,17 +35,27 @@ struct ReadText {
   std::vector<Subject> subjects = {};
 };
 
-// Manifests and Tempo's own files often have the same names, and each key would be a finding.
-bool is_manifest(std::string_view text) {
-  return has_line_that_starts(text, "apiVersion:") && has_line_that_starts(text, "kind:");
+ReadText without_subjects(NamedText input) {
+  return {std::move(input.file), std::make_shared<const SourceFile>(std::move(input.text))};
 }
 
-// SOPS leaves keys, but nobody knows what their values will be.
-void leave_encrypted(const CheckOptions& options, std::vector<NamedText>& texts,
+Result<ReadText> with_subjects(ReadText read, Subjects subjects) {
+  if (!subjects) return failure(describe(read.file, subjects.error()));
+  read.subjects = *std::move(subjects);
+  for (Subject& subject : read.subjects) subject.file = read.file;
+  return read;
+}
+
+Result<ReadText> read_objects(const CheckOptions& options, NamedText input) {
+  const ReadText read = without_subjects(std::move(input));
+  return with_subjects(read,
+                       read_manifests(read.source->text, read.source->lines, options.namespace_name,
+                                      options.is_search ? Strays::skipped : Strays::refused));
+}
+
+// SOPS leaves keys, but nobody knows what their values will be. `name` is that of the result.
+void leave_encrypted(const CheckOptions& options, const char* name, std::vector<NamedText>& texts,
                      CheckReport& report) {
-  const char* name = "values";
-  if (options.input == InputKind::overrides) name = "overrides";
-  if (options.input == InputKind::config) name = "config";
   std::erase_if(texts, [&](const NamedText& one) {
     if (!is_encrypted(one.text)) return false;
     ++report.files;
@@ -80,46 +70,10 @@ void leave_encrypted(const CheckOptions& options, std::vector<NamedText>& texts,
   });
 }
 
-Result<ReadText> read_text(const CheckOptions& options, NamedText input, const Checker& checker) {
-  ReadText read{.file = std::move(input.file),
-                .source = std::make_shared<const SourceFile>(std::move(input.text))};
-  const char* const flag = options.input == InputKind::config ? "--config" : "--overrides";
-  if (options.input != InputKind::manifests && is_manifest(read.source->text))
-    return failure(read.file + ": is a Kubernetes manifest; leave out " + flag);
-  if (options.input == InputKind::config) return read;
-  const auto& [text, lines] = *read.source;
-  auto subjects = read_subjects(options, checker.policy_in_use(), text, lines);
-  if (!subjects) return failure(describe(read.file, subjects.error()));
-  read.subjects = *std::move(subjects);
-  for (Subject& subject : read.subjects) subject.file = read.file;
-  return read;
-}
-
-void add_config(const CheckOptions& options, const ReadText& read, const Checker& checker,
-                CheckReport& report) {
-  ++report.files;
-  ++report.objects;
-  report.results.push_back(
-      check_config(options, checker.policy_in_use(), read.source->text, read.source->lines));
-  report.results.back().file = read.file;
-}
-
-// These are not findings: other files may have objects, and tenants need not be in a ConfigMap.
-void note_size(const CheckOptions& options, const ReadText& read, std::vector<std::string>& notes) {
-  if (read.subjects.empty()) notes.push_back(read.file + ": has no Kubernetes object");
-  if (options.input == InputKind::overrides && refuse_size(read.source->text.size(), {}))
-    notes.push_back(read.file + ": larger than 1 MiB; a ConfigMap holds it only gzipped");
-}
-
-Result<void> check_text(const CheckOptions& options, const ReadText& read, Checker& checker,
-                        Judged& judged) {
+Result<void> check_subjects(const ReadText& read, Written written, Checker& checker,
+                            Judged& judged) {
   CheckReport& report = judged.report;
-  if (options.input == InputKind::config) {
-    add_config(options, read, checker, report);
-    return {};
-  }
   ++report.files;
-  note_size(options, read, judged.notes);
   for (const Subject& subject : read.subjects) {
     auto checked = checker.check(subject, read.source->lines);
     if (!checked) {
@@ -127,16 +81,97 @@ Result<void> check_text(const CheckOptions& options, const ReadText& read, Check
                      ": the webhook cannot process this object: " + checked.error().message);
     }
     ++report.objects;
-    if (!checked->result && options.input != InputKind::manifests)
-      return failure(not_selected(read.file));
-    if (options.input != InputKind::manifests) checked->result->written = Written::file;
+    // A rule selects its own example unless the namespace is exempt or the selector contradicts
+    // itself.
+    if (!checked->result && written == Written::file)
+      return failure(read.file +
+                     ": the policy exempts this namespace, or its rule selects nothing");
+    if (checked->result) checked->result->written = written;
     if (checked->result && !checked->result->keys.empty())
       judged.releases.add(subject, read.source, report.results.size());
     add(*std::move(checked), read.file, judged);
   }
-  if (options.input == InputKind::manifests && mentions_operator(read.source->text))
-    check_operator_objects(options, {read.file, read.source->text}, checker, judged);
   return {};
+}
+
+Result<void> check_manifest_file(const CheckOptions& options, const ReadText& read,
+                                 Checker& checker, Judged& judged) {
+  // This is not a finding, because other files may have objects.
+  if (read.subjects.empty()) judged.notes.push_back(read.file + ": has no Kubernetes object");
+  auto checked = check_subjects(read, Written::object, checker, judged);
+  if (checked && mentions_operator(read.source->text))
+    check_operator_objects(options, {read.file, read.source->text}, checker, judged);
+  return checked;
+}
+
+Result<void> check_overrides_file(const CheckOptions& options, const ReadText& file,
+                                  Checker& checker, Judged& judged) {
+  const std::string& text = file.source->text;
+  const auto read = with_subjects(
+      file, read_overrides_file(text, checker.policy_in_use(), options.namespace_name));
+  if (!read) return tl::unexpected(read.error());
+  // This is not a finding, because tenants need not be in a ConfigMap.
+  if (refuse_size(text.size(), {}))
+    judged.notes.push_back(file.file + ": larger than 1 MiB; a ConfigMap holds it only gzipped");
+  return check_subjects(*read, Written::file, checker, judged);
+}
+
+Result<void> check_config_file(const CheckOptions& options, const ReadText& read, Checker& checker,
+                               Judged& judged) {
+  CheckReport& report = judged.report;
+  ++report.files;
+  ++report.objects;
+  report.results.push_back(
+      check_config(options, checker.policy_in_use(), read.source->text, read.source->lines));
+  report.results.back().file = read.file;
+  return {};
+}
+
+using FileCheck = Result<void> (*)(const CheckOptions&, const ReadText&, Checker&, Judged&);
+
+void check_file(FileCheck check, const CheckOptions& options, const ReadText& file,
+                Checker& checker, Judged& judged) {
+  const auto first = judged.report.results.size();
+  if (const auto checked = check(options, file, checker, judged); !checked)
+    judged.failures.push_back(checked.error().message);
+  note_unfinished_fixes(file.source->lines, std::span(judged.report.results).subspan(first));
+}
+
+void check_manifests(const CheckOptions& options, std::vector<NamedText> texts, Checker& checker,
+                     Judged& judged) {
+  std::vector<ReadText> files;
+  for (NamedText& text : texts) {
+    auto read = read_objects(options, std::move(text));
+    if (!read) {
+      judged.failures.push_back(read.error().message);
+      continue;
+    }
+    for (const Subject& subject : read->subjects) checker.note_processes(subject);
+    files.push_back(*std::move(read));
+  }
+  for (const ReadText& file : files)
+    check_file(check_manifest_file, options, file, checker, judged);
+}
+
+// `name` is also the flag for this kind of file.
+void check_own_files(const char* name, FileCheck check, const CheckOptions& options,
+                     std::vector<NamedText> texts, Checker& checker, Judged& judged) {
+  leave_encrypted(options, name, texts, judged.report);
+  for (NamedText& one : texts) {
+    // Manifests and Tempo's own files often have the same names, and each key would be a finding.
+    if (has_line_that_starts(one.text, "apiVersion:") && has_line_that_starts(one.text, "kind:"))
+      judged.failures.push_back(one.file + ": is a Kubernetes manifest; leave out --" + name);
+    else
+      check_file(check, options, without_subjects(std::move(one)), checker, judged);
+  }
+}
+
+void check_values(const CheckOptions& options, std::vector<NamedText> texts, Checker& checker,
+                  Judged& judged) {
+  leave_encrypted(options, "values", texts, judged.report);
+  if (texts.empty()) return;
+  check_helm_values(options, texts, checker, judged);
+  note_hidden_errors(options, texts, checker, judged.report);
 }
 
 }  // namespace
@@ -161,7 +196,7 @@ RenderedObjects note_objects(const CheckOptions& options, const std::vector<Name
   RenderedObjects objects;
   if (options.input != InputKind::manifests) return objects;
   for (const NamedText& text : texts) {
-    const auto read = read_text(options, text, checker);
+    const auto read = read_objects(options, text);
     if (!read) continue;  // whoever judges it says why
     for (const Subject& subject : read->subjects) {
       checker.note_processes(subject);
@@ -174,27 +209,17 @@ RenderedObjects note_objects(const CheckOptions& options, const std::vector<Name
 
 void check_texts(const CheckOptions& options, std::vector<NamedText> texts, Checker& checker,
                  Judged& judged) {
-  if (options.input != InputKind::manifests) leave_encrypted(options, texts, judged.report);
-  if (texts.empty()) return;
-  if (options.input == InputKind::helm_values) {
-    check_helm_values(options, texts, checker, judged);
-    return note_hidden_errors(options, texts, checker, judged.report);
-  }
-  std::vector<ReadText> files;
-  for (NamedText& text : texts) {
-    auto read = read_text(options, std::move(text), checker);
-    if (!read) {
-      judged.failures.push_back(read.error().message);
-      continue;
-    }
-    for (const Subject& subject : read->subjects) checker.note_processes(subject);
-    files.push_back(*std::move(read));
-  }
-  for (const ReadText& file : files) {
-    const auto first = judged.report.results.size();
-    if (const auto checked = check_text(options, file, checker, judged); !checked)
-      judged.failures.push_back(checked.error().message);
-    note_unfinished_fixes(file.source->lines, std::span(judged.report.results).subspan(first));
+  switch (options.input) {
+    case InputKind::manifests:
+      return check_manifests(options, std::move(texts), checker, judged);
+    case InputKind::overrides:
+      return check_own_files("overrides", check_overrides_file, options, std::move(texts), checker,
+                             judged);
+    case InputKind::config:
+      return check_own_files("config", check_config_file, options, std::move(texts), checker,
+                             judged);
+    case InputKind::helm_values:
+      return check_values(options, std::move(texts), checker, judged);
   }
 }
 
