@@ -424,9 +424,11 @@ DecodedConfig decode_as_nearest(GoNode root, const std::vector<GoNode>& leaving,
   versions.push_back(settings.version);
   DecodedConfig best;
   std::size_t fewest = SIZE_MAX;
-  for (; !versions.empty() && fewest > 0; versions.pop_back()) {
+  while (!versions.empty() && fewest > 0) {
     settings.version = versions.back();
+    versions.pop_back();
     auto decoded = decode_config(root, leaving, settings);
+    std::erase_if(versions, [&](Version other) { return decoded.decoded_alike.contains(other); });
     if (decoded.is_cut_short || decoded.faults.size() >= fewest) continue;
     fewest = std::exchange(decoded.faults, {}).size();
     best = std::move(decoded);

@@ -67,13 +67,14 @@ class ConfigDestination final : public Destination {
 
   void store(const Slot& slot, GoNode node, const yaml::GoView& view) override {
     if (!slot.is_in_collection) config_.stored.push_back({slot.row, node, view.is_null});
-    const OwnType* const own = own_types_.find(*slot.type, settings_.version);
-    note_alike(own == nullptr ? slot.row->versions : slot.row->versions & own->versions);
+    note_type(slot);
   }
 
   void refuse(Fault&& fault, const Path& path) override {
     if (fault.kind == Fault::Kind::unknown_field)
       note_alike(~fault.fields.versions_with(fault.node.as_string()));
+    else if (fault.slot.row != nullptr && fault.slot.type != nullptr)
+      note_type(fault.slot);
     auto& faults = config_.faults;
     const auto for_fault =
         faults.size() < described_faults ? for_described_fault : for_counted_fault;
@@ -104,6 +105,11 @@ class ConfigDestination final : public Destination {
  private:
   void read_overrides(StrictReader& reader, const Slot& slot, GoNode node, const Path& path);
   void note_alike(VersionSet versions) { config_.decoded_alike = config_.decoded_alike & versions; }
+  // Another version may have another type for the field, whether this one takes the value or not.
+  void note_type(const Slot& slot) {
+    const OwnType* const own = own_types_.find(*slot.type, settings_.version);
+    note_alike(own == nullptr ? slot.row->versions : slot.row->versions & own->versions);
+  }
 
   const ConfigSettings& settings_;
   OwnTypes own_types_;

@@ -287,7 +287,8 @@ std::optional<std::size_t> find_value_in_key(std::string_view text) {
     return name.size() >= shortest_telling_name &&
            (is_credential_name(name) || has_credential_word(name, WordUse::in_joined_key));
   };
-  for (auto at = text.find_first_of(":="); at != text.npos; at = text.find_first_of(":=", at + 1)) {
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    if (text[at] != ':' && text[at] != '=') continue;
     const bool has_value =
         at + 1 < text.size() && !is_separator(text[at + 1]) && !is_placeholder(text.substr(at + 1));
     if (!has_value) continue;

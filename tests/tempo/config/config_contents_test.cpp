@@ -33,6 +33,15 @@ TEST(ConfigContents, AreWhatTheFileSetsByPath) {
                   Pair("storage.trace.blocklist_poll", "5m")));
 }
 
+TEST(ConfigContents, HaveAValueThatOnlyAnOlderVersionTakes) {
+  ConfigSettings settings;
+  settings.version = Version::v2_10_0;
+  const auto contents =
+      config_contents("memberlist: {join_members: gossip}\n", settings, {Version::v2_9});
+  EXPECT_EQ(contents.version, Version::v2_9);
+  EXPECT_EQ(contents.fields.size(), 1U);
+}
+
 TEST(ConfigContents, ShowNoTextButWhatTempoHasANameFor) {
   const auto fields = shown(
       "storage: {trace: {backend: s3, s3: {bucket: marker, secret_key: marker}}}\n"
