@@ -3,14 +3,13 @@ add_room(provision
     admin_api.cpp
     admin_plan.cpp
     cluster.cpp
-    digest.cpp
     gateway_plan.cpp
     grant.cpp
     password_file.cpp
     provision.cpp
     survey.cpp
     writes.cpp
-  PUBLIC policy client
-  PRIVATE nlohmann_json::nlohmann_json OpenSSL::Crypto)
+  PUBLIC policy client crypto
+  PRIVATE nlohmann_json::nlohmann_json)
 # A run waits for servers, and code that is optimized for size compiles in half the time.
 target_compile_options(provision PRIVATE $<$<CONFIG:Release>:-Os>)

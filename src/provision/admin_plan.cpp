@@ -7,10 +7,10 @@
 #include <tuple>
 #include <utility>
 
-#include "provision/digest.hpp"
 #include "provision/plan.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/crypto/digest.hpp"
 
 namespace tempo_admission::provision {
 namespace {
@@ -277,7 +277,7 @@ class AdminPlanner {
 
 // A declared name has no underscore, so no prefix is the beginning of another.
 std::string token_prefix(const std::string& declared_name) {
-  return shortened(declared_name, max_admin_name - 1 - 2 * token_suffix_bytes) + '_';
+  return crypto::shortened(declared_name, max_admin_name - 1 - 2 * token_suffix_bytes) + '_';
 }
 
 bool is_issued_for(const std::string& declared_name, const std::string& name) {

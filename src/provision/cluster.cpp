@@ -3,9 +3,9 @@
 #include <array>
 #include <utility>
 
-#include "provision/digest.hpp"
 #include "provision/exchange.hpp"
 #include "tempo_admission/base/base64.hpp"
+#include "tempo_admission/crypto/digest.hpp"
 
 namespace tempo_admission::provision {
 namespace {
@@ -75,10 +75,11 @@ Json manifest_of(const Secret& secret, const Json& labels) {
 Cluster::Cluster(const Send& send, const Settings& settings)
     : send_(send),
       settings_(settings),
-      labels_{{"tempo-admission.io/owner",
-               shortened(settings.namespace_name + '.' + settings.config_map, max_label_value)},
-              {"tempo-admission.io/backend",
-               settings.backend == Backend::gateway ? "gateway" : "admin-api"}} {}
+      labels_{
+          {"tempo-admission.io/owner",
+           crypto::shortened(settings.namespace_name + '.' + settings.config_map, max_label_value)},
+          {"tempo-admission.io/backend",
+           settings.backend == Backend::gateway ? "gateway" : "admin-api"}} {}
 
 Subject Cluster::config_map_subject() const {
   return {"ConfigMap", settings_.namespace_name + '/' + settings_.config_map};

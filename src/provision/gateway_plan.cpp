@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "provision/digest.hpp"
 #include "provision/password_file.hpp"
 #include "provision/plan.hpp"
+#include "tempo_admission/crypto/digest.hpp"
 
 namespace tempo_admission::provision {
 namespace {
@@ -68,7 +68,7 @@ class GatewayPlanner {
     Secret secret = *read;
     const std::string user = user_name(token, grant);
     const bool has_user = std::exchange(secret.username, user) == user;
-    const std::string hash = salted_sha1(secret.password, token);
+    const std::string hash = crypto::salted_sha1(secret.password, token);
     if (const auto login = stored_.find(token); login != stored_.end()) {
       if (login->second.hash != hash)
         plan_.problems.push_back(token_without_secret(token, secret));

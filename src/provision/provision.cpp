@@ -5,9 +5,9 @@
 #include <optional>
 #include <utility>
 
-#include "provision/digest.hpp"
 #include "provision/survey.hpp"
 #include "provision/writes.hpp"
+#include "tempo_admission/crypto/digest.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/policy/stored_declaration.hpp"
 
@@ -104,7 +104,7 @@ class Run {
     auto stored = policy::read_stored_declaration(policy_, object, world_.now());
     version_ = config_map.version;
     declared_ = std::move(stored.objects);
-    outcome_.hash = sha256_hex(stored.text);
+    outcome_.hash = crypto::sha256_hex(stored.text);
     outcome_.findings = std::move(stored.findings);
     attempts_.clear();
   }

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "provision/digest.hpp"
+#include "tempo_admission/crypto/digest.hpp"
 
 namespace tempo_admission::provision {
 namespace {
@@ -27,7 +27,7 @@ struct Writer {
   }
 
   Written operator()(IssuePassword issue) const {
-    const auto password = random_hex(password_bytes);
+    const auto password = crypto::random_hex(password_bytes);
     if (!password) return tl::unexpected(Problem{issue.secret.subject(), password.error().message});
     issue.secret.password = *password;
     return (*this)(WriteSecret{std::move(issue.secret)});
@@ -62,7 +62,7 @@ struct Writer {
 
   Result<Secret, Problem> with_pending_name(Secret secret, const std::string& declared) const {
     if (!secret.pending_token.empty()) return secret;
-    const auto suffix = random_hex(token_suffix_bytes);
+    const auto suffix = crypto::random_hex(token_suffix_bytes);
     if (!suffix) return tl::unexpected(Problem{secret.subject(), suffix.error().message});
     secret.pending_token = token_prefix(declared) + *suffix;
     return cluster.write(std::move(secret));

@@ -15,10 +15,11 @@ MAY_INCLUDE = {
     "tempo": {"tempo", "yaml", "catalog", "base"},
     "policy": {"policy", "tempo", "kube", "yaml", "catalog", "base"},
     "check": {"check", "policy", "tempo", "helm", "kube", "yaml", "catalog", "base"},
+    "crypto": {"crypto", "base"},
     "server": {"server", "base"},
     "client": {"client", "kube", "base"},
-    "provision": {"provision", "client", "policy", "tempo", "kube", "base"},
-    "app": {"app", "server", "client", "provision", "check", "policy", "tempo", "helm", "kube", "yaml", "catalog", "base"},
+    "provision": {"provision", "client", "crypto", "policy", "tempo", "kube", "base"},
+    "app": {"app", "server", "client", "provision", "crypto", "check", "policy", "tempo", "helm", "kube", "yaml", "catalog", "base"},
 }
 PURE = {"base", "catalog", "yaml", "kube", "helm", "tempo", "policy", "check"}
 
@@ -31,7 +32,7 @@ LIBRARIES = {
     "re2": {"tempo", "policy"},
     "zlib.h": {"tempo", "policy"},
     "boost": {"server", "client", "app"},
-    "openssl": {"server", "client", "provision", "app"},
+    "openssl": {"crypto", "server", "client"},
     "spdlog": {"app"},
     "CLI": {"app"},
     "prometheus": {"app"},

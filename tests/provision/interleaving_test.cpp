@@ -8,8 +8,8 @@
 #include <random>
 #include <thread>
 
-#include "provision/digest.hpp"
 #include "servers.hpp"
+#include "tempo_admission/crypto/digest.hpp"
 
 namespace tempo_admission::provision::interleaving_test {
 namespace {
@@ -199,7 +199,7 @@ class History {
       if (object.value("token", "") == value && object["status"] == "active")
         return object["access_policy"];
     const std::string file = servers_.value_in(password_file, ".htpasswd");
-    const auto found = file.find(".write." + token + ':' + salted_sha1(value, token));
+    const auto found = file.find(".write." + token + ':' + crypto::salted_sha1(value, token));
     return found == file.npos ? "" : file.substr(found - 6, 6);
   }
 

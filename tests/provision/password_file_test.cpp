@@ -2,8 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include "provision/digest.hpp"
-
 namespace tempo_admission::provision {
 namespace {
 
@@ -25,12 +23,6 @@ TEST(PasswordFile, AUserNameIsWithinAGrantThatAllowsAllOfIt) {
     EXPECT_FALSE(is_within(user, grant)) << user;
   grant.scopes.insert("traces:write");
   EXPECT_TRUE(is_within("a.write.t", grant));
-}
-
-TEST(Shortened, KeepsLongNamesApart) {
-  const std::string stem(70, 'a');
-  EXPECT_EQ(shortened(stem + 'b', 63).size(), 63U);
-  EXPECT_NE(shortened(stem + 'b', 63), shortened(stem + 'c', 63));
 }
 
 }  // namespace

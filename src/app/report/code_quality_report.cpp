@@ -1,7 +1,4 @@
 // GitLab's report of code quality, for the widget of a merge request.
-#include <openssl/evp.h>
-
-#include <array>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <string>
@@ -9,24 +6,12 @@
 
 #include "app/report/json_parts.hpp"
 #include "app/report/report.hpp"
+#include "tempo_admission/crypto/digest.hpp"
 
 namespace tempo_admission::app {
 namespace {
 
 using OrderedJson = nlohmann::ordered_json;
-
-std::string sha256(std::string_view text) {
-  std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
-  unsigned int size = 0;
-  EVP_Digest(text.data(), text.size(), digest.data(), &size, EVP_sha256(), nullptr);
-  constexpr std::string_view digits = "0123456789abcdef";
-  std::string hex;
-  for (unsigned int i = 0; i < size; ++i) {
-    hex += digits[digest.at(i) >> 4U];
-    hex += digits[digest.at(i) & 15U];
-  }
-  return hex;
-}
 
 // Stays the same when lines are added above the finding, so GitLab recognizes it.
 std::string identity(const CheckResult& result, const ReportedFinding& reported) {
@@ -73,8 +58,8 @@ class CodeQualityWriter : public ReportWriter {
     for (const CheckResult& result : part.results) {
       for (const ReportedFinding& reported : result.findings) {
         const std::string what = identity(result, reported);
-        text +=
-            issues_.add(issue_of(result, reported, sha256(what + std::to_string(seen[what]++))));
+        text += issues_.add(
+            issue_of(result, reported, crypto::sha256_hex(what + std::to_string(seen[what]++))));
       }
     }
     return text;

@@ -1,13 +1,12 @@
 #include "app/serve/configuration.hpp"
 
-#include <openssl/sha.h>
 #include <algorithm>
-#include <array>
 #include <filesystem>
 #include <utility>
 #include <vector>
 
 #include "app/input_file.hpp"
+#include "tempo_admission/crypto/digest.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -91,15 +90,8 @@ Fingerprint& Fingerprint::add(std::string_view part) {
 }
 
 std::string Fingerprint::text() const {
-  std::array<unsigned char, SHA256_DIGEST_LENGTH> digest{};
-  SHA256(reinterpret_cast<const unsigned char*>(content_.data()), content_.size(), digest.data());
-  constexpr std::string_view digits = "0123456789abcdef";
-  std::string text;
-  for (std::size_t index = 0; index < 8; ++index) {
-    text += digits[digest[index] >> 4U];
-    text += digits[digest[index] & 0xFU];
-  }
-  return text;
+  constexpr std::size_t digits = 16;
+  return crypto::sha256_hex(content_).substr(0, digits);
 }
 
 }  // namespace tempo_admission::app

@@ -1,4 +1,4 @@
-#include "provision/digest.hpp"
+#include "tempo_admission/crypto/digest.hpp"
 
 #include <openssl/rand.h>
 #include <openssl/sha.h>
@@ -9,7 +9,7 @@
 
 #include "tempo_admission/base/base64.hpp"
 
-namespace tempo_admission::provision {
+namespace tempo_admission::crypto {
 namespace {
 
 std::string in_hex(std::span<const unsigned char> bytes) {
@@ -54,4 +54,4 @@ Result<std::string> random_hex(std::size_t bytes) {
   return in_hex(random);
 }
 
-}  // namespace tempo_admission::provision
+}  // namespace tempo_admission::crypto

@@ -7,7 +7,7 @@
 
 #include "tempo_admission/base/result.hpp"
 
-namespace tempo_admission::provision {
+namespace tempo_admission::crypto {
 
 [[nodiscard]] std::string sha256_hex(std::string_view text);
 
@@ -21,4 +21,4 @@ namespace tempo_admission::provision {
 // Returns two digits for each byte from the system's secure generator.
 [[nodiscard]] Result<std::string> random_hex(std::size_t bytes);
 
-}  // namespace tempo_admission::provision
+}  // namespace tempo_admission::crypto

@@ -1,0 +1,1 @@
+add_room(crypto SOURCES digest.cpp PUBLIC base PRIVATE OpenSSL::Crypto)

@@ -1,0 +1,1 @@
+add_room_test(crypto SOURCES digest_test.cpp)
