@@ -74,7 +74,7 @@ void add_input_kinds(CLI::App& sub, CheckCommand& check) {
       "Flux or k3s");
   const auto config = sub.add_flag_callback(
       "--config", [&check] { check.options.input = InputKind::config; },
-      "Each FILE is a tempo.yaml, Tempo's own configuration; no rule of the policy applies to it");
+      "Each FILE is a tempo.yaml, Tempo's own configuration");
   overrides->envname(environment_twin("--overrides"))->excludes(values)->excludes(config);
   values->envname(environment_twin("--values"))->excludes(config);
   config->envname(environment_twin("--config"));
@@ -87,7 +87,7 @@ void add_tempo_flags(CLI::App& sub, CheckCommand& check) {
          "--expand-env",
          [&check](std::int64_t count) { check.options.tempo.expand_env = count > 0; },
          "Tempo runs with -config.expand-env=true; default: as containers in the manifests do, "
-         "else as the policy says; with --config: no")
+         "else as the policy says")
       ->envname(environment_twin("--expand-env"));
   sub.add_option("--target", check.options.tempo.targets,
                  "What -target is where tempo.yaml is read, repeatable; default: as in containers "

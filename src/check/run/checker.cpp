@@ -331,7 +331,6 @@ std::vector<Checker::PolicyOfReader> Checker::policies_for(const kube::Admission
   for (policy::TempoFlags& flags : ways) {
     add_mounted(request, subject, flags);
     if (given_.expand_env) flags.expand_env = given_.expand_env;
-    if (given_.likely_expand_env) flags.likely_expand_env = given_.likely_expand_env;
     if (!given_.targets.empty()) flags.targets = given_.targets;
     flags.version = given_.version;
     flags.upgraded_from = given_.upgraded_from;

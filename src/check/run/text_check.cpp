@@ -107,9 +107,11 @@ Result<void> check_manifest_file(const CheckOptions& options, const ReadText& re
 Result<void> check_overrides_file(const CheckOptions& options, const ReadText& file,
                                   Checker& checker, Judged& judged) {
   const std::string& text = file.source->text;
-  const auto read = with_subjects(
+  auto read = with_subjects(
       file, read_overrides_file(text, checker.policy_in_use(), options.namespace_name));
   if (!read) return tl::unexpected(read.error());
+  for (Subject& subject : read->subjects)
+    subject.reader.likely_expand_env = options.tempo.likely_expand_env;
   // This is not a finding, because tenants need not be in a ConfigMap.
   if (refuse_size(text.size(), {}))
     judged.notes.push_back(file.file + ": larger than 1 MiB; a ConfigMap holds it only gzipped");

@@ -281,6 +281,10 @@ std::optional<std::size_t> find_certain_word(std::string_view text) {
   return find_word(text, has_known_prefix);
 }
 
+bool is_in_name(char c) {
+  return is_letter_or_digit(c) || c == '_' || c == '-';
+}
+
 // "hunter2" of "password:hunter2": without a blank, YAML reads it as a part of the key.
 std::optional<std::size_t> find_value_in_key(std::string_view text) {
   const auto may_hold_credential = [](std::string_view name) {
@@ -293,9 +297,7 @@ std::optional<std::size_t> find_value_in_key(std::string_view text) {
         at + 1 < text.size() && !is_separator(text[at + 1]) && !is_placeholder(text.substr(at + 1));
     if (!has_value) continue;
     auto start = at;
-    while (start > 0 && (is_letter_or_digit(text[start - 1]) || text[start - 1] == '_' ||
-                         text[start - 1] == '-'))
-      --start;
+    while (start > 0 && is_in_name(text[start - 1])) --start;
     if (may_hold_credential(text.substr(start, at - start))) return at + 1;
   }
   return std::nullopt;
