@@ -3,11 +3,22 @@
 
     scripts/config_schema.py FIELDS PATCHES TENANT src/tempo/schema/tempo_fields.inc
 
-FIELDS is a JSON object, which may be compressed with gzip: for each version ("2.9") a list of {path, type, kind,
-default, own_reader}: every field of Tempo's configuration, "[]" after a list whose items are blocks, "{}" after such a
-map. These are the fields of its newest patch. PATCHES says for each patch that changed them ("2.9.3") which paths
-"came", and what the row of a changed field "was". TENANT has {path, type} for a tenant of the overrides file, "scoped" and "legacy".
-docs/new-tempo-version.md says how to make all three.
+FIELDS and TENANT are JSON objects, compressed with `gzip -9n`, with an entry for the newest patch of each minor ("2.9").
+
+An entry of FIELDS lists each field with a YAML name in app.Config, after RegisterFlagsAndApplyDefaults:
+    path        the YAML names from the top, joined by dots; "[]" follows a list of structs and "{}" such a map;
+                "<inline map>" is the name of an inline map, and an inlined struct adds no name
+    type        Go's name of the type (%T)
+    kind        "block" for a struct with fields of its own, "inline-map", or else Go's kind; of a pointer, its target's
+    default     as YAML marshals it, without the last line break; a block or an inline map has none
+    own_reader  true if the type, or a pointer to it, has UnmarshalYAML or UnmarshalText
+
+An entry of TENANT has "scoped" and "legacy", the fields of overrides.Overrides and overrides.LegacyOverrides. They have
+only path and type: blocks are left out, types have no "*", and an inline map is called "<inline>".
+
+PATCHES says for each patch that changed tempo.yaml ("2.9.3") which paths "came", and what the row of a changed field "was".
+
+A new named list or map goes into NAMED, a renamed type of a tenant's field into READ_AS, a new kind into SIMPLE and GoKind.
 The format is checked: what this script does not know stops it with a message.
 """
 

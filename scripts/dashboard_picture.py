@@ -159,8 +159,7 @@ def panel_picture(panel, seconds):
 def picture(run):
     width = 24 * COLUMN
     height = TOP + UNIT * max(panel["gridPos"]["y"] + panel["gridPos"]["h"] for panel in run["panels"])
-    about = ("Not a screenshot of Grafana: scripts/dashboard_picture.py drew this from what each panel's query returned in a test "
-             f"with Kubernetes {run['kubernetes']}.")
+    about = f"A drawing of the panels, with sample traffic on Kubernetes {run['kubernetes']}. Grafana looks a little different."
     return "\n".join([
         f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {width} {height}" role="img">',
         f"<title>The dashboard of tempo-admission with results of a test run</title><style>{STYLE}</style>",

@@ -1,4 +1,4 @@
-"""testssl.sh, sslscan and sslyze against the port: what they find beyond INFO stands in docs/conformance.md, and why."""
+"""testssl.sh, sslscan and sslyze against the port: what they find beyond INFO stands in SECURITY.md, and why."""
 
 import json
 import re
@@ -15,9 +15,9 @@ SOUND = ["SSLv2", "SSLv3", "TLS1_2", "TLS1_3", "secure_renego", "secure_client_r
 
 
 def explained(scanner):
-    """{finding: severity} of the table in docs/conformance.md."""
+    """{finding: severity} of the table in SECURITY.md."""
     rows = re.findall(rf"^\| {re.escape(scanner)} \| `(\w+)` \| (\w+) \|",
-                      (ROOT / "docs" / "conformance.md").read_text(encoding="utf-8"), re.MULTILINE)
+                      (ROOT / "SECURITY.md").read_text(encoding="utf-8"), re.MULTILINE)
     return dict(rows)
 
 

@@ -193,7 +193,15 @@ TEST(FatalValues, AreNeverMetInAFileThatDoesNotLoad) {
   for (const auto& what : null.diagnostics) EXPECT_NE(what.tempo_fatal, Fatal::later);
 }
 
-// Tempo guards against each of these values; docs/new-tempo-version.md says where.
+// Tempo guards against each of these values. Check that a new release still has the guards:
+// - local_blocks.* and max_attribute_bytes replace the default only above 0, in copyWithOverrides()
+//   of modules/generator/config.go and getMaxAttributeBytes() of the distributor.
+// - artificial_delay of 0 or less is no delay, in modules/distributor/artificial_delay.go.
+// - collection_interval above 0 only sets the pace, in modules/generator/registry/job.go.
+// - ingestion_time_range_slack is only compared, in updateProcessors() of the generator, and so are
+//   the limits on rates, traces, bytes, series and cardinality.
+// - A bucket factor of NaN or infinity gives a valid schema, in pickSchema() of Prometheus' client.
+// - ring_size and tenant_shard_size out of range mean the whole ring, in dskit's ShuffleShard().
 TEST(FatalValues, AreNotThoseThatTempoGuardsAgainst) {
   for (const auto* field : {"metrics_generator: {ring_size: -1}",
                             "metrics_generator: {native_histogram_bucket_factor: .nan}",
