@@ -62,7 +62,7 @@ class Dashboard(unittest.TestCase):
         picture = (ROOT / "docs" / "dashboard.svg").read_text()
         missing = [panel["title"] for panel in panels() if f">{panel['title']}</text>" not in picture]
         self.assertEqual([], missing, "run scripts/dashboard_picture.py")
-        self.assertIn("Not a screenshot of Grafana", picture)
+        self.assertIn("A drawing of the panels", picture)
 
 
 class Alerts(unittest.TestCase):
