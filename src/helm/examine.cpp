@@ -64,8 +64,11 @@ bool has_config_lines(std::string_view text) {
 bool has_tempo_lines(std::string_view text, std::string_view path) {
   return has_config_lines(text) || is_named_like_values(path) ||
          has_any_word(text, {"grafana/tempo:", "grafana/tempo\n", "grafana/tempo-distributed",
-                             "chart: tempo\n", "chart: tempo-distributed",
+                             "chart: tempo\n", "chart: tempo-distributed", "charts/tempo\n",
+                             "charts/tempo-distributed",
                              "per_tenant_overrides:", "app.kubernetes.io/name: tempo\n"}) ||
+         (has_top_key(text, "helmCharts") &&
+          has_any_word(text, {" name: tempo\n", " name: tempo-distributed"})) ||
          (says_tempo(name_of(path)) &&
           (has_top_key(text, "tempo") || has_top_key(text, "overrides")));
 }

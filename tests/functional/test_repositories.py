@@ -304,3 +304,16 @@ spec:
 """)
     code, report = check_json(tmp_path)
     assert (code, len(report["installations"])) == (0, 1)
+
+
+@pytest.mark.parametrize("text", [
+    compose(),
+    "releases:\n- name: traces\n  chart: grafana/tempo\n",
+    "helmCharts:\n- name: tempo\n",
+    "kind: Kustomization\nhelmCharts:\n- name: tempo-distributed\n",
+    an_object("OCIRepository", "spec:\n  url: oci://example.com/helm-charts/tempo"),
+    an_object("OCIRepository", "spec:\n  url: oci://example.com/helm-charts/tempo-distributed"),
+])
+def test_an_installation_in_invalid_yaml_does_not_pass_in_silence(tmp_path, text):
+    done = Repository(tmp_path).write({"a.yaml": text + "a:\n\tb: c\n"}).run(".")
+    assert "a.yaml" in done.stdout + done.stderr
