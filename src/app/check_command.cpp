@@ -103,7 +103,7 @@ class Output {
   }
 
   void add(CheckRun group, const check::Group& planned) {
-    if (planned.task.kind != helm::Content::manifests) repeats_.remove_from(group.report);
+    if (planned.task.kind != helm::Content::manifests) repeats_.remove_from(group);
     if (command_.is_quiet) group.notes = group.fix_notes = {};
     print_notes(group.fix_notes);
     fail(group.failures);

@@ -34,6 +34,7 @@ add_room(check
     run/tempo_processes.cpp
     run/text_check.cpp
     run/unfinished_fixes.cpp
+    run/upgrade_start.cpp
     run/values_config.cpp
     stored_objects.cpp
   PUBLIC policy helm nlohmann_json::nlohmann_json)

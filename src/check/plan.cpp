@@ -72,7 +72,8 @@ void describe_group(const Group& group, CheckRun& run) {
   });
 }
 
-void Repeats::remove_from(CheckReport& report) {
+void Repeats::remove_from(CheckRun& run) {
+  CheckReport& report = run.report;
   std::set<std::string> own;
   const auto is_seen = [&](const std::string& file, Position place, const std::string& text) {
     auto key = file + ':' + std::to_string(place.line) + ':' + std::to_string(place.column) + text;
@@ -88,6 +89,7 @@ void Repeats::remove_from(CheckReport& report) {
   std::erase_if(report.not_judged, [&](const NotJudgedObject& object) {
     return is_seen(object.file, {object.line, 0}, object.name + object.reason);
   });
+  std::erase_if(run.fix_notes, [&](const std::string& note) { return is_seen({}, {}, note); });
   seen_.merge(own);
 }
 

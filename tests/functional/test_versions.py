@@ -123,6 +123,33 @@ def test_an_upgrade_names_the_version_that_it_starts_from(label, image, flags, s
     assert (plan["from"], plan["to"]) == (start, goal)
 
 
+COMPOSE = """services:
+  tempo: {image: "grafana/tempo:TAG", command: -config.file=/tempo.yaml, volumes: ["./tempo.yaml:/tempo.yaml"]}
+"""
+FLUX = """apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: tempo}
+spec:
+  chart: {spec: {chart: tempo-distributed, version: 1.61.3}}
+  values: {tempo: {image: {tag: TAG}}, compactor: {replicas: 2}}
+"""
+
+
+@pytest.mark.parametrize("files", [{"compose.yaml": COMPOSE, "tempo.yaml": STORAGE}, {"release.yaml": FLUX}], ids=["Compose", "Flux"])
+@pytest.mark.parametrize(("tag", "start"), [("2.6.1", "2.6"), ("2.0.0", "2.0"), ("3.0.3", "2.10")])
+def test_an_upgrade_starts_from_the_image_wherever_that_is_named(tmp_path, files, tag, start):
+    for name, text in files.items():
+        (tmp_path / name).write_text(text.replace("TAG", tag))
+    assert check_json("--upgrade", "3.0", tmp_path)[1]["from"] == start
+
+
+def test_an_upgrade_lists_no_default_that_changes_nothing_for_what_runs():
+    [planned] = check_json("--upgrade", "3.0", "--values", "-", stdin=FLUX.replace("TAG", "2.9.0"))[1]["objects"]
+    changed = [item["path"] for item in planned["changes"] if item["code"] == "config/changed-default"]
+    assert "query_frontend.search.max_result_limit" in changed
+    assert [path for path in changed if path.startswith("live_store") or "azuread" in path] == []
+
+
 def test_an_upgrade_from_an_old_tempo_lists_what_went_and_what_changed():
     _, plan = check_json("--upgrade", "2.8", "-", stdin=release(UNTIL_2_7, "2.6.0", "2.6.0"))
     [planned] = plan["objects"]

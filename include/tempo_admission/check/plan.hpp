@@ -45,8 +45,9 @@ void describe_group(const Group& group, CheckRun& run);
 // Installations may share files, and then have the same findings.
 class Repeats {
  public:
-  // Removes the results whose findings were all in earlier reports, and what those did not judge.
-  void remove_from(CheckReport& report);
+  // Removes the results whose findings were all in earlier reports, and what those did not judge or
+  // noted.
+  void remove_from(CheckRun& run);
 
  private:
   std::set<std::string> seen_;

@@ -126,7 +126,7 @@ std::string open_verdict(const CheckResult& result) {
   if (has_finding(result, "/newer-field") || has_finding(result, "/leaving-field"))
     return ", no verdict: this Tempo is newer than " + result.tempo_version +
            ", and its fields are not known here";
-  if (result.tempo_version_from != "unknown") return ", not read to the end";
+  if (result.tempo_version_from != "unknown") return ", no verdict on the whole file";
   const std::string verdict = ", not every version of Tempo loads it";
   return result.loaded_by.empty() ? verdict : verdict + "; " + loaders_of(result);
 }

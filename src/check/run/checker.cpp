@@ -11,6 +11,7 @@
 
 #include "check/input/creation.hpp"
 #include "check/run/source_map.hpp"
+#include "check/run/upgrade_start.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 
@@ -125,15 +126,10 @@ std::vector<NotJudgedObject> encrypted_parts_of(const policy::Policy& policy,
   return found;
 }
 
-// The release that runs before an upgrade: the image of the object's reader, else its label. What
-// was already changed for the new version says nothing. Empty if neither says it.
-std::string_view stated_release(const kube::Object& object, const policy::TempoFlags& flags) {
-  const auto next = flags.version ? flags.version->version : tempo::known_versions.back();
-  const auto label = object.labels().find(kube::version_label).value_or("");
-  for (const std::string_view release : {std::string_view(flags.image_tag), label})
-    if (const auto parsed = tempo::parse_version(release); parsed && parsed->version < next)
-      return release;
-  return {};
+UpgradeStart start_of(const CheckOptions& options, const kube::Object& object,
+                      const policy::TempoFlags& flags) {
+  return upgrade_start(options,
+                       {flags.image_tag, object.labels().find(kube::version_label).value_or("")});
 }
 
 std::optional<tempo::Version> oldest_of(std::optional<tempo::Version> a,
@@ -141,13 +137,9 @@ std::optional<tempo::Version> oldest_of(std::optional<tempo::Version> a,
   return a && b ? std::min(a, b) : (a ? a : b);
 }
 
-void describe_upgrade(CheckResult& result, const policy::TempoFlags& flags,
-                      std::string_view stated) {
-  if (!flags.upgraded_from) return;
-  result.upgraded_from = oldest_of(result.upgraded_from, flags.upgraded_from);
-  const auto release = tempo::parse_version(stated);
-  if (release && release->fit == tempo::ParsedVersion::Fit::older)
-    result.older_release = tempo::release_of(stated);
+void describe_upgrade(CheckResult& result, UpgradeStart start) {
+  result.upgraded_from = oldest_of(result.upgraded_from, start.version);
+  if (!start.older_release.empty()) result.older_release = std::move(start.older_release);
 }
 
 void describe_verdict(CheckResult& result, const policy::Decision& decision) {
@@ -252,7 +244,7 @@ Result<Checked> Checker::check(const Subject& subject, const LineIndex& file) {
 std::optional<CheckResult> Checker::describe(const Subject& subject) {
   const auto request = read(subject, std::get<Creation>(subject.asked).object);
   if (!request) return std::nullopt;
-  if (is_search_ && !helm::says_tempo(request->name) && !is_labelled_tempo(request->object))
+  if (options_.is_search && !helm::says_tempo(request->name) && !is_labelled_tempo(request->object))
     return std::nullopt;
   CheckResult result;
   result.line = subject.line;
@@ -266,7 +258,7 @@ Result<void> Checker::judge_phases(const Subject& subject, const LineIndex& file
   std::string json = creation ? creation->object : std::get<std::string>(subject.asked);
   const auto& result = checked.result;
   for (const kube::Phase phase : {kube::Phase::mutate, kube::Phase::validate}) {
-    if (phase_ && phase != *phase_) continue;
+    if (options_.phase && phase != *options_.phase) continue;
     const auto request = read(subject, json);
     if (!request) return tl::unexpected(request.error());
     judge(phase, *request, subject, file, checked);
@@ -286,11 +278,11 @@ void Checker::judge(kube::Phase phase, const kube::AdmissionRequest& request,
   if (holds_data_source(request)) return;
   const auto policies = policies_for(request, subject);
   const policy::Policy& selecting = policies.front().second;
-  if (phase == phase_.value_or(kube::Phase::mutate)) {
+  if (phase == options_.phase.value_or(kube::Phase::mutate)) {
     checked.not_judged = not_judged_of(selecting, request, subject.line);
     if (has_encrypted_value(request.object.json())) {
       const bool is_selected = !checked.not_judged.empty() ||
-                               !policy::decide(policy_, phase, request, now_).rules.empty();
+                               !policy::decide(policy_, phase, request, options_.now).rules.empty();
       auto encrypted = encrypted_parts_of(selecting, request, subject.line, is_selected);
       if (!encrypted.empty()) {
         checked.not_judged = std::move(encrypted);
@@ -299,7 +291,7 @@ void Checker::judge(kube::Phase phase, const kube::AdmissionRequest& request,
     }
   }
   for (const auto& [flags, policy] : policies) {
-    auto decision = policy::decide(policy, phase, request, now_);
+    auto decision = policy::decide(policy, phase, request, options_.now);
     if (decision.rules.empty()) return;
     auto& result = checked.result;
     if (!result) {
@@ -309,8 +301,7 @@ void Checker::judge(kube::Phase phase, const kube::AdmissionRequest& request,
       result->keys = policy::judged_keys(policy, request);
     }
     describe_verdict(*result, decision);
-    describe_upgrade(*result, flags,
-                     names_running_version_ ? "" : stated_release(request.object, flags));
+    if (flags.upgraded_from) describe_upgrade(*result, start_of(options_, request.object, flags));
     if (!decision.patch.empty() && subject.annotations)
       result->patch_edits = {edit_that_adds(annotations_in(decision.patch), *subject.annotations)};
     add_findings(*result, std::move(decision), request.object, SourceMap(subject, file));
@@ -330,15 +321,11 @@ std::vector<Checker::PolicyOfReader> Checker::policies_for(const kube::Admission
   std::vector<PolicyOfReader> policies;
   for (policy::TempoFlags& flags : ways) {
     add_mounted(request, subject, flags);
-    if (given_.expand_env) flags.expand_env = given_.expand_env;
-    if (!given_.targets.empty()) flags.targets = given_.targets;
-    flags.version = given_.version;
-    flags.upgraded_from = given_.upgraded_from;
-    const auto stated = tempo::parse_version(stated_release(request.object, flags));
-    if (given_.upgraded_from && stated &&
-        (!names_running_version_ || minor_of(stated->version) == given_.upgraded_from))
-      flags.upgraded_from = stated->version;
-    flags.max_findings = given_.max_findings;
+    if (options_.tempo.expand_env) flags.expand_env = options_.tempo.expand_env;
+    if (!options_.tempo.targets.empty()) flags.targets = options_.tempo.targets;
+    flags.version = options_.tempo.version;
+    flags.upgraded_from = start_of(options_, request.object, flags).version;
+    flags.max_findings = options_.tempo.max_findings;
     if (std::ranges::find(policies, flags, &PolicyOfReader::first) == policies.end())
       policies.emplace_back(flags, policy_with(flags));
   }
@@ -348,9 +335,9 @@ std::vector<Checker::PolicyOfReader> Checker::policies_for(const kube::Admission
 // A key that the policy selects as it is stays with the rules that select it.
 void Checker::add_mounted(const kube::AdmissionRequest& request, const Subject& subject,
                           policy::TempoFlags& flags) const {
-  if (flags.image_tag.empty()) flags.image_tag = given_.image_tag;
+  if (flags.image_tag.empty()) flags.image_tag = options_.tempo.image_tag;
   const auto object = std::string(request.kind.kind) + '/' + name_of(request) + '/';
-  for (const auto& [file, name, kind, image_tag] : mounted_) {
+  for (const auto& [file, name, kind, image_tag] : options_.mounted) {
     if (file != subject.file || !name.starts_with(object)) continue;
     if (flags.image_tag.empty()) flags.image_tag = image_tag;
     const auto key = name.substr(object.size());

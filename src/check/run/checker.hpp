@@ -2,7 +2,6 @@
 // validate. Knows nothing of files or formats.
 #pragma once
 
-#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -33,19 +32,13 @@ struct Checked {
 // Owns its policy and JSON readers. Not thread-safe.
 class Checker {
  public:
-  explicit Checker(policy::Policy policy, const CheckOptions& options = {})
-      : policy_(std::move(policy)),
-        phase_(options.phase),
-        now_(options.now),
-        given_(options.tempo),
-        names_running_version_(options.names_running_version),
-        is_search_(options.is_search),
-        mounted_(options.mounted) {}
+  explicit Checker(policy::Policy policy, CheckOptions options = {})
+      : policy_(std::move(policy)), options_(std::move(options)) {}
 
   [[nodiscard]] const policy::Policy& policy_in_use() const { return policy_; }
 
   // As TempoFlags::max_findings, for further checks.
-  void set_max_findings(std::size_t count) { given_.max_findings = count; }
+  void set_max_findings(std::size_t count) { options_.tempo.max_findings = count; }
 
   // Notes the flags of Tempo containers, for ConfigMaps that are checked afterwards.
   void note_processes(const Subject& subject);
@@ -73,12 +66,7 @@ class Checker {
   [[nodiscard]] const policy::Policy& policy_with(const policy::TempoFlags& flags);
 
   policy::Policy policy_;
-  std::optional<kube::Phase> phase_;
-  std::chrono::sys_seconds now_;
-  policy::TempoFlags given_;
-  bool names_running_version_;
-  bool is_search_;
-  std::vector<helm::MountedKey> mounted_;
+  CheckOptions options_;
   TempoProcesses processes_;
   std::vector<PolicyOfReader> policies_;  // made so far
   kube::JsonReader review_reader_;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "check/run/source_map.hpp"
+#include "check/run/upgrade_start.hpp"
 #include "tempo_admission/policy/bare_config.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/fixing.hpp"
@@ -72,11 +73,14 @@ CheckResult check_config(CheckOptions options, const policy::Policy& policy,
                          const std::string& text, const LineIndex& lines) {
   const policy::Policy informed = policy::with_flags(policy, options.tempo);
   options.tempo.expand_env = policy::expands_env(informed);
+  UpgradeStart start = upgrade_start(options, {options.tempo.image_tag});
+  options.tempo.upgraded_from = start.version;
   CheckResult result;
   for (const auto& chosen : policy::config_versions(informed, std::nullopt)) {
     result = config_findings(options, chosen, text, lines);
     if (!result.findings.empty()) break;
   }
+  result.older_release = std::move(start.older_release);
   weigh_findings(policy, options.now, result);
   return result;
 }

@@ -10,6 +10,7 @@
 #include "check/input/subject.hpp"
 #include "check/run/config_file.hpp"
 #include "check/run/source_map.hpp"
+#include "check/run/upgrade_start.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/bare_config.hpp"
 #include "tempo_admission/tempo/version.hpp"
@@ -115,8 +116,10 @@ bool runs_chart(const CheckOptions& options, tempo::Version version, const Tenan
 // The user can act on few warnings about the chart's own fields. If Helm refuses the values, that
 // is the cause of its errors.
 bool matters_in_chart(const Diagnostic& what, const TenantFile& file) {
-  return what.code == code::config_changed_default.code ||
-         what.code == code::config_broken_ring.code ||
+  // The new chart writes these blocks for components that the old one did not run.
+  if (what.code == code::config_changed_default.code)
+    return !what.path.starts_with("live_store.") && !what.path.starts_with("block_builder.");
+  return what.code == code::config_broken_ring.code ||
          what.code == code::config_idle_generator.code ||
          (what.stops_tempo() && std::ranges::none_of(file.changes, &Diagnostic::stops_tempo));
 }
@@ -182,10 +185,6 @@ void add_flags(const policy::Policy& policy, const TenantFile& file, CheckOption
   if (flags.targets.empty()) flags.targets = file.tempo.targets;
   // Values that name no chart may be one file of several, and another may hold the flags.
   if (file.is_exact && !file.chart.empty()) flags.containers = file.tempo.containers;
-  if (!flags.upgraded_from || !flags.version || options.names_running_version) return;
-  if (const auto installed = installed_version(file);
-      installed && installed->version < flags.version->version)
-    flags.upgraded_from = installed->version;
 }
 
 // What Helm changes, and an image of another minor than the one that the chart was made for.
@@ -213,6 +212,8 @@ CheckResult check_config_of_values(CheckOptions options, const policy::Policy& p
                                    std::span<const TenantFile> files, const LineIndex& lines) {
   const TenantFile& last = files.back();
   add_flags(policy, last, options);
+  UpgradeStart start = upgrade_start(options, {last.tempo.image_tag, deciding_label(last)});
+  options.tempo.upgraded_from = start.version;
   CheckResult result;
   for (const auto& chosen : versions_for(options, policy, last)) {
     std::vector<Opinion> opinions;
@@ -227,6 +228,7 @@ CheckResult check_config_of_values(CheckOptions options, const policy::Policy& p
     result.findings.push_back(
         map.in_file({.rule = "helm", .mode = policy::Mode::enforce, .key = {}, .what = change}));
   std::ranges::stable_sort(result.findings, {}, &ReportedFinding::in_file);
+  result.older_release = std::move(start.older_release);
   result.name = last.path;
   result.line = last.position.line;
   weigh_findings(policy, options.now, result);

@@ -20,6 +20,14 @@ bool is_of_interest(std::string_view path, const ConfigValues& values) {
   return (block != "live_store" && block != "block_builder") || values.mentions(block);
 }
 
+// A field whose Go type changes gets another spelling of "not set".
+bool is_other_default(std::string_view old, std::string_view now) {
+  const auto is_unset = [](std::string_view value) {
+    return value == "null" || value == "\"\"" || value == "[]" || value == "false";
+  };
+  return !old.empty() && old != now && !(is_unset(old) && is_unset(now));
+}
+
 // Where this file sets the field: limits have other names in the flat format.
 std::string path_to_set(const std::string& path, const ConfigValues& values) {
   if (!values.has_legacy_overrides() || !path.starts_with(defaults_prefix)) return path;
@@ -74,7 +82,7 @@ void check_changed_defaults(const ConfigReading& reading) {
     for (const auto block : blocks) path += (path.empty() ? "" : ".") + std::string(block);
     const auto* old = find_config_field(path, *before);
     const bool is_changed =
-        old != nullptr && !old->default_value.empty() && old->default_value != row.default_value;
+        old != nullptr && is_other_default(old->default_value, row.default_value);
     if (!is_changed || !is_of_interest(path, values) || is_set(path, values)) continue;
     reading.report().add(
         code::config_changed_default, values.place_for(path), Path{.name = path}, [&] {
