@@ -16,7 +16,9 @@ constexpr std::string_view unset = "(unset)";
 constexpr std::size_t max_name_bytes = 256;
 
 std::string recorded_name(std::string_view name) {
-  return shortened_to_bytes(tempo::without_credentials(name), max_name_bytes);
+  std::string shown(name);
+  tempo::redact(shown);
+  return shortened_to_bytes(shown, max_name_bytes);
 }
 
 bool same(const tempo::Field& a, const tempo::Field& b) {

@@ -38,7 +38,9 @@ std::string corrected(std::string_view name) {
 }
 
 std::string naming_hint(std::string_view name) {
-  const std::string better = may_repeat(name) ? corrected(name) : "";
+  // A name may be as long as the file, and the budget pays for only one search of it.
+  const bool is_near = name.size() <= 2 * max_name && may_repeat(name);
+  const std::string better = is_near ? corrected(name) : "";
   if (is_good(better)) return "write '" + better + "'";
   return "use 3 to 64 of a-z 0-9 -, with a letter or digit at both ends";
 }
