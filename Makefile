@@ -10,7 +10,7 @@ SANITIZED := $(filter asan fuzz tsan,$(PRESET))
 configure = out=$$(cmake --preset $(1) 2>&1) || { echo "$$out"; exit 1; }
 
 .DEFAULT_GOAL := help
-.PHONY: help run build test install cost e2e chart gitops suites bench docs lint tidy format asan tsan fuzz soak image package arm64 reproducible sbom clean
+.PHONY: help run build test install cost e2e chart gitops node suites bench docs lint tidy format asan tsan fuzz soak image package arm64 reproducible sbom clean
 
 help: ## This list
 	@awk -F ':.*## ' '/^[a-z0-9]+:.*## /{printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -119,6 +119,10 @@ soak: ## Mixed traffic, reloads and garbage for SOAK_SECONDS (1800): correct ans
 
 image: ## The container image, without a daemon or a registry; starts it and requests a decision (needs root)
 	@scripts/image.sh
+
+node: image ## The tutorial, a scan and provisioning on a real kubelet, in a virtual machine (needs root and micromamba)
+	@scripts/setup.sh e2e node
+	@tests/node/run.sh
 
 package: ## A tarball with its libraries beside it, and a .deb, in build/package; tests both, and make install, outside the checkout
 	@scripts/setup.sh build package

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs what the project needs on Debian or Ubuntu and lists it; prints nothing if everything is installed.
-# Usage: scripts/setup.sh GROUP...     groups: build run test lint suites e2e chart image roots package arm64 bench reproducible
+# Usage: scripts/setup.sh GROUP...     groups: build run test lint suites e2e chart image node roots package arm64 bench reproducible
 # With SKIP_PACKAGES=1 it leaves the system's packages to you.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -20,6 +20,7 @@ declare -rA packages_of=(
            nginx curl"
     [chart]="ca-certificates python3 python3-venv python3-pip"
     [image]="mmdebstrap buildah"
+    [node]="qemu-system-x86 e2fsprogs"
     [roots]="mmdebstrap debian-archive-keyring util-linux"
     [package]="patchelf dpkg-dev binutils python3 openssl"
     [arm64]="g++-aarch64-linux-gnu mmdebstrap qemu-user-static"
@@ -113,7 +114,7 @@ as_root() {
 
 # Debian starts what it installs (prometheus, for one); tests start their own and end them.
 with_no_daemon_started() {
-    local guard=/usr/sbin/policy-rc.d status=0
+    local guard=/usr/sbin/policy-rc.d status=0 daemon
     if [[ -e $guard ]]; then
         "$@"
         return
@@ -123,9 +124,11 @@ with_no_daemon_started() {
     "$@" || status=$?
     as_root rm -f "$guard"
     # Not at the next boot either.
-    if [[ " $* " == *" prometheus "* ]] && command -v systemctl >/dev/null; then
-        as_root systemctl disable --quiet prometheus 2>/dev/null || true
-    fi
+    for daemon in prometheus nginx; do
+        if [[ " $* " == *" $daemon "* ]] && command -v systemctl >/dev/null; then
+            as_root systemctl disable --quiet "$daemon" 2>/dev/null || true
+        fi
+    done
     return "$status"
 }
 

@@ -61,7 +61,8 @@ class Run(InFolder):
             return {stage for job in jobs for item in json.loads(job["with"]["stages"]) for stage in item.split()}
 
         self.assertEqual(set(GATE), stages_of("ci.yml"))
-        self.assertEqual(set(self.ci("all")[1]), stages_of("ci.yml") | stages_of("nightly.yml"))
+        needs_micromamba = {"node"}
+        self.assertEqual(set(self.ci("all")[1]) - needs_micromamba, stages_of("ci.yml") | stages_of("nightly.yml"))
 
 
 class NewFiles(InFolder):

@@ -1,0 +1,113 @@
+"""Types the pages' commands on a real node, and looks at what only a kubelet can show. Runs inside the virtual machine."""
+
+import json
+import re
+import subprocess
+import time
+from pathlib import Path
+
+BLOCK = re.compile(r"^```(sh)?\n(.*?)^```$", re.DOTALL | re.MULTILINE)
+PATIENCE_SECONDS = 600
+
+
+def sections(page):
+    return dict(section.split("\n", 1) for section in Path(page).read_text().split("\n## ")[1:])
+
+
+def first_commands(page, heading):
+    return BLOCK.search(sections(page)[heading])[2]
+
+
+def run(commands):
+    done = subprocess.run(["bash", "-ec", commands.replace("REGISTRY", "localhost")], text=True, timeout=PATIENCE_SECONDS,
+                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
+    return done.stdout
+
+
+def typed(commands):
+    printed = run(commands)
+    print(f"$ {commands}{printed}")
+    return printed
+
+
+def wait_until(condition, what):
+    deadline = time.monotonic() + PATIENCE_SECONDS
+    while not condition():
+        assert time.monotonic() < deadline, f"waited in vain until {what}"
+        time.sleep(5)
+    print(f"node: {what}")
+
+
+def objects(kind):
+    return json.loads(subprocess.check_output(["kubectl", "-n", "tempo-admission", "get", kind, "-o", "json"]))["items"]
+
+
+def settled_pods():
+    """Returns the pods once each Deployment has rolled out and its old pods have drained."""
+    typed("kubectl -n tempo-admission rollout status deployment\n")
+    wait_until(lambda: not any("deletionTimestamp" in pod["metadata"] for pod in objects("pods")), "no pod drains")
+    return objects("pods")
+
+
+def follow(section):
+    """Each block of the tutorial is a command, or a part of what that printed or wrote."""
+    printed = ""
+    for is_command, block in BLOCK.findall(section):
+        if not is_command:
+            assert block.strip("\n") in printed, f"the page shows\n{block}"
+            continue
+        printed = typed(block) + Path("tempo-runtime.yaml").read_text()
+        if "rollout status" in block:
+            settled_pods()
+
+
+def check_scan():
+    typed(first_commands("docs/scan.md", "In the background"))
+    address, = (pod["status"]["podIP"] for pod in settled_pods() if "scan" in pod["metadata"]["name"])
+    wanted = ("tempo_admission_scan_complete 1\n", "tempo_admission_scan_judged_objects 2\n")
+    wait_until(lambda: all(line in run(f"curl -s http://{address}:8080/metrics") for line in wanted),
+               "the scanner has judged the tutorial's two objects with its service account")
+
+
+def check_reload():
+    change = first_commands("charts/tempo-admission/README.md", "Changing the policy")
+    typed(change)
+    before = {pod["metadata"]["uid"] for pod in settled_pods()}
+    typed(change.replace("max: 50000000", "max: 1000"))
+    raise_rate = "sed s/15000000/16000000/ tempo-runtime.yaml | kubectl replace --dry-run=server -f -"
+    wait_until(lambda: "[tenants/" in run(raise_rate), "the kubelet's update of the policy has an effect")
+    assert {pod["metadata"]["uid"] for pod in objects("pods")} == before
+
+
+def check_provisioning():
+    install, secrets = (block for _, block in BLOCK.findall(sections("docs/provisioning.md")["Walk-through with the gateway"])[:2])
+    assert secrets in typed(install)
+
+
+def check_restrictions():
+    """No container was restarted, and each process is as restricted as the chart says."""
+    containers = [one for pod in objects("pods") for one in pod["status"]["containerStatuses"]]
+    assert [one["restartCount"] for one in containers] == [0, 0, 0]
+    processes = [Path("/proc", pid) for pid in run("busybox pidof tempo-admission").split()]
+    assert len(processes) == len(containers)
+    for process in processes:
+        for line in ("Uid:\t65532", "CapEff:\t0000000000000000", "NoNewPrivs:\t1", "Seccomp:\t2"):
+            assert line in (process / "status").read_text(), line
+        assert re.search(r"(?m)^\S+ / \S+ ro,", (process / "mounts").read_text())
+    tokens = [process for process in processes if "serviceaccount" in (process / "mounts").read_text()]
+    assert [b"scan" in (process / "cmdline").read_bytes() for process in tokens] == [True]
+
+
+def main():
+    *steps, clean_up = sections("docs/tutorial.md").values()
+    for step in steps:
+        follow(step)
+    check_scan()
+    check_reload()
+    check_provisioning()
+    check_restrictions()
+    follow(clean_up)
+    assert objects("pods") == []
+
+
+main()
