@@ -27,11 +27,11 @@ std::string decoded_base64(std::string_view text) {
 
 }  // namespace
 
-const std::vector<nlohmann::json>& recorded_lines(const std::string& file) {
+const std::vector<nlohmann::json>& recorded_lines(std::string_view file) {
   static std::map<std::string, std::vector<nlohmann::json>> files;
-  auto& values = files[file];
+  auto& values = files[std::string(file)];
   if (!values.empty()) return values;
-  std::istringstream lines(recorded_text("tempo/data/" + file));
+  std::istringstream lines(recorded_text("tempo/data/" + std::string(file)));
   for (std::string line; std::getline(lines, line);) values.push_back(nlohmann::json::parse(line));
   return values;
 }

@@ -3,6 +3,7 @@
 
 #include <nlohmann/json.hpp>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "tempo_admission/tempo/version.hpp"
@@ -10,7 +11,7 @@
 namespace tempo_admission::tempo {
 
 // One JSON value per line. Each file is read once.
-[[nodiscard]] const std::vector<nlohmann::json>& recorded_lines(const std::string& file);
+[[nodiscard]] const std::vector<nlohmann::json>& recorded_lines(std::string_view file);
 
 // "accept", or "reject: " and Tempo's words. A patch has its own verdict only where it differs from
 // that of its minor.

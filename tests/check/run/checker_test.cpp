@@ -70,7 +70,8 @@ std::optional<tempo::Version> upgraded_from(const std::string& label, RunningVer
       "volumeMounts: [{name: c}]}\n";
   const LineIndex lines(text);
   Checker checker(policy::load_policy(*policy::preset("default")).value().policy,
-                  {.tempo = {.upgraded_from = tempo::Version::v2_10},
+                  {.tempo = {.upgraded_from = tempo::Version::v2_10,
+                             .version = tempo::ParsedVersion{.version = tempo::Version::v3_0}},
                    .names_running_version = running == RunningVersion::given});
   checker.note_processes(read_manifests(pod, LineIndex(pod), "tempo")->front());
   const auto subjects = read_manifests(text, lines, "tempo");
