@@ -39,7 +39,7 @@ def folder(tmp_path):
 def act(folder, overrides, **inputs):
     """Runs the page's workflow on a repository with these overrides, perhaps with other inputs."""
     given = "".join(f"\n          {name.replace('_', '-')}: {json.dumps(value)}" for name, value in inputs.items())
-    workflow = snippet(WORKFLOW).replace("\n          paths: clusters", given or "\n          paths: clusters")
+    workflow = snippet(WORKFLOW).rstrip("\n") + (f"\n        with:{given}\n" if given else "\n")
     workspace = repository(folder / "repository", {WORKFLOW: workflow, "clusters/tempo.yaml": config_map(overrides)})
     codeql = re.search(r"github/codeql-action/upload-sarif@(\w+)", (ROOT / ACTION).read_text(encoding="utf-8"))[1]
     return run("act", "pull_request", "--platform", "ubuntu-24.04=-self-hosted", "--no-cache-server",
