@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))  # recordings.py
+sys.path.append(str(Path(__file__).resolve().parents[1] / "e2e"))  # harness/processes.py
 
 from program import Serve, make_certificates  # noqa: E402
 

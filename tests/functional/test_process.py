@@ -13,6 +13,7 @@ import threading
 from pathlib import Path
 
 import pytest
+from harness.processes import free_port
 from program import BINARY, PATIENCE_SECONDS, clean_environment, run, wait_until
 from reviews import review, service
 
@@ -290,9 +291,7 @@ def test_case_127_nothing_listens_before_policy_and_certificate_are_loaded(certs
     """The files arrive through pipes: until they are read to the end there is no port to be ready on."""
     pipe = tmp_path / "policy.yaml"
     os.mkfifo(pipe)
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        health_port = probe.getsockname()[1]
+    health_port = free_port()
     process = subprocess.Popen(
         [BINARY, "serve", "--tls-cert", certs / "tls.crt", "--tls-key", certs / "tls.key", "--policy", pipe,
          "--listen", "127.0.0.1:0", "--health-listen", f"127.0.0.1:{health_port}",

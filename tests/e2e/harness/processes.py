@@ -1,4 +1,4 @@
-"""Child processes that never outlive the tests, and ports that are free."""
+"""Child processes that never outlive the tests, and ports that are reserved for them."""
 
 import os
 import signal
@@ -6,6 +6,8 @@ import socket
 import subprocess
 import time
 from pathlib import Path
+
+_reservations = []
 
 
 class Process:
@@ -56,9 +58,16 @@ class Process:
 
 
 def free_port(host="127.0.0.1"):
-    with socket.socket() as probe:
-        probe.bind((host, 0))
-        return probe.getsockname()[1]
+    """A port that stays reserved until this process ends; connections are refused while no server listens on it.
+
+    Linux gives the port of a bound socket neither to bind(0) nor to an outgoing connection. Because this socket never
+    listens, a server that names the port and sets SO_REUSEADDR can bind it, as Go, nginx, asyncio and Asio do (socket(7)).
+    """
+    reservation = socket.socket()
+    reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    reservation.bind((host, 0))
+    _reservations.append(reservation)
+    return reservation.getsockname()[1]
 
 
 def wait_until(condition, what, timeout=30.0, interval=0.05):
