@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Runs the linters; every finding is an error. BUILD_DIR has compile_commands.json.
 # Usage: scripts/lint.sh BUILD_DIR [--changed | --shipped | --all]
-#   without an option  clang-format, shellcheck and actionlint on all files; clang-tidy, ruff and mypy on new ones
+#   without an option  clang-format, shellcheck and actionlint on all files; clang-tidy, ruff and mypy on those
+#                      that scripts/lint-spared.txt does not list
 #   --changed          the same, but clang-tidy on what differs from HEAD and on the sources that include such a header
 #   --shipped          only clang-tidy, on all of src/
 #   --all              only clang-tidy, on the tests and benchmarks too
@@ -11,12 +12,11 @@ cd "$(dirname "$0")/.."
 readonly build_dir=${1:?a build directory with compile_commands.json}
 readonly scope=${2:---new}
 readonly jobs=${JOBS:-$(nproc)}
-readonly last_commit_without_linters=5559789
 status=0
 
 main() {
     if [[ $scope == --new || $scope == --changed ]]; then
-        new=$(scripts/new-files.sh "$last_commit_without_linters")
+        new=$(scripts/new-files.sh scripts/lint-spared.txt)
         step clang-format "$(files '*.cpp' '*.hpp')" clang-format-19 --dry-run -Werror
         step shellcheck "$(files '*.sh' .ci/run)" shellcheck --severity=warning --shell=bash
         step actionlint "$(files '.github/workflows/*.yml')" scripts/go-tool.sh actionlint
@@ -30,7 +30,7 @@ main() {
         --changed) step clang-tidy "$(changed_sources | compiled)" tidy '/(src|include)/' ;;
         --shipped) step clang-tidy "$(files 'src/*.cpp')" tidy '/(src|include)/' ;;
         --all) step clang-tidy "$(files '*.cpp' | compiled)" tidy '/(src|include|tests|bench)/' ;;
-        *) sed -n '3,7s/^# //p' "$0" >&2; exit 2 ;;
+        *) sed -n '3,8s/^# //p' "$0" >&2; exit 2 ;;
     esac
     return "$status"
 }

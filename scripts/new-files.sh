@@ -1,20 +1,18 @@
 #!/usr/bin/env bash
-# Prints the files of this work tree that were added after the commit BASE, committed or not. A file that was only moved
-# is not new, however much it was edited in other commits. Usage: scripts/new-files.sh BASE
+# Prints the C++ and Python files of this work tree, committed or not, that are missing from the list of spared files.
+# It reads no history, so a shallow clone gives the same answer. Usage: scripts/new-files.sh LIST
 set -euo pipefail
+export LC_ALL=C
 
-readonly base=${1:?the last commit whose files are old}
-if ! git cat-file -e "$base^{commit}" 2>/dev/null; then
-    echo "new-files: this clone lacks the commit $base; fetch the whole history (git fetch --unshallow)" >&2
+readonly list=${1:?a file with one spared path on each line}
+present=$(git -c core.quotePath=false ls-files --cached --others --exclude-standard -- '*.py' '*.[ch]pp' |
+    while read -r file; do [[ ! -f $file ]] || echo "$file"; done | sort -u)
+spared=$(sort -u "$list")
+
+# A line without a file would spare the next file that gets this name.
+gone=$(comm -13 <(echo "$present") <(echo "$spared"))
+if [[ -n $gone ]]; then
+    printf 'new-files: %s lists files that do not exist; rename or remove these lines:\n%s\n' "$list" "$gone" >&2
     exit 1
 fi
-
-{
-    git -c core.quotePath=false log --reverse --topo-order --find-renames --name-status --format= "$base..HEAD"
-    git -c core.quotePath=false diff --find-renames --name-status HEAD
-    git -c core.quotePath=false ls-files --others --exclude-standard | sed 's/^/A\t/'
-} | awk -F '\t' '
-    $1 == "A" { added[$2] }
-    $1 == "D" { delete added[$2] }
-    $1 ~ /^R/ && $2 in added { delete added[$2]; added[$3] }
-    END { for (file in added) print file }' | sort
+comm -23 <(echo "$present") <(echo "$spared")

@@ -40,7 +40,6 @@ jobs:
           git config --global --add safe.directory '*'
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
-          fetch-depth: 0 # the history says which files are new for the linters
           persist-credentials: false
       - uses: actions/cache/restore@5a3ec84eff668545956fd18022155c47e93e2684 # v4.2.3
         with:

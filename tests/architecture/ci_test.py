@@ -66,27 +66,23 @@ class Run(InFolder):
 
 
 class NewFiles(InFolder):
-    def commit(self):
-        self.call("git", "add", "--all")
-        self.assertEqual(0, self.call("git", "-c", "user.name=test", "-c", "user.email=test@example.org", "commit", "-m", "-").returncode)
-
-    def test_a_file_is_new_if_it_was_added_and_not_if_it_was_moved(self):
+    def setUp(self):
+        super().setUp()
         self.call("git", "init")
-        self.write("old", "old\n")
-        self.commit()
-        self.call("git", "tag", "base")
-        self.write("added", "added\n")
-        self.write("removed", "removed\n")
-        self.commit()
-        self.call("git", "mv", "old", "old-moved")
-        self.call("git", "mv", "added", "added-moved")
-        self.call("git", "rm", "removed")
-        self.commit()
-        self.write("old-moved", "rewritten\n")
-        self.commit()
-        self.write("untracked", "untracked\n")
-        self.assertEqual(["added-moved", "untracked"], self.call(ROOT / "scripts/new-files.sh", "base").stdout.split())
-        self.assertIn("--unshallow", self.call(ROOT / "scripts/new-files.sh", "0123456").stderr)
+        for name in ("old.py", "added.cpp", "removed.hpp", "page.md"):
+            self.write(name, "\n")
+        self.write("spared", "old.py\n")
+        self.call("git", "add", "--all")
+
+    def test_a_source_is_new_unless_it_is_listed_and_no_commit_is_needed(self):
+        (self.folder / "removed.hpp").unlink()
+        self.write("untracked.py", "\n")
+        self.assertEqual(["added.cpp", "untracked.py"], self.call(ROOT / "scripts/new-files.sh", "spared").stdout.split())
+
+    def test_a_listed_file_that_was_moved_is_named(self):
+        self.call("git", "mv", "old.py", "moved.py")
+        done = self.call(ROOT / "scripts/new-files.sh", "spared")
+        self.assertEqual((1, "", "old.py"), (done.returncode, done.stdout, done.stderr.split()[-1]))
 
 
 class Setup(InFolder):
