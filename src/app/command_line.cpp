@@ -25,14 +25,13 @@ namespace tempo_admission::app {
 namespace {
 
 constexpr const char* about =
-    "Admission webhook for Grafana Tempo on Kubernetes: adds missing annotations to Services and\n"
-    "rejects tenant ConfigMaps that Tempo would not load.";
+    "Checks Grafana Tempo's configuration in files, in a cluster, and as an admission webhook.\n"
+    "Start with 'tempo-admission check .' in your repository.";
 
 constexpr const char* footnote =
     "Every flag can be set by an environment variable (--tls-cert: TEMPO_ADMISSION_TLS_CERT); the\n"
-    "flag takes precedence. Exit codes: 0 success, 1 findings (check, policy validate) or not "
-    "ready\n"
-    "(health), 2 could not run.";
+    "flag takes precedence. Exit codes: 0 success, 1 findings (check, scan, policy validate),\n"
+    "not all provisioned (provision) or not ready (health), 2 could not run.";
 
 constexpr const char* check_examples =
     "Examples:\n"
@@ -90,8 +89,7 @@ void add_tempo_flags(CLI::App& sub, CheckCommand& check) {
          "else as the policy says")
       ->envname(environment_twin("--expand-env"));
   sub.add_option("--target", check.options.tempo.targets,
-                 "What -target is where tempo.yaml is read, repeatable; default: as in containers "
-                 "in the manifests")
+                 "Tempo's -target, repeatable; default: that of the containers in the manifests")
       ->envname(environment_twin("--target"))
       ->allow_extra_args(false)
       ->delimiter(',')
@@ -286,7 +284,7 @@ void add_policy(CLI::App& sub, std::optional<Command>& chosen) {
       ->required()
       ->type_name("");
   add_text(checking, "--values-dir", validate->policy.values_dir,
-           "Directory of the files that fromFile names")
+           "Directory of the files that fromFile names in the policy")
       ->type_name("DIR");
   add_text(checking, "--webhooks", validate->webhooks,
            "Webhook configurations; also report what they would never send")
@@ -386,7 +384,7 @@ struct CommandRow {
 
 constexpr std::array command_rows = {
     CommandRow{"serve", "Run the HTTPS admission webhook", add_serve},
-    CommandRow{"check", "Check manifests as the webhook would, without a cluster", add_check},
+    CommandRow{"check", "Find and check Tempo's settings in files or a repository", add_check},
     CommandRow{"scan", "Check the objects that a cluster stores", add_scan},
     CommandRow{"review", "Answer one AdmissionReview exactly as the server would", add_review},
     CommandRow{"provision", "Create declared tenants, access policies and tokens", add_provision},

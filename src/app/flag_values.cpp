@@ -255,7 +255,7 @@ void add_policy_flags(CLI::App& app, PolicyChoice& choice) {
       "Most severe mode that any rule may use");
   add_tempo_version(app, choice);
   add_text(app, "--values-dir", choice.values_dir,
-           "Directory of the files that fromFile names, such as a mounted Secret")
+           "Directory of the files that fromFile names in the policy; not for Helm values")
       ->type_name("DIR");
 }
 

@@ -65,7 +65,7 @@ int run(const SchemaCommand& command) {
 
 int run(const VersionCommand& /*command*/) {
   print_line("tempo-admission " + std::string(program_version));
-  print_line("checks overrides for Tempo " + tempo::list_of(tempo::known_versions));
+  print_line("supports Tempo " + tempo::list_of(tempo::known_versions));
   return exit_ok;
 }
 

@@ -143,7 +143,7 @@ def test_a_finding_is_explained_without_a_file():
     assert done.returncode == 0 and done.stderr == b""
     assert page.startswith("### overrides/null-tenant\n\n*error, Tempo crashes*: ")
     assert "\nBad:\n\n```yaml\noverrides:\n  \"team-a\":\n```\n" in page
-    assert page.endswith("See docs/findings/overrides.md#overridesnull-tenant\n")
+    assert page.endswith("From docs/findings/overrides.md#overridesnull-tenant in the source repository\n")
 
 
 def test_an_unknown_code_exits_2_and_names_the_nearest():

@@ -64,7 +64,8 @@ int explain(const std::string& code, ReportFormat format) {
   }
   const auto* info = find_finding(code);
   if (info == nullptr) return unknown_code(code);
-  print_document(page_section(*info).shown() + "\nSee docs/" + page_link(*info) + '\n');
+  print_document(page_section(*info).shown() + "\nFrom docs/" + page_link(*info) +
+                 " in the source repository\n");
   return exit_ok;
 }
 

@@ -51,7 +51,7 @@ std::string man_page(const CLI::App& program) {
   std::string text = ".TH TEMPO\\-ADMISSION 1 \"\" \"tempo\\-admission " + plain(program_version) +
                      "\" \"User Commands\"\n"
                      ".SH NAME\n"
-                     "tempo\\-admission \\- admission webhook for Grafana Tempo on Kubernetes\n"
+                     "tempo\\-admission \\- checker and admission webhook for Grafana Tempo\n"
                      ".SH SYNOPSIS\n"
                      "\\fBtempo\\-admission\\fR \\fICOMMAND\\fR [\\fIFLAG\\fR]...\n"
                      ".br\n"

@@ -29,7 +29,7 @@ const FindingInfo* require_code(const Location& location, const std::string& nam
     if (is_of_rules(*info)) names.push_back(info->code);
   report.error(location, code::policy_bad_value,
                "unknown finding code '" + name + "'" + did_you_mean(name, names),
-               "see docs/findings.md for all codes");
+               "run 'tempo-admission check --explain all' for all codes");
   return nullptr;
 }
 
