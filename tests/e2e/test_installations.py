@@ -91,11 +91,16 @@ def test_only_tempos_charts_wait_while_the_pods_are_down(cluster, installation, 
 def test_webhook_configurations_of_a_release_keep_working(cluster, install, release):
     installation = install("enforce", replicas=1)
     namespace = cluster.create_namespace("released")
-    installation.use_webhooks(yaml.safe_load(file["text"]) for file in RELEASED if file["release"] == release)
-    renamed = service(namespace, labels=of_chart(TEMPOS[0]))
-    bad = tenants(namespace, BAD_OVERRIDES, labels=of_chart(TEMPOS[0]))
-    wait_until(lambda: cluster.api.create(renamed, dry_run=True).annotations == {} and cluster.api.create(bad, dry_run=True).ok,
-               "the API server to use the older configurations")
+    configurations = [yaml.safe_load(file["text"]) for file in RELEASED if file["release"] == release]
+    for webhook in (webhook for configuration in configurations for webhook in configuration["webhooks"]):
+        webhook["name"] = f"{release}.{webhook['name']}"  # the API server's metrics then show which configurations it uses
+    installation.use_webhooks(configurations)
+
+    def are_called():
+        cluster.api.create(tenants(namespace, GOOD_OVERRIDES), dry_run=True)
+        return all(cluster.webhook_calls(f"{release}.overrides.tempo-admission.io", kind) for kind in ("admit", "validating"))
+
+    wait_until(are_called, "the API server to use the release's configurations")
     assert cluster.api.create(service(namespace)).annotations == SERVES_METRICS
     assert cluster.api.create(tenants(namespace, GOOD_OVERRIDES)).ok
     assert cluster.api.create(tenants(namespace, BAD_OVERRIDES)).code == 422

@@ -62,11 +62,11 @@ class Handler(http.server.BaseHTTPRequestHandler):
 class FakeApiServer:
     """`faults[resource]` lists what happens to the next requests: a function of the Handler, or None for a good answer."""
 
-    def __init__(self, certs, folder, address="127.0.0.1"):
+    def __init__(self, certs, folder, address="127.0.0.1", handler=Handler):
         self.objects, self.faults, self.requests, self.events = {}, {}, [], []
         self.token_file = folder / "token"
         self.token_file.write_text(TOKEN + "\n")
-        self._server = http.server.ThreadingHTTPServer((address, 0), Handler)
+        self._server = http.server.ThreadingHTTPServer((address, 0), handler)
         self._server.api = self
         self._server.handle_error = lambda *_: None  # the program hangs up on what it refuses
         self.port = self._server.server_port

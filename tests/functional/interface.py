@@ -1,4 +1,4 @@
-"""What the program and the chart offer to other programs, as one line for each thing.
+"""What the program and the charts offer to other programs, as one line for each thing.
 
 Run it for a release, to add the new lines to released/interface.txt. It never removes one.
 """
@@ -9,15 +9,30 @@ import sys
 import tempfile
 from pathlib import Path
 
+from fake_api_server import FakeApiServer, Handler, Scanner
 from program import ROOT, Serve, make_certificates, run
 
 sys.path.append(str(ROOT / "tests"))
 from recordings import CHARTS, lines  # noqa: E402
 
 LIST = Path(__file__).with_name("released") / "interface.txt"
-CHART_SCHEMA = ROOT / "charts/tempo-admission/values.schema.json"
+CHART_SCHEMAS = {"chart": ROOT / "charts/tempo-admission/values.schema.json",
+                 "tenants-chart": ROOT / "charts/tempo-tenants/values.schema.json"}
 GOLDEN = sorted(ROOT.glob("tests/golden/*/review.json"))
 TYPO = "overrides:\n  a:\n    ingestion: {rate_limit_byte: 1}\n"
+RELEASE = """
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: tempo, namespace: tempo}
+spec: {chart: {spec: {chart: tempo, version: 2.2.4}}, values: {tempo: {retention: 14d}}}
+"""
+DECLARATION = """
+tenants: [{name: team-a}]
+access_policies: [{name: write-a, realms: [{tenant: team-a}], scopes: [traces:write]}]
+tokens: [{name: collector, access_policy: write-a, status: active}, {name: taken, access_policy: write-a, status: active}]
+"""
+PROBES = ("/livez", "/readyz", "/metrics")
+PROVISION_MESSAGES = ("action", "finding", "problem", "everything is as declared", "not everything is as declared")
 JSON_TYPES = {str: "string", bool: "boolean", int: "number", float: "number", list: "array", dict: "object"}
 
 
@@ -73,6 +88,7 @@ def reports():
         yield from json_fields("json check ", json.loads(printed("check", "--format=json", *policy, review)))
         for phase in ("mutate", "validate"):
             yield from json_fields("json review ", json.loads(printed("review", "--phase", phase, *policy, review)))
+    yield from json_fields("json check ", json.loads(printed("check", "--format=json", "-", stdin=RELEASE)))
     charts = "---\n".join(chart["yaml"] for chart in lines(CHARTS))
     for name, flags in {"check": [], "upgrade": ["--upgrade=3.0"]}.items():
         yield from json_fields(f"json {name} ", json.loads(printed("check", "--format=json", "--overrides", *flags, "-", stdin=TYPO)))
@@ -80,28 +96,101 @@ def reports():
         yield from json_fields(f"json {name} ", json.loads(printed("check", "--format=json", *flags, "-", stdin=charts)))
 
 
+def metrics(page):
+    yield from (f"metric {name}: {kind}" for name, kind in re.findall(r"(?m)^# TYPE (\S+) (\S+)", page))
+    for name, labels in re.findall(r"(?m)^(\w+)\{(.*)\}", page):
+        yield from (f"metric {name} label {label}" for label in re.findall(r'(\w+)="', labels))
+
+
+def log_fields(records, messages):
+    for record in records:
+        if record["message"] in messages:
+            yield from json_fields(f"log '{record['message']}' ", record)
+
+
+def config_map(name, labels, data):
+    metadata = {"name": name, "namespace": "tempo", "labels": labels, "resourceVersion": "2"}
+    return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data}
+
+
+def ingester(labels):
+    """Its tempo.yaml is in a Secret, which `scan` lists as not judged."""
+    container = {"name": "tempo", "image": "grafana/tempo:2.9.0", "args": ["-config.file=/conf/tempo.yaml"],
+                 "volumeMounts": [{"name": "config", "mountPath": "/conf"}]}
+    pod = {"containers": [container], "volumes": [{"name": "config", "secret": {"secretName": "config"}}]}
+    return {"kind": "StatefulSet", "metadata": {"name": "ingester", "labels": labels}, "spec": {"template": {"spec": pod}}}
+
+
 def served(folder):
     with Serve(make_certificates(folder / "certs"), folder / "log", "--drain-delay=0s") as server:
         for phase in ("mutate", "validate"):
             if all(server.post(phase, review.read_bytes()).status == 200 for review in GOLDEN):
                 yield f"route POST /{phase}"
-        yield from (f"route GET {path}" for path in ("/livez", "/readyz", "/metrics") if server.get(path).status == 200)
-        page = server.get("/metrics").bytes.decode()
+        yield from (f"route GET {path}" for path in PROBES if server.get(path).status == 200)
+        yield from metrics(server.get("/metrics").bytes.decode())
         server.terminate()
-    yield from (f"metric {name}: {kind}" for name, kind in re.findall(r"(?m)^# TYPE (\S+) (\S+)", page))
-    for name, labels in re.findall(r"(?m)^(\w+)\{(.*)\}", page):
-        yield from (f"metric {name} label {label}" for label in re.findall(r'(\w+)="', labels))
-    for message in ("serving", "admission decision"):
-        for line in server.lines(message):
-            yield from json_fields(f"log '{message}' ", line)
+    yield from log_fields(server.lines(), ("serving", "admission decision"))
+
+
+def scanned(folder):
+    labels = {"app.kubernetes.io/name": "tempo"}
+    with FakeApiServer(folder / "certs", folder) as api:
+        api.store(config_map("runtime", labels, {"overrides.yaml": TYPO}), ingester(labels))
+        done = api.scan("--format=json")
+        yield f"exit scan with an error: {done.returncode}"
+        yield from json_fields("json scan ", json.loads(done.stdout))
+        with Scanner(api, folder / "scan.log") as scanner:
+            yield from (f"route of scan GET {path}" for path in PROBES if scanner.get(path).status == 200)
+            yield from metrics(scanner.get("/metrics").bytes.decode())
+            api.store(config_map("runtime", labels, {"overrides.yaml": "overrides: {}\n"}))
+            scanner.again()
+    yield from log_fields(scanner.lines(), ("scanning", "scanned"))
+    yield from (f"event {event['type']} {event['reason']}" for event in api.events)
+
+
+class NamedObjects(Handler):
+    """Keeps objects by their names, for `provision`."""
+
+    def name(self):
+        return self.path.partition("?")[0].rsplit("/", 1)[1]
+
+    def do_GET(self):
+        found = self.server.api.objects.get(self.name())
+        self.answer(200 if found else 404, found or {"kind": "Status"})
+
+    def do_PATCH(self):
+        written = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        written["metadata"] |= {"uid": self.name(), "resourceVersion": str(int(written["metadata"]["resourceVersion"]) + 1)}
+        self.server.api.objects[self.name()] = written
+        self.answer(200, written)
+
+
+def provisioned(folder):
+    """One token is created. The Secret of the other belongs to somebody else, which is a problem."""
+    with FakeApiServer(folder / "certs", folder, handler=NamedObjects) as api:
+        api.objects["tenants"] = config_map("tenants", {"tempo-admission.io/tenants": "true"}, {"tenants.yaml": DECLARATION})
+        api.objects["tempo-token-taken"] = {"metadata": {"resourceVersion": "2"}}
+        command = ["provision", "--backend=gateway", "--namespace=tempo", "--config-map=tenants", *api.flags]
+        yield from json_fields("json provision ", json.loads(printed(*command, "--format=json")))
+        for state in ("a problem", "no problem"):
+            done = run(*command, "--apply")
+            yield f"exit provision with {state}: {done.returncode}"
+            yield from log_fields(map(json.loads, done.stdout.splitlines()), PROVISION_MESSAGES)
+            api.objects.pop("tempo-token-taken", None)
+    for name in ("tempo-token-collector", "tempo-gateway-htpasswd"):
+        yield from (f"secret {name} key {key}" for key in api.objects[name]["data"])
+        yield from (f"secret {name} label {key}={value}" for key, value in api.objects[name]["metadata"]["labels"].items())
 
 
 def offered():
-    policy, chart = json.loads(printed("policy", "schema")), json.loads(CHART_SCHEMA.read_text())
+    schemas = {name: json.loads(file.read_text()) for name, file in CHART_SCHEMAS.items()}
+    schemas["policy"] = json.loads(printed("policy", "schema"))
+    keys = [key for name, schema in schemas.items() for key in schema_keys(f"{name} ", schema, schema)]
     codes = re.findall(r"(?m)^([a-z]+/[a-z0-9-]+):", printed("check", "--explain", "all"))
-    with tempfile.TemporaryDirectory() as folder:
-        return {*command_line(), *schema_keys("policy ", policy, policy), *schema_keys("chart ", chart, chart),
-                *(f"finding {code}" for code in codes), *reports(), *served(Path(folder))}
+    with tempfile.TemporaryDirectory() as temporary:
+        folder = Path(temporary)
+        return {*command_line(), *keys, *(f"finding {code}" for code in codes), *reports(),
+                *served(folder), *scanned(folder), *provisioned(folder)}
 
 
 def listed():

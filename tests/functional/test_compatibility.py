@@ -43,4 +43,20 @@ def test_released_declared_tenants_are_allowed(text):
 
 @stored("chart-values")
 def test_released_chart_values_fit_the_schema(text):
-    jsonschema.validate(yaml.safe_load(text) or {}, json.loads(interface.CHART_SCHEMA.read_text()))
+    jsonschema.validate(yaml.safe_load(text) or {}, json.loads(interface.CHART_SCHEMAS["chart"].read_text()))
+
+
+def merged(defaults, values):
+    if not (isinstance(defaults, dict) and isinstance(values, dict)):
+        return values
+    return defaults | {key: merged(defaults.get(key), value) for key, value in values.items()}
+
+
+@pytest.mark.parametrize("file", [file for file in STORED if file["kind"] == "tenants-chart-values"],
+                         ids="{0[release]}:{0[path]}".format)
+def test_released_values_of_the_tenants_chart_fit_the_schema(file):
+    """With --reuse-values, Helm keeps the defaults of the installed release."""
+    defaults, = (other["text"] for other in STORED
+                 if (other["release"], other["path"]) == (file["release"], "charts/tempo-tenants/values.yaml"))
+    values = merged(yaml.safe_load(defaults), yaml.safe_load(file["text"]))
+    jsonschema.validate(values, json.loads(interface.CHART_SCHEMAS["tenants-chart"].read_text()))
