@@ -100,7 +100,7 @@ asan: ## Every test under AddressSanitizer and UBSan
 	@$(MAKE) --no-print-directory build PRESET=$(ASAN)
 	@SEEDS='2 3' ctest --preset $(ASAN) -j $(JOBS) --no-tests=error
 
-tsan: ## The tests of the rooms with threads under ThreadSanitizer
+tsan: ## The tests of the libraries with threads under ThreadSanitizer
 	@scripts/setup.sh build test lint
 	@$(MAKE) --no-print-directory build PRESET=tsan TARGETS='server_test app_test tempo-admission'
 	@ctest --preset tsan -j $(JOBS) --no-tests=error -L '^(server|app)$$'
