@@ -63,7 +63,8 @@ StoredDeclaration read_stored_declaration(const Policy& policy, const kube::Obje
         "tempo-admission.io/tenants: \"true\", the key tenants.yaml and a namespace other than "
         "kube-system");
   else
-    stored.objects = tempo::read_declared_objects(parts, policy.model().text_limits);
+    stored.objects =
+        tempo::read_declared_objects(parts, policy.model().text_limits, readings.backend());
   return stored;
 }
 

@@ -35,6 +35,7 @@ add_room(tempo
     config/start/start_scene.cpp
     config/unknown_key.cpp
     declared/declared_tenants.cpp
+    declared/gateway.cpp
     declared/label_matchers.cpp
     declared/name.cpp
     declared/objects.cpp

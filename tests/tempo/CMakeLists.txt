@@ -34,6 +34,7 @@ add_room_test(tempo
     config_starts_test.cpp
     config_warnings_test.cpp
     declared/declared_tenants_test.cpp
+    declared/gateway_test.cpp
     declared/label_matchers_test.cpp
     declared/name_test.cpp
     declared/reader_test.cpp

@@ -17,6 +17,7 @@ namespace {
 
 DeclaredTenantsSettings settings_of(const FindingExample& example) {
   DeclaredTenantsSettings settings;
+  settings.backend = option(example, "backend");
   settings.allowed_admin_policies = list_option(example, "admin");
   settings.allowed_wildcard_policies = list_option(example, "wildcard");
   settings.secret_namespaces = list_option(example, "secret-namespaces");

@@ -259,15 +259,23 @@ FINDING(declared_unknown_scope, "declared/unknown-scope", error, "an unknown sco
 FINDING(declared_admin_scope, "declared/admin-scope", error,
         "an access policy has the scope `admin` without being listed for it")
 FINDING(declared_duplicate_scope, "declared/duplicate-scope", warning, "a scope is listed twice")
+FINDING(declared_unenforceable, "declared/unenforceable", error,
+        "a declaration that the gateway cannot enforce")
+FINDING(declared_unknown_backend, "declared/unknown-backend", error,
+        "a backend other than `gateway` and `admin-api`")
 FINDING(declared_missing_expiration, "declared/missing-expiration", warning,
         "a token that never expires", .otherwise = "error if the policy has `requireExpiration`")
 FINDING(declared_bad_timestamp, "declared/bad-timestamp", error,
         "an expiration that is not an RFC 3339 timestamp")
 FINDING(declared_expired, "declared/expired", warning, "an expiration in the past")
+FINDING(declared_expires_soon, "declared/expires-soon", warning,
+        "a token that expires within 14 days")
 FINDING(declared_expiration_too_far, "declared/expiration-too-far", error,
         "an expiration later than the policy allows")
 FINDING(declared_secret_namespace, "declared/secret-namespace", error,
         "a Secret in a namespace that the policy does not allow")
+FINDING(declared_system_namespace, "declared/system-namespace", warning,
+        "a Secret in one of Kubernetes' own namespaces")
 FINDING(declared_secret_in_clear, "declared/secret-in-clear", error,
         "a plaintext credential, in the declaration or in another key of its ConfigMap")
 
@@ -419,6 +427,9 @@ FINDING(manifest_scraped_twice, "manifest/scraped-twice", warning,
         .check_only = true)
 FINDING(manifest_tenant_twice, "manifest/tenant-twice", warning,
         "`check`: a tenant in two ConfigMaps of one release", .check_only = true)
+FINDING(manifest_open_gateway, "manifest/open-gateway", error,
+        "`check`: a gateway that accepts the declared tokens without enforcing tenant and scope",
+        .otherwise = "warning if values that were not read may hold the rules", .check_only = true)
 FINDING(manifest_version_differs, "manifest/version-differs", warning,
         "`check`: the image of Tempo is of another version than the label of its ConfigMap")
 FINDING(manifest_unfinished_fix, "manifest/unfinished-fix", warning,

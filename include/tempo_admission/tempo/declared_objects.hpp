@@ -12,6 +12,13 @@
 
 namespace tempo_admission::tempo {
 
+// Something that the gateway cannot enforce.
+struct GatewayRefusal {
+  std::string access_policy;  // empty: it is about the whole declaration
+  std::string message;
+  std::string hint;
+};
+
 // Every name is valid, and every reference but the tenant "*" names a declared object. A string
 // that was not written is empty.
 struct DeclaredObjects {
@@ -44,11 +51,15 @@ struct DeclaredObjects {
   std::map<std::string, Tenant> tenants;
   std::map<std::string, AccessPolicy> access_policies;
   std::map<std::string, Token> tokens;
+
+  // Whatever the backend is. Nothing may be issued at the gateway unless this is empty.
+  std::vector<GatewayRefusal> gateway_refusals;
 };
 
 // Does not ask what the operator allows. The error is the first one that leaves the meaning of the
-// declaration unclear, which no policy can excuse.
+// declaration unclear, which no policy can excuse. `backend` decides which names are valid.
 [[nodiscard]] Result<DeclaredObjects> read_declared_objects(
-    const std::vector<DeclaredTenantsPart>& parts, const yaml::Limits& limits);
+    const std::vector<DeclaredTenantsPart>& parts, const yaml::Limits& limits,
+    std::string_view backend);
 
 }  // namespace tempo_admission::tempo

@@ -1,5 +1,5 @@
-// The declared tenant list: tenants, access policies and tokens to be provisioned through the admin
-// API (label tempo-admission.io/tenants, key tenants.yaml). The format is our own; see
+// The declared tenant list: tenants, access policies and tokens to be provisioned at the gateway or
+// the admin API (label tempo-admission.io/tenants, key tenants.yaml). The format is our own; see
 // docs/policy.md. Knows nothing of Kubernetes objects, rules or modes. Pure: any thread may call
 // these.
 #pragma once
@@ -17,8 +17,14 @@
 
 namespace tempo_admission::tempo {
 
+// The annotation of the ConfigMap that says where its declaration is provisioned, and its values.
+inline constexpr std::string_view backend_annotation = "tempo-admission.io/backend";
+inline constexpr std::string_view gateway_backend = "gateway";
+inline constexpr std::string_view admin_api_backend = "admin-api";
+
 // What the operator allows, and limits.
 struct DeclaredTenantsSettings {
+  std::string backend;  // as written; empty: not said, which is judged like the admin API
   std::vector<std::string> allowed_admin_policies;  // access policies that may carry scope "admin"
   // Access policies that may have a realm with tenant "*".
   std::vector<std::string> allowed_wildcard_policies;

@@ -77,8 +77,15 @@ class DeclaredJudge {
       findings_.note(key, what);
   }
 
+  // Another backend has other errors. An object that gains the annotation keeps its backend.
+  [[nodiscard]] bool are_errors_old() const {
+    const auto before = config_map_.readings.before.backend();
+    return is_same_ && config_map_.rule.ratchet &&
+           (before.empty() || before == config_map_.readings.after.backend());
+  }
+
   void note_content(const std::string& key, const Diagnostic& what) {
-    note(key, what, is_same_ && config_map_.rule.ratchet);
+    note(key, what, are_errors_old());
   }
 
   void judge_content(const tempo::DeclaredTenantsJudgement& judgement) {
@@ -86,7 +93,7 @@ class DeclaredJudge {
       if (text->fault) note_content(text->key, *text->fault);
     for (const auto& what : judgement.diagnostics) note_content(judgement.keys[what.part], what);
     findings_.note_unlisted(new_texts_.front()->key, judgement, config_map_.readings.after.effort(),
-                            [&](const auto&) { return is_same_ && config_map_.rule.ratchet; });
+                            [&](const auto&) { return are_errors_old(); });
     judge_names(judgement);
     look_for_secrets();
   }

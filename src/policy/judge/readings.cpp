@@ -197,6 +197,7 @@ tempo::DeclaredTenantsJudgement Readings::judge(const TextRule& rule,
       parts.push_back({text.key, text.text()});
     }
   auto settings = rule.declared;
+  settings.backend = backend();
   settings.now = now;
   settings.yaml = limits;
   auto judgement = tempo::judge_declared_tenants(parts, settings);

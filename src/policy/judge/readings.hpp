@@ -68,6 +68,10 @@ class Readings {
   // False if such a file was read to its end, and Tempo loads it and finds no tenant.
   [[nodiscard]] bool may_hold_tenants(const ConfigMapText& text, const TextRule& rule,
                                       const ChosenVersion& version);
+  // Where the object says that its declaration is provisioned; empty if it does not say.
+  [[nodiscard]] std::string_view backend() const {
+    return object_.annotations().find(tempo::backend_annotation).value_or("");
+  }
   // All keys of the rule as one declaration.
   [[nodiscard]] const tempo::DeclaredTenantsJudgement& declared(
       const TextRule& rule, std::optional<std::chrono::sys_seconds> now);

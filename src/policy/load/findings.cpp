@@ -53,7 +53,7 @@ std::optional<std::chrono::sys_days> read_date(const Location& location, LoadRep
   const auto date = parse_date(text);
   if (!date)
     report.error(location, code::policy_bad_value, "must be a date",
-                 "for example 2027-03-31, in UTC");
+                 "write it in the form YYYY-MM-DD, in UTC");
   return date;
 }
 

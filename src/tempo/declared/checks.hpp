@@ -12,6 +12,7 @@
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/declared_objects.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
 #include "tempo_admission/yaml/document.hpp"
 
@@ -22,8 +23,9 @@ void read_declared(const yaml::Document& document, std::size_t part, DeclaredRep
                    Declaration& declaration);
 
 // Valid names of declared tenants, access policies and tokens: what Tempo, the admin API and
-// Kubernetes all accept, because each of them receives the name.
-enum class NamedThing : std::uint8_t { tenant, access_policy, token };
+// Kubernetes all accept, because each of them receives the name. A tenant at the gateway goes only
+// to nginx and Tempo.
+enum class NamedThing : std::uint8_t { tenant, gateway_tenant, access_policy, token };
 
 [[nodiscard]] std::string_view to_string(NamedThing thing);  // "access policy"
 
@@ -44,9 +46,16 @@ struct NameFault {
 void check_declared(const Declaration& declaration, const DeclaredTenantsSettings& settings,
                     DeclaredReport& report);
 
+struct LocatedRefusal {
+  GatewayRefusal refusal;
+  Location location;
+};
+
+[[nodiscard]] std::vector<LocatedRefusal> refusals_at_gateway(const Declaration& declaration);
+
 // Values and keys of a parsed part.
 void check_values_for_secrets(const yaml::Document& document, std::size_t part,
-                              DeclaredReport& report);
+                              std::string_view backend, DeclaredReport& report);
 
 // Comments, which the parsed document no longer contains.
 void check_comments_for_secrets(std::string_view text, std::size_t part, DeclaredReport& report);

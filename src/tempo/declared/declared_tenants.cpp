@@ -61,6 +61,17 @@ bool is_empty(const Declaration& declaration) {
          declaration.tokens.empty();
 }
 
+void check_backend(const Declaration& declaration, std::string_view backend,
+                   DeclaredReport& report) {
+  if (backend == gateway_backend) {
+    for (const auto& [refusal, location] : refusals_at_gateway(declaration))
+      report.add(code::declared_unenforceable, location, refusal.message, refusal.hint);
+  } else if (!backend.empty() && backend != admin_api_backend) {
+    report.add(code::declared_unknown_backend, {}, "unknown backend " + quoted_or_redacted(backend),
+               "write gateway or admin-api");
+  }
+}
+
 }  // namespace
 
 DeclaredTenantsJudgement judge_declared_tenants(const std::vector<DeclaredTenantsPart>& parts,
@@ -72,10 +83,13 @@ DeclaredTenantsJudgement judge_declared_tenants(const std::vector<DeclaredTenant
   for (const auto& [part, document] : documents) {
     for (auto& twin : yaml::duplicate_keys(document)) report.add(part, std::move(twin));
     read_declared(document, part, report, declaration);
-    check_values_for_secrets(document, part, report);
+    check_values_for_secrets(document, part, settings.backend, report);
     check_comments_for_secrets(parts[part].text, part, report);
   }
   check_declared(declaration, settings, report);
+  // A declaration that could not be read is not known to be empty.
+  if (!parts.empty() && documents.size() == parts.size())
+    check_backend(declaration, settings.backend, report);
 
   report.finish(judgement);
   judgement.declares_nothing = is_empty(declaration) && judgement.diagnostics.empty();

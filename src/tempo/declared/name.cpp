@@ -61,13 +61,13 @@ std::optional<NameFault> length_fault(NamedThing thing, std::string_view name) {
   return std::nullopt;
 }
 
-std::optional<NameFault> tenant_fault(std::string_view name) {
+std::optional<NameFault> tenant_fault(NamedThing thing, std::string_view name) {
   if (check_tenant_id(name) == TenantIdFault::reserved)
     return NameFault{&code::declared_reserved_name,
                      quoted_or_redacted(name) +
                          " is reserved: Tempo stores an object of that name in its bucket",
                      "choose another name"};
-  if (name.size() + derived_prefix.size() > max_derived)
+  if (thing == NamedThing::tenant && name.size() + derived_prefix.size() > max_derived)
     return NameFault{&code::declared_long_name,
                      "tenant name is longer than 58 characters: the admin API refuses the access "
                      "policies write-NAME and read-NAME",
@@ -75,11 +75,22 @@ std::optional<NameFault> tenant_fault(std::string_view name) {
   return std::nullopt;
 }
 
+// A user name is TENANT|TENANT.SCOPE.TOKEN, so a dot would end the tenant.
+std::optional<NameFault> gateway_tenant_fault(std::string_view name) {
+  const auto is_allowed = [](char c) { return is_letter_or_digit(c) || c == '-' || c == '_'; };
+  if (!name.empty() && name.size() <= max_name && std::ranges::all_of(name, is_allowed))
+    return tenant_fault(NamedThing::gateway_tenant, name);
+  return NameFault{&code::declared_bad_name,
+                   subject(NamedThing::tenant, name) + " is not valid at the gateway",
+                   "use 1 to 64 of A-Z a-z 0-9 - _"};
+}
+
 }  // namespace
 
 std::string_view to_string(NamedThing thing) {
   switch (thing) {
     case NamedThing::tenant:
+    case NamedThing::gateway_tenant:
       return "tenant";
     case NamedThing::access_policy:
       return "access policy";
@@ -90,6 +101,7 @@ std::string_view to_string(NamedThing thing) {
 }
 
 std::optional<NameFault> check_declared_name(NamedThing thing, std::string_view name) {
+  if (thing == NamedThing::gateway_tenant) return gateway_tenant_fault(name);
   if (name.empty())
     return NameFault{&code::declared_bad_name, std::string(to_string(thing)) + " name is empty",
                      naming_hint(name)};
@@ -104,7 +116,7 @@ std::optional<NameFault> check_declared_name(NamedThing thing, std::string_view 
         subject(thing, name) + " is not valid for all of Tempo, the admin API and Kubernetes",
         naming_hint(name)};
   if (auto fault = length_fault(thing, name)) return fault;
-  return thing == NamedThing::tenant ? tenant_fault(name) : std::nullopt;
+  return thing == NamedThing::tenant ? tenant_fault(thing, name) : std::nullopt;
 }
 
 bool is_dns_label(std::string_view text) {

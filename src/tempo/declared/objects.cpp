@@ -1,16 +1,20 @@
 #include "tempo_admission/tempo/declared_objects.hpp"
 
+#include <deque>
+
 #include "tempo/declared/checks.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
 namespace {
 
-// These errors say what the operator does not allow, and the declaration still has a meaning.
+// These errors say what the operator or the gateway does not allow, and the declaration still has a
+// meaning.
 template <class Finding>
 bool leaves_meaning_unclear(const Finding& finding) {
   return finding.severity == Severity::error && finding.code != code::declared_admin_scope.code &&
          finding.code != code::declared_wildcard_realm.code &&
+         finding.code != code::declared_unenforceable.code &&
          finding.code != code::declared_secret_in_clear.code;
 }
 
@@ -66,8 +70,10 @@ void add_objects(const Declaration& declaration, DeclaredObjects& objects) {
 }  // namespace
 
 Result<DeclaredObjects> read_declared_objects(const std::vector<DeclaredTenantsPart>& parts,
-                                              const yaml::Limits& limits) {
+                                              const yaml::Limits& limits,
+                                              std::string_view backend) {
   DeclaredTenantsSettings settings;
+  settings.backend = backend;
   settings.yaml = limits;
   const auto judgement = judge_declared_tenants(parts, settings);
   if (const auto unclear = first_unclear(judgement); !unclear.empty())
@@ -75,13 +81,16 @@ Result<DeclaredObjects> read_declared_objects(const std::vector<DeclaredTenantsP
                    ", which the policy cannot excuse");
   DeclaredObjects objects;
   DeclaredReport unused(parts, 0);
+  std::deque<yaml::Document> documents;
+  Declaration declaration;
   for (std::size_t part = 0; part < parts.size(); ++part) {
-    const auto document = yaml::read(parts[part].text, limits);
+    auto document = yaml::read(parts[part].text, limits);
     if (!document) return failure(document.error().message);
-    Declaration declaration;
-    read_declared(*document, part, unused, declaration);
-    add_objects(declaration, objects);
+    read_declared(documents.emplace_back(*std::move(document)), part, unused, declaration);
   }
+  add_objects(declaration, objects);
+  for (auto& found : refusals_at_gateway(declaration))
+    objects.gateway_refusals.push_back(std::move(found.refusal));
   return objects;
 }
 

@@ -22,6 +22,9 @@ constexpr std::array<std::string_view, 3> scopes = {"traces:read", "traces:write
 constexpr std::array<std::string_view, 2> statuses = {"active", "inactive"};
 // An unknown reference is compared with at most this many names, to keep the work linear.
 constexpr std::size_t max_candidates = 100;
+constexpr std::chrono::days expiry_notice{14};
+// A hint has no date of its own, because any date passes.
+constexpr const char* timestamp_form = "in the form \"YYYY-MM-DDT00:00:00Z\"";
 
 template <class List>
 bool has(const List& list, std::string_view wanted) {
@@ -52,7 +55,8 @@ std::optional<std::string> meant_timestamp(std::string_view written) {
 }
 
 std::string timestamp_hint(std::string_view written) {
-  return "write it as \"" + meant_timestamp(written).value_or("2027-01-01T00:00:00Z") + "\"";
+  const auto meant = meant_timestamp(written);
+  return "write it " + (meant ? "as \"" + *meant + '"' : timestamp_form);
 }
 
 std::optional<yaml::ScalarFix> timestamp_fix(std::string_view written) {
@@ -73,7 +77,9 @@ class DeclaredRules {
       : declaration_(declaration), settings_(settings), report_(report) {}
 
   void check() {
-    const Locations tenants = check_names(NamedThing::tenant, declaration_.tenants);
+    const bool is_at_gateway = settings_.backend == gateway_backend;
+    const Locations tenants = check_names(
+        is_at_gateway ? NamedThing::gateway_tenant : NamedThing::tenant, declaration_.tenants);
     const Locations policies = check_names(NamedThing::access_policy, declaration_.access_policies);
     check_names(NamedThing::token, declaration_.tokens);
     for (const auto& tenant : declaration_.tenants) check_tenant(tenant);
@@ -125,6 +131,11 @@ class DeclaredRules {
           code::declared_secret_namespace, written.location,
           "token Secrets may not be written to namespace " + quoted_or_redacted(written.text),
           nearest_declared(written.text, NameList(allowed.begin(), allowed.end())));
+    } else if (allowed.empty() && written.text.starts_with("kube-")) {
+      report_.add(code::declared_system_namespace, written.location,
+                  "the Job may create Secrets in " + quoted_or_redacted(written.text) +
+                      ", a namespace of Kubernetes itself",
+                  "use the namespace of the token's clients");
     }
   }
 
@@ -193,7 +204,7 @@ class DeclaredRules {
           nearest_declared(token.access_policy->text, names_of(declaration_.access_policies)),
           nearest_declared_fix(token.access_policy->text, names_of(declaration_.access_policies)));
     if (token.expiration)
-      check_expiration(*token.expiration);
+      check_expiration(*token.expiration, token.status);
     else if (!token.has_expiration)
       report_missing_expiration(token);
   }
@@ -204,10 +215,10 @@ class DeclaredRules {
     const Location location{token.location.part, token.location.path + ".expiration",
                             token.location.position};
     report_.add(code, location, "the token never expires",
-                "add an expiration such as \"2027-01-01T00:00:00Z\"");
+                std::string("add an expiration ") + timestamp_form);
   }
 
-  void check_expiration(const LocatedText& expiration) {
+  void check_expiration(const LocatedText& expiration, const std::optional<LocatedText>& status) {
     const auto time = parse_rfc3339(expiration.text);
     if (!time) {
       report_.add(code::declared_bad_timestamp, expiration.location,
@@ -224,6 +235,11 @@ class DeclaredRules {
           code::declared_expiration_too_far, expiration.location,
           "the token expires at " + quoted_or_redacted(expiration.text) + ", later than allowed",
           "write a time at most " + std::to_string(days) + " days from now");
+    } else if (settings_.now && *time - *settings_.now <= expiry_notice &&
+               !(status && status->text == "inactive")) {
+      report_.add(code::declared_expires_soon, expiration.location,
+                  "the token expires soon, at " + quoted_or_redacted(expiration.text),
+                  "extend it before then, or its clients will need a new value");
     }
   }
 

@@ -21,7 +21,8 @@ constexpr std::string_view hint =
 
 class SecretSearch {
  public:
-  SecretSearch(std::size_t part, DeclaredReport& report) : part_(part), report_(report) {}
+  SecretSearch(std::size_t part, std::string_view backend, DeclaredReport& report)
+      : part_(part), backend_(backend), report_(report) {}
 
   // Recursion is bounded by the depth of the document.
   void search(Node node, const Path& path) {
@@ -34,10 +35,20 @@ class SecretSearch {
  private:
   // Returns true if it is a credential.
   bool check_scalar(Node node, const Path& path) {
-    if (!looks_like_secret(node.text())) return false;
+    if (!looks_like_secret(node.text()) || is_tenant_id(node.text(), path)) return false;
     report_.add(code::declared_secret_in_clear, {part_, path.text(), node.written_at()},
                 std::string(message), std::string(hint));
     return true;
+  }
+
+  // Tenants that exist already often have a random id, such as a UUID without its dashes.
+  [[nodiscard]] bool is_tenant_id(std::string_view text, const Path& path) const {
+    constexpr std::size_t max_id_bytes = 32;
+    if (backend_ != gateway_backend || text.size() > max_id_bytes) return false;
+    const std::string field = path.text();
+    const bool names_tenant =
+        field.ends_with("].tenant") || (field.starts_with("tenants[") && field.ends_with("].name"));
+    return names_tenant && without_credentials(text) == text;
   }
 
   void search_items(Node list, const Path& path) {
@@ -55,6 +66,7 @@ class SecretSearch {
   }
 
   std::size_t part_;
+  std::string_view backend_;
   DeclaredReport& report_;
 };
 
@@ -104,8 +116,8 @@ auto telling(DeclaredReport& report, std::size_t part) {
 }  // namespace
 
 void check_values_for_secrets(const yaml::Document& document, std::size_t part,
-                              DeclaredReport& report) {
-  SecretSearch(part, report).search(document.root(), Path());
+                              std::string_view backend, DeclaredReport& report) {
+  SecretSearch(part, backend, report).search(document.root(), Path());
 }
 
 void check_comments_for_secrets(std::string_view text, std::size_t part, DeclaredReport& report) {

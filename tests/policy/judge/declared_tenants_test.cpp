@@ -13,14 +13,14 @@ constexpr const char* good = R"(tenants:
 access_policies:
 - {name: write-team-a, realms: [{tenant: team-a, cluster: tempo}], scopes: [traces:write]}
 tokens:
-- {name: write-team-a, access_policy: write-team-a, expiration: "2027-01-01T00:00:00Z"}
+- {name: write-team-a, access_policy: write-team-a, expiration: "2099-01-01T00:00:00Z"}
 )";
 
 constexpr const char* dangling = R"(tenants:
 - {name: team-a}
 access_policies: []
 tokens:
-- {name: write-team-a, access_policy: write-team-b, expiration: "2027-01-01T00:00:00Z"}
+- {name: write-team-a, access_policy: write-team-b, expiration: "2099-01-01T00:00:00Z"}
 )";
 
 Json declared_map(const Json& data) {
@@ -38,6 +38,25 @@ Policy policy_with(const std::string& more) {
       policy_text("mode: enforce\ntenants:\n- {name: declared, selector: {matchLabels: "
                   "{tempo-admission.io/tenants: 'true'}}, format: tenants, " +
                   more + "}\n"));
+}
+
+Json for_backend(const char* backend, const std::string& text) {
+  auto object = tenants_map(text);
+  object["metadata"]["annotations"] = {{"tempo-admission.io/backend", backend}};
+  return object;
+}
+
+TEST(DeclaredTenants, AreJudgedForTheBackendOfTheirAnnotation) {
+  const std::string text =
+      "tenants: [{name: abc}]\naccess_policies: [{name: abc, scopes: [traces:read], realms: "
+      "[{tenant: abc, label_policies: [{selector: '{a=\"b\"}'}]}]}]";
+  const auto at_gateway = for_backend("gateway", text);
+  const auto at_admin_api = for_backend("admin-api", text);
+  EXPECT_FALSE(validate(default_policy(), create(at_gateway)).allowed);
+  EXPECT_TRUE(validate(default_policy(), create(at_admin_api)).allowed);
+  EXPECT_TRUE(validate(default_policy(), create(tenants_map(text))).allowed);
+  EXPECT_FALSE(validate(default_policy(), update(at_gateway, at_admin_api)).allowed);
+  EXPECT_TRUE(validate(default_policy(), update(at_gateway, tenants_map(text))).allowed);
 }
 
 TEST(DeclaredTenants, AreAllowedWhereEverythingFits) {

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "tempo/declared/judged_declaration.hpp"
+#include "tempo_admission/base/rfc3339.hpp"
 
 namespace tempo_admission::tempo::declared {
 namespace {
@@ -150,7 +151,30 @@ TEST(DeclaredRules, HintAtTheTimeThatWasMeant) {
   };
   EXPECT_EQ(hint_at("2028-02-29"), "write it as \"2028-02-29T00:00:00Z\"");
   EXPECT_EQ(hint_at("\"2028-02-29 10:00:00\""), "write it as \"2028-02-29T10:00:00Z\"");
-  EXPECT_EQ(hint_at("tomorrow"), "write it as \"2027-01-01T00:00:00Z\"");
+  EXPECT_EQ(hint_at("tomorrow"), "write it in the form \"YYYY-MM-DDT00:00:00Z\"");
+}
+
+TEST(DeclaredRules, WarnOfAnActiveTokenFrom14DaysBeforeItsEnd) {
+  DeclaredTenantsSettings settings;
+  settings.now = parse_rfc3339("2026-06-01T00:00:00Z");
+  const auto warns = [&](const std::string& fields) {
+    return testing::Value(told("tokens: [{name: abc, " + fields + "}]", settings),
+                          testing::Contains(HasSubstr("declared/expires-soon")));
+  };
+  EXPECT_TRUE(warns("expiration: 2026-06-01T00:00:01Z"));
+  EXPECT_TRUE(warns("expiration: 2026-06-15T00:00:00Z"));
+  EXPECT_FALSE(warns("expiration: 2026-06-15T00:00:01Z"));
+  EXPECT_FALSE(warns("expiration: 2026-06-01T00:00:00Z"));
+  EXPECT_FALSE(warns("expiration: 2026-06-02T00:00:00Z, status: inactive"));
+}
+
+TEST(DeclaredRules, WarnOfASystemNamespaceUnlessThePolicyListsIt) {
+  const auto* const text = "tenants: [{name: abc, secretNamespace: kube-public}]";
+  EXPECT_THAT(told(text), ElementsAre("declared/system-namespace tenants[0].secretNamespace 1:40"));
+  EXPECT_THAT(told("tenants: [{name: abc, secretNamespace: kubeflow}]"), IsEmpty());
+  DeclaredTenantsSettings settings;
+  settings.secret_namespaces = {"kube-public"};
+  EXPECT_THAT(told(text, settings), IsEmpty());
 }
 
 TEST(DeclaredRules, DoNotCallAnExpiryMissingThatIsNoText) {

@@ -17,7 +17,7 @@ severity:
   overrides/glob-tenant: warning
 suppressions:
 - {code: overrides/no-rate-limit, reason: limits are set by the gateway}
-- {code: overrides/foreign-org-id, tenants: ["team-*"], reason: one Mimir for all, until: 2027-03-31}
+- {code: overrides/foreign-org-id, tenants: ["team-*"], reason: one Mimir for all, until: 2099-03-31}
 commonAnnotations:
   example.com/team: tracing
 services:

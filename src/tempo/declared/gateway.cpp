@@ -1,0 +1,46 @@
+// The one list of what the gateway refuses, for `check`, the webhook and `provision`.
+#include "tempo/declared/checks.hpp"
+
+namespace tempo_admission::tempo {
+namespace {
+
+// In base64 and with the password, such a user name fits nginx's default of 8 KiB for a header.
+constexpr std::size_t max_user_tenants_bytes = 4096;
+
+void add_refusals(const DeclaredAccessPolicy& policy, std::vector<LocatedRefusal>& refusals) {
+  const auto refuse = [&](const LocatedText& at, const char* message, const char* hint) {
+    refusals.push_back(
+        {{std::string(policy.name ? policy.name->text : ""), message, hint}, at.location});
+  };
+  for (const auto& scope : policy.scopes)
+    if (scope.text == "admin")
+      refuse(scope, "the gateway cannot enforce the scope admin",
+             "use traces:read or traces:write");
+  std::size_t bytes = 0;
+  for (const auto& realm : policy.realms) {
+    if (!realm.selectors.empty())
+      refuse(realm.selectors.front(), "the gateway cannot enforce label policies",
+             "remove label_policies, and keep what must stay apart in separate tenants");
+    if (!realm.tenant) continue;
+    if (realm.tenant->text == "*")
+      refuse(*realm.tenant, "the gateway cannot enforce the tenant \"*\"", "list the tenants");
+    bytes += realm.tenant->text.size() + 1;
+  }
+  if (policy.name && bytes > max_user_tenants_bytes)
+    refuse(*policy.name, "the names of its tenants exceed the 4096 bytes of a user name",
+           "split it into access policies with fewer tenants");
+}
+
+}  // namespace
+
+std::vector<LocatedRefusal> refusals_at_gateway(const Declaration& declaration) {
+  std::vector<LocatedRefusal> refusals;
+  for (const auto& policy : declaration.access_policies) add_refusals(policy, refusals);
+  if (declaration.tenants.empty() && declaration.access_policies.empty())
+    refusals.push_back({{"", "the declaration is empty, which would revoke every token",
+                         "declare a tenant; to revoke every token, remove only the tokens"},
+                        {}});
+  return refusals;
+}
+
+}  // namespace tempo_admission::tempo
