@@ -80,7 +80,7 @@ CLI::Option* add_scaled(NumberFlags to, const std::string& flag, Scale scale,
     const auto value = has_units ? parse_scaled(text, scale.units) : parse_count(text);
     if (!value) {
       throw CLI::ValidationError(
-          flag, "'" + text + "' is not a valid value; write it like " + scale.example);
+          flag, "'" + text + "' is not a valid value; write it as " + scale.example);
     }
     const std::uint64_t nearest = std::clamp(*value, range.min, range.max);
     if (nearest != *value)
@@ -189,8 +189,9 @@ CLI::Option* add_chart(CLI::App& app, helm::ChartVersion& chart) {
     const auto at = text.find('@');
     chart = {text.substr(0, at), at == std::string::npos ? "" : text.substr(at + 1)};
     if (!helm::is_known_chart(chart.name))
-      throw CLI::ValidationError("--chart", "unknown chart '" + chart.name +
-                                                "'; write tempo-distributed@2.26.2 or tempo@2.2.4");
+      throw CLI::ValidationError(
+          "--chart", "unknown chart '" + chart.name +
+                         "'; write tempo-distributed@2.26.2, tempo@2.2.4 or tempo-tenants");
   };
   return app
       .add_option_function<std::string>(
@@ -206,7 +207,7 @@ CLI::Option* add_now(CLI::App& app, GivenTime& now) {
     if (!now) now = parse_date(text);
     if (!now)
       throw CLI::ValidationError("--now", "'" + text + "' is not a valid time; write it like " +
-                                              "2027-03-31 or 2027-03-31T12:00:00Z");
+                                              "YYYY-MM-DD or YYYY-MM-DDThh:mm:ssZ");
   };
   return app
       .add_option_function<std::string>(

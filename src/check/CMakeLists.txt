@@ -27,6 +27,7 @@ add_room(check
     run/config_file.cpp
     run/helm_values.cpp
     run/hidden_errors.cpp
+    run/open_gateways.cpp
     run/release.cpp
     run/scraped_twice.cpp
     run/service_targets.cpp

@@ -5,6 +5,7 @@
 #include <iterator>
 #include <nlohmann/json.hpp>
 
+#include "check/run/open_gateways.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -154,6 +155,10 @@ Result<void> StoredObjects::add(const StoredKind& kind, std::string_view json) {
 }
 
 void StoredObjects::add_workload(const Item& item) {
+  for (const std::string& name : config_maps_beside_tokens(item.request.object)) {
+    keep(item, item.request.namespace_name);
+    mounted_.insert(stored_file(item.request.namespace_name, "ConfigMap", name));
+  }
   if (item.json.find("config.file") == item.json.npos) return;
   const auto facts = look_at({item.file(), item.manifest()}, {}, helm::Chosen::by_search);
   if (!facts || facts->containers.empty()) return;
@@ -165,7 +170,8 @@ void StoredObjects::add_workload(const Item& item) {
 }
 
 void StoredObjects::add_config_map(const Item& item) {
-  if (!mounted_.contains(item.file()) && policy::judged_keys(policy_, item.request).empty())
+  if (!mounted_.contains(item.file()) && policy::judged_keys(policy_, item.request).empty() &&
+      !is_open_gateway(item.request.object))
     return note_not_judged(item);
   keep(item, item.request.namespace_name);
 }

@@ -27,6 +27,8 @@ add_room(helm
     search.cpp
     survey.cpp
     tenant_files.cpp
+    tenants_chart.cpp
+    tenants_gateway.cpp
     texts.cpp
     value_trees.cpp
   PUBLIC yaml

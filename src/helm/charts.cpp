@@ -7,6 +7,8 @@
 
 #include "helm/texts.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/nearest_name.hpp"
+#include "tempo_admission/helm/password_secret.hpp"
 #include "tempo_admission/kube/chart_range.hpp"
 
 namespace tempo_admission::helm {
@@ -17,6 +19,12 @@ using yaml::Value;
 
 constexpr std::string_view distributed = "tempo-distributed";
 constexpr std::string_view single = "tempo";
+
+constexpr std::array<std::string_view, 3> declared_lists = {"tenants", "access_policies", "tokens"};
+constexpr auto settings_of_job = std::to_array<std::string_view>(
+    {"backend", "strict", "otherNamespaces", "gateway", "adminApi", "policyConfigMap",
+     "timeoutSeconds", "networkPolicy", "image", "imagePullSecrets", "resources", "podLabels",
+     "podAnnotations", "nodeSelector", "tolerations"});
 
 std::string_view name_in(std::string_view charts) {
   return charts.substr(0, charts.find(' '));
@@ -128,15 +136,16 @@ std::string_view archive_version(std::string_view chart) {
 }
 
 bool is_in_table(std::string_view name) {
-  return std::ranges::any_of(chart_keys,
-                             [name](const ChartKey& row) { return name_in(row.charts) == name; });
+  return name == tenants_chart || std::ranges::any_of(chart_keys, [name](const ChartKey& row) {
+           return name_in(row.charts) == name;
+         });
 }
 
 std::optional<std::string> label_of(const ChartReference& chart) {
   const auto name = base_name(chart.name);
   std::string_view version = chart.version;
   if (version.empty()) version = archive_version(chart.name);
-  if (!is_in_table(name) || version.empty()) return std::nullopt;
+  if (!is_in_table(name) || name == tenants_chart || version.empty()) return std::nullopt;
   auto label = std::string(name) + '-' + newest_allowed(version);
   if (!kube::matches({.chart = std::string(name), .bounds = {}}, label)) return std::nullopt;
   return label;
@@ -248,6 +257,35 @@ bool has_overrides_for_traces(const Value& values) {
          std::ranges::any_of(overrides->members, [&limits](const yaml::Member& tenant) {
            return has_any(tenant.value, limits);
          });
+}
+
+bool is_declared_list(const yaml::Member& member) {
+  return nearest_name(member.key, declared_lists).has_value();
+}
+
+bool declares_something(const Value& values) {
+  return std::ranges::any_of(values.members, [](const yaml::Member& member) {
+    return is_declared_list(member) && !member.value.items.empty();
+  });
+}
+
+bool has_declaration(const Value& values) {
+  return std::ranges::any_of(items_at(values, "access_policies"), [](const Value& policy) {
+    return std::ranges::any_of(items_at(policy, "scopes"), [](const Value& scope) {
+      return text_at(scope, "").starts_with("trace");
+    });
+  });
+}
+
+bool has_form_of_declaration(const Value& values) {
+  return declares_something(values) &&
+         std::ranges::all_of(values.members, [](const yaml::Member& member) {
+           return is_declared_list(member) || std::ranges::count(settings_of_job, member.key) > 0;
+         });
+}
+
+bool names_tokens_passwords(const yaml::Value& values) {
+  return text_at(values, "gateway.basicAuth.existingSecret") == tokens_password_secret;
 }
 
 }  // namespace tempo_admission::helm

@@ -50,6 +50,9 @@ inline constexpr std::array<ChartKey, 13> chart_keys = {{
     {"tempo", "", "config", Meaning::template_of_config},
 }};
 
+// Our own chart. It is in the table without rows, and has no label.
+inline constexpr std::string_view tenants_chart = "tempo-tenants";
+
 // How a file or a flag refers to a chart. The version may be a constraint ("1.x", "~1.20").
 struct ChartReference {
   std::string name;  // a path or an address before it does not count
@@ -93,5 +96,16 @@ struct ChartReference {
 // Whether they have `overrides`, and in or beside them a setting that only Tempo has. This is also
 // true of a tempo.yaml that is written as a mapping.
 [[nodiscard]] bool has_overrides_for_traces(const yaml::Value& values);
+
+// Whether it is one of the three lists of tempo-tenants, perhaps misspelt.
+[[nodiscard]] bool is_declared_list(const yaml::Member& member);
+[[nodiscard]] bool declares_something(const yaml::Value& values);
+// Whether they declare access to traces, which the values of no other chart do.
+[[nodiscard]] bool has_declaration(const yaml::Value& values);
+// Whether they declare something, and have no key but the chart's.
+[[nodiscard]] bool has_form_of_declaration(const yaml::Value& values);
+
+// Whether values of tempo-distributed name the Secret with the passwords of declared tokens.
+[[nodiscard]] bool names_tokens_passwords(const yaml::Value& values);
 
 }  // namespace tempo_admission::helm

@@ -41,6 +41,7 @@ bool are_values(const Value& mapping, const FileText& file) {
   if (mapping.members.empty() || has_any_path(mapping, {"datasources", "services", "apiVersion"}))
     return false;
   if (has_tempo_values(mapping) || is_named_like_values(file.path)) return true;
+  if (file.chosen == Chosen::by_name && has_form_of_declaration(mapping)) return true;
   return (file.chosen == Chosen::by_name || has_any_word(file.path, {"values", "helm"})) &&
          has_any_path(mapping, {"tempo.retention", "tempo.storage", "tempo.server"});
 }
@@ -172,7 +173,8 @@ bool may_concern_tempo(std::string_view path, std::string_view text,
   if (path.ends_with(".json") && !has_any_word(text, {"\"kind\""})) return false;  // dashboards
   return says_tempo(path) || says_tempo(text) || text.starts_with("overrides:") ||
          has_any_word(text, {" trace:", "\noverrides:", "_overrides:", "etricsGenerator:",
-                             "metrics_generator:", "\ntraces:", "kind: ServiceMonitor"}) ||
+                             "metrics_generator:", "\ntraces:", "kind: ServiceMonitor",
+                             "access_policies:"}) ||
          std::ranges::any_of(words, [&](const auto& word) { return has_any_word(text, {word}); });
 }
 

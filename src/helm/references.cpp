@@ -148,6 +148,11 @@ void read_chart(const Value& mapping, const Way& way, ReleaseReference& release)
   release.directory = text_at(mapping, "path");
 }
 
+bool is_description_of_tempo(std::string_view description) {
+  return description == "Grafana Tempo Single Binary Mode" ||
+         description == "Grafana Tempo in MicroService mode";
+}
+
 class ReferenceReader {
  public:
   ReferenceReader(Texts& texts, FileFacts& facts, std::size_t document)
@@ -201,11 +206,12 @@ void ReferenceReader::read(const Value& value) {
     read_kustomization(value);
     // A copy of one of Tempo's charts. Other charts may have the same name.
     const auto description = text_at(value, "description");
-    if (description == "Grafana Tempo Single Binary Mode" ||
-        description == "Grafana Tempo in MicroService mode")
+    const bool is_ours = text_at(value, "name") == tenants_chart;  // its values declare nothing
+    if (is_ours || is_description_of_tempo(description))
       add_chart({.tool = "chart",
                  .place = place_of(value),
-                 .chart = {text_at(value, "name"), text_at(value, "version")}});
+                 .chart = {text_at(value, "name"), text_at(value, "version")},
+                 .is_complete = !is_ours});
     visit(value, {});
   }
 }
@@ -335,7 +341,8 @@ bool has_tempo_values(const Value& values) {
       {"per_tenant_overrides", "global_overrides", "traces.otlp.grpc.enabled",
        "traces.otlp.http.enabled", "traces.jaeger", "storage.trace", "metricsGenerator",
        "tempoQuery", "tempo.structuredConfig", "tempo.receivers", "tempo.overrides"});
-  return std::ranges::any_of(paths,
+  return has_declaration(values) || names_tokens_passwords(values) ||
+         std::ranges::any_of(paths,
                              [&](auto path) { return find_path(values, path) != nullptr; }) ||
          std::ranges::any_of(values.members, [](const yaml::Member& member) {
            return is_in_table(member.key) && has_tempo_values(member.value);

@@ -164,7 +164,7 @@ void Search::note_unclaimed(const Member& member, const std::string& advice,
 bool Search::are_tempos(const Value& values, const Context& context) {
   const auto name = base_name(context.chart.name);
   if (context.is_root && is_in_table(name)) return true;
-  if (looks_like_tempo(values, context.holder)) return true;
+  if (looks_like_tempo(values, context.holder) || names_tokens_passwords(values)) return true;
   const bool is_config = mentions(context.holder, "config") || mentions(context.holder, "Config");
   return !is_config && has_overrides_for_traces(values) && !is_below_other_database(context);
 }

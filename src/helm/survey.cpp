@@ -77,6 +77,10 @@ Surveyor::Surveyor(std::span<const FileFacts> facts, std::span<const std::string
   for (const FileFacts& file : facts) {
     by_file_.emplace(file.file, &file);
     for (const Entry& entry : file.entries) entries_.add(entry.name(), entry.place, entry);
+    // A declaration that kustomize makes a ConfigMap of is not the values of a chart.
+    for (const Entry& entry : file.entries)
+      if (entry.key == "tenants.yaml")
+        used_files_.insert(files_.from(directory_of(file.file), entry.generated_from));
     for (const ImageTag& image : file.images) images_.add(image.image, {file.file}, file);
   }
 }

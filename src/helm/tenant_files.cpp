@@ -16,6 +16,7 @@
 #include "helm/passage.hpp"
 #include "helm/running_tempo.hpp"
 #include "helm/search.hpp"
+#include "helm/tenants_chart.hpp"
 #include "helm/texts.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -95,6 +96,9 @@ void Renderer::render(Installation installation, std::span<const Found* const> k
   const auto tempo = running_tempo(installation, releases.back(), texts_);
   for (const Found* found : keys) render_key(*found, tempo);
   add_config(installation, releases, texts_, settings_, result_);
+  if (settings_.is_search && !settings_.release) installation.is_complete = false;
+  if (auto open = check_gateway_values(installation, texts_))
+    result_.open_gateways.push_back(*std::move(open));
 }
 
 void Renderer::render_key(const Found& found, const RunningTempo& tempo) {
@@ -219,14 +223,18 @@ Result<TenantFiles, UnreadableFile> tenant_files(std::span<const ValuesFile> fil
   Texts texts;
   const auto all = read_values(files, settings.from, settings.release, texts);
   if (!all) return tl::unexpected(all.error());
-  Search search(texts, {settings.chart.name, settings.chart.version});
-  for (const ReleaseValues& release : all->releases) search.run(release);
+  const auto& [chart, version] = settings.chart;
+  Search search(texts, chart == tenants_chart ? ChartReference() : ChartReference{chart, version});
+  for (const ReleaseValues& release : all->releases)
+    if (base_name(release.release.chart.name) != tenants_chart) search.run(release);
 
   Renderer renderer(texts, settings);
   std::map<const Value*, std::vector<const Found*>> keys;
   for (const Found& found : search.found()) keys[found.values].push_back(&found);
   for (const Installation& one : search.installations()) renderer.render(one, keys[one.values]);
   TenantFiles result = renderer.take();
+  for (const ReleaseValues& release : all->releases)
+    add_declaration(release, settings, texts, result);
   for (const Value& document : all->objects)
     for (const Value* object : objects_in(document))
       if (is_for_operator(*object))

@@ -21,11 +21,13 @@ struct Settings {
   // Whether a field of a tenant ("ingestion.rate_limit_bytes") takes strings.
   std::function<bool(std::string_view field)> takes_text = {};
   std::optional<Release> release = {};  // nullopt: those that the files declare
+  bool is_search = false;  // without a `release`, the files may be only some of the values
 };
 
 struct TenantFiles {
   std::vector<TenantFile> files;
-  std::vector<PossibleConfigs> configs;  // of charts; those of tempo-operator are among `files`
+  std::vector<PossibleConfigs> configs;   // of charts; those of tempo-operator are among `files`
+  std::vector<TenantFile> open_gateways;  // without a text: the finding is in `changes`
   std::vector<UnreadValue> unread;
   std::vector<std::string> assumed;  // "tempo-distributed >=1.33", where nobody says the version
   // About the rest of the values, without codes. Errors: values that cannot be read.

@@ -38,6 +38,7 @@ struct TenantFile {
   std::optional<yaml::TextOrigin> origin;  // of `text`; nullopt: positions in it are unknown
   Diagnostics changes;                     // what Helm changes or cannot render
   bool is_secret = false;                  // values of a Secret: nothing of them may be shown
+  std::string backend;                     // of declared tenants; empty: not said
   // The rest is only for tempo.yaml.
   bool is_exact = false;      // the chart's release and all values are known
   bool is_written = false;    // the user wrote all of `text`; otherwise only what `origin` has

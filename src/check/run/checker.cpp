@@ -238,6 +238,7 @@ Result<Checked> Checker::check(const Subject& subject, const LineIndex& file) {
   // The API server refuses an object whatever the policy says about it.
   if (!checked.result && !subject.refusals.empty()) checked.result = describe(subject);
   if (checked.result) add_findings_of_the_file(*checked.result, subject, file);
+  gateways_.judge(subject, file, checked.result);
   return checked;
 }
 
@@ -309,6 +310,7 @@ void Checker::judge(kube::Phase phase, const kube::AdmissionRequest& request,
 }
 
 void Checker::note_processes(const Subject& subject) {
+  gateways_.add(subject);
   const auto* creation = std::get_if<Creation>(&subject.asked);
   if (creation && creation->kind != "ConfigMap") processes_.add(creation->object, subject.file);
 }

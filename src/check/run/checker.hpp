@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "check/input/subject.hpp"
+#include "check/run/open_gateways.hpp"
 #include "check/run/tempo_processes.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/result.hpp"
@@ -68,6 +69,7 @@ class Checker {
   policy::Policy policy_;
   CheckOptions options_;
   TempoProcesses processes_;
+  OpenGateways gateways_;
   std::vector<PolicyOfReader> policies_;  // made so far
   kube::JsonReader review_reader_;
   kube::JsonReader object_reader_{{.max_depth = kube::JsonLimits{}.max_depth - levels_of_review}};

@@ -10,10 +10,12 @@
 #include "check/input/creation.hpp"
 #include "check/input/joined_files.hpp"
 #include "check/input/subject.hpp"
+#include "check/run/open_gateways.hpp"
 #include "check/run/values_config.hpp"
 #include "tempo_admission/base/utf16.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"
+#include "tempo_admission/tempo/declared_tenants.hpp"
 #include "tempo_admission/tempo/field.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
@@ -107,7 +109,8 @@ helm::TenantFiles ValuesCheck::render() {
   helm::Settings settings{.from = from_,
                           .chart = options_.chart,
                           .takes_text = takes_text,
-                          .release = options_.release};
+                          .release = options_.release,
+                          .is_search = options_.is_search};
   if (options_.tempo.upgraded_from && options_.tempo.version)
     settings.upgrade_to = to_string(options_.tempo.version->version);
   while (!texts_.empty()) {
@@ -131,6 +134,8 @@ Result<CheckResult> ValuesCheck::check_as(const policy::ExampleObject& example,
   auto object = config_map_of(example, file.path, file.text);
   if (const auto label = deciding_label(file); !label.empty())
     object["metadata"]["labels"][kube::version_label] = label;
+  if (!file.backend.empty())
+    object["metadata"]["annotations"][tempo::backend_annotation] = file.backend;
   subject.asked = creation_of(object, namespace_of(file));
   if (file.origin) subject.origins[example.key] = *file.origin;
   subject.changes = file.changes;
@@ -248,6 +253,8 @@ void ValuesCheck::run() {
   }
   if (from_ == helm::ReadFrom::operator_objects) return;
   for (const helm::PossibleConfigs& files : rendered.configs) judge_config(files, lines);
+  for (const TenantFile& gateway : rendered.open_gateways)
+    add(result_of_open_gateway(gateway, namespace_of(gateway), lines), gateway);
   report_.files += texts_.size();
   for (const helm::UnreadValue& value : rendered.unread) add_not_judged(value);
   note_what_was_assumed(rendered);

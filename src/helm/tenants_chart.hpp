@@ -1,0 +1,22 @@
+// The values of our own chart tempo-tenants, and those that it gives Tempo's gateway. Knows nothing
+// of what a valid declaration is.
+#pragma once
+
+#include <optional>
+
+#include "helm/installation.hpp"
+#include "helm/layers.hpp"
+#include "helm/texts.hpp"
+#include "tempo_admission/helm/rendering.hpp"
+
+namespace tempo_admission::helm {
+
+// Adds the tenants.yaml that the chart makes of a release's values, if they are for it.
+void add_declaration(const ReleaseValues& values, const Settings& settings, const Texts& texts,
+                     TenantFiles& result);
+
+// As check_gateway(), at the value that causes it.
+[[nodiscard]] std::optional<TenantFile> check_gateway_values(const Installation& installation,
+                                                             const Texts& texts);
+
+}  // namespace tempo_admission::helm

@@ -1,0 +1,116 @@
+"""`check` on the values of the chart tempo-tenants."""
+
+import json
+import shutil
+
+import pytest
+import yaml
+from program import ROOT, check_json, run
+
+CHART = ROOT / "charts/tempo-tenants"
+GOOD = """tenants:
+- name: Prod
+access_policies:
+- name: read-prod
+  realms: [{tenant: Prod}]
+  scopes: [traces:read]
+tokens:
+- {name: grafana, access_policy: read-prod, expiration: "2099-01-01T00:00:00Z"}
+"""
+DANGLING = GOOD.replace("access_policy: read-prod", "access_policy: read-prud")
+LABELS = GOOD.replace("Prod", "prod").replace("{tenant: prod}", "{tenant: prod, label_policies: [{selector: '{a=\"b\"}'}]}")
+
+
+def findings(*arguments):
+    report = check_json(*arguments)[1]
+    return [(found["code"], found["fileLine"]) for result in report["results"] for found in result["findings"]]
+
+
+def write(directory, name, text):
+    path = directory / name
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(text)
+    return path
+
+
+def indented(text, columns):
+    return "".join(" " * columns + line for line in text.splitlines(keepends=True))
+
+
+def helm_release(chart, values):
+    return (f"apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {{name: access}}\n"
+            f"spec:\n  chart: {{spec: {{chart: {chart}, version: 0.1.0}}}}\n  values:\n" + indented(values, 4))
+
+
+def application(values):
+    return ("apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: access}\nspec:\n  source:\n"
+            "    repoURL: https://charts.example.com\n    chart: tempo-tenants\n    helm:\n      values: |\n" + indented(values, 8))
+
+
+WAYS = {
+    "values": lambda text: text,
+    "flux": lambda text: helm_release("tempo-tenants", text),
+    "flux from git": lambda text: helm_release("./charts/tempo-tenants", text),
+    "argo": application,
+    "subchart": lambda text: "tempo-tenants:\n" + indented(text, 2),
+}
+
+
+@pytest.mark.parametrize("way", WAYS)
+@pytest.mark.parametrize("flags", [None, [], ["--values"], ["--chart", "tempo-tenants", "--values"],
+                                   ["--chart", "tempo-tenants@0.1.0", "--values"]])
+def test_a_finding_is_at_the_users_line(tmp_path, way, flags):
+    for values, codes in [(GOOD, []), (DANGLING, ["declared/unknown-policy"])]:
+        text = WAYS[way](values)
+        path = write(tmp_path, "access.yaml", text)
+        arguments = [tmp_path] if flags is None else [*flags, path]
+        assert findings(*arguments) == [(code, text.count("\n")) for code in codes]
+        assert len(check_json(*arguments)[1]["results"]) == 1
+
+
+def test_the_backend_is_the_gateway_unless_a_layer_names_another(tmp_path):
+    labels, backend = write(tmp_path, "a.yaml", LABELS), write(tmp_path, "b.yaml", "backend: admin-api\n")
+    assert findings("--values", labels) == [("declared/unenforceable", 5)]
+    assert findings("--values", labels, "--values", backend) == []
+    assert findings("--values", write(tmp_path, "c.yaml", GOOD), "--values", backend) == [("declared/bad-name", 2)]
+
+
+def test_lists_in_several_files_are_one_declaration(tmp_path):
+    cut = GOOD.index("access_policies")
+    grants, tenants = write(tmp_path, "a.yaml", GOOD[cut:]), write(tmp_path, "b.yaml", GOOD[:cut])
+    assert findings("--values", grants, "--values", tenants) == []
+    code, report = check_json(tmp_path)
+    assert (code, len(report["notJudged"])) == (0, 1)
+
+
+def test_a_misspelt_list_and_an_empty_declaration_are_errors(tmp_path):
+    path = write(tmp_path, "a.yaml", GOOD.replace("tokens:", "tokns:"))
+    assert findings("--values", path) == [("declared/unknown-field", 7)]
+    assert check_json("--chart", "tempo-tenants", "--values", write(tmp_path, "b.yaml", "timeoutSeconds: 9\n"))[0] == 1
+
+
+def test_every_value_of_the_chart_is_known_as_its_own(tmp_path):
+    values = yaml.safe_load((CHART / "values.yaml").read_text()) | {"tenants": [{"name": "prod.eu"}]}
+    assert findings(write(tmp_path, "a.json", json.dumps(values))) == [("declared/bad-name", 1)]
+
+
+def test_a_copy_of_the_chart_is_clean_and_its_release_is_judged(tmp_path):
+    shutil.copytree(CHART, tmp_path / "charts/tempo-tenants", ignore=shutil.ignore_patterns("ci", "tests"))
+    assert findings(tmp_path) == []
+    write(tmp_path, "release.yaml", helm_release("./charts/tempo-tenants", DANGLING))
+    assert findings(tmp_path) == [("declared/unknown-policy", 14)]
+
+
+def test_a_search_leaves_other_peoples_tenants_alone(tmp_path):
+    write(tmp_path, "logs.yaml", DANGLING.replace("traces:", "logs:"))
+    write(tmp_path, "tempo/teams.yaml", "tenants:\n- {name: a, owner: b}\n")
+    write(tmp_path, "plain/tenants.yaml", LABELS)
+    write(tmp_path, "plain/kustomization.yaml", "configMapGenerator:\n- {name: tempo-tenants, files: [tenants.yaml]}\n")
+    write(tmp_path, "good.yaml", GOOD)
+    assert findings(tmp_path) == []
+
+
+def test_a_token_is_reported_before_it_expires(tmp_path):
+    path = write(tmp_path, "a.yaml", GOOD)
+    assert findings("--now", "2098-12-18", path) == [("declared/expires-soon", 8)]
+    assert run("check", "--now", "2098-12-17", "--fail-on", "warning", path).returncode == 0
