@@ -13,14 +13,14 @@ constexpr const char* good = R"(tenants:
 access_policies:
 - {name: write-team-a, realms: [{tenant: team-a, cluster: tempo}], scopes: [traces:write]}
 tokens:
-- {name: write-team-a, access_policy: write-team-a, expiration: "2099-01-01T00:00:00Z"}
+- {name: write-team-a, access_policy: write-team-a, expiration: "2027-01-01T00:00:00Z"}
 )";
 
 constexpr const char* dangling = R"(tenants:
 - {name: team-a}
 access_policies: []
 tokens:
-- {name: write-team-a, access_policy: write-team-b, expiration: "2099-01-01T00:00:00Z"}
+- {name: write-team-a, access_policy: write-team-b, expiration: "2027-01-01T00:00:00Z"}
 )";
 
 Json declared_map(const Json& data) {

@@ -81,7 +81,8 @@ TEST(DeclaredRules, TellsAnExpiryThatIsPast) {
 }
 
 TEST(DeclaredRules, TakesAnExpiryOneSecondAhead) {
-  EXPECT_THAT(told(expiring("2026-06-01T00:00:01Z"), in_june_2026()), IsEmpty());
+  EXPECT_THAT(told(expiring("2026-06-01T00:00:01Z"), in_june_2026()),
+              ElementsAre(HasSubstr("declared/expires-soon")));
 }
 
 TEST(DeclaredRules, ComparesNoExpiryWithoutAClock) {
