@@ -27,6 +27,7 @@ add_room(app
     output.cpp
     policy_command.cpp
     policy_source.cpp
+    provision/problem_events.cpp
     provision/provision_command.cpp
     provision/provision_flags.cpp
     provision/provision_output.cpp

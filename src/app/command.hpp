@@ -126,6 +126,7 @@ struct ProvisionCommand {
   std::string admin_token_file;
   std::string admin_ca_file;
   bool applies = false;
+  bool is_lenient = false;
   ReportFormat format = ReportFormat::text;  // of the plan
   std::chrono::milliseconds timeout{240'000};
   std::vector<std::string> adjusted_flags = {};  // a warning for each value outside its range

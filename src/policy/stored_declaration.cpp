@@ -65,6 +65,11 @@ StoredDeclaration read_stored_declaration(const Policy& policy, const kube::Obje
   else
     stored.objects =
         tempo::read_declared_objects(parts, policy.model().text_limits, readings.backend());
+  if (stored.objects) return stored;
+  if (parts.empty())
+    for (const ConfigMapText& text : readings.texts("tenants.yaml"))
+      parts.push_back({text.key, text.text()});
+  stored.written = tempo::read_written_objects(parts, policy.model().text_limits);
   return stored;
 }
 

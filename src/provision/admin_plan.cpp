@@ -18,6 +18,7 @@ namespace {
 using tempo::DeclaredObjects;
 
 constexpr std::size_t max_admin_name = 64;
+constexpr std::size_t owner_digits = 8;
 
 // "Never" may read back as no field, as null or as a zero time.
 std::optional<std::chrono::sys_seconds> expiry_of(const Json& token) {
@@ -137,17 +138,18 @@ class AdminPlanner {
   }
 
   void plan_token(const std::string& name, const Grant& grant) {
-    std::set<std::string> valid = valid_tokens_of(name);
+    std::set<std::string> valid = own_tokens_of(name);
     const auto& secret = state_.secrets.at(name);
     if (!grant.ended.empty()) {
       for (const std::string& each : valid) deactivate(each, grant.ended);
       // The Secret may name a token that the list leaves out.
-      if (!secret && secret.error().retry != Retry::never) plan_.problems.push_back(secret.error());
+      if (!secret && secret.error().retry != Retry::never)
+        plan_.problems.push_back(tolerable(secret.error()));
       return;
     }
     if (!secret) {
       accounted_tokens_.merge(valid);
-      return plan_.problems.push_back(secret.error());
+      return plan_.problems.push_back(tolerable(secret.error()));
     }
     const bool abandons = valid.erase(secret->abandoned_token) > 0;
     if (abandons) deactivate(secret->abandoned_token, "its value was never stored");
@@ -155,20 +157,42 @@ class AdminPlanner {
     accounted_tokens_.insert(valid.begin(), valid.end());
     valid.erase(secret->pending_token);
     if (!valid.empty()) return plan_.problems.push_back(token_without_secret(name, *secret));
+    if (report_namesake(name)) return;
     // The Secret has room for one abandoned name, so the last one is deactivated first.
     if (grant.is_usable())
       issue(name, grant, *secret, abandons ? "token " + secret->abandoned_token : "");
   }
 
-  // Returns the admin API's names of the working tokens that stand for the declared one.
-  std::set<std::string> valid_tokens_of(const std::string& name) const {
-    std::set<std::string> valid;
-    if (state_.tokens.contains(name) && works(state_.tokens.at(name))) valid.insert(name);
-    const std::string prefix = token_prefix(name);
-    for (auto each = state_.tokens.lower_bound(prefix);
-         each != state_.tokens.end() && each->first.starts_with(prefix); ++each)
-      if (is_issued_for(name, each->first) && works(each->second)) valid.insert(each->first);
-    return valid;
+  bool report_namesake(const std::string& name) {
+    if (!state_.tokens.contains(name) || !works(state_.tokens.at(name))) return false;
+    accounted_tokens_.insert(name);
+    plan_.problems.push_back(tolerable({{token_kind.name, name},
+                                        "it exists, but with another access policy",
+                                        "rename the declared token"}));
+    return true;
+  }
+
+  // Returns the admin API's names of the working tokens that stand for the declared one. A name
+  // without an owner may be another declaration's, so our Secret or access policy must vouch for
+  // it.
+  std::set<std::string> own_tokens_of(const std::string& name) const {
+    const Secret secret = state_.secrets.at(name).value_or(Secret{});
+    const std::set noted = {secret.stored_token, secret.pending_token, secret.abandoned_token};
+    const std::string& policy = declared_.tokens.at(name).access_policy;
+    const std::string ours = token_prefix(name, state_.owner);
+    const std::string anybodys = token_prefix(name, {});
+    const auto is_ours = [&](const std::string& found, const Json& token) {
+      if (is_issued_with(ours, found)) return true;
+      if (found != name && !is_issued_with(anybodys, found)) return false;
+      return noted.contains(found) ||
+             (!policy.empty() && text_in(token, "access_policy") == policy);
+    };
+    std::set<std::string> own;
+    for (const std::string& prefix : {name, ours, anybodys})
+      for (auto each = state_.tokens.lower_bound(prefix);
+           each != state_.tokens.end() && each->first.starts_with(prefix); ++each)
+        if (is_ours(each->first, each->second) && works(each->second)) own.insert(each->first);
+    return own;
   }
 
   bool works(const Json& object) const {
@@ -196,10 +220,10 @@ class AdminPlanner {
     const bool is_new = secret.password.empty() || !secret.pending_token.empty();
     if (!is_new && !state_.tokens.contains(secret.stored_token))
       return plan_.problems.push_back(
-          {{token_kind.name, name},
-           "the admin API does not show the token in " + secret.subject().text(),
-           "check --admin-url; if the token is gone, delete the Secret to get a new one",
-           Retry::until_deadline});
+          tolerable({{token_kind.name, name},
+                     "the admin API does not show the token in " + secret.subject().text(),
+                     "check --admin-url; if the token is gone, delete the Secret to get a new one",
+                     Retry::until_deadline}));
     if (state_.tokens.contains(secret.pending_token))
       secret.abandoned_token = std::exchange(secret.pending_token, {});
     secret.username = joined(grant.tenants, "|");
@@ -208,7 +232,7 @@ class AdminPlanner {
     fields.emplace("display_name", name);
     if (waits_for.empty()) waits_for = unsettled_policy(token);
     plan_.steps.push_back({{{"issue", {token_kind.name, name}, secret.subject().text()}},
-                           IssueToken{secret, name, std::move(fields)},
+                           IssueToken{secret, token_prefix(name, state_.owner), std::move(fields)},
                            std::move(waits_for)});
   }
 
@@ -275,13 +299,15 @@ class AdminPlanner {
 
 }  // namespace
 
-// A declared name has no underscore, so no prefix is the beginning of another.
-std::string token_prefix(const std::string& declared_name) {
-  return crypto::shortened(declared_name, max_admin_name - 1 - 2 * token_suffix_bytes) + '_';
+// A declared name has no underscore, so no name is issued with two prefixes.
+std::string token_prefix(const std::string& declared_name, const std::string& owner) {
+  const std::string mark =
+      owner.empty() ? "_" : '_' + crypto::sha256_hex(owner).substr(0, owner_digits) + '_';
+  return crypto::shortened(declared_name, max_admin_name - mark.size() - 2 * token_suffix_bytes) +
+         mark;
 }
 
-bool is_issued_for(const std::string& declared_name, const std::string& name) {
-  const std::string prefix = token_prefix(declared_name);
+bool is_issued_with(const std::string& prefix, const std::string& name) {
   return name.starts_with(prefix) && name.size() == prefix.size() + 2 * token_suffix_bytes &&
          name.find_first_not_of("0123456789abcdef", prefix.size()) == name.npos;
 }

@@ -4,8 +4,10 @@
 #include <utility>
 
 #include "provision/exchange.hpp"
+#include "provision/password_file.hpp"
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/crypto/digest.hpp"
+#include "tempo_admission/tempo/declared_tenants.hpp"
 
 namespace tempo_admission::provision {
 namespace {
@@ -22,6 +24,8 @@ constexpr std::array data_fields = {SecretField{"username", &Secret::username},
                                     SecretField{".htpasswd", &Secret::password_file}};
 constexpr std::array annotation_fields = {
     SecretField{"tempo-admission.io/issued-for", &Secret::issued_for},
+    SecretField{"tempo-admission.io/former-hashes", &Secret::former_hashes},
+    SecretField{"tempo-admission.io/revoked", &Secret::revoked},
     SecretField{"tempo-admission.io/token", &Secret::stored_token},
     SecretField{"tempo-admission.io/pending-token", &Secret::pending_token},
     SecretField{"tempo-admission.io/abandoned-token", &Secret::abandoned_token}};
@@ -37,7 +41,7 @@ Problem cluster_refusal(const Subject& subject, unsigned status, const char* ver
   if (status == 401) problem.hint = "check the token of the service account";
   if (status == 403)
     problem.hint = std::string("missing permission: allow the service account to ") + verbs +
-                   " it, and check that no quota or admission policy forbids that";
+                   " it, and check that its namespace exists and no quota or policy forbids that";
   if (status == 422) problem.hint = "check that it is not immutable and stays below 1 MiB";
   return problem;
 }
@@ -61,13 +65,31 @@ Json manifest_of(const Secret& secret, const Json& labels) {
   // Empty annotations are written too, because apply does not remove what a copy brought along.
   for (const auto& [key, value] : annotation_fields) metadata["annotations"][key] = secret.*value;
   Json manifest = {{"apiVersion", "v1"}, {"kind", "Secret"}, {"metadata", std::move(metadata)}};
-  for (const auto& [key, value] : data_fields) {
-    if ((secret.*value).empty()) continue;
+  auto files = secret.narrowing_files;
+  for (const auto& [key, value] : data_fields)
+    if (!(secret.*value).empty()) files[key] = secret.*value;
+  for (const auto& [key, text] : files) {
     TextBuffer encoded;
-    append_base64(encoded, secret.*value);
+    append_base64(encoded, text);
     manifest["data"][key] = encoded.take();
   }
   return manifest;
+}
+
+// Apply does not remove a key that another manager has too, as after a restore from a backup. Such
+// a file would go on granting a tenant, so this merge patch removes it.
+Json removal_of_stale_files(const Secret& wanted, const Json& stored) {
+  Json patch;
+  for (const auto& [key, value] : member(stored, "data").items())
+    if (is_narrowing_file(key) && !wanted.narrowing_files.contains(key))
+      patch["data"][key] = nullptr;
+  if (patch.is_null() || wanted.password_file.empty()) return nullptr;
+  patch["metadata"]["resourceVersion"] = member(member(stored, "metadata"), "resourceVersion");
+  return patch;
+}
+
+std::string_view name_of(Backend backend) {
+  return backend == Backend::gateway ? tempo::gateway_backend : tempo::admin_api_backend;
 }
 
 }  // namespace
@@ -78,8 +100,7 @@ Cluster::Cluster(const Send& send, const Settings& settings)
       labels_{
           {"tempo-admission.io/owner",
            crypto::shortened(settings.namespace_name + '.' + settings.config_map, max_label_value)},
-          {"tempo-admission.io/backend",
-           settings.backend == Backend::gateway ? "gateway" : "admin-api"}} {}
+          {"tempo-admission.io/backend", name_of(settings.backend)}} {}
 
 Subject Cluster::config_map_subject() const {
   return {"ConfigMap", settings_.namespace_name + '/' + settings_.config_map};
@@ -87,18 +108,22 @@ Subject Cluster::config_map_subject() const {
 
 Result<StoredConfigMap, Problem> Cluster::read_config_map() const {
   const Subject subject = config_map_subject();
-  auto answer =
+  const auto answer =
       send_({.target = path_of(settings_.namespace_name, "configmaps", settings_.config_map)});
   if (!answer) return tl::unexpected(unanswered(subject, api_server, answer.error()));
   if (answer->status == 404)
     return tl::unexpected(
         Problem{subject, "it does not exist", "check --namespace and --config-map"});
   if (!answer->is_success()) return tl::unexpected(cluster_refusal(subject, answer->status, "get"));
-  std::string version = text_in(member(json_in(*answer), "metadata"), "resourceVersion");
+  Json object = json_in(*answer);
+  std::string version = text_in(member(object, "metadata"), "resourceVersion");
   if (version.empty())
     return tl::unexpected(Problem{subject, "the answer is not a ConfigMap",
                                   std::string("check the URL of ") + api_server});
-  return StoredConfigMap{std::move(version), std::move(answer->body)};
+  Json& annotations = object["metadata"]["annotations"];
+  if (!annotations.is_object()) annotations = Json::object();
+  annotations[std::string(tempo::backend_annotation)] = name_of(settings_.backend);
+  return StoredConfigMap{std::move(version), body_of(object)};
 }
 
 Result<Secret, Problem> Cluster::read(Secret secret) const {
@@ -114,28 +139,43 @@ Result<Secret, Problem> Cluster::read(Secret secret) const {
       return tl::unexpected(Problem{
           subject,
           "it lacks the label " + key + '=' + value.get<std::string>() + " and is left alone",
-          "choose another name, or delete the Secret if nothing uses it"});
+          "choose another name, because declarations cannot share a Secret; set the label only to "
+          "take the Secret over from a declaration that is gone"});
   for (const auto& [key, value] : annotation_fields)
     secret.*value = text_in(member(metadata, "annotations"), key);
   for (const auto& [key, value] : data_fields)
     secret.*value = decode_base64(text_in(member(object, "data"), key)).value_or("");
+  for (const auto& [key, value] : member(object, "data").items())
+    if (is_narrowing_file(key) && !secret.password_file.empty())
+      secret.narrowing_files[key] =
+          decode_base64(text_in(member(object, "data"), key.c_str())).value_or("");
   return with_identity(std::move(secret), object);
 }
 
 Result<Secret, Problem> Cluster::write(Secret secret) const {
+  auto stored = patch(secret, "&force=true", "apply-patch+yaml", manifest_of(secret, labels_));
+  if (stored)
+    if (const Json removal = removal_of_stale_files(secret, *stored); !removal.is_null())
+      stored = patch(secret, "", "merge-patch+json", removal);
+  if (!stored) return tl::unexpected(stored.error());
+  return with_identity(std::move(secret), *stored);
+}
+
+Result<Json, Problem> Cluster::patch(const Secret& secret, const char* options,
+                                     const std::string& type, const Json& body) const {
   const Subject subject = secret.subject();
   const auto answer = send_({.method = "PATCH",
                              .target = path_of(secret.namespace_name, "secrets", secret.name) +
-                                       "?fieldManager=tempo-admission&force=true",
-                             .headers = {{"Content-Type", "application/apply-patch+yaml"}},
-                             .body = body_of(manifest_of(secret, labels_))});
+                                       "?fieldManager=tempo-admission" + options,
+                             .headers = {{"Content-Type", "application/" + type}},
+                             .body = body_of(body)});
   if (!answer) return tl::unexpected(unanswered(subject, api_server, answer.error()));
   if (answer->status == 404)
     return tl::unexpected(Problem{subject, "its namespace does not exist",
                                   "create the namespace, or change secretNamespace"});
   if (!answer->is_success())
     return tl::unexpected(cluster_refusal(subject, answer->status, "create and patch"));
-  return with_identity(std::move(secret), json_in(*answer));
+  return json_in(*answer);
 }
 
 }  // namespace tempo_admission::provision

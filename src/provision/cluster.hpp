@@ -12,7 +12,7 @@ namespace tempo_admission::provision {
 
 struct StoredConfigMap {
   std::string version;
-  std::string json;
+  std::string json;  // annotated with the backend of this run, for which it is judged
 };
 
 // Borrows its arguments.
@@ -30,6 +30,9 @@ class Cluster {
   [[nodiscard]] Result<Secret, Problem> write(Secret secret) const;
 
  private:
+  [[nodiscard]] Result<Json, Problem> patch(const Secret& secret, const char* options,
+                                            const std::string& type, const Json& body) const;
+
   const Send& send_;
   const Settings& settings_;
   Json labels_;

@@ -1,8 +1,10 @@
-// The password file alone says which tokens are valid. A password enters it only in the write that
-// follows the version for which the password was issued. Once that version is gone, a password
-// that is not in the file can never become valid, whether it was revoked or never used, and so its
-// Secret can safely get a new one.
+// The password file alone says which tokens are valid. A password is issued for one version of the
+// file, and enters it only in the write that follows that version, or while every write since has
+// noted the version as pending for its token. After that, a password that is not in the file can
+// never become valid, whether it was revoked or never used, and so its Secret can get a new one.
 #include <algorithm>
+#include <array>
+#include <ctime>
 #include <utility>
 
 #include "provision/password_file.hpp"
@@ -12,33 +14,41 @@
 namespace tempo_admission::provision {
 namespace {
 
-// In base64 and with the password, such a user name fits nginx's default of 8 KiB for a header.
-constexpr std::size_t max_tenants_bytes = 4096;
+// A name holds all tenants of its token, so keeping every name would take the square of them.
+constexpr std::size_t max_user_names = 10;
+constexpr std::size_t max_secret_bytes = 1'000'000;  // Kubernetes takes 1 MiB
+constexpr std::size_t max_revoked_lines = 100;
+constexpr std::size_t max_former_hashes = 10;
 
-std::string why_unenforceable(const tempo::DeclaredObjects::AccessPolicy& policy) {
-  if (policy.scopes.contains("admin")) return "the gateway cannot enforce the scope admin";
-  std::size_t bytes = 0;
-  for (const auto& realm : policy.realms) {
-    if (realm.tenant == "*") return "the gateway cannot enforce the tenant \"*\"";
-    if (!realm.selectors.empty()) return "the gateway cannot enforce label policies";
-    bytes += realm.tenant.size() + 1;
-  }
-  if (bytes <= max_tenants_bytes) return {};
-  return "the names of its tenants exceed the 4096 bytes of a user name";
+// Appends a line, and drops the first lines beyond `most`.
+void append_keeping(std::string& lines, const std::string& line, std::size_t most) {
+  lines += line + '\n';
+  while (std::cmp_greater(std::ranges::count(lines, '\n'), most))
+    lines.erase(0, lines.find('\n') + 1);
+}
+
+std::string timestamp_of(std::chrono::sys_seconds time) {
+  const std::time_t seconds = time.time_since_epoch().count();
+  std::tm utc{};
+  gmtime_r(&seconds, &utc);
+  std::array<char, 32> text{};
+  return {text.data(), std::strftime(text.data(), text.size(), "%FT%TZ", &utc)};
+}
+
+std::size_t bytes_in(const Secret& file) {
+  std::size_t bytes = file.password_file.size();
+  for (const auto& [key, text] : file.narrowing_files) bytes += 2 * key.size() + text.size();
+  return bytes;
 }
 
 class GatewayPlanner {
  public:
-  GatewayPlanner(const Grants& grants, const TokenSecrets& secrets, const Secret& file)
-      : grants_(grants),
-        secrets_(secrets),
-        file_(file),
-        stored_(parse_password_file(file.password_file)) {}
+  GatewayPlanner(const Grants& grants, const Secret& file, std::chrono::sys_seconds now)
+      : grants_(grants), file_(file), now_(now), stored_(read_passwords(file)) {}
 
-  Plan plan() && {
-    for (const auto& [token, login] : stored_) keep_or_revoke(token, login);
-    for (const auto& [token, grant] : grants_)
-      if (grant.is_usable()) plan_secret(token, grant);
+  Plan plan(const TokenSecrets& secrets) && {
+    for (const auto& [token, login] : stored_.logins) keep_or_revoke(token, login);
+    for (const auto& [token, secret] : secrets) plan_secret(token, secret);
     plan_file();
     return std::move(plan_);
   }
@@ -51,45 +61,105 @@ class GatewayPlanner {
     const Grant& grant = found->second;
     if (!grant.ended.empty()) return revoke(token, grant.ended);
     if (grant.tenants.empty()) return revoke(token, "its access policy or tenant is inactive");
-    std::erase_if(login.users, [&](const std::string& user) { return !is_within(user, grant); });
-    login.users.insert(user_name(token, grant));
-    if (login.users != stored_.at(token).users)
-      changes_.push_back({"update", {"token", token}, "user " + user_name(token, grant)});
-    wanted_[token] = std::move(login);
+    const std::string current = user_name(token, grant);
+    auto& users = login.users;
+    const bool is_new = users.back() != current;
+    std::erase_if(users, [&](const auto& user) { return user == current || !serves(user, grant); });
+    // The first name stays. A longer list shrinks slowly, because its names may all be held.
+    for (int dropped = 0; is_new && dropped < 2 && users.size() >= max_user_names; ++dropped)
+      users.erase(users.begin() + 1);
+    users.push_back(current);
+    if (is_new) changes_.push_back({"update", {"token", token}, "user " + current});
+    wanted_.logins[token] = std::move(login);
+  }
+
+  static bool serves(const std::string& user, const Grant& grant) {
+    const Grant named = grant_in(user);
+    const auto meet = [](const auto& some, const auto& others) {
+      return std::ranges::any_of(some, [&](const auto& each) { return others.contains(each); });
+    };
+    return meet(named.tenants, grant.tenants) && meet(named.scopes, grant.scopes);
   }
 
   void revoke(const std::string& token, const std::string& why) {
     changes_.push_back({"revoke", {"token", shown_name(token)}, why});
   }
 
-  void plan_secret(const std::string& token, const Grant& grant) {
-    const auto& read = secrets_.at(token);
-    if (!read) return plan_.problems.push_back(read.error());
+  void plan_secret(const std::string& token, const Result<Secret, Problem>& read) {
+    if (!read) return plan_.problems.push_back(tolerable(read.error()));
     Secret secret = *read;
-    const std::string user = user_name(token, grant);
+    const std::string user = user_name(token, grants_.at(token));
     const bool has_user = std::exchange(secret.username, user) == user;
     const std::string hash = crypto::salted_sha1(secret.password, token);
-    if (const auto login = stored_.find(token); login != stored_.end()) {
-      if (login->second.hash != hash)
-        plan_.problems.push_back(token_without_secret(token, secret));
-      else if (!has_user)
+    const auto login = wanted_.logins.find(token);
+    if (login == wanted_.logins.end()) return plan_new_login(token, std::move(secret), hash);
+    if (login->second.hash == hash) {
+      if (!has_user)
         plan_.steps.push_back({{{"update", secret.subject(), "username"}}, WriteSecret{secret}});
-    } else if (file_.exists() && secret.issued_for == file_.version && !secret.password.empty()) {
-      wanted_[token] = {hash, {user}};
+    } else if (!secret.password.empty() &&
+               secret.former_hashes.find(login->second.hash + '\n') != std::string::npos) {
+      login->second.hash = hash;
+      revoke(token, "a former value came back with an older password file");
       changes_.push_back({"activate", {"token", token}, "user " + user});
     } else {
-      secret.issued_for = file_.version;
-      plan_.steps.push_back(
-          {{{"issue", {"token", token}, secret.subject().text()}}, IssuePassword{secret}});
+      plan_.problems.push_back(token_without_secret(token, secret));
     }
   }
 
-  // The Secrets wait for the file: a password that was issued for this version would be void, and
-  // a new user name would not work yet.
+  void plan_new_login(const std::string& token, Secret secret, const std::string& hash) {
+    const std::string version = version_for(token);
+    if (std::exchange(secret.issued_for, version) == version && file_.exists() &&
+        !secret.password.empty()) {
+      wanted_.logins[token] = {hash, {secret.username}};
+      return changes_.push_back({"activate", {"token", token}, "user " + secret.username});
+    }
+    if (!secret.password.empty()) append_keeping(secret.former_hashes, hash, max_former_hashes);
+    plan_.steps.push_back(
+        {{{"issue", {"token", token}, secret.subject().text()}}, IssuePassword{secret}});
+  }
+
+  [[nodiscard]] std::string version_for(const std::string& token) const {
+    return stored_.pending.contains(token) ? stored_.pending.at(token) : file_.version;
+  }
+
+  [[nodiscard]] bool awaits_login(const std::string& token) const {
+    return grants_.contains(token) && grants_.at(token).is_usable() &&
+           !wanted_.logins.contains(token);
+  }
+
+  // A Secret that grew too large could not be written, and nothing could be revoked.
+  Secret fitting_file() {
+    Secret file = with_passwords(file_, wanted_, grants_);
+    for (std::size_t most = max_user_names; bytes_in(file) > max_secret_bytes && most > 0; --most) {
+      for (auto& [token, login] : wanted_.logins)
+        while (login.users.size() > most) login.users.erase(login.users.begin());
+      file = with_passwords(file_, wanted_, grants_);
+      if (most == max_user_names)
+        changes_.push_back({"update", file.subject(), "old user names are dropped: it is full"});
+    }
+    return file;
+  }
+
+  // The record is part of the write that revokes, so it outlasts a killed run and its log.
+  void record_revocations(Secret& file) const {
+    for (const Action& change : changes_)
+      if (change.verb == "revoke")
+        append_keeping(file.revoked,
+                       timestamp_of(now_) + ' ' + change.subject.name + ": " + change.detail,
+                       max_revoked_lines);
+  }
+
+  // The Secrets wait for the file, because a new user name would not work yet.
   void plan_file() {
-    Secret file = file_;
-    file.password_file = password_file_text(wanted_);
-    if (file.password_file == file_.password_file) return;
+    for (const auto& [token, version] : stored_.pending)
+      if (awaits_login(token)) wanted_.pending[token] = version;
+    const Secret same = with_passwords(file_, wanted_, grants_);
+    if (same.password_file == file_.password_file && same.narrowing_files == file_.narrowing_files)
+      return;
+    for (const auto& [token, grant] : grants_)
+      if (file_.exists() && awaits_login(token)) wanted_.pending[token] = version_for(token);
+    Secret file = fitting_file();
+    record_revocations(file);
     if (changes_.empty())
       changes_.push_back({file.exists() ? "update" : "create", file.subject(), "password file"});
     for (Step& step : plan_.steps) step.waits_for = file.subject().text();
@@ -97,32 +167,36 @@ class GatewayPlanner {
   }
 
   const Grants& grants_;
-  const TokenSecrets& secrets_;
   const Secret& file_;
-  const Logins stored_;
-  Logins wanted_;
+  std::chrono::sys_seconds now_;
+  const Passwords stored_;
+  Passwords wanted_;
   std::vector<Action> changes_;  // from stored_ to wanted_
   Plan plan_;
 };
 
 }  // namespace
 
-std::vector<Problem> gateway_refusals(const tempo::DeclaredObjects& declared) {
-  std::vector<Problem> refusals;
-  for (const auto& [name, policy] : declared.access_policies)
-    if (const std::string why = why_unenforceable(policy); !why.empty())
-      refusals.push_back({{"access policy", name},
-                          why,
-                          "name whole tenants, with the scopes traces:read and traces:write"});
-  if (declared.tenants.empty() && declared.access_policies.empty())
-    refusals.push_back({{"declaration", ""},
-                        "it is empty, which would revoke every token",
-                        "declare a tenant; to revoke every token, remove only the tokens"});
-  return refusals;
+Plan plan_gateway(const Grants& grants, const TokenSecrets& secrets, const Secret& file,
+                  std::chrono::sys_seconds now) {
+  return GatewayPlanner(grants, file, now).plan(secrets);
 }
 
-Plan plan_gateway(const Grants& grants, const TokenSecrets& secrets, const Secret& file) {
-  return GatewayPlanner(grants, secrets, file).plan();
+// The file says what each token may do, and the declaration can only subtract from that.
+Plan plan_gateway_revocations(const tempo::DeclaredObjects& written, Grants grants,
+                              const Secret& file, std::chrono::sys_seconds now) {
+  if (!file.exists()) return {};
+  for (const auto& [token, login] : read_passwords(file).logins) {
+    Grant held = grant_in(login.users.back());
+    std::erase_if(held.tenants, [&](const std::string& tenant) {
+      return !declared_or_default(written.tenants, tenant).is_active;
+    });
+    const std::string policy = declared_or_default(written.tokens, token).access_policy;
+    if (!declared_or_default(written.access_policies, policy).is_active) held.tenants.clear();
+    held.ended = grants[token].ended;
+    grants[token] = std::move(held);
+  }
+  return plan_gateway(grants, {}, file, now);
 }
 
 }  // namespace tempo_admission::provision

@@ -10,9 +10,9 @@ using tempo::DeclaredObjects;
 // A token for several tenants does not go to the namespace of one of them.
 std::string namespace_of(const DeclaredObjects::Token& token, const DeclaredObjects& declared) {
   if (!token.secret_namespace.empty()) return token.secret_namespace;
-  const auto& realms = declared.access_policies.at(token.access_policy).realms;
-  if (realms.size() != 1 || realms.front().tenant == "*") return {};
-  return declared.tenants.at(realms.front().tenant).secret_namespace;
+  const auto& realms = declared_or_default(declared.access_policies, token.access_policy).realms;
+  if (realms.size() != 1) return {};
+  return declared_or_default(declared.tenants, realms.front().tenant).secret_namespace;
 }
 
 }  // namespace
@@ -21,14 +21,14 @@ Grants grants_of(const DeclaredObjects& declared, const std::string& own_namespa
                  std::chrono::sys_seconds now) {
   Grants grants;
   for (const auto& [name, token] : declared.tokens) {
-    const auto& policy = declared.access_policies.at(token.access_policy);
+    const auto& policy = declared_or_default(declared.access_policies, token.access_policy);
     Grant& grant = grants[name];
     grant.secret_name = "tempo-token-" + name;
     grant.secret_namespace = namespace_of(token, declared);
     if (grant.secret_namespace.empty()) grant.secret_namespace = own_namespace;
     grant.scopes = policy.scopes;
     for (const auto& realm : policy.realms)
-      if (policy.is_active && (realm.tenant == "*" || declared.tenants.at(realm.tenant).is_active))
+      if (policy.is_active && declared_or_default(declared.tenants, realm.tenant).is_active)
         grant.tenants.insert(realm.tenant);
     if (const auto end = parse_rfc3339(token.expiration); end && *end <= now)
       grant.ended = "expired";

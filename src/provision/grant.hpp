@@ -22,7 +22,15 @@ struct Grant {
 
 using Grants = std::map<std::string, Grant>;  // by the token's name
 
-// The chart's roles name the same Secrets: templates/rbac.yaml must agree with this function.
+template <class Object>
+[[nodiscard]] const Object& declared_or_default(const std::map<std::string, Object>& objects,
+                                                const std::string& name) {
+  static const Object active_and_empty{};
+  const auto found = objects.find(name);
+  return found == objects.end() ? active_and_empty : found->second;
+}
+
+// The chart's roles name the same Secrets: templates/_secrets.tpl must agree with this function.
 [[nodiscard]] Grants grants_of(const tempo::DeclaredObjects& declared,
                                const std::string& own_namespace, std::chrono::sys_seconds now);
 

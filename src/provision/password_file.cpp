@@ -1,6 +1,8 @@
 #include "provision/password_file.hpp"
 
 #include <algorithm>
+#include <array>
+#include <set>
 
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -8,48 +10,97 @@
 namespace tempo_admission::provision {
 namespace {
 
+constexpr const char* narrowed_key = "narrowed.htpasswd";
+constexpr std::string_view pending_mark = "# pending ";
+
 std::string scope_word(const Grant& grant) {
   if (!grant.scopes.contains("traces:write")) return "read";
   return grant.scopes.contains("traces:read") ? "read-write" : "write";
 }
 
-}  // namespace
-
-Logins parse_password_file(std::string_view text) {
-  Logins logins;
+Passwords parse_passwords(std::string_view text) {
+  Passwords passwords;
   while (!text.empty()) {
     const std::string_view line = take_line(text);
+    if (line.starts_with(pending_mark)) {
+      const std::string_view note = line.substr(pending_mark.size());
+      passwords.pending.emplace(note.substr(0, note.find(' ')), note.substr(note.find(' ') + 1));
+    }
     const auto colon = line.find(':');
-    if (colon == line.npos || line.starts_with('#')) continue;
+    if (colon == std::string_view::npos || line.starts_with('#')) continue;
     const std::string user(line.substr(0, colon));
-    Login& login = logins[user.substr(user.rfind('.') + 1)];
+    Login& login = passwords.logins[user.substr(user.rfind('.') + 1)];
     if (login.users.empty()) login.hash = line.substr(colon + 1);
-    login.users.insert(user);
+    login.users.push_back(user);
   }
-  return logins;
+  return passwords;
+}
+
+}  // namespace
+
+Passwords read_passwords(const Secret& file) {
+  Passwords passwords = parse_passwords(file.password_file);
+  const auto found = file.narrowing_files.find(narrowed_key);
+  Logins narrowed;
+  if (found != file.narrowing_files.end()) narrowed = parse_passwords(found->second).logins;
+  for (auto& [token, login] : passwords.logins) {
+    // The names in .htpasswd are those of a grant that has only grown.
+    std::ranges::stable_sort(login.users, {}, &std::string::size);
+    if (narrowed.contains(token) && narrowed.at(token).hash == login.hash)
+      login = narrowed.at(token);
+  }
+  return passwords;
 }
 
 // The comment keeps the file from being empty, so that its key is always in the Secret.
-std::string password_file_text(const Logins& logins) {
-  std::string text = "# Written by tempo-admission provision; other lines are removed.\n";
-  for (const auto& [token, login] : logins)
-    for (const std::string& user : login.users) text += user + ':' + login.hash + '\n';
-  return text;
+Secret with_passwords(Secret file, const Passwords& passwords, const Grants& grants) {
+  file.password_file = "# Written by tempo-admission provision; other lines are removed.\n";
+  file.narrowing_files.clear();
+  for (const auto& [token, version] : passwords.pending)
+    file.password_file.append(pending_mark).append(token).append(" ").append(version) += '\n';
+  for (const auto& [token, login] : passwords.logins) {
+    const Grant& grant = grants.at(token);
+    std::set<std::string> within;
+    for (const std::string& user : login.users)
+      if (is_within(user, grant)) within.insert(user);
+    for (const std::string& user : within) file.password_file += user + ':' + login.hash + '\n';
+    if (within.size() == login.users.size()) continue;
+    for (const std::string& user : login.users)
+      file.narrowing_files[narrowed_key] += user + ':' + login.hash + '\n';
+    for (const std::string& scope : grant.scopes)
+      for (const std::string& tenant : grant.tenants)
+        file.narrowing_files[joined(std::array{token, scope.substr(scope.find(':') + 1), tenant},
+                                    ".")] = "1";
+  }
+  return file;
+}
+
+bool is_narrowing_file(std::string_view key) {
+  const auto parts = names_in_path(key);
+  return key == narrowed_key || (parts.size() == 3 && (parts[1] == "read" || parts[1] == "write"));
 }
 
 std::string user_name(const std::string& token, const Grant& grant) {
   return joined(grant.tenants, "|") + '.' + scope_word(grant) + '.' + token;
 }
 
-bool is_within(std::string_view user, const Grant& grant) {
+Grant grant_in(std::string_view user) {
+  Grant grant;
   const auto parts = names_in_path(user);
-  if (parts.size() != 3) return false;
-  if (parts[1] != scope_word(grant) && scope_word(grant) != "read-write") return false;
+  if (parts.size() != 3) return grant;
+  if (parts[1] == "read" || parts[1] == "read-write") grant.scopes.insert("traces:read");
+  if (parts[1] == "write" || parts[1] == "read-write") grant.scopes.insert("traces:write");
+  if (grant.scopes.empty()) return grant;
   std::string tenants(parts[0]);
   std::ranges::replace(tenants, '|', '.');
-  return std::ranges::all_of(names_in_path(tenants), [&](std::string_view tenant) {
-    return grant.tenants.contains(std::string(tenant));
-  });
+  for (const std::string_view tenant : names_in_path(tenants)) grant.tenants.emplace(tenant);
+  return grant;
+}
+
+bool is_within(std::string_view user, const Grant& grant) {
+  const Grant named = grant_in(user);
+  return named.is_usable() && std::ranges::includes(grant.tenants, named.tenants) &&
+         std::ranges::includes(grant.scopes, named.scopes);
 }
 
 }  // namespace tempo_admission::provision

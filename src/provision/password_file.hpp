@@ -1,28 +1,43 @@
-// nginx's password file, in which a user name is TENANTS.SCOPE.TOKEN. The maps in the chart's
-// gateway-values.yaml read the same names. Pure.
+// The files of the gateway's Secret. A user name is TENANTS.SCOPE.TOKEN. The maps in the chart's
+// gateway-values.yaml read the same user names and file names. Pure.
 #pragma once
 
 #include <map>
-#include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "provision/grant.hpp"
+#include "provision/secret.hpp"
 
 namespace tempo_admission::provision {
 
-// A token has one password. It has several user names after its grant has grown.
+// A token has one password. It has several user names after its grant has changed.
 struct Login {
   std::string hash;
-  std::set<std::string> users;
+  std::vector<std::string> users;  // the oldest first
+  bool operator==(const Login&) const = default;
 };
 using Logins = std::map<std::string, Login>;  // by the token's name
 
-[[nodiscard]] Logins parse_password_file(std::string_view text);
-[[nodiscard]] std::string password_file_text(const Logins& logins);
+struct Passwords {
+  Logins logins;
+  // For a token without a login: the version of the file for which its password may be issued.
+  std::map<std::string, std::string> pending;
+};
+
+[[nodiscard]] Passwords read_passwords(const Secret& file);
+// Each login needs a grant. A user name that exceeds its grant is kept out of .htpasswd.
+[[nodiscard]] Secret with_passwords(Secret file, const Passwords& passwords, const Grants& grants);
+
+// True for narrowed.htpasswd and for TOKEN.SCOPE.TENANT.
+[[nodiscard]] bool is_narrowing_file(std::string_view key);
 
 // Returns, for example, "team-a|team-b.read.grafana".
 [[nodiscard]] std::string user_name(const std::string& token, const Grant& grant);
+
+// Returns the tenants and scopes that a user name stands for; none if it is not one of ours.
+[[nodiscard]] Grant grant_in(std::string_view user);
 
 // True if the gateway lets `user` do nothing that the grant does not allow.
 [[nodiscard]] bool is_within(std::string_view user, const Grant& grant);

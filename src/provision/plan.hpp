@@ -25,7 +25,7 @@ struct IssuePassword {
 // Notes a new pending name in the Secret unless it has one, creates that token, and stores it.
 struct IssueToken {
   Secret secret;
-  std::string declared_name;
+  std::string prefix;  // of the new name
   Json fields;
 };
 struct CreateObject {
@@ -44,6 +44,13 @@ struct Step {
   std::vector<Action> actions;  // at least one
   Write write;
   std::string waits_for = {};  // a subject that must first read back as declared
+
+  // True if somebody may have too much access until it is done.
+  [[nodiscard]] bool may_restrict() const {
+    const auto* const put = std::get_if<WriteSecret>(&write);
+    return put != nullptr ? !put->secret.password_file.empty()
+                          : std::holds_alternative<UpdateObject>(write);
+  }
 };
 
 struct Plan {
@@ -60,23 +67,33 @@ struct Plan {
   return is_name ? name : "(invalid name)";
 }
 
-// Somebody may hold such a token, so it is never replaced.
-[[nodiscard]] inline Problem token_without_secret(const std::string& token, const Secret& secret) {
-  return {{"token", token},
-          "it exists, but " + secret.subject().text() + " does not hold it",
-          "restore the Secret or copy it from its old namespace; for a new value, provision the "
-          "token once with status: inactive, or rename it",
-          Retry::briefly};
+[[nodiscard]] inline Problem tolerable(Problem problem) {
+  problem.is_tolerable = true;
+  return problem;
 }
 
-// What nginx cannot enforce. With any of these, nothing may be written.
-[[nodiscard]] std::vector<Problem> gateway_refusals(const tempo::DeclaredObjects& declared);
+// Somebody may hold such a token, so it is never replaced.
+[[nodiscard]] inline Problem token_without_secret(const std::string& token, const Secret& secret) {
+  return tolerable(
+      {{"token", token},
+       "it exists, but " + secret.subject().text() + " does not hold it",
+       "restore the Secret, or set the token's secretNamespace to where the Secret is (a second "
+       "realm changes the default); for a new value, provision the token once with status: "
+       "inactive, or rename it",
+       Retry::briefly});
+}
 
-// `secrets` has an entry for each usable grant, and must have been read before `file`.
+// `secrets` has entries for usable grants only, and must have been read before `file`. Without
+// any, the plan takes away all that it should, and issues nothing.
 [[nodiscard]] Plan plan_gateway(const Grants& grants, const TokenSecrets& secrets,
-                                const Secret& file);
+                                const Secret& file, std::chrono::sys_seconds now);
+
+// For a declaration with an error: only what it calls inactive, or what has expired, loses access.
+[[nodiscard]] Plan plan_gateway_revocations(const tempo::DeclaredObjects& written, Grants grants,
+                                            const Secret& file, std::chrono::sys_seconds now);
 
 struct AdminState {
+  std::string owner;  // the declaration's namespace and name
   AdminObjects tenants;
   AdminObjects access_policies;
   AdminObjects tokens;
@@ -85,10 +102,11 @@ struct AdminState {
 };
 
 // The admin API's name of a declared token is this prefix and `token_suffix_bytes` random bytes in
-// hex. Nobody else can have made a token under a name that a Secret of ours has noted.
-[[nodiscard]] std::string token_prefix(const std::string& declared_name);
+// hex. Tokens of the first release have the prefix for an empty `owner`, which does not say whose
+// they are.
+[[nodiscard]] std::string token_prefix(const std::string& declared_name, const std::string& owner);
 inline constexpr std::size_t token_suffix_bytes = 6;
-[[nodiscard]] bool is_issued_for(const std::string& declared_name, const std::string& name);
+[[nodiscard]] bool is_issued_with(const std::string& prefix, const std::string& name);
 
 [[nodiscard]] Plan plan_admin_api(const tempo::DeclaredObjects& declared, const Grants& grants,
                                   const AdminState& state, std::chrono::sys_seconds now);

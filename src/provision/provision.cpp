@@ -44,6 +44,8 @@ class Run {
     while (round() && world_.pause(pause)) pause = std::min(2 * pause, longest_pause);
     // The causes come last, where a reader of the log looks first.
     outcome_.problems.insert(outcome_.problems.begin(), blocked_.begin(), blocked_.end());
+    // The deadline may end a round that only tried again. What the round before found still holds.
+    if (unread_) unread_->is_tolerable = !outcome_.problems.empty();
     if (unread_) outcome_.problems.push_back(*unread_);
     outcome_.could_read = !unread_;
     return std::move(outcome_);
@@ -86,10 +88,7 @@ class Run {
     const auto before = cluster_.read_config_map();
     if (!before) return tl::unexpected(before.error());
     if (before->version != version_) check(*before);
-    if (!declared_)
-      return Plan{.problems = {{cluster_.config_map_subject(), declared_.error().message,
-                                "nothing is provisioned until this is fixed"}}};
-    auto plan = survey(*declared_, settings_, cluster_, admin_, world_.now());
+    auto plan = survey();
     if (!plan || plan->steps.empty()) return plan;
     const auto after = cluster_.read_config_map();
     if (!after) return tl::unexpected(after.error());
@@ -98,14 +97,41 @@ class Run {
                                   "run again", Retry::until_deadline});
   }
 
+  Result<Plan, Problem> survey() const {
+    const Surveyor surveyor{settings_, cluster_, admin_, world_.now()};
+    if (!refusals_.empty()) {
+      const auto read = surveyor.revocations(declared_);
+      Plan plan = read ? *read : Plan{.problems = {read.error()}};
+      plan.problems.insert(plan.problems.end(), refusals_.begin(), refusals_.end());
+      return plan;
+    }
+    if (settings_.backend == Backend::gateway && writes_ == Writes::allowed)
+      if (auto plan = surveyor.password_file(declared_); !plan || !plan->steps.empty()) return plan;
+    return surveyor.everything(declared_);
+  }
+
+  void note_refusals(const Result<tempo::DeclaredObjects>& objects) {
+    refusals_.clear();
+    const Subject whole = cluster_.config_map_subject();
+    constexpr const char* hint = "until this is fixed, tokens are revoked but not issued";
+    if (settings_.only_revokes) return refusals_.push_back({whole, "no policy judges it", hint});
+    if (!objects) return refusals_.push_back({whole, objects.error().message, hint});
+    if (settings_.backend != Backend::gateway) return;
+    for (const auto& [policy, message, advice] : objects->gateway_refusals)
+      refusals_.push_back(
+          {policy.empty() ? whole : Subject{"access policy", policy}, message, advice});
+  }
+
   void check(const StoredConfigMap& config_map) {
     kube::JsonReader reader;
     const kube::Object object(reader.read({config_map.json}).value_or(kube::JsonValue()));
     auto stored = policy::read_stored_declaration(policy_, object, world_.now());
     version_ = config_map.version;
-    declared_ = std::move(stored.objects);
+    note_refusals(stored.objects);
+    declared_ = std::move(stored.objects ? *stored.objects : stored.written);
     outcome_.hash = crypto::sha256_hex(stored.text);
     outcome_.findings = std::move(stored.findings);
+    outcome_.problems.clear();
     attempts_.clear();
   }
 
@@ -120,14 +146,19 @@ class Run {
     }
     if (!step.waits_for.empty() || !world_.pause({})) {
       blocked_.push_back(why_blocked(step));
+      blocked_.back().is_tolerable = !step.may_restrict();
       return false;
     }
+    for (const Action& action : step.actions)
+      if (action.verb == "revoke" || action.verb == "deactivate")
+        world_.announce(action, outcome_.hash);
     const auto written = carry_out(step.write, cluster_, admin_);
     for (Action action : step.actions) {
       action.detail += written.value_or("");
       world_.audit(action, outcome_.hash, written ? nullptr : &written.error());
     }
-    const Problem problem = written ? not_read_back(step) : written.error();
+    Problem problem = written ? not_read_back(step) : written.error();
+    problem.is_tolerable = !step.may_restrict();
     if (!may_retry(key, problem)) attempts_[key].given_up = problem;
     outcome_.problems.push_back(problem);
     return true;
@@ -145,7 +176,8 @@ class Run {
   Cluster cluster_;
   AdminApi admin_;
   std::string version_;  // of the ConfigMap that declared_ is from
-  Result<tempo::DeclaredObjects> declared_;
+  tempo::DeclaredObjects declared_;
+  std::vector<Problem> refusals_;  // why nothing may be issued from declared_
   std::map<std::string, Attempts> attempts_;
   std::vector<Problem> blocked_;   // the steps that the last round did not try
   std::optional<Problem> unread_;  // why the last round had no plan

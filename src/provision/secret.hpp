@@ -19,9 +19,12 @@ struct Secret {
   std::string username = {};
   std::string password = {};
   std::string password_file = {};
+  std::map<std::string, std::string> narrowing_files = {};  // beside the password file, by key
+  std::string revoked = {};  // a line for each of the password file's last revocations
 
   // Gateway: the version of the password file that `password` may be added to, and no other.
   std::string issued_for = {};
+  std::string former_hashes = {};  // a line for each of the last passwords that it has replaced
 
   // Admin API: its names for the token in `password`, for one that may have been created and is
   // not stored yet, and for one that will never be stored.

@@ -6,20 +6,16 @@
 namespace tempo_admission::provision {
 namespace {
 
-Result<Plan, Problem> survey_gateway(const Grants& grants, const Settings& settings,
-                                     const Cluster& cluster) {
-  TokenSecrets secrets;
-  for (const auto& [token, grant] : grants)
-    if (grant.is_usable())
-      secrets.emplace(token, cluster.read({grant.secret_namespace, grant.secret_name}));
-  return cluster.read({settings.namespace_name, settings.password_secret})
-      .map([&](const Secret& file) { return plan_gateway(grants, secrets, file); });
+Result<Secret, Problem> read_password_secret(const Surveyor& from) {
+  return from.cluster.read({from.settings.namespace_name, from.settings.password_secret});
 }
 
 // Whoever may edit a token's Secret must not be able to point it at another token.
-Secret with_own_names_only(Secret secret, const std::string& token) {
+Secret with_own_names_only(Secret secret, const std::string& token, const std::string& owner) {
   for (auto* name : {&secret.stored_token, &secret.pending_token, &secret.abandoned_token})
-    if (!is_issued_for(token, *name)) name->clear();
+    if (!is_issued_with(token_prefix(token, owner), *name) &&
+        !is_issued_with(token_prefix(token, {}), *name))
+      name->clear();
   return secret;
 }
 
@@ -50,21 +46,22 @@ Result<AdminState, Problem> read_lists(const tempo::DeclaredObjects& declared,
 
 // An object that cannot be looked up is planned as absent, which never leads to a harmful write.
 Result<Plan, Problem> survey_admin_api(const tempo::DeclaredObjects& declared, const Grants& grants,
-                                       const Cluster& cluster, const AdminApi& admin,
-                                       std::chrono::sys_seconds now) {
-  auto state = read_lists(declared, admin);
+                                       const Surveyor& from) {
+  auto state = read_lists(declared, from.admin);
   if (!state) return tl::unexpected(state.error());
+  state->owner = from.settings.namespace_name + '/' + from.settings.config_map;
   std::vector<Problem> problems;
   const auto look_up = [&](AdminKind kind, const std::string& name, AdminObjects& objects) {
-    if (auto found = admin.look_up(kind, name, objects); !found) problems.push_back(found.error());
+    if (auto found = from.admin.look_up(kind, name, objects); !found)
+      problems.push_back(found.error());
   };
   for (const auto& tenant : declared.tenants) look_up(tenant_kind, tenant.first, state->tenants);
   for (const auto& policy : declared.access_policies)
     look_up(policy_kind, policy.first, state->access_policies);
   for (const auto& [token, grant] : grants) {
-    auto secret = cluster.read({grant.secret_namespace, grant.secret_name});
+    auto secret = from.cluster.read({grant.secret_namespace, grant.secret_name});
     if (secret) {
-      secret = with_own_names_only(*secret, token);
+      secret = with_own_names_only(*secret, token, state->owner);
       for (const auto& name :
            {secret->stored_token, secret->pending_token, secret->abandoned_token})
         look_up(token_kind, name, state->tokens);
@@ -72,22 +69,47 @@ Result<Plan, Problem> survey_admin_api(const tempo::DeclaredObjects& declared, c
     if (!secret || secret->stored_token.empty()) look_up(token_kind, token, state->tokens);
     state->secrets.emplace(token, std::move(secret));
   }
-  Plan plan = plan_admin_api(declared, grants, *state, now);
+  Plan plan = plan_admin_api(declared, grants, *state, from.now);
   plan.problems.insert(plan.problems.end(), problems.begin(), problems.end());
   return plan;
 }
 
 }  // namespace
 
-Result<Plan, Problem> survey(const tempo::DeclaredObjects& declared, const Settings& settings,
-                             const Cluster& cluster, const AdminApi& admin,
-                             std::chrono::sys_seconds now) {
+Result<Plan, Problem> Surveyor::everything(const tempo::DeclaredObjects& declared) const {
   const Grants grants = grants_of(declared, settings.namespace_name, now);
-  if (settings.backend == Backend::admin_api)
-    return survey_admin_api(declared, grants, cluster, admin, now);
-  if (auto refusals = gateway_refusals(declared); !refusals.empty())
-    return Plan{.problems = std::move(refusals)};
-  return survey_gateway(grants, settings, cluster);
+  if (settings.backend == Backend::admin_api) return survey_admin_api(declared, grants, *this);
+  TokenSecrets secrets;
+  for (const auto& [token, grant] : grants)
+    if (grant.is_usable())
+      secrets.emplace(token, cluster.read({grant.secret_namespace, grant.secret_name}));
+  return read_password_secret(*this).map(
+      [&](const Secret& file) { return plan_gateway(grants, secrets, file, now); });
+}
+
+Result<Plan, Problem> Surveyor::password_file(const tempo::DeclaredObjects& declared) const {
+  return read_password_secret(*this).map([&](const Secret& file) {
+    return plan_gateway(grants_of(declared, settings.namespace_name, now), {}, file, now);
+  });
+}
+
+Result<Plan, Problem> Surveyor::revocations(tempo::DeclaredObjects written) const {
+  // No token was issued under an invalid name, and none may reach a file or the log.
+  std::erase_if(written.tokens,
+                [](const auto& token) { return shown_name(token.first) != token.first; });
+  Grants grants = grants_of(written, settings.namespace_name, now);
+  if (settings.backend == Backend::gateway)
+    return read_password_secret(*this).map(
+        [&](const Secret& file) { return plan_gateway_revocations(written, grants, file, now); });
+  // The policy may have refused the declaration for naming others' tenants and access policies, so
+  // these are left alone, and vouch for no token.
+  std::erase_if(grants, [](const auto& grant) { return grant.second.ended.empty(); });
+  if (grants.empty()) return Plan{};
+  tempo::DeclaredObjects ended;
+  for (const auto& grant : grants) ended.tokens[grant.first] = {};
+  return survey_admin_api(ended, grants, *this).map([](Plan plan) {
+    return Plan{.steps = std::move(plan.steps)};
+  });
 }
 
 }  // namespace tempo_admission::provision

@@ -9,9 +9,18 @@
 
 namespace tempo_admission::provision {
 
-// The error is a problem that leaves nothing to plan. A problem with one object is in the plan.
-[[nodiscard]] Result<Plan, Problem> survey(const tempo::DeclaredObjects& declared,
-                                           const Settings& settings, const Cluster& cluster,
-                                           const AdminApi& admin, std::chrono::sys_seconds now);
+struct Surveyor {
+  const Settings& settings;
+  const Cluster& cluster;
+  const AdminApi& admin;
+  std::chrono::sys_seconds now;
+
+  // The error is a problem that leaves nothing to plan. A problem with one object is in the plan.
+  [[nodiscard]] Result<Plan, Problem> everything(const tempo::DeclaredObjects& declared) const;
+  // Plans the gateway's password file alone, so that no token's Secret can hold up a revocation.
+  [[nodiscard]] Result<Plan, Problem> password_file(const tempo::DeclaredObjects& declared) const;
+  // For a declaration with an error: plans only the end of what is inactive or has expired.
+  [[nodiscard]] Result<Plan, Problem> revocations(tempo::DeclaredObjects written) const;
+};
 
 }  // namespace tempo_admission::provision

@@ -34,7 +34,7 @@ struct Writer {
   }
 
   Written operator()(IssueToken issue) const {
-    auto secret = with_pending_name(std::move(issue.secret), issue.declared_name);
+    auto secret = with_pending_name(std::move(issue.secret), issue.prefix);
     if (!secret) return tl::unexpected(secret.error());
     const std::string name = std::exchange(secret->pending_token, {});
     issue.fields["name"] = name;
@@ -60,11 +60,11 @@ struct Writer {
     return tl::unexpected(updated.error());
   }
 
-  Result<Secret, Problem> with_pending_name(Secret secret, const std::string& declared) const {
+  Result<Secret, Problem> with_pending_name(Secret secret, const std::string& prefix) const {
     if (!secret.pending_token.empty()) return secret;
     const auto suffix = crypto::random_hex(token_suffix_bytes);
     if (!suffix) return tl::unexpected(Problem{secret.subject(), suffix.error().message});
-    secret.pending_token = token_prefix(declared) + *suffix;
+    secret.pending_token = prefix + *suffix;
     return cluster.write(std::move(secret));
   }
 };

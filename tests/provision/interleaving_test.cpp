@@ -173,6 +173,8 @@ class History {
     Wish& wish = wishes_[token_names.at(random_() % 2)];
     wish.state =
         wish.state == Wish::State::active ? Wish::State(random_() % 4) : Wish::State::active;
+    for (const auto& [name, each] : wishes_)
+      if (each.state != Wish::State::active) ever_ended_.insert(name);
     if (one_in(3)) wish.tenant = one_in(2) ? "team-a" : "team-b";
     if (moves_) wish.secret_namespace = namespaces.at(random_() % 2);
     declare();
@@ -211,8 +213,14 @@ class History {
         if (const auto value = password_of(name, each); !value.empty()) {
           lives_[value].token = name;
           lives_[value].is_held = true;
+          watch_first_value(name, value);
         }
     for (auto& [value, life] : lives_) watch(value, life);
+  }
+
+  void watch_first_value(const std::string& token, const std::string& value) {
+    if (!is_gateway() || moves_ || ever_ended_.contains(token)) return;
+    EXPECT_EQ(first_values_.emplace(token, value).first->second, value) << "it was issued again";
   }
 
   void watch(const std::string& value, Life& life) {
@@ -253,7 +261,9 @@ class History {
   std::mt19937 random_;
   bool moves_;  // tokens between namespaces, which may leave one without its Secret
   Wishes wishes_;
-  std::map<std::string, Life> lives_;  // by value
+  std::map<std::string, Life> lives_;                // by value
+  std::map<std::string, std::string> first_values_;  // by token
+  std::set<std::string> ever_ended_;
   std::list<SteppedRun> runs_;
 };
 

@@ -6,11 +6,18 @@ namespace tempo_admission::provision {
 namespace {
 
 TEST(PasswordFile, ReadsWhatItWrites) {
-  const Logins logins = {{"one", {"{SSHA}a", {"a.read.one", "a|b.read.one"}}},
-                         {"two", {"{SSHA}b", {"b.write.two"}}}};
-  const std::string text = password_file_text(logins);
-  EXPECT_EQ(password_file_text(parse_password_file(text)), text);
-  EXPECT_EQ(parse_password_file(text).at("one").users, logins.at("one").users);
+  const Passwords passwords = {{{"one", {"{SSHA}a", {"a.read.one", "a|b.read.one"}}},
+                                {"two", {"{SSHA}b", {"a|b.read-write.two", "b.write.two"}}}},
+                               {{"three", "17"}}};
+  const Secret file = with_passwords(
+      {}, passwords, {{"one", grant_in("a|b.read.one")}, {"two", grant_in("b.write.two")}});
+  EXPECT_EQ(read_passwords(file).logins, passwords.logins);
+  EXPECT_EQ(read_passwords(file).pending, passwords.pending);
+  EXPECT_EQ(file.password_file.find("a|b.read-write.two"), std::string::npos);
+  EXPECT_EQ(file.narrowing_files,
+            (std::map<std::string, std::string>{
+                {"narrowed.htpasswd", "a|b.read-write.two:{SSHA}b\nb.write.two:{SSHA}b\n"},
+                {"two.write.b", "1"}}));
 }
 
 TEST(PasswordFile, AUserNameIsWithinAGrantThatAllowsAllOfIt) {

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "servers.hpp"
+#include "tempo_admission/crypto/digest.hpp"
 
 namespace tempo_admission::provision::provision_test {
 namespace {
@@ -108,16 +109,17 @@ TEST_P(EitherBackend, TheSecretOfAnotherDeclarationIsLeftAlone) {
               ElementsAre(HasSubstr("lacks the label tempo-admission.io/owner=tempo.tenants")));
 }
 
-TEST(Gateway, RefusesWhatNginxCannotEnforce) {
-  const auto allowing =
-      policy_with("  declared: {adminPolicies: [reads], wildcardPolicies: [reads]}\n");
+TEST(Gateway, RefusesWhatNginxCannotEnforceWhateverThePolicySays) {
+  const auto allowing = policy_with(
+      "  declared: {adminPolicies: [reads], wildcardPolicies: [reads]}\n"
+      "severity: {declared/unenforceable: warning}\n");
   for (const auto& [text, why] : std::map<std::string, std::string>{
            {declaration("realms: [{tenant: team-a}], scopes: [admin]"), "the scope admin"},
            {declaration("realms: [{tenant: '*'}], scopes: [traces:read]"), "the tenant \"*\""},
            {declaration("realms: [{tenant: team-a, label_policies: [{selector: '{a=\"b\"}'}]}], "
                         "scopes: [traces:read]"),
             "label policies"},
-           {"tenants: []", "it is empty"}}) {
+           {"tenants: []", "is empty"}}) {
     Servers servers(Backend::gateway);
     EXPECT_THAT(run(servers, text, allowing), ElementsAre(HasSubstr(why)));
     EXPECT_EQ(servers.writes, 0);
@@ -142,6 +144,192 @@ TEST(Gateway, ALostPasswordFileRevivesNoValue) {
   servers.stored.erase(password_file);
   EXPECT_THAT(run(servers, declaration()), IsEmpty());
   EXPECT_NE(servers.value_in(token_secret, "password"), first);
+}
+
+const std::string reads_a = "realms: [{tenant: team-a}], scopes: [traces:read]";
+const std::string reads_both =
+    "realms: [{tenant: team-a}, {tenant: team-b}], scopes: [traces:read]";
+
+// The token `one` works for team-a.
+bool works(const Servers& servers) {
+  const std::string password = servers.value_in(token_secret, "password");
+  for (const auto& [path, object] : servers.admin)
+    if (object.value("token", "") == password) return object["status"] == "active";
+  return servers.value_in(password_file, ".htpasswd")
+             .find("team-a.read.one:" + crypto::salted_sha1(password, "one")) != std::string::npos;
+}
+
+TEST_P(EitherBackend, ADeclarationWithAnErrorRevokesOnlyWhatItSaysHasEnded) {
+  const std::string broken = "realms: [{tenant: nobody}], scopes: [traces:reed]";
+  for (const auto& [text, ends] :
+       std::map<std::string, bool>{{declaration(broken, "status: inactive"), true},
+                                   {declaration(broken, "expiration: 2029-01-01T00:00:00Z"), true},
+                                   {"tokens: [{name: one, status: inactive}, {name: one}]", true},
+                                   {declaration(broken, "expiration: 2031-01-01T00:00:00Z"), false},
+                                   {declaration(reads_a, "status: inactve"), false},
+                                   {declaration(reads_a, "expiration: yesterday"), false},
+                                   {"tokens: [{name: two, access_policy: reads}]", false},
+                                   {"tokens: [", false}}) {
+    SCOPED_TRACE(text);
+    Servers fresh(GetParam());
+    run(fresh, declaration());
+    const int writes = fresh.writes;
+    EXPECT_THAT(run(fresh, text), ElementsAre(HasSubstr("the declaration has errors")));
+    EXPECT_EQ(works(fresh), !ends);
+    EXPECT_EQ(fresh.writes, writes + (ends ? 1 : 0));
+  }
+}
+
+TEST_P(EitherBackend, ADeclarationThatNoRuleJudgesStillRevokes) {
+  run(servers, declaration());
+  run(servers, declaration(reads_a, "status: inactive"),
+      policy_with("exempt: {namespaces: [tempo]}\n"));
+  EXPECT_FALSE(works(servers));
+}
+
+TEST_P(EitherBackend, OnlyAProblemThatLeavesNobodyTooMuchAccessIsTolerable) {
+  const auto tolerable_after = [&](const std::string& text, const World& world) {
+    servers.declare(text);
+    return apply(servers.settings, built_in_policy(), world).problems.at(0).is_tolerable;
+  };
+  run(servers, declaration());
+  servers.stored.erase(token_secret);
+  EXPECT_TRUE(tolerable_after(declaration(), servers.world()));
+  EXPECT_FALSE(tolerable_after(declaration(reads_a, "colour: red"), servers.world()));
+  World reading = servers.world();
+  for (Send* send : {&reading.kubernetes, &reading.admin_api})
+    *send = [real = *send](const client::Request& request) {
+      return request.method == "GET" ? real(request) : client::Response{403};
+    };
+  EXPECT_FALSE(tolerable_after(declaration(reads_a, "status: inactive"), reading));
+}
+
+TEST_P(EitherBackend, TheBackendOfTheRunDecidesWhichTenantNamesAreValid) {
+  const auto problems = run(servers, "tenants: [{name: qa}, {name: team_a}, {name: Prod}]");
+  EXPECT_EQ(problems.empty(), GetParam() == Backend::gateway);
+}
+
+TEST(Gateway, ADeclarationWithAnErrorTakesInactiveTenantsAndPoliciesAwayAndAddsNothing) {
+  Servers servers(Backend::gateway);
+  run(servers, declaration(reads_both));
+  run(servers,
+      "tenants: [{name: team-b, status: inactive}]\n"
+      "access_policies: [{name: reads, realms: [{tenant: team-c}], scopes: [traces:write]}]\n"
+      "tokens: [{name: one, access_policy: reads}, {name: \"a\\nb\", access_policy: reads}]");
+  EXPECT_THAT(servers.value_in(password_file, ".htpasswd"),
+              testing::MatchesRegex("#[^\n]*\nteam-a\\.read\\.one:[^\n]*\n"));
+  run(servers, declaration(reads_a + ", status: inactive, colour: red"));
+  EXPECT_FALSE(works(servers));
+}
+
+TEST(Gateway, ARevocationIsAnnouncedAndRecordedBeforeAnyTokensSecretIsRead) {
+  Servers servers(Backend::gateway);
+  run(servers, declaration());
+  std::string renamed = declaration();
+  servers.declare(renamed.replace(renamed.find("name: one"), 9, "name: two"));
+  World world = servers.world();
+  std::vector<std::string> announced;
+  world.announce = [&](const Action& action, const std::string&) {
+    announced.push_back(action.subject.name + (works(servers) ? " works" : " is dead"));
+  };
+  world.kubernetes = [&](const client::Request& request) {
+    EXPECT_FALSE(request.target.ends_with("tempo-token-two") && works(servers));
+    return servers.kubernetes(request);
+  };
+  EXPECT_THAT(apply(servers.settings, built_in_policy(), world).problems, IsEmpty());
+  EXPECT_THAT(announced, ElementsAre("one works"));
+  EXPECT_EQ(servers.stored[password_file]["metadata"]["annotations"]["tempo-admission.io/revoked"],
+            "2030-01-01T00:00:00Z one: not declared\n");
+}
+
+TEST(Gateway, ADeadlineInTheMiddleOfARetryIsAsTolerableAsWhatWasRetried) {
+  for (const std::string& failing : {token_secret, password_file}) {
+    Servers servers(Backend::gateway);
+    servers.declare(declaration());
+    World world = servers.world();
+    bool is_over = false;
+    world.kubernetes = [&](const client::Request& request) {
+      is_over = is_over || (request.method != "GET" && request.target.starts_with(failing));
+      return is_over ? client::Response{504} : servers.kubernetes(request);
+    };
+    const Outcome outcome = apply(servers.settings, built_in_policy(), world);
+    EXPECT_FALSE(outcome.could_read);
+    EXPECT_EQ(std::ranges::all_of(outcome.problems, &Problem::is_tolerable),
+              failing == token_secret);
+  }
+}
+
+TEST(Gateway, AnOlderPasswordFileDoesNotKeepAReplacedValueAlive) {
+  Servers servers(Backend::gateway);
+  run(servers, declaration());
+  const auto backup = servers.stored.at(password_file)["data"];
+  run(servers, declaration(reads_a, "status: inactive"));
+  run(servers, declaration());
+  const std::string second = servers.value_in(token_secret, "password");
+  servers.stored[password_file]["data"] = backup;
+  EXPECT_THAT(run(servers, declaration()), IsEmpty());
+  EXPECT_EQ(servers.value_in(token_secret, "password"), second);
+  EXPECT_TRUE(works(servers));
+}
+
+// Declares tokens that all have the first `tenants` tenants.
+std::string shared_by(int tenants, int tokens) {
+  nlohmann::json declared = {{"access_policies", {{{"name", "all"}, {"scopes", {"traces:read"}}}}}};
+  for (int number = 0; number < tenants; ++number) {
+    const std::string name = std::string(56, 'a') + std::to_string(1000 + number);
+    declared["tenants"].push_back({{"name", name}});
+    declared["access_policies"][0]["realms"].push_back({{"tenant", name}});
+  }
+  for (int number = 0; number < tokens; ++number)
+    declared["tokens"].push_back(
+        {{"name", "token-" + std::to_string(number)}, {"access_policy", "all"}});
+  return declared.dump();
+}
+
+TEST(Gateway, ATokenKeepsItsFirstUserNameAndItsLastNine) {
+  Servers servers(Backend::gateway);
+  std::vector<std::string> names;
+  for (int tenants = 1; tenants <= 20; ++tenants) {
+    run(servers, shared_by(tenants, 1));
+    names.push_back(servers.value_in(secret_path("tempo", "tempo-token-token-0"), "username"));
+  }
+  const std::string file = servers.value_in(password_file, ".htpasswd");
+  for (std::size_t at = 0; at < names.size(); ++at)
+    EXPECT_EQ(file.find('\n' + names[at] + ':') != std::string::npos, at == 0 || at > 10) << at;
+}
+
+TEST(Gateway, OldUserNamesNeverMakeTheSecretTooLargeToTakeATenantAway) {
+  Servers servers(Backend::gateway);
+  for (const int tenants : {62, 63, 64, 65, 64})
+    EXPECT_THAT(run(servers, shared_by(tenants, 60)), IsEmpty());
+  std::size_t bytes = 0;
+  for (const auto& [key, value] : servers.stored[password_file]["data"].items())
+    bytes += servers.value_in(password_file, key).size();
+  EXPECT_LT(bytes, 1U << 20);
+  EXPECT_THAT(servers.log, HasSubstr("old user names are dropped"));
+}
+
+TEST(AdminApi, ADeclarationChangesOnlyItsOwnTokens) {
+  Servers servers(Backend::admin_api);
+  const auto add = [&](const std::string& name, const char* policy) {
+    servers.admin["tokens/" + name] = {
+        {"name", name}, {"status", "active"}, {"access_policy", policy}, {"etag", 1}};
+  };
+  add("one_0badcafe_0123456789ab", "reads");
+  add("one_0123456789ab", "theirs");
+  EXPECT_THAT(run(servers, declaration()), IsEmpty());
+  add("one", "theirs");
+  add("one_aaaaaaaaaaaa", "reads");
+  add("one_bbbbbbbbbbbb", "former");
+  auto& noted = servers.stored[token_secret]["metadata"]["annotations"];
+  noted["tempo-admission.io/token"] = "one_bbbbbbbbbbbb";
+  noted["tempo-admission.io/abandoned-token"] = "one_0badcafe_0123456789ab";
+  run(servers, declaration(reads_a, "status: inactive"));
+  std::vector<std::string> active;
+  for (const auto& [path, object] : servers.admin)
+    if (path.starts_with("tokens/") && object["status"] == "active") active.push_back(path);
+  EXPECT_THAT(active, ElementsAre("tokens/one", "tokens/one_0123456789ab",
+                                  "tokens/one_0badcafe_0123456789ab"));
 }
 
 TEST(AdminApi, ASecretCannotNameAnotherTokenForDeactivation) {

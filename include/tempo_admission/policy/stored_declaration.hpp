@@ -18,6 +18,7 @@ struct StoredDeclaration {
   std::vector<Finding> findings;
   std::string text;  // the values of the judged keys, one after the other
   Result<tempo::DeclaredObjects> objects;
+  tempo::DeclaredObjects written = {};  // only without `objects`: what can be read all the same
 };
 
 // Judges the ConfigMap as if it were created now. There are no objects if it has an error, whatever

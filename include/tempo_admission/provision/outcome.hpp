@@ -31,6 +31,8 @@ struct Problem {
   std::string message;
   std::string hint = {};
   Retry retry = Retry::never;
+  // It keeps somebody from getting access, and leaves nobody with access that should have ended.
+  bool is_tolerable = false;
 };
 
 // What the last reading showed.

@@ -19,6 +19,7 @@ struct Settings {
   std::string namespace_name;  // of the ConfigMap and of the password file
   std::string config_map;
   std::string password_secret = "tempo-gateway-htpasswd";
+  bool only_revokes = false;  // treat the declaration like one with an error
 };
 
 // Sends one request with the caller's credentials.
@@ -35,6 +36,8 @@ struct World {
   std::function<void(const Action&, const std::string& hash, const Problem* problem)> audit;
   // Learns why nothing can be read before the run tries again.
   std::function<void(const Problem&)> waiting;
+  // Gets each action that takes access away before its request, in case the run is killed.
+  std::function<void(const Action&, const std::string& hash)> announce = [](auto&&...) {};
 };
 
 }  // namespace tempo_admission::provision

@@ -62,4 +62,9 @@ struct DeclaredObjects {
     const std::vector<DeclaredTenantsPart>& parts, const yaml::Limits& limits,
     std::string_view backend);
 
+// Returns what can be read of a declaration with any errors: names may be invalid, and references
+// may dangle. An object is inactive only if an entry of its name says exactly that.
+[[nodiscard]] DeclaredObjects read_written_objects(const std::vector<DeclaredTenantsPart>& parts,
+                                                   const yaml::Limits& limits);
+
 }  // namespace tempo_admission::tempo

@@ -7,6 +7,7 @@
 #include "app/input_file.hpp"
 #include "app/output.hpp"
 #include "app/policy_source.hpp"
+#include "app/provision/problem_events.hpp"
 #include "app/provision/provision_output.hpp"
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/client/api_server.hpp"
@@ -54,27 +55,20 @@ void note_waiting(const provision::Problem& problem) {
   print_notes({"waiting: " + problem_text(problem)});
 }
 
-provision::Outcome provision_and_print(const ProvisionCommand& command,
-                                       const policy::Policy& policy,
-                                       const provision::World& world) {
-  if (command.applies) {
-    auto outcome = provision::apply(command.settings, policy, world);
-    log_outcome(outcome);
-    return outcome;
-  }
-  auto outcome = provision::plan(command.settings, policy, world);
-  (command.format == ReportFormat::json ? print_plan_json : print_plan_text)(outcome);
-  return outcome;
+bool is_lenient_run(const ProvisionCommand& command) {
+  return command.is_lenient && command.applies;
 }
 
-}  // namespace
+int exit_code_of(const provision::Outcome& outcome, const ProvisionCommand& command) {
+  if (is_lenient_run(command) &&
+      std::ranges::all_of(outcome.problems, &provision::Problem::is_tolerable))
+    return exit_ok;
+  if (!outcome.could_read) return exit_cannot_run;
+  return outcome.problems.empty() ? exit_ok : exit_findings;
+}
 
-int run(const ProvisionCommand& command) {
+int run_with(const ProvisionCommand& command, const policy::Policy& policy) {
   const client::Deadline deadline = std::chrono::steady_clock::now() + command.timeout;
-  print_warnings(command.adjusted_flags);
-  const auto loaded = load_chosen_policy(command.policy);
-  if (!loaded) return report_failure(loaded.error());
-  print_warnings(loaded->warnings);
   auto admin_api = open_admin_api(command, deadline);
   if (!admin_api) return report_failure(admin_api.error());
   auto cluster = client::ApiServer::open(command.cluster);
@@ -89,10 +83,34 @@ int run(const ProvisionCommand& command) {
       .now = now_in_seconds,
       .pause = [&](std::chrono::milliseconds length) { return pause_before(deadline, length); },
       .audit = log_action,
-      .waiting = command.applies ? log_waiting : note_waiting};
-  const auto outcome = provision_and_print(command, loaded->policy, world);
-  if (!outcome.could_read) return exit_cannot_run;
-  return outcome.problems.empty() ? exit_ok : exit_findings;
+      .waiting = command.applies ? log_waiting : note_waiting,
+      .announce = log_announcement};
+  const auto outcome =
+      (command.applies ? provision::apply : provision::plan)(command.settings, policy, world);
+  if (is_lenient_run(command)) write_problem_events(outcome.problems, command.settings, *cluster);
+  if (command.applies)
+    log_outcome(outcome);
+  else
+    (command.format == ReportFormat::json ? print_plan_json : print_plan_text)(outcome);
+  return exit_code_of(outcome, command);
+}
+
+}  // namespace
+
+int run(const ProvisionCommand& command) {
+  print_warnings(command.adjusted_flags);
+  const auto loaded = load_chosen_policy(command.policy);
+  if (loaded) {
+    print_warnings(loaded->warnings);
+    return run_with(command, loaded->policy);
+  }
+  // Taking access away needs no policy, so a broken one does not stop it.
+  if (const auto built_in = load_chosen_policy({}); built_in && command.applies) {
+    ProvisionCommand revoking = command;
+    revoking.settings.only_revokes = true;
+    run_with(revoking, built_in->policy);
+  }
+  return report_failure(loaded.error());
 }
 
 }  // namespace tempo_admission::app

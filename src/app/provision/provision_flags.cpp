@@ -3,12 +3,14 @@
 #include <memory>
 
 #include "app/flag_values.hpp"
+#include "app/manual/help.hpp"
 
 namespace tempo_admission::app {
 namespace {
 
 void add_backend_flags(CLI::App& sub, ProvisionCommand& command) {
   using provision::Backend;
+  begin_group(sub, "Where to provision");
   add_choice<Backend>(
       sub, "--backend", {{"gateway", Backend::gateway}, {"admin-api", Backend::admin_api}},
       [&command](Backend backend) { command.settings.backend = backend; },
@@ -32,6 +34,7 @@ void add_provision(CLI::App& sub, std::optional<Command>& chosen) {
   const auto command = std::make_shared<ProvisionCommand>();
   command->policy.values = ValueFiles::left_out;
   sub.parse_complete_callback([command, &chosen] { chosen = *command; });
+  begin_group(sub, "What to read");
   add_text(sub, "--namespace", command->settings.namespace_name, "Namespace of the ConfigMap")
       ->required()
       ->type_name("NAME");
@@ -41,9 +44,16 @@ void add_provision(CLI::App& sub, std::optional<Command>& chosen) {
   add_text(sub, "--policy", command->policy.source, "Policy that the declaration must meet")
       ->capture_default_str()
       ->type_name("FILE|preset:NAME");
+  add_cluster_flags(sub, command->cluster);
+  add_backend_flags(sub, *command);
+  begin_group(sub, "How to run");
   sub.add_flag("--apply", command->applies,
                "Carry out the plan, and print a JSON line for each action")
       ->envname(environment_twin("--apply"));
+  sub.add_flag("--lenient", command->is_lenient,
+               "With --apply: write an Event for each problem, and exit 0 if they only keep "
+               "single tenants or tokens from getting access")
+      ->envname(environment_twin("--lenient"));
   add_choice<ReportFormat>(
       sub, "--format", {{"text", ReportFormat::text}, {"json", ReportFormat::json}},
       [command](ReportFormat format) { command->format = format; }, "Format of the plan")
@@ -51,9 +61,11 @@ void add_provision(CLI::App& sub, std::optional<Command>& chosen) {
   NumberFlags{sub, command->adjusted_flags}.duration(
       "--timeout", command->timeout, {std::chrono::seconds(1), std::chrono::hours(24)},
       "Deadline of the whole run, which waits for servers that are not ready");
-  add_backend_flags(sub, *command);
-  add_cluster_flags(sub, command->cluster);
   sub.footer(
+      "Example, which prints the plan while kubectl proxy runs:\n"
+      "  tempo-admission provision --backend gateway --namespace tracing \\\n"
+      "    --config-map tenants-tempo-tenants --kube-url http://127.0.0.1:8001 "
+      "--allow-plain-http\n\n"
       "Exit codes: 0 success, 1 an error in the declaration or a problem with an object, 2 could\n"
       "not run or could not read from a server.");
 }

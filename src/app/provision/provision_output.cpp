@@ -108,8 +108,17 @@ void log_action(const Action& action, const std::string& hash, const Problem* pr
   });
 }
 
+void log_announcement(const Action& action, const std::string& hash) {
+  log_item(LogLevel::info, "taking access away", hash, action);
+}
+
 void log_waiting(const Problem& problem) {
   log_item(LogLevel::warn, "waiting", {}, problem);
+}
+
+void log_unwritten_event(const std::string& why) {
+  log_line(LogLevel::warn, "cannot write an Event", {},
+           [&](JsonWriter& json) { json.text("error", why, explanation_limit_bytes); });
 }
 
 void log_outcome(const provision::Outcome& outcome) {

@@ -30,8 +30,11 @@ std::string text_or_empty(const std::optional<LocatedText>& written) {
   return std::string(written ? written->text : "");
 }
 
-bool means_active(const std::optional<LocatedText>& status) {
-  return !status || status->text == "active";
+template <class Written, class Objects>
+bool means_active(const Written& written, const Objects& earlier) {
+  const auto same = earlier.find(text_or_empty(written.name));
+  return text_or_empty(written.status) != "inactive" &&
+         (same == earlier.end() || same->second.is_active);
 }
 
 std::set<std::string> set_of_texts(const std::vector<LocatedText>& written) {
@@ -44,13 +47,13 @@ void add_objects(const Declaration& declaration, DeclaredObjects& objects) {
   for (const auto& tenant : declaration.tenants)
     objects.tenants[text_or_empty(tenant.name)] = {
         .display_name = text_or_empty(tenant.display_name),
-        .is_active = means_active(tenant.status),
+        .is_active = means_active(tenant, objects.tenants),
         .cluster = text_or_empty(tenant.cluster),
         .secret_namespace = text_or_empty(tenant.secret_namespace)};
   for (const auto& policy : declaration.access_policies) {
     auto& added = objects.access_policies[text_or_empty(policy.name)];
     added = {.display_name = text_or_empty(policy.display_name),
-             .is_active = means_active(policy.status),
+             .is_active = means_active(policy, objects.access_policies),
              .realms = {},
              .scopes = set_of_texts(policy.scopes)};
     for (const auto& realm : policy.realms)
@@ -61,7 +64,7 @@ void add_objects(const Declaration& declaration, DeclaredObjects& objects) {
   for (const auto& token : declaration.tokens)
     objects.tokens[text_or_empty(token.name)] = {
         .display_name = text_or_empty(token.display_name),
-        .is_active = means_active(token.status),
+        .is_active = means_active(token, objects.tokens),
         .access_policy = text_or_empty(token.access_policy),
         .expiration = text_or_empty(token.expiration),
         .secret_namespace = text_or_empty(token.secret_namespace)};
@@ -79,13 +82,18 @@ Result<DeclaredObjects> read_declared_objects(const std::vector<DeclaredTenantsP
   if (const auto unclear = first_unclear(judgement); !unclear.empty())
     return failure("the declaration has the error " + std::string(unclear) +
                    ", which the policy cannot excuse");
+  return read_written_objects(parts, limits);
+}
+
+DeclaredObjects read_written_objects(const std::vector<DeclaredTenantsPart>& parts,
+                                     const yaml::Limits& limits) {
   DeclaredObjects objects;
   DeclaredReport unused(parts, 0);
   std::deque<yaml::Document> documents;
   Declaration declaration;
   for (std::size_t part = 0; part < parts.size(); ++part) {
     auto document = yaml::read(parts[part].text, limits);
-    if (!document) return failure(document.error().message);
+    if (!document) continue;
     read_declared(documents.emplace_back(*std::move(document)), part, unused, declaration);
   }
   add_objects(declaration, objects);
