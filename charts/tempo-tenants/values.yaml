@@ -9,11 +9,19 @@ tokens: []
 
 # -- `gateway` for the nginx gateway of open-source Tempo, or `admin-api` for Grafana Enterprise Traces
 backend: gateway
+# -- Fail the upgrade for every problem. Otherwise one that only keeps a tenant or token from getting access is logged and becomes an Event
+strict: false
+
+otherNamespaces:
+  # -- Leave out the Role for a `secretNamespace` that does not exist. Helm needs `get` on a namespace that has no Role yet
+  skipMissing: true
+  # -- The `removalAnnotation` of the webhook's rule, if it has `deleteProtection`. Before Helm adds rights in another namespace, it stores and deletes a copy of the declaration
+  removalAnnotation: ""
 
 gateway:
   # -- Name of the Secret for the password file: `gateway.basicAuth.existingSecret` in Tempo's values
   passwordSecret: tempo-gateway-htpasswd
-  # -- When the CronJob revokes expired tokens. It exists whenever a token has an `expiration`
+  # -- When the CronJob revokes expired tokens. It exists if the declaration has an `expiration`, a `secretNamespace` or something inactive
   schedule: "*/10 * * * *"
 
 adminApi:

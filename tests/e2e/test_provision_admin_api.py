@@ -21,7 +21,7 @@ def start(cluster, folder, local_certificate):
         def both(quirks=None):
             server = AdminServer(quirks, local_certificate)
             servers.callback(server.stop)
-            tenants = Tenants(cluster, folder, **declaration("team-a", "team-b"))
+            tenants = Tenants(cluster, folder, strict=True, **declaration("team-a", "team-b"))
             tenants.use_admin_api(server, local_certificate / "ca.crt")
             return server, tenants
 
@@ -106,6 +106,17 @@ def test_what_exists_without_us_is_reported_and_left_alone(start):
     assert [line["name"] for line in run.lines("active, but not declared")] == ["stranger"]
     assert (run.code, len(run.problems())) == (1, 1) and run.problems()[0].startswith("token read-team-a: it exists, but")
     assert sorted(server.working().values()) == ["read-team-b", "theirs", "write-team-a", "write-team-b"]
+
+
+def test_two_declarations_with_the_same_names_keep_their_own_tokens(cluster, folder, local_certificate, start):
+    server, first = start()
+    second = Tenants(cluster, folder, strict=True, **declaration("team-a", "team-b"))
+    second.use_admin_api(server, local_certificate / "ca.crt")
+    for tenants in (first, second):
+        succeeds(tenants.declare().run())
+    second.values["tokens"][0]["status"] = "inactive"
+    succeeds(second.declare().run())
+    assert server.working() == held(first) | held(second) and len(server.working()) == 7
 
 
 def test_it_waits_for_the_api_and_one_tenants_failure_stops_no_other(start):

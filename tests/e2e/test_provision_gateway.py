@@ -8,7 +8,7 @@ import re
 import pytest
 import yaml
 from harness.documented import Reader, sections
-from harness.gateway import VALUES, Gateway
+from harness.gateway import VALUES, Gateway, with_snippets
 from harness.processes import Process, free_port, wait_until
 from harness.provisioning import CHART, NAME, Run, Tenants, declaration, running_jobs
 from harness.tools import REPOSITORY, tool
@@ -63,6 +63,7 @@ def works(tenants):
     *(("read-team-a", path, [], "403") for path in ("/v1/traces", EXPORT)),
     *(("write-team-a", path, [], "403") for path in ("/api/search", STREAM)),
     *(("both", path, [], "403") for path in (
+        "/token/check", "/token/checked",
         "/api/overrides", "/shutdown", "/flush", "/api/searchx", "//api/search", "/api/search/../overrides", "/api/overrides/../search",
         "/api/search/%2e%2E/overrides", "/api/search/..%2foverrides", "/api/search/..", "/api/traces/x/../../../shutdown", "/api/..")),
 ])
@@ -83,10 +84,74 @@ def test_a_password_is_good_for_its_own_user_name_only(served, path):
 
 def test_basic_auth_turned_off_refuses_everyone_but_the_probe(served):
     tenants, _ = served
-    gateway = Gateway(tenants.folder / "no-auth", {**VALUES["gateway"], "basicAuth": {"enabled": False}})
-    answers = [gateway.ask(tenants.login("write-team-a"), path) for path in ("/v1/traces", EXPORT)], gateway.ask(None, "/")
-    gateway.stop()
-    assert answers == (["403", "403"], "200")
+    user, password = tenants.login("write-team-a")
+    with Gateway(tenants.folder / "no-auth", {**VALUES["gateway"], "basicAuth": {"enabled": False}}) as gateway:
+        answers = [gateway.ask((user, password), path) for path in ("/v1/traces", EXPORT)], gateway.ask(None, "/")
+        assert answers == (["403", "403"], "200")
+        # The chart does not mount the Secret then, but its user may.
+        gateway.mount(tenants.secret(PASSWORDS))
+        assert [gateway.ask((user, each), "/v1/traces") for each in (password, "wrong")] == ["200 team-a", "401"]
+
+
+@pytest.mark.parametrize("has_auth", [True, False])
+@pytest.mark.parametrize("snippet", ["httpSnippet", "serverSnippet"])
+def test_nginx_does_not_start_with_a_snippet_replaced(folder, snippet, has_auth):
+    values = {**with_snippets(**{snippet: "client_max_body_size 20m;"}), "basicAuth": {"enabled": has_auth}}
+    with pytest.raises(AssertionError, match=r'unknown "\w+" variable'):
+        Gateway(folder / f"{snippet}-{has_auth}", values)
+
+
+@pytest.mark.parametrize(("lines", "answers"), [
+    ("client_max_body_size 100m; proxy_read_timeout 5m;", ["200 team-a", "401", "403"]),
+    ("allow 127.0.0.1; deny all;", ["200 team-a", "401", "403"]),
+    ("deny all;", ["403", "403", "403"]),
+    ("if ($http_x_scope_orgid) { return 429; }", ["429", "429", "403"]),
+])
+def test_ones_own_lines_take_effect_and_open_nothing(served, lines, answers):
+    tenants, _ = served
+    user, password = tenants.login("read-team-a")
+    values = with_snippets(serverSnippet=VALUES["gateway"]["nginxConfig"]["serverSnippet"] + lines)
+    with Gateway(tenants.folder / f"own-{len(lines)}", values) as gateway:
+        gateway.mount(tenants.secret(PASSWORDS))
+        assert [gateway.ask((user, word), "/api/search", tenant)
+                for word, tenant in ((password, "team-a"), ("wrong", "team-a"), (password, "team-b"))] == answers
+
+
+@pytest.mark.parametrize(("path", "mebibytes"), [("/v1/traces", 20), (EXPORT, 5)])
+def test_a_batch_as_large_as_tempo_takes_passes(served, tmp_path, path, mebibytes):
+    tenants, gateway = served
+    (tmp_path / "batch").write_bytes(bytes(mebibytes << 20))
+    assert gateway.ask(tenants.login("write-team-a"), path, body=tmp_path / "batch") == "200 team-a"
+
+
+@pytest.mark.parametrize("login", [None, ("stranger", "word"), ("team-a.write.write-team-a", "wrong")])
+@pytest.mark.parametrize("path", ["/v1/traces", EXPORT])
+def test_a_401_has_its_challenge(served, login, path):
+    assert served[1].ask(login, path, header="www-authenticate") == '401 Basic realm="Tempo"'
+
+
+def test_the_page_says_which_scope_reaches_each_route(served):
+    tenants, gateway = served
+    logins = [tenants.login(token) for token in ("read-team-a", "write-team-a")]
+    rows = dict(re.findall(r"^\| (`traces:\w+`|closed to all) \| (.*) \|$", sections("provisioning.md")["Routes"], re.MULTILINE))
+    for scope, answers in (("`traces:read`", ["200", "403"]), ("`traces:write`", ["403", "200"]), ("closed to all", ["403", "403"])):
+        for path in re.findall(r"`(/\S+)`", rows[scope]):
+            assert [gateway.ask(login, path.replace("*", "x"))[:3] for login in logins] == answers, path
+
+
+def test_tenants_may_have_the_names_that_they_have_in_tempo(tenants):
+    names = ["qa", "team_a", "Prod", "prod", "1"]
+    tenants.declare(tenants=[{"name": name} for name in names], tokens=[{"name": "shared", "access_policy": "shared"}],
+                    access_policies=[{"name": "shared", "realms": [{"tenant": name} for name in names], "scopes": ["traces:read"]}])
+    assert tenants.run().problems() == []
+    login = tenants.login("shared")
+    with Gateway(tenants.folder / "nginx") as gateway:
+        gateway.mount(tenants.secret(PASSWORDS))
+        assert [gateway.ask(login, "/api/search", name) for name in [*names, "PROD"]] == [*(f"200 {name}" for name in names), "403"]
+        tenants.values["tenants"][3]["status"] = "inactive"
+        assert tenants.declare().run().problems() == []
+        gateway.mount(tenants.secret(PASSWORDS))
+        assert [gateway.ask(login, "/api/search", name) for name in names] == ["200 qa", "200 team_a", "200 Prod", "401", "200 1"]
 
 
 def test_the_role_allows_nothing_but_the_named_secrets(cluster, served):
@@ -148,7 +213,7 @@ def test_the_cron_job_runs_the_same_command_which_revokes_what_has_expired(clust
 def test_runs_at_once_end_in_one_state(tenants, works):
     tenants.declare(**declaration(*(f"team-{number}" for number in range(5))))
     runs = [Run(tenants.command) for _ in range(3)]
-    assert [run.finish().code for run in runs] == [0, 0, 0]
+    assert [(run.finish().code, run.problems()) for run in runs] == [(0, [])] * 3
     assert all(works(tenants.login(token["name"])) for token in tenants.values["tokens"])
 
 
@@ -158,7 +223,7 @@ def test_a_foreign_secret_and_a_missing_permission_stop_no_other_token(cluster, 
     values["tenants"][1]["secretNamespace"] = apps
     foreign = cluster.api.create({"apiVersion": "v1", "kind": "Secret", "stringData": {"password": "theirs"},
                                   "metadata": {"name": "tempo-token-read-team-a", "namespace": tenants.namespace}}).body
-    tenants.declare(**values)
+    tenants.declare(strict=True, **values)
     cluster.kubectl("delete", "rolebindings", "--all", "--namespace", apps)
     run = tenants.run()
     assert run.code == 1
@@ -190,7 +255,7 @@ def test_the_walk_through_prints_what_it_shows(cluster, folder):
     # What the kubelet does in a while is done before each request.
     kubelet = (f'curl() {{ kubectl get secret {PASSWORDS} --namespace tracing --output "jsonpath={{.data.\\.htpasswd}}" '
                f'| base64 -d > {gateway.password_file}; command curl --noproxy "*" "$@"; }}\n')
-    text = sections("provisioning.md")["Walk-through with the gateway"]
+    text = re.sub(r"(?m)^helm repo add .*\n", "", sections("provisioning.md")["Walk-through with the gateway"])
     text = text.replace("localhost:8080", f"127.0.0.1:{gateway.ports['http']}").replace("localhost:8001", f"127.0.0.1:{port}")
     try:
         with running_jobs(cluster, "tracing", reader.folder / "hook"):
@@ -203,11 +268,13 @@ def test_the_walk_through_prints_what_it_shows(cluster, folder):
     finally:
         gateway.stop()
         proxy.stop()
-    assert yaml.safe_load(reader.type("helm get values tempo --namespace tracing --output yaml")) == VALUES
+    assert VALUES.items() <= yaml.safe_load(reader.type("helm get values tempo --namespace tracing --output yaml")).items()
+    assert NAME in reader.type("kubectl get networkpolicy --namespace tracing")
 
 
 def test_the_webhook_judges_the_charts_config_map(install, tenants):
     install("enforce")
     tenants.values["access_policies"][0]["scopes"] = ["admin"]
+    tenants.values.update(backend="admin-api", adminApi={"url": "https://admin"}, policyConfigMap="lax")
     with pytest.raises(AssertionError, match="(?s)denied the request.*has the scope admin"):
         tenants.declare()

@@ -52,6 +52,9 @@ template:
           - --namespace={{ .Release.Namespace }}
           - --config-map={{ include "tempo-tenants.fullname" . }}
           - --timeout={{ int .Values.timeoutSeconds }}s
+          {{- if not .Values.strict }}
+          - --lenient
+          {{- end }}
           {{- if .Values.policyConfigMap }}
           - --policy=/etc/tempo-tenants/policy.yaml
           {{- end }}
@@ -88,7 +91,8 @@ template:
           defaultMode: 0440
           sources:
             {{- with .Values.policyConfigMap }}
-            - configMap: {name: {{ . | quote }}, items: [{key: policy.yaml, path: policy.yaml}]}
+            # Without its policy the Job fails, but it still revokes.
+            - configMap: {name: {{ . | quote }}, optional: true, items: [{key: policy.yaml, path: policy.yaml}]}
             {{- end }}
             {{- with $admin }}
             - secret: {name: {{ .tokenSecret | quote }}, items: [{key: {{ .tokenKey | quote }}, path: admin-token}]}

@@ -1,11 +1,11 @@
-{{- if and (eq .Values.backend "gateway") (not .Values.tenants) }}
-{{- fail "no tenant is declared, which would revoke every token; pass the declaration with --values" }}
-{{- end }}
+{{- include "tempo-tenants.check" . -}}
 apiVersion: v1
 kind: ConfigMap
 metadata:
   {{- include "tempo-tenants.metadata" . | nindent 2 }}
     tempo-admission.io/tenants: "true"
+  annotations:
+    tempo-admission.io/backend: {{ .Values.backend }}
 data:
   tenants.yaml: |
-    {{- pick .Values "tenants" "access_policies" "tokens" | toYaml | nindent 4 }}
+    {{- include "tempo-tenants.declaration" . | nindent 4 }}

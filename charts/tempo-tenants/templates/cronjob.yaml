@@ -1,9 +1,9 @@
-{{- $expires := false }}
-{{- range .Values.tokens }}
-{{- $expires = or $expires .expiration }}
+{{- $isNeeded := false }}
+{{- range concat (.Values.tenants | default list) (.Values.access_policies | default list) (.Values.tokens | default list) }}
+{{- $isNeeded = or $isNeeded .expiration .secretNamespace (eq (.status | default "") "inactive") }}
 {{- end }}
-{{- if and $expires (eq .Values.backend "gateway") }}
-# A password file has no expiry. The admin API enforces it by itself.
+{{- if and $isNeeded (eq .Values.backend "gateway") }}
+# A password file has no expiry. This also revokes if an upgrade stored the declaration, but failed before its hook.
 apiVersion: batch/v1
 kind: CronJob
 metadata:

@@ -1,22 +1,11 @@
-{{- /* The names of the Secrets by namespace, found as in src/provision/grant.cpp. */}}
-{{- $ofTenant := dict }}
-{{- range .Values.tenants }}
-{{- $_ := set $ofTenant .name .secretNamespace }}
+{{- $secrets := include "tempo-tenants.secrets" (list . .Values) | fromJson }}
+{{- range include "tempo-tenants.missingNamespaces" . | fromJsonArray }}
+{{- $_ := unset $secrets . }}
 {{- end }}
-{{- $ofPolicy := dict }}
-{{- range .Values.access_policies }}
-{{- if eq (len (.realms | default list)) 1 }}
-{{- $_ := set $ofPolicy .name (get $ofTenant ((first .realms).tenant | default "")) }}
-{{- end }}
-{{- end }}
-{{- $secrets := dict .Release.Namespace (ternary (list .Values.gateway.passwordSecret) list (eq .Values.backend "gateway")) }}
-{{- range .Values.tokens }}
-{{- $namespace := coalesce .secretNamespace (get $ofPolicy (.access_policy | default "")) $.Release.Namespace }}
-{{- $_ := set $secrets $namespace (append (get $secrets $namespace | default list) (print "tempo-token-" .name)) }}
-{{- end }}
+{{- $own := ternary (list .Values.gateway.passwordSecret) list (eq .Values.backend "gateway") }}
+{{- $_ := set $secrets .Release.Namespace (concat $own (get $secrets .Release.Namespace | default list)) }}
 {{- $account := include "tempo-tenants.fullname" . }}
-{{- /* Releases of one name in two namespaces may both write to a third. */}}
-{{- $role := printf "%s.%s" $account .Release.Namespace }}
+{{- $role := include "tempo-tenants.role" . }}
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -43,6 +32,11 @@ rules:
     resources: [secrets]
     resourceNames: {{ toJson . }}
     verbs: [get, create, patch]
+  {{- end }}
+  {{- if and (eq $namespace $.Release.Namespace) (not $.Values.strict) }}
+  - apiGroups: [""]
+    resources: [events]
+    verbs: [create]
   {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -10,6 +10,37 @@ tests:
   - matchRegex: {path: 'data["tenants.yaml"]', pattern: "name: collector-a"}
   - notMatchRegex: {path: 'data["tenants.yaml"]', pattern: networkPolicy}
 
+- it: says which back end the declaration is for
+  template: configmap.yaml
+  asserts:
+  - equal: {path: 'metadata.annotations["tempo-admission.io/backend"]', value: gateway}
+
+- it: shows the declaration to the webhook before it adds rights in another namespace
+  template: preflight.yaml
+  set: {otherNamespaces.removalAnnotation: example.com/remove}
+  asserts:
+  - isSubset:
+      path: metadata.annotations
+      content: {helm.sh/hook: "pre-install,pre-upgrade,pre-rollback", argocd.argoproj.io/hook: PreSync, example.com/remove: "team-a,team-b"}
+
+- it: needs no preflight for its own namespace
+  template: preflight.yaml
+  set: {tokens: [{name: collector-b, access_policy: write-b}]}
+  asserts:
+  - hasDocuments: {count: 0}
+
+- it: has no Role for an inactive token
+  template: rbac.yaml
+  set: {tokens: [{name: collector-a, access_policy: write-a, status: inactive}]}
+  asserts:
+  - hasDocuments: {count: 3}
+
+- it: fails for every problem if it is strict
+  template: job.yaml
+  set: {strict: true}
+  asserts:
+  - notContains: {path: "spec.template.spec.containers[0].args", content: --lenient}
+
 - it: refuses an empty declaration
   template: configmap.yaml
   set: {tenants: []}
@@ -31,9 +62,9 @@ tests:
   asserts:
   - matchRegex: {path: metadata.name, pattern: "^.{52}$"}
 
-- it: has no CronJob if no token expires
+- it: has no CronJob if it has nothing to revoke
   template: cronjob.yaml
-  set: {tokens: [{name: grafana, access_policy: read-all}]}
+  set: {tenants: [{name: team-a}, {name: team-b}], tokens: [{name: grafana, access_policy: read-all}]}
   asserts:
   - hasDocuments: {count: 0}
 
@@ -62,7 +93,7 @@ tests:
 - it: allows no Secret if it needs none
   template: rbac.yaml
   documentIndex: 1
-  set: {backend: admin-api, adminApi.url: "https://admin", tokens: []}
+  set: {backend: admin-api, adminApi.url: "https://admin", tokens: [], strict: true}
   asserts:
   - lengthEqual: {path: rules, count: 1}
   - equal: {path: "rules[0].resources", value: [configmaps]}

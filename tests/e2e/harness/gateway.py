@@ -34,18 +34,32 @@ http {{
   server {{
     listen 127.0.0.1:{tempo_http};
     listen 127.0.0.1:{tempo_grpc} http2;
+    client_max_body_size 0;
     add_header Received "$http_x_scope_orgid$http_authorization";
-    return 200;
+    # `return` alone would answer before the body has arrived, and reset the stream.
+    location / {{
+      auth_basic off;
+      proxy_pass http://127.0.0.1:{tempo_http}/arrived;
+      proxy_pass_request_body off;
+      proxy_set_header Content-Length "";
+      proxy_hide_header Received;
+    }}
+    location /arrived {{ return 200; }}
   }}
 }}
 """
 AUTH = 'auth_basic "Tempo"; auth_basic_user_file /etc/nginx/secrets/.htpasswd;'
 
 
+def with_snippets(**snippets):
+    return {**VALUES["gateway"], "nginxConfig": {**VALUES["gateway"]["nginxConfig"], **snippets}}
+
+
 class Gateway:
     def __init__(self, folder, values=VALUES["gateway"]):
         folder.mkdir(parents=True)
         self.password_file = folder / ".htpasswd"
+        self._keys = []
         self.ports = {name: free_port() for name in ("http", "grpc", "tempo_http", "tempo_grpc")}
         text = CONFIGURATION.format(folder=folder, auth=AUTH if values["basicAuth"]["enabled"] else "",
                                     **self.ports, **values["nginxConfig"])
@@ -53,19 +67,29 @@ class Gateway:
         self._process = Process(["/usr/sbin/nginx", "-e", "stderr", "-c", folder / "nginx.conf"], folder / "nginx.log")
         wait_until(self._listens, "nginx to listen")
 
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        self.stop()
+
     def stop(self):
         self._process.stop()
 
     def mount(self, secret):
-        self.password_file.write_text(secret[".htpasswd"])
+        for key in self._keys:
+            self.password_file.with_name(key).unlink()
+        for key, text in secret.items():
+            self.password_file.with_name(key).write_text(text)
+        self._keys = list(secret)
 
-    def ask(self, login, path, *tenant_headers):
+    def ask(self, login, path, *tenant_headers, body=None, header="received"):
         """Returns the status, and the tenant if the request reached Tempo. gRPC's paths are sent over HTTP/2."""
         is_grpc = path.startswith(("/opentelemetry", "/tempopb"))
         command = ["curl", "--silent", "--noproxy", "*", "--path-as-is", "--output", "/dev/null",
-                   "--write-out", "%{http_code} %header{received}",
+                   "--write-out", f"%{{http_code}} %header{{{header}}}", *(["--data-binary", f"@{body}"] if body else []),
                    *(["--http2-prior-knowledge"] if is_grpc else []), *(["--user", ":".join(login)] if login else []),
-                   *(f"-HX-Scope-OrgID: {header}" for header in tenant_headers),
+                   *(f"-HX-Scope-OrgID: {tenants}" for tenants in tenant_headers),
                    f"http://127.0.0.1:{self.ports['grpc' if is_grpc else 'http']}{path}"]
         return subprocess.run(command, capture_output=True, text=True, timeout=30).stdout.strip()
 

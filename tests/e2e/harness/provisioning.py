@@ -88,9 +88,9 @@ def _job_status(time, exit_code):
 class Tenants:
     """A release in a namespace of its own. The test starts its Job's command, as often as it likes."""
 
-    def __init__(self, cluster, folder, **values):
+    def __init__(self, cluster, folder, namespace=None, **values):
         self.cluster, self.values = cluster, values
-        self.namespace = cluster.create_namespace("tenants")
+        self.namespace = namespace or cluster.create_namespace("tenants")
         self.folder = folder / self.namespace
         self.folder.mkdir()
 
@@ -110,9 +110,16 @@ class Tenants:
         (self.folder / "values.yaml").write_text(json.dumps(self.values))
         release = self.helm("upgrade", CHART, "--install", "--no-hooks", "--values", self.folder / "values.yaml",
                             "--output", "json", *arguments)
-        job = yaml.safe_load(json.loads(release.stdout)["hooks"][0]["manifest"])
+        job, = (yaml.safe_load(hook["manifest"]) for hook in json.loads(release.stdout)["hooks"] if hook["kind"] == "Job")
         self.command = pod_command(self.cluster, job, self.folder)
         return self
+
+    def upgrade(self, *arguments, **values):
+        """Installs or upgrades the release with its hooks. Returns Helm's result and the runs of the Job."""
+        self.values.update(values)
+        (self.folder / "values.yaml").write_text(json.dumps(self.values))
+        with running_jobs(self.cluster, self.namespace, self.folder / "hook") as runs:
+            return self.helm("upgrade", CHART, "--install", "--values", self.folder / "values.yaml", *arguments, check=False), runs
 
     def helm(self, verb, *arguments, check=True):
         return self.cluster.helm(verb, "tenants", *arguments, "--namespace", self.namespace, check=check)

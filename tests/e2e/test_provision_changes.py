@@ -1,0 +1,205 @@
+"""A declaration over its life with Helm: access ends whatever else goes wrong, and what somebody holds keeps working."""
+
+import json
+
+import pytest
+import yaml
+from harness.gateway import Gateway
+from harness.provisioning import CHART, NAME, Run, Tenants, declaration, running_jobs
+from harness.tools import REPOSITORY
+
+PASSWORDS = "tempo-gateway-htpasswd"
+EXPORT = "/opentelemetry.proto.collector.trace.v1.TraceService/Export"
+OLD_VALUES = REPOSITORY / "tests/functional/released/gateway-values-7f229c43.yaml"
+# What the program of that release wrote for shared("team-a"), after the declaration had grown to team-b and team-c.
+OLD_SECRETS = REPOSITORY / "tests/functional/released/gateway-secrets-7f229c43.json"
+DEFAULT_POLICY = (REPOSITORY / "src/policy/presets/default.yaml").read_text()
+
+
+def shared(*tenants, scopes=("traces:read", "traces:write")):
+    return {"tenants": [{"name": tenant} for tenant in tenants],
+            "access_policies": [{"name": "shared", "realms": [{"tenant": tenant} for tenant in tenants], "scopes": scopes}],
+            "tokens": [{"name": "shared", "access_policy": "shared"}]}
+
+
+def has_login(tenants, token):
+    return f".{token}:" in tenants.secret(PASSWORDS)[".htpasswd"]
+
+
+def events(tenants):
+    stored = tenants.cluster.api.request("GET", f"/api/v1/namespaces/{tenants.namespace}/events").body["items"]
+    return [event["message"] for event in stored if event["involvedObject"]["name"] == NAME and event["type"] == "Warning"]
+
+
+@pytest.fixture
+def teams(cluster, folder):
+    """team-b has its Secrets in `apps`."""
+    tenants = Tenants(cluster, folder, **declaration("team-a", "team-b"))
+    tenants.apps = tenants.values["tenants"][1]["secretNamespace"] = cluster.create_namespace("apps")
+    helm, (run,) = tenants.upgrade()
+    assert (helm.returncode, run.problems()) == (0, [])
+    return tenants
+
+
+@pytest.mark.parametrize("is_gone", [True, False], ids=["gone", "terminating"])
+def test_a_missing_namespace_stops_neither_the_upgrade_nor_a_revocation(cluster, teams, is_gone):
+    cluster.kubectl("delete", "roles,rolebindings,secrets", "--all", "--namespace", teams.apps)
+    cluster.kubectl("delete", "namespace", teams.apps, "--wait=false")
+    if is_gone:
+        cluster.finalize_namespace(teams.apps)
+    teams.values["tokens"][0]["status"] = teams.values["tokens"][2]["status"] = "inactive"
+    helm, (run,) = teams.upgrade("--atomic")
+    assert helm.returncode == 0 and f"so they get no tokens: {teams.apps}." in helm.stdout
+    assert run.actions() == ["revoke token read-team-a", "revoke token read-team-b"]
+    assert [event.split(":")[0] for event in events(teams)] == [f"Secret {teams.apps}/tempo-token-write-team-b"]
+
+
+def test_a_deleted_secret_fails_the_upgrade_only_if_it_is_strict(cluster, teams):
+    cluster.api.delete("Secret", teams.apps, "tempo-token-write-team-b")
+    teams.values["tokens"][0]["status"] = "inactive"
+    helm, (run,) = teams.upgrade("--atomic")
+    assert (helm.returncode, has_login(teams, "read-team-a")) == (0, False)
+    assert events(teams) == run.problems() and "token write-team-b: it exists, but" in events(teams)[0]
+    assert [line["name"] for line in run.lines("taking access away")] == ["read-team-a"]
+    helm, (run,) = teams.upgrade(strict=True)
+    assert (helm.returncode, run.code) == (1, 1)
+
+
+def test_a_stored_declaration_that_the_gateway_cannot_enforce_still_revokes(cluster, teams):
+    stored = {key: teams.declare().values[key] for key in ("tenants", "access_policies", "tokens")}
+    stored["access_policies"][3]["realms"][0]["label_policies"] = [{"selector": '{env="dev"}'}]
+    stored["tokens"][0]["status"] = "inactive"
+    stored["tokens"][1]["expiration"] = "2020-01-01T00:00:00Z"
+    stored["tokens"][2]["name"] = "renamed"
+    cluster.api.merge("ConfigMap", teams.namespace, NAME, {"data": {"tenants.yaml": json.dumps(stored)}})
+    run = teams.run()
+    assert (run.code, run.actions()) == (1, ["revoke token read-team-a", "revoke token write-team-a"])
+    assert has_login(teams, "read-team-b") and "the declaration has errors" in events(teams)[0]
+
+
+def test_a_policy_that_cannot_be_read_stops_no_revocation(teams):
+    teams.values["tokens"][0]["status"] = "inactive"
+    teams.values["tokens"][1]["name"] = "renamed"
+    run = Run([*teams.declare().command, f"--policy={teams.folder / 'missing.yaml'}"]).finish()
+    assert (run.code, "missing.yaml" in run.output) == (2, True)
+    assert [has_login(teams, token) for token in ("read-team-a", "write-team-a", "renamed")] == [False, True, False]
+
+
+def test_a_dry_run_names_the_tokens_that_an_upgrade_removes(teams):
+    helm, runs = teams.upgrade("--dry-run=server", **declaration("team-b"))
+    assert "revokes them for good: read-team-a, write-team-a." in helm.stdout and runs == []
+
+
+def test_a_subchart_keeps_the_role_for_a_namespace_that_its_parent_creates(cluster, folder):
+    namespace, parent = cluster.create_namespace("parent"), folder / "parent"
+    values = declaration("team-a")
+    values["tenants"][0]["secretNamespace"] = f"{namespace}-apps"
+    for name in ("charts", "templates"):
+        (parent / name).mkdir(parents=True)
+    (parent / "charts" / "tempo-tenants").symlink_to(CHART)
+    (parent / "Chart.yaml").write_text("{apiVersion: v2, name: parent, version: 1.0.0}")
+    (parent / "values.yaml").write_text(json.dumps({"tempo-tenants": values}))
+    (parent / "templates" / "apps.yaml").write_text(f"apiVersion: v1\nkind: Namespace\nmetadata: {{name: {namespace}-apps}}\n")
+    with running_jobs(cluster, namespace, folder / "parent-hook") as runs:
+        cluster.helm("install", "tenants", parent, "--namespace", namespace, "--wait")
+    assert runs[0].problems() == [] and "activate token read-team-a" in runs[0].actions()
+
+
+POLICY = {"name": "reads", "realms": [{"tenant": "team-a"}], "scopes": ["traces:read"]}
+MANY = [f"{number:064}" for number in range(64)]
+REFUSED = {
+    "label policies": {"access_policies": [{**POLICY, "realms": [{"tenant": "team-a", "label_policies": [{"selector": '{a="b"}'}]}]}]},
+    "the scope admin": {"access_policies": [{**POLICY, "scopes": ["admin"]}]},
+    'the tenant "*"': {"access_policies": [{**POLICY, "realms": [{"tenant": "*"}]}]},
+    "4096 bytes": {"tenants": [{"name": name} for name in MANY],
+                   "access_policies": [{**POLICY, "realms": [{"tenant": name} for name in MANY]}]},
+    "realms[0] is not declared": {"tenants": [{"name": "team-b"}]},
+    "its access policy is not declared": {"access_policies": []},
+    "tenants[1].name is not valid": {"tenants": [{"name": "team-a"}, {"name": "prod.eu"}]},
+    "use 3 to 64": {"tenants": [{"name": "team-a"}, {"name": "Prod"}], "backend": "admin-api", "adminApi": {"url": "https://admin"}},
+    "tokens[0].name is not valid": {"tokens": [{"name": "my_token", "access_policy": "reads"}]},
+    "reserved": {"tenants": [{"name": "team-a"}, {"name": "overrides"}]},
+    "must be unique": {"tenants": [{"name": "team-a"}] * 2},
+    "unrendered template": {"tenants": [{"name": "team-a", "display_name": "{{ .name }}"}]},
+    "RFC 3339": {"tokens": [{"name": "one", "access_policy": "reads", "expiration": "2099-02-30T00:00:00Z"}]},
+    "status": {"tenants": [{"name": "team-a", "status": "disabled"}]},
+    "scopes": {"access_policies": [{**POLICY, "scopes": ["traces:delete"]}]},
+    "secretNamespace": {"tenants": [{"name": "team-a", "secretNamespace": "Apps"}]},
+    "colour": {"tenants": [{"name": "team-a", "colour": "red"}]},
+}
+
+
+@pytest.mark.parametrize("words", REFUSED)
+def test_the_chart_refuses_what_the_job_refuses(cluster, folder, words):
+    values = {"tenants": [{"name": "team-a"}], "access_policies": [POLICY], "tokens": [{"name": "one", "access_policy": "reads"}]}
+    tenants = Tenants(cluster, folder, **values).declare()
+    helm, runs = tenants.upgrade(**REFUSED[words])
+    assert (helm.returncode, runs) == (1, []) and words in helm.stderr
+    if "backend" not in REFUSED[words]:
+        cluster.api.merge("ConfigMap", tenants.namespace, NAME, {"data": {"tenants.yaml": json.dumps(values | REFUSED[words])}})
+        assert (tenants.run().code, tenants.versions()) == (1, {})
+
+
+def test_holders_of_a_shared_token_keep_what_it_has_not_lost(cluster, folder):
+    tenants = Tenants(cluster, folder, **shared("team-a", "team-b", "team-c"))
+    tenants.declare().run()
+    user, password = tenants.login("shared")
+
+    with Gateway(tenants.folder / "nginx") as gateway:
+        def answers(path, word=password):
+            gateway.mount(tenants.secret(PASSWORDS))
+            return [gateway.ask((user, word), path, *header) for header in (["team-a"], ["team-b"], ["team-c"], ["team-a|team-c"], [])]
+
+        assert tenants.declare(**shared("team-a", "team-b")).run().problems() == []
+        assert "team-c" not in tenants.secret(PASSWORDS)[".htpasswd"]
+        assert answers("/api/search") == answers(EXPORT) == ["200 team-a", "200 team-b", "401", "401", "401"]
+        assert answers("/api/search", "wrong") == ["401"] * 5
+
+        # After a restore, the keys belong to another manager, and applying does not remove them.
+        backup = cluster.api.get("Secret", tenants.namespace, PASSWORDS).body
+        cluster.api.delete("Secret", tenants.namespace, PASSWORDS)
+        cluster.api.create({**backup, "metadata": {key: backup["metadata"][key] for key in ("name", "namespace", "labels")}})
+        assert tenants.declare(**shared("team-b", scopes=["traces:write"])).run().problems() == []
+        assert (answers("/api/search"), answers(EXPORT)) == (["401"] * 5, ["401", "200 team-b", "401", "401", "401"])
+
+        assert tenants.declare(tokens=[]).run().problems() == []
+        assert (answers(EXPORT), list(tenants.secret(PASSWORDS))) == (["401"] * 5, [".htpasswd"])
+
+
+def test_what_the_last_release_issued_works_with_its_gateway_values_and_with_ours(cluster, folder):
+    cluster.kubectl("create", "namespace", "released")
+    cluster.kubectl("apply", "--server-side", "--field-manager=tempo-admission", "--filename", OLD_SECRETS)
+    tenants = Tenants(cluster, folder, "released", **shared("team-a", "team-b", "team-c"))
+    versions, (user, password) = tenants.versions(), tenants.login("shared")
+    old_values = yaml.safe_load(OLD_VALUES.read_text())["gateway"]
+
+    with Gateway(tenants.folder / "old", old_values) as old, Gateway(tenants.folder / "new") as new:
+        def answers(name, tenant):
+            for gateway in (old, new):
+                gateway.mount(tenants.secret(PASSWORDS))
+            return [gateway.ask((name, password), "/v1/traces", tenant)[:3] for gateway in (old, new)]
+
+        assert (tenants.declare().run().problems(), tenants.versions()) == ([], versions)
+        assert answers(user, "team-c") == answers("team-a.read-write.shared", "team-a") == ["200", "200"]
+        assert tenants.declare(**shared("team-a", "team-b", "team-d")).run().problems() == []
+        assert answers(tenants.login("shared")[0], "team-d") == answers("team-a|team-b.read-write.shared", "team-b") == ["200", "200"]
+        assert (answers(user, "team-a"), answers(user, "team-c")) == (["401", "200"], ["401", "401"])
+
+
+@pytest.mark.parametrize("is_installed", [False, True], ids=["install", "upgrade"])
+def test_a_refused_declaration_leaves_no_right_in_its_namespace(cluster, folder, install, is_installed):
+    apps, vault = cluster.create_namespace("apps"), cluster.create_namespace("vault")
+    install("enforce", policy=DEFAULT_POLICY.replace("  format: tenants\n", f"""  format: tenants
+  declared: {{secretNamespaces: [{apps}]}}
+  deleteProtection: true
+  changes: {{removalAnnotation: example.com/remove}}
+"""))
+    tenants = Tenants(cluster, folder, otherNamespaces={"removalAnnotation": "example.com/remove"}, **declaration("team-a"))
+    tenants.values["tokens"][0]["secretNamespace"] = apps
+    if is_installed:
+        assert tenants.upgrade()[0].returncode == 0
+        assert [each["metadata"]["name"] for each in cluster.api.list("ConfigMap", tenants.namespace)] == [NAME]
+    tenants.values["tokens"][1]["secretNamespace"] = vault
+    helm, runs = tenants.upgrade()
+    assert (helm.returncode, runs) == (1, []) and "may not be written to namespace" in helm.stderr
+    assert cluster.kubectl("get", "roles,rolebindings", "--namespace", vault, "--output", "name").stdout == ""
