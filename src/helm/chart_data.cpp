@@ -7,7 +7,6 @@
 #include <utility>
 #include <variant>
 
-#include "helm/charts.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/kube/chart_range.hpp"
@@ -22,9 +21,6 @@ namespace {
 using yaml::find_member;
 using yaml::Member;
 using yaml::Value;
-
-// Older charts install this Tempo or an earlier one.
-constexpr std::string_view tempo_before_records = "2.3";
 
 // One file of charts/.
 struct RecordedChart {
@@ -151,9 +147,11 @@ SharedRelease nearest_release(std::string_view label) {
 
 bool is_recorded(std::string_view label) {
   const auto releases = releases_up_to(label);
-  if (releases.empty()) return false;
-  return releases.back().label() == label ||
-         (is_constraint(label) && releases.size() < recorded_chart(label).releases.size());
+  return !releases.empty() && releases.back().label() == label;
+}
+
+std::span<const ChartRelease> recorded_releases(std::string_view name) {
+  return recorded_chart(name).releases;
 }
 
 std::span<const SharedRelease> newest_releases() {

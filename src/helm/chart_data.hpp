@@ -55,14 +55,20 @@ struct ChartRelease {
   [[nodiscard]] bool ignores(std::string_view parent, std::string_view key) const;
 };
 
+// The Tempo of a chart that is older than the records. tempo::parse_version() reads it.
+inline constexpr std::string_view tempo_before_records = "older than 2.4";
+
 using SharedRelease = std::shared_ptr<const ChartRelease>;
 
 // The newest release of the label's chart that is not newer than the label, or else its oldest.
 // The label must be of one of Tempo's charts.
 [[nodiscard]] SharedRelease nearest_release(std::string_view label);
 
-// Whether the label names a recorded release, or is a constraint that no later release can meet.
+// Whether the label names a recorded release.
 [[nodiscard]] bool is_recorded(std::string_view label);
+
+// All releases of one of Tempo's charts, ascending. Only their names and versions are set.
+[[nodiscard]] std::span<const ChartRelease> recorded_releases(std::string_view name);
 
 // The newest release of each chart for each minor version of Tempo; those of a chart ascend.
 [[nodiscard]] std::span<const SharedRelease> newest_releases();

@@ -2,9 +2,10 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
+#include <ranges>
 #include <span>
 
+#include "helm/chart_data.hpp"
 #include "helm/texts.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
@@ -47,59 +48,17 @@ bool has_config_key(const Value* overrides) {
   return overrides != nullptr && has_any(*overrides, keys);
 }
 
-// Higher than any that a chart has had.
-constexpr std::string_view newest = "9999";
+// The charts have moved to grafana-community, and this repository keeps the releases up to their
+// deprecation (helm-charts pull requests 4104 and 4106).
+constexpr std::string_view former_repository = "grafana.github.io/helm-charts";
+constexpr std::string_view former_releases_of_distributed = "<=1.61.3";
+constexpr std::string_view former_releases_of_single = "<=1.24.4";
 
-// The newest version below "4.0.0", "4.1" or "4": 3.9999.9999, 4.0.9999, 3.9999.9999.
-std::string newest_below(std::string_view bound) {
-  while (bound.starts_with(' ') || bound.starts_with('v')) bound.remove_prefix(1);
-  bound = bound.substr(0, bound.find_first_of(" ,-+"));
-  std::array<int, 3> numbers{};
-  for (int& number : numbers) {
-    const auto part = bound.substr(0, bound.find('.'));
-    std::from_chars(part.data(), part.data() + part.size(), number);
-    bound.remove_prefix(std::min(part.size() + 1, bound.size()));
-  }
-  const auto last =
-      std::ranges::find_if(numbers.rbegin(), numbers.rend(), [](int n) { return n > 0; });
-  if (last == numbers.rend()) return {};
-  --*last;
-  std::string version;
-  for (auto number = numbers.begin(); number != numbers.end(); ++number)
-    version += (version.empty() ? "" : ".") +
-               (number >= last.base() ? std::string(newest) : std::to_string(*number));
-  return version;
-}
-
-// "^1.2" leaves all but the first number open, "~1.2.3" the last one, "1.x" what it says.
-std::string newest_like(std::string_view constraint) {
-  std::size_t fixed = 3;
-  if (constraint.starts_with('^')) fixed = 1;
-  if (constraint.starts_with('~')) fixed = 2;
-  while (constraint.find_first_of("^~=v ") == 0) constraint.remove_prefix(1);
-  constraint = constraint.substr(0, constraint.find_first_of("-+ "));
-  std::string version;
-  for (std::size_t part = 0; part < 3; ++part) {
-    const auto number = constraint.substr(0, constraint.find('.'));
-    constraint.remove_prefix(std::min(number.size() + 1, constraint.size()));
-    const bool is_open = part >= fixed || number.empty() || !std::ranges::all_of(number, is_digit);
-    if (is_open) fixed = 0;
-    version += (part == 0 ? "" : ".") + std::string(is_open ? newest : number);
-  }
-  return version;
-}
-
-// The newest version that a constraint allows; empty if it has alternatives or is a template or a
-// digest.
-std::string newest_allowed(std::string_view constraint) {
-  if (constraint.find_first_of("|{$:") != std::string_view::npos) return {};
-  if (const auto bound = constraint.find('<'); bound != std::string_view::npos) {
-    const auto version = constraint.substr(bound + 1);
-    return version.starts_with('=') ? newest_like(version) : newest_below(version);
-  }
-  if (constraint.find(',') != std::string_view::npos) return {};
-  if (constraint.find('>') != std::string_view::npos) return std::string(newest) + ".0.0";
-  return newest_like(constraint);
+std::optional<kube::VersionConstraint> constraint_of(const ChartVersion& chart) {
+  if (!is_in_table(base_name(chart.name)) || base_name(chart.name) == tenants_chart)
+    return std::nullopt;
+  return kube::parse_constraint(chart.version.empty() ? archive_version(chart.name)
+                                                      : chart.version);
 }
 
 // Settings of tempo-distributed's pods. The other chart has some of Tempo's own settings under
@@ -141,18 +100,34 @@ bool is_in_table(std::string_view name) {
          });
 }
 
-std::optional<std::string> label_of(const ChartReference& chart) {
+std::optional<std::string> chosen_release(const ChartVersion& chart) {
+  const auto wanted = constraint_of(chart);
+  if (!wanted) return std::nullopt;
   const auto name = base_name(chart.name);
-  std::string_view version = chart.version;
-  if (version.empty()) version = archive_version(chart.name);
-  if (!is_in_table(name) || name == tenants_chart || version.empty()) return std::nullopt;
-  auto label = std::string(name) + '-' + newest_allowed(version);
-  if (!kube::matches({.chart = std::string(name), .bounds = {}}, label)) return std::nullopt;
-  return label;
+  const auto former = name == single ? former_releases_of_single : former_releases_of_distributed;
+  const bool is_former = lower_case(chart.repository).find(former_repository) != std::string::npos;
+  const auto offered = kube::parse_constraint(is_former ? former : "*");
+  const auto is_allowed = [&](std::string_view version) {
+    return offered && kube::allows(*wanted, version) && kube::allows(*offered, version);
+  };
+  const auto releases = recorded_releases(name) | std::views::reverse;
+  const auto found = std::ranges::find_if(releases, is_allowed, &ChartRelease::version);
+  if (found == releases.end()) return std::nullopt;
+  // A digit more makes the patch or the major number one that no recorded release has.
+  const std::string last(releases.front().version);
+  const bool is_open = is_allowed(last + '9') || is_allowed('9' + last);
+  return found->label() + (is_open ? "+or-later" : "");
 }
 
-bool is_constraint(std::string_view label) {
-  return label.find(newest) != std::string_view::npos;
+std::optional<std::string> label_of(const ChartVersion& chart) {
+  if (auto label = chosen_release(chart)) return label;
+  const auto wanted = constraint_of(chart);
+  if (!wanted) return std::nullopt;
+  const auto [major, minor, patch] = wanted->alternatives.back().front().version.numbers;
+  const auto version =
+      std::to_string(major) + '.' + std::to_string(minor) + '.' + std::to_string(patch);
+  if (!kube::allows(*wanted, version)) return std::nullopt;
+  return std::string(base_name(chart.name)) + '-' + version;
 }
 
 const ChartKey* find_key(std::string_view label, std::string_view holder, std::string_view key) {

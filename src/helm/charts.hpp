@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 
+#include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
@@ -53,18 +54,7 @@ inline constexpr std::array<ChartKey, 13> chart_keys = {{
 // Our own chart. It is in the table without rows, and has no label.
 inline constexpr std::string_view tenants_chart = "tempo-tenants";
 
-// How a file or a flag refers to a chart. The version may be a constraint ("1.x", "~1.20").
-struct ChartReference {
-  std::string name;  // a path or an address before it does not count
-  std::string version;
-};
-
-// "tempo-distributed-1.61.3", of the newest version that meets the constraint. nullopt if the name
-// is not that of a chart in the table, or the version says nothing.
-[[nodiscard]] std::optional<std::string> label_of(const ChartReference& chart);
-
-// Whether the label is that of a constraint, and so of no release.
-[[nodiscard]] bool is_constraint(std::string_view label);
+using ChartReference = ChartVersion;
 
 // The name without path, address, and version of an archive: "tempo" of
 // "https://example.com/charts/tempo-1.23.0.tgz".
@@ -72,6 +62,15 @@ struct ChartReference {
 // "1.23.0" of the same; empty if it is not an archive with a version in its name.
 [[nodiscard]] std::string_view archive_version(std::string_view chart);
 [[nodiscard]] bool is_in_table(std::string_view name);
+
+// "tempo-distributed-1.61.3": that of chosen_release(), or else of the version that the constraint
+// starts at, such as 1.4.0 of "~1.4". nullopt if the chart is not in the table, or there is
+// neither.
+[[nodiscard]] std::optional<std::string> label_of(const ChartVersion& chart);
+
+// The label of the newest recorded release that Helm would install; nullopt if there is none. It
+// ends in "+or-later" if Helm would prefer a release after the records, and is then not recorded.
+[[nodiscard]] std::optional<std::string> chosen_release(const ChartVersion& chart);
 
 // The row for a key below `holder` in this chart; null if this version does not read it there.
 [[nodiscard]] const ChartKey* find_key(std::string_view label, std::string_view holder,

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "helm/value_trees.hpp"
+#include "tempo_admission/kube/chart_range.hpp"
 
 namespace tempo_admission::helm {
 namespace {
@@ -103,6 +104,10 @@ RunningTempo running_tempo(const Installation& installation, const ChartValues& 
     if (tempo.image_tag.empty() && !has_other_image)
       read_tag(container, *installation.values, texts, tempo);
   }
+  // Nothing says that an old chart was made for another Tempo than this old image.
+  if (tempo.of_chart == tempo_before_records &&
+      kube::matches(kube::parse_chart_range("image <2.4").value(), "image-" + tempo.image_tag))
+    tempo.of_chart.clear();
   return tempo;
 }
 

@@ -223,8 +223,7 @@ Result<TenantFiles, UnreadableFile> tenant_files(std::span<const ValuesFile> fil
   Texts texts;
   const auto all = read_values(files, settings.from, settings.release, texts);
   if (!all) return tl::unexpected(all.error());
-  const auto& [chart, version] = settings.chart;
-  Search search(texts, chart == tenants_chart ? ChartReference() : ChartReference{chart, version});
+  Search search(texts, settings.chart.name == tenants_chart ? ChartVersion() : settings.chart);
   for (const ReleaseValues& release : all->releases)
     if (base_name(release.release.chart.name) != tenants_chart) search.run(release);
 
@@ -249,6 +248,10 @@ Result<TenantFiles, UnreadableFile> tenant_files(std::span<const ValuesFile> fil
 
 bool is_known_chart(std::string_view name) {
   return is_in_table(name);
+}
+
+bool is_version_known(const ChartVersion& chart) {
+  return chosen_release(chart).has_value();
 }
 
 }  // namespace tempo_admission::helm

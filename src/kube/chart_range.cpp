@@ -4,9 +4,11 @@
 #include <charconv>
 #include <cstddef>
 #include <optional>
+#include <span>
 #include <utility>
 
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::kube {
 namespace {
@@ -144,6 +146,127 @@ std::vector<std::string_view> words(std::string_view text) {
   return result;
 }
 
+using Term = VersionConstraint::Term;
+
+// Removes and returns the characters at the start that are in `set`.
+std::string_view take_any(std::string_view& text, std::string_view set) {
+  const auto taken = text.substr(0, text.find_first_not_of(set));
+  text.remove_prefix(taken.size());
+  return taken;
+}
+
+constexpr std::string_view constraint_blanks = " \t\n\f\r";
+
+// Unlike those of a label, they may be wildcards and have leading zeros.
+bool take_numbers(std::string_view& text, Term& term) {
+  bool is_open = false;
+  for (std::size_t i = 0; i < 3 && (i == 0 || text.starts_with('.')); ++i) {
+    text.remove_prefix(i == 0 ? 0 : 1);
+    const auto part = take_any(text, "0123456789xX*");
+    if (part.empty()) return false;
+    is_open = is_open || (part.size() == 1 && !is_digit(part.front()));
+    if (is_open) continue;
+    const auto number =
+        parse_number(part.substr(std::min(part.find_first_not_of('0'), part.size() - 1)));
+    if (!number) return false;
+    term.version.numbers[term.precision++] = *number;
+  }
+  return true;
+}
+
+bool is_padded_number(std::string_view word) {
+  return word.size() > 1 && word.front() == '0' && std::ranges::all_of(word, is_digit);
+}
+
+std::optional<Term> take_term(std::string_view& text) {
+  constexpr auto signs = std::to_array<std::string_view>(
+      {"!=", ">=", "=>", "<=", "=<", "~>", "=", ">", "<", "~", "^", ""});
+  Term term;
+  term.sign = *std::ranges::find_if(signs, [text](auto sign) { return text.starts_with(sign); });
+  text.remove_prefix(term.sign.size());
+  take_any(text, constraint_blanks);
+  if (text.starts_with('v')) text.remove_prefix(1);
+  if (!take_numbers(text, term)) return std::nullopt;
+  for (const char mark : {'-', '+'}) {
+    if (!text.starts_with(mark)) continue;
+    const auto words = text.substr(1, text.find_first_of("+, \t\n\f\r", 1) - 1);
+    if (!is_prerelease(words)) return std::nullopt;
+    if (mark == '-') term.version.prerelease = words;
+    text.remove_prefix(words.size() + 1);
+  }
+  if (std::ranges::any_of(names_in_path(term.version.prerelease), is_padded_number))
+    return std::nullopt;
+  return term;
+}
+
+// Reads "- B" after the last of the terms.
+bool take_range_end(std::string_view& text, std::vector<Term>& terms) {
+  text.remove_prefix(1);
+  auto last = take_any(text, constraint_blanks).empty() ? std::nullopt : take_term(text);
+  if (!last || !last->sign.empty() || !terms.back().sign.empty()) return false;
+  terms.back().sign = ">=";
+  terms.emplace_back(*std::move(last)).sign = "<=";
+  take_any(text, constraint_blanks);
+  return true;
+}
+
+// Helm replaces "A - B" and the blanks around it with ">= A, <= B ", so a range may follow only a
+// comma or a range, and any term may follow a range.
+std::optional<std::vector<Term>> parse_terms(std::string_view text) {
+  std::vector<Term> terms;
+  take_any(text, constraint_blanks);
+  bool may_be_range = true;
+  while (auto term = take_term(text)) {
+    terms.push_back(*std::move(term));
+    const bool is_apart = !take_any(text, constraint_blanks).empty();
+    const bool is_range = is_apart && text.starts_with('-');
+    if (is_range && !(may_be_range && take_range_end(text, terms))) break;
+    may_be_range = is_range;
+    if (text.empty()) return terms;
+    if (!text.starts_with(',') && !is_apart) break;
+    if (!text.starts_with(',')) continue;
+    text.remove_prefix(1);
+    take_any(text, constraint_blanks);
+    may_be_range = true;
+  }
+  return std::nullopt;
+}
+
+std::strong_ordering compare_first(std::size_t numbers, const SemanticVersion& release,
+                                   const Term& term) {
+  return compare_to_bound(
+      release, {.version = term.version, .precision = static_cast<std::uint8_t>(numbers)});
+}
+
+// How many of its numbers a release must share with a term that has "^", "~" or a wildcard.
+std::size_t fixed_numbers(const Term& term) {
+  const auto [major, minor, patch] = term.version.numbers;
+  if (term.precision == 1) return 1;
+  if (term.sign != "^") return term.precision != 2 && (major | minor | patch) == 0 ? 0 : 2;
+  if (major > 0) return 1;
+  return minor > 0 || term.precision == 2 ? 2 : 3;
+}
+
+bool is_like(const Term& term, const SemanticVersion& release) {
+  if (term.precision == 3 && (term.sign.empty() || term.sign == "="))
+    return release == term.version;
+  const auto fixed = std::span(release.numbers).first(fixed_numbers(term));
+  return release >= term.version &&
+         std::equal(fixed.begin(), fixed.end(), term.version.numbers.begin());
+}
+
+bool holds(const Term& term, const SemanticVersion& release) {
+  const auto& [sign, version, precision] = term;
+  const auto as_written = compare_first(precision == 0 ? 3 : precision, release, term);
+  if (sign == ">=" || sign == "=>") return release >= version;
+  if (sign == "<") return release < version;
+  if (sign == ">") return as_written > 0;
+  if (sign == "!=") return as_written != 0 || (precision == 2 && !version.prerelease.empty());
+  if (!sign.starts_with('<') && sign != "=<") return is_like(term, release);
+  constexpr std::array<std::size_t, 4> compared = {2, 1, 2, 3};  // to Helm, "<=*" is "<=0.0"
+  return compare_first(compared[precision], release, term) <= 0;
+}
+
 }  // namespace
 
 std::strong_ordering operator<=>(const SemanticVersion& a, const SemanticVersion& b) {
@@ -181,6 +304,30 @@ bool matches(const ChartRange& range, std::string_view chart_label) {
   if (!parsed) return false;
   return std::all_of(range.bounds.begin(), range.bounds.end(),
                      [&](const ChartRange::Bound& bound) { return holds(bound, parsed->version); });
+}
+
+std::optional<VersionConstraint> parse_constraint(std::string_view text) {
+  VersionConstraint constraint;
+  for (std::size_t start = 0, end = 0; end != std::string_view::npos; start = end + 2) {
+    end = text.find("||", start);
+    const auto part = text.substr(start, end - start);
+    auto terms = parse_terms(part);
+    if (!terms) return std::nullopt;
+    // Helm takes a "||" that touches a range for a part of its version, with surprising results.
+    const bool touches =
+        (start > 0 && part.front() != ' ') || (end != std::string_view::npos && part.back() != ' ');
+    if (touches && part.find(" -") != std::string_view::npos) return std::nullopt;
+    constraint.alternatives.push_back(*std::move(terms));
+  }
+  return constraint;
+}
+
+bool allows(const VersionConstraint& constraint, std::string_view release) {
+  const auto parsed = parse_version(release);
+  return parsed && std::ranges::any_of(constraint.alternatives, [&](const auto& terms) {
+           return std::ranges::all_of(
+               terms, [&](const Term& term) { return holds(term, parsed->version); });
+         });
 }
 
 }  // namespace tempo_admission::kube

@@ -5,11 +5,14 @@
 #include <optional>
 #include <string>
 
+#include "helm/chart_data.hpp"
+#include "tempo_admission/helm/tenant_files.hpp"
+
 namespace tempo_admission::helm::charts_test {
 namespace {
 
 struct Constraint {
-  ChartReference chart;
+  ChartVersion chart;
   std::optional<std::string> label;
 };
 
@@ -21,26 +24,53 @@ TEST_P(NewestVersion, IsWhatTheConstraintAllows) {
 
 INSTANTIATE_TEST_SUITE_P(
     Table, NewestVersion,
-    testing::Values(Constraint{{"tempo-distributed", "1.61.3"}, "tempo-distributed-1.61.3"},
-                    Constraint{{"grafana/tempo", "v1.19.0"}, "tempo-1.19.0"},
-                    Constraint{{"oci://ghcr.io/charts/tempo", "1.19.0-rc.1"}, "tempo-1.19.0"},
-                    Constraint{{"https://example.com/tempo-1.2.3.tgz", "1.2.3"}, "tempo-1.2.3"},
-                    Constraint{{"https://example.com/tempo-1.2.3.tgz", ""}, "tempo-1.2.3"},
-                    Constraint{{"tempo", "1.18.x"}, "tempo-1.18.9999"},
-                    Constraint{{"tempo", "~1.18.2"}, "tempo-1.18.9999"},
-                    Constraint{{"tempo", "^1.18"}, "tempo-1.9999.9999"},
-                    Constraint{{"tempo", "1"}, "tempo-1.9999.9999"},
-                    Constraint{{"tempo", "*"}, "tempo-9999.9999.9999"},
-                    Constraint{{"tempo", ">= 1.0.0"}, "tempo-9999.0.0"},
-                    Constraint{{"tempo", ">=1.0.0 <1.19.0"}, "tempo-1.18.9999"},
-                    Constraint{{"tempo", ">=3.0.0, <4"}, "tempo-3.9999.9999"},
-                    Constraint{{"tempo", "<= 1.18.3"}, "tempo-1.18.3"},
-                    Constraint{{"tempo", "<0"}, std::nullopt},
-                    Constraint{{"tempo", "1.0.0 || 2.0.0"}, std::nullopt},
-                    Constraint{{"tempo", "{{version}}"}, std::nullopt},
-                    Constraint{{"tempo", ""}, std::nullopt},
-                    Constraint{{"loki", "6.0.0"}, std::nullopt},
-                    Constraint{{"", "1.0.0"}, std::nullopt}));
+    testing::Values(
+        Constraint{{"tempo-distributed", "1.61.3"}, "tempo-distributed-1.61.3"},
+        Constraint{{"grafana/tempo", "v1.19.0"}, "tempo-1.19.0"},
+        Constraint{{"oci://ghcr.io/charts/tempo", "1.19.0"}, "tempo-1.19.0"},
+        Constraint{{"https://example.com/tempo-1.2.3.tgz", "1.2.3"}, "tempo-1.2.3"},
+        Constraint{{"https://example.com/tempo-1.2.3.tgz", ""}, "tempo-1.2.3"},
+        Constraint{{"tempo", "1.19.0-rc.1"}, std::nullopt},
+        Constraint{{"tempo", "1.18.x"}, "tempo-1.18.3"},
+        Constraint{{"tempo", "~1.18.2"}, "tempo-1.18.3"},
+        Constraint{{"tempo", "~> 1.10.1"}, "tempo-1.10.3"},
+        Constraint{{"tempo", "1.10 - 1.23"}, "tempo-1.23.3"},
+        Constraint{{"tempo", "^1.18"}, "tempo-1.26.7"},
+        Constraint{{"tempo", "^1.18 >=1.20, !=1.26.x"}, "tempo-1.25.0"},
+        Constraint{{"tempo", "1"}, "tempo-1.26.7"},
+        Constraint{{"tempo", ">=1.0.0 <1.19.0"}, "tempo-1.18.3"},
+        Constraint{{"tempo", "~1.4"}, "tempo-1.4.0"},
+        Constraint{{"tempo", ">=30.0.0, <40"}, "tempo-30.0.0"},
+        Constraint{{"tempo", "*", "https://grafana.github.io/helm-charts/"}, "tempo-1.24.4"},
+        Constraint{{"tempo-distributed", ">=1.50", "https://grafana.github.io/helm-charts"},
+                   "tempo-distributed-1.61.3"},
+        Constraint{
+            {"tempo-distributed", "^1.50", "https://grafana-community.github.io/helm-charts"},
+            "tempo-distributed-1.64.0"},
+        Constraint{{"tempo", "<= 1.18.3"}, "tempo-1.18.3"},
+        Constraint{{"tempo", "<0"}, std::nullopt},
+        Constraint{{"tempo", "1.0.0 || 2.0.0"}, "tempo-2.0.0"},
+        Constraint{{"tempo", "~>"}, std::nullopt},
+        Constraint{{"tempo", "{{version}}"}, std::nullopt}, Constraint{{"tempo", ""}, std::nullopt},
+        Constraint{{"loki", "6.0.0"}, std::nullopt}, Constraint{{"", "1.0.0"}, std::nullopt}));
+
+TEST(Constraints, OneThatALaterReleaseMayMeetIsNotExact) {
+  const auto newest = recorded_releases("tempo").back();
+  for (const std::string& version : {std::string("*"), '~' + std::string(newest.version)}) {
+    const std::string label = label_of({"tempo", version}).value_or("");
+    EXPECT_EQ(nearest_release(label)->label(), newest.label());
+    EXPECT_FALSE(is_recorded(label)) << label;
+  }
+  EXPECT_TRUE(is_recorded(label_of({"tempo", std::string(newest.version)}).value_or("")));
+}
+
+TEST(Constraints, AreKnownIfARecordedReleaseMeetsThem) {
+  for (const char* version : {"1.24.4", "~1.18", ">=1"})
+    EXPECT_TRUE(is_version_known({"grafana/tempo", version})) << version;
+  for (const char* version : {"", "1.7.3", "1.24.77", "^30", "${VERSION}", "latest"})
+    EXPECT_FALSE(is_version_known({"grafana/tempo", version})) << version;
+  EXPECT_FALSE(is_version_known({"tempo", "2.0.0", "https://grafana.github.io/helm-charts"}));
+}
 
 struct Row {
   const char* label;

@@ -13,6 +13,7 @@ namespace tempo_admission::helm {
 struct ChartVersion {
   std::string name;  // "tempo-distributed"; a path or an address before it does not count
   std::string version;
+  std::string repository = {};  // "https://grafana.github.io/helm-charts"; empty if it is not known
 };
 
 // What Helm gets with one --values or --set. The address has no line, so edits leave it valid.

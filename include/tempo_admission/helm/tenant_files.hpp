@@ -29,4 +29,9 @@ namespace tempo_admission::helm {
 // Whether `name` is a chart whose values are known here.
 [[nodiscard]] bool is_known_chart(std::string_view name);
 
+// Whether a recorded release in the chart's repository meets its version. False without a version,
+// and for a constraint that Helm refuses, a template, and a release older or newer than the
+// records.
+[[nodiscard]] bool is_version_known(const ChartVersion& chart);
+
 }  // namespace tempo_admission::helm

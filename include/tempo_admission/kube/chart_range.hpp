@@ -5,6 +5,7 @@
 #include <array>
 #include <compare>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -48,5 +49,22 @@ struct ChartRange {
 
 // Returns true if the label's value names this chart in a version within the range.
 [[nodiscard]] bool matches(const ChartRange& range, std::string_view chart_label);
+
+// The `version` of a dependency, or of `helm --version`: "~1.20", "1.2 - 1.4 || >=2, !=2.1.x".
+struct VersionConstraint {
+  struct Term {
+    std::string_view sign;  // ">=", "~>", "^"; empty if there is none
+    SemanticVersion version;
+    std::size_t precision = 0;  // how many numbers precede the first wildcard
+  };
+  std::vector<std::vector<Term>> alternatives;  // all terms of one of them must hold
+};
+
+// Reads it as Helm does (github.com/Masterminds/semver 3.4, constraints.go); nullopt if Helm
+// refuses it, and for a range beside a "||" without blanks. Takes linear time.
+[[nodiscard]] std::optional<VersionConstraint> parse_constraint(std::string_view text);
+
+// Whether Helm would install this release, which must be a version without a pre-release.
+[[nodiscard]] bool allows(const VersionConstraint& constraint, std::string_view release);
 
 }  // namespace tempo_admission::kube

@@ -120,6 +120,9 @@ std::string list_of(VersionSet versions) {
 }
 
 Result<ParsedVersion> parse_version(std::string_view text) {
+  // This is all that is known of the Tempo of an old chart.
+  if (text == "older than 2.4")
+    return ParsedVersion{known_versions.front(), ParsedVersion::Fit::older};
   const auto wanted = read_release(text);
   if (!wanted)
     return failure("'" + std::string(text) + "' is not a valid Tempo version; write it like 3.0");
