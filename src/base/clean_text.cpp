@@ -115,13 +115,23 @@ void append_reference(std::string& xml, char32_t c) {
   xml += "&#" + std::to_string(static_cast<std::uint32_t>(c)) + ';';
 }
 
+// Whether `c` after `before` would start a command. The runner trims all of Unicode's white space.
+bool completes_command(std::string_view before, char32_t c) {
+  if (c == '[') return before.ends_with("##");
+  if (c != ':' || !before.ends_with(':')) return false;
+  return std::all_of(before.rbegin() + 1, before.rend(), [](char earlier) {
+    return earlier == ' ' || static_cast<unsigned char>(earlier) >= 0x80;
+  });
+}
+
 void append_for_xml(std::string& xml, std::string_view text, CodePoint point) {
   const auto entity = entity_of(point.value);
   if (!point.valid || !is_xml_character(point.value)) {
     xml += replacement;
   } else if (!entity.empty()) {
     xml += entity;
-  } else if (is_control(point.value) || is_deceptive(point.value)) {
+  } else if (is_control(point.value) || is_deceptive(point.value) ||
+             completes_command(xml, point.value)) {
     append_reference(xml, point.value);
   } else {
     xml += text.substr(0, point.length);
@@ -139,7 +149,7 @@ bool is_deceptive(char32_t c) {
 void append_for_terminal(std::string& out, std::string_view text, CodePoint point) {
   if (point.valid && is_control(point.value)) {
     out += ' ';
-  } else if (!point.valid || is_deceptive(point.value)) {
+  } else if (!point.valid || is_deceptive(point.value) || completes_command(out, point.value)) {
     out += replacement;
   } else {
     out += text.substr(0, point.length);
@@ -157,6 +167,16 @@ std::string one_terminal_line(std::string_view text) {
   return line;
 }
 
+bool has_runner_command(std::string_view text) {
+  std::string line;
+  for (const char c : text) {
+    if (completes_command(line, static_cast<unsigned char>(c))) return true;
+    if (c == '\n' || c == '\r') line.clear();
+    if (static_cast<unsigned char>(c) >= ' ') line += c;
+  }
+  return false;
+}
+
 void append_json_string_content(TextBuffer& out, std::string_view text) {
   append_json_text(out, text, append_special);
 }
@@ -168,8 +188,8 @@ std::string escape_deceptive(std::string_view json) {
   escaped.reserve(json.size());
   while (!json.empty()) {
     const CodePoint point = first_code_point(json);
-    const bool escape =
-        point.value >= 0x7F && (is_control(point.value) || is_deceptive(point.value));
+    const bool escape = point.value >= 0x7F ? is_control(point.value) || is_deceptive(point.value)
+                                            : completes_command(escaped, point.value);
     if (point.valid && escape) {
       append_escape(escaped, point.value);
     } else {

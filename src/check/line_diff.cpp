@@ -1,4 +1,5 @@
 #include "tempo_admission/check/line_diff.hpp"
+#include "tempo_admission/base/clean_text.hpp"
 #include "tempo_admission/base/line_index.hpp"
 
 #include <algorithm>
@@ -128,14 +129,20 @@ std::string range(std::size_t begin, std::size_t end) {
 }
 
 struct Text {
-  explicit Text(std::string_view text) : lines(lines_of(text)), shown(lines_to_show(lines)) {}
+  explicit Text(std::string_view text) : lines(lines_of(text)), shown(lines_to_show(lines)) {
+    for (std::size_t i = 0; i < lines.size(); ++i)
+      if (has_runner_command(lines[i])) shown[i] = false;
+  }
 
   TextLines lines;
   std::vector<bool> shown;
 };
 
 void put(std::string& diff, char mark, const Text& text, std::size_t number) {
-  const auto line = text.shown[number] ? text.lines[number] : "<may hold a credential>\n";
+  auto line = text.lines[number];
+  if (!text.shown[number])
+    line = has_runner_command(line) ? "<may be a command of a CI runner>\n"
+                                    : "<may hold a credential>\n";
   diff += mark;
   diff += line;
   if (!line.ends_with('\n')) diff += "\n\\ No newline at end of file\n";

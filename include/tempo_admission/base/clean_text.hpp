@@ -20,6 +20,11 @@ namespace tempo_admission {
 // have no width (Unicode's Default_Ignorable_Code_Point): with them a string looks like another.
 [[nodiscard]] bool is_deceptive(char32_t c);
 
+// GitHub's runner obeys "##[" anywhere in a line of a job's output, and "::" at its start
+// (actions/runner, ActionCommand.cs). Terminal text, XML and escape_deceptive() treat the last
+// character of either like a deceptive one.
+[[nodiscard]] bool has_runner_command(std::string_view text);
+
 // Terminals, log viewers and warnings: appends `point`, the first code point of `text`. A control
 // character becomes a space; invalid UTF-8 and a deceptive character become U+FFFD. One code point
 // in is one code point out.
