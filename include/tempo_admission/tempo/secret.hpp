@@ -20,6 +20,7 @@ enum class WordUse : std::uint8_t {
   in_header,       // a part of a header name
   in_joined_key,   // a part of a key that runs into its value: "password:hunter2"
   in_line,         // anywhere in a line that a report could show
+  in_variable,     // a part of the name of a variable or a parameter, besides those of in_line
   in_parent,       // a part of a key below which any value may be a credential
   in_finding       // a part of the code or path of a finding
 };
@@ -54,6 +55,9 @@ enum class WordUse : std::uint8_t {
 // The same in place, for the words of a finding. What is over `max_bytes` is cut at a blank and
 // ends in "...": a value can be as long as the file, and many findings can repeat it.
 void redact(std::string& text, std::size_t max_bytes = 4096);
+// Leaves only the scheme and the host of each URL in the text, because any other part may be a
+// credential of any form. Returns true if it changed the text.
+bool redact_urls(std::string& text);
 // True if nothing in the text is a credential, for certain or by its looks. Ask before a message
 // has the text in another spelling, which without_credentials() would not recognize.
 [[nodiscard]] bool may_repeat(std::string_view text);

@@ -4,6 +4,7 @@
 #include <array>
 #include <span>
 #include <string>
+#include <utility>
 
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
@@ -52,6 +53,18 @@ bool may_hold_credential(std::string_view line) {
 bool is_name_of_credential(std::string_view key) {
   return std::ranges::any_of(tempo::credential_words(tempo::WordUse::field),
                              [&](std::string_view name) { return is_one_slip(key, name); });
+}
+
+bool may_name_credential(std::string_view name) {
+  return tempo::has_credential_word(name, tempo::WordUse::in_line) ||
+         tempo::has_credential_word(name, tempo::WordUse::in_variable);
+}
+
+// "S3_KEY" as a key, or "S3_KEY=abc".
+bool is_variable_of_credential(std::string_view token, bool is_key) {
+  const auto name = token.substr(0, token.find('='));
+  return (is_key || name != token) && name.find('_') != nowhere &&
+         std::ranges::none_of(name, is_lower) && may_name_credential(name);
 }
 
 // Its host, path and query may each be a credential.
@@ -236,6 +249,7 @@ bool ShownLines::Value::covers(const Line& line) {
 }
 
 bool ShownLines::Run::names_credential(std::string_view token, bool is_key) const {
+  if (is_variable_of_credential(without_quotes(token), is_key)) return true;
   if (is_key) return is_name_of_credential(without_quotes(token));
   return credentials_ != nullptr && token.starts_with('&') &&
          credentials_->contains(name_of_anchor(token));
@@ -365,6 +379,56 @@ std::size_t hide_siblings(const std::vector<std::string_view>& lines, std::size_
   return below;
 }
 
+// In a list of names and values, hides each `value` whose `name` is that of a credential, in
+// whatever order they are written.
+class NamedValues {
+ public:
+  explicit NamedValues(std::vector<bool>& shown) : shown_(shown) {}
+
+  void read(std::string_view line, std::size_t number) {
+    const auto column = line.find_first_not_of(" \t\r\n#-{");
+    if (column == nowhere && line.find('{') == nowhere) return;
+    const auto opening = line.substr(0, column).find_first_of("-{");
+    while (!open_.empty() && open_.back().column > std::min(column, opening)) open_.pop_back();
+    if (column == nowhere) return;
+    if (open_.empty() || open_.back().column < column) open_.push_back({column});
+    read_entry(without_line_break(line).substr(column), open_.back());
+    for (Mapping& mapping : open_) add_line(number, mapping);
+    if (open_.size() > max_depth) open_.erase(open_.begin());
+  }
+
+ private:
+  static constexpr std::size_t max_depth = 16;  // bounds the work for a line
+  struct Mapping {
+    std::size_t column = 0;
+    bool has_credential = false;
+    bool is_in_value = false;
+    std::vector<std::size_t> value_lines = {};
+  };
+
+  void add_line(std::size_t number, Mapping& mapping) {
+    if (mapping.is_in_value) mapping.value_lines.push_back(number);
+    if (!mapping.has_credential) return;
+    for (const std::size_t hidden : std::exchange(mapping.value_lines, {})) shown_[hidden] = false;
+  }
+
+  static void read_entry(std::string_view entry, Mapping& mapping) {
+    mapping.is_in_value = false;
+    std::string_view key;
+    LineReader reader(entry);
+    for (LineReader::Token token; reader.next(token);) {
+      const auto word = without_quotes(entry.substr(token.begin, token.end - token.begin));
+      if ((key == "name" || key == "key") && may_name_credential(word))
+        mapping.has_credential = true;
+      key = token.is_key ? word : std::string_view();
+      if (key == "value" || key == "values") mapping.is_in_value = true;
+    }
+  }
+
+  std::vector<bool>& shown_;
+  std::vector<Mapping> open_;
+};
+
 }  // namespace
 
 std::vector<bool> lines_to_show(const std::vector<std::string_view>& lines) {
@@ -373,6 +437,10 @@ std::vector<bool> lines_to_show(const std::vector<std::string_view>& lines) {
     shown = read_lines(lines, &anchors);
   for (std::size_t i = 0; i < lines.size();)
     i = !shown[i] && is_kind_of_secret(lines[i]) ? hide_siblings(lines, i, shown) : i + 1;
+  NamedValues text(shown);
+  NamedValues comments(shown);
+  for (std::size_t i = 0; i < lines.size(); ++i)
+    (lines[i].substr(column_of(lines[i])).starts_with('#') ? comments : text).read(lines[i], i);
   return shown;
 }
 

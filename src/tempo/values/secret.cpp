@@ -3,10 +3,13 @@
 #include <cmath>
 #include <cstddef>
 #include <initializer_list>
+#include <utility>
 #include <vector>
 
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::tempo {
@@ -64,8 +67,13 @@ std::vector<std::vector<std::string_view>> words_by_use() {
       {"basic ", {in_line}},
       {"header", {in_parent, in_finding}},
       {"receivers", {in_parent}},
-      {"auth", {in_parent}},
-      {"credential", {in_joined_key, in_parent, in_finding}},
+      {"auth", {in_parent, in_variable}},
+      {"key", {in_variable}},
+      {"pass", {in_variable}},
+      {"pwd", {in_variable}},
+      {"_dsn", {in_variable}},
+      {"connection_string", {in_variable}},
+      {"credential", {in_joined_key, in_variable, in_parent, in_finding}},
       {" url:", {in_parent}},
       {"_url:", {in_parent}},
       {"secret-in-clear", {in_finding}},
@@ -340,7 +348,48 @@ bool is_harmless_name(std::string_view text) {
          !has_known_prefix(name);
 }
 
+// Where the user or the host of a URL starts; npos if the word is not a URL. Tools that fetch files
+// also take "user:password@host/path" and "example.com/path?key=value".
+std::size_t start_of_authority(std::string_view word) {
+  for (const std::string_view scheme : {"://", "http:/", "https:/"})  // a clean path has one slash
+    if (const auto at = word.find(scheme); at != word.npos) return at + scheme.size();
+  const bool has_user = word.find('/', word.find('@', word.find(':'))) != word.npos;
+  const bool has_query =
+      word.find('=', word.find('?', word.find('/', word.find('.')))) != word.npos;
+  return has_user || has_query ? word.find_first_not_of("'\"(") : word.npos;
+}
+
+// A password may contain any delimiter, so a host counts only if no '@' follows it.
+std::string shown_of_url(std::string_view url) {
+  const auto end = std::min(url.find_first_of("/?#"), url.size());
+  const auto start = url.substr(0, end).rfind('@') + 1;
+  const auto host = url.substr(start, end - start);
+  const bool is_host = url.find('@', end) == url.npos &&
+                       host.find_first_not_of(
+                           "0123456789", std::min(host.find(':'), host.size()) + 1) == host.npos &&
+                       std::ranges::none_of(names_in_path(host), looks_like_secret);
+  const std::string hidden(redacted_text);
+  if (!is_host) return std::string(redacted_text);
+  return (start > 0 ? hidden + '@' : "") + std::string(host) +
+         (url.size() > end + 1 ? url[end] + hidden : std::string(url.substr(end)));
+}
+
 }  // namespace
+
+bool redact_urls(std::string& text) {
+  if (text.find('/') == text.npos) return false;
+  std::string shown;
+  for (std::string_view rest = text; !rest.empty();) {
+    const auto piece = rest.substr(0, std::min(rest.find_first_of(" \n"), rest.size() - 1) + 1);
+    const auto word = without_blanks_behind(piece, " \n'\"),;:");
+    const auto start = std::min(start_of_authority(word), word.size());
+    shown.append(word.substr(0, start));
+    if (start < word.size()) shown += shown_of_url(word.substr(start));
+    shown += piece.substr(word.size());
+    rest.remove_prefix(piece.size());
+  }
+  return std::exchange(text, shown) != shown;
+}
 
 std::optional<std::size_t> find_secret(std::string_view text) {
   if (const auto key = find_private_key(text)) return key;
