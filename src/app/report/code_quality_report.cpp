@@ -11,8 +11,6 @@
 namespace tempo_admission::app {
 namespace {
 
-using OrderedJson = nlohmann::ordered_json;
-
 // Stays the same when lines are added above the finding, so GitLab recognizes it.
 std::string identity(const CheckResult& result, const ReportedFinding& reported) {
   std::string text;
@@ -37,44 +35,46 @@ std::string description_of(const ReportedFinding& reported) {
   return what.hint.empty() ? what.message : what.message + " (" + what.hint + ')';
 }
 
-OrderedJson issue_of(const CheckResult& result, const ReportedFinding& reported,
-                     const std::string& fingerprint) {
-  const auto place = reported.place();
-  return {{"description", description_of(reported)},
-          {"check_name", reported.finding.what.code},
-          {"fingerprint", fingerprint},
-          {"severity", severity_of(reported)},
-          {"location",
-           {{"path", file_of(result, reported)},
-            {"lines", {{"begin", place ? place->line : result.line}}}}}};
-}
-
 class CodeQualityWriter : public ReportWriter {
  public:
+  explicit CodeQualityWriter(FailOn fail_on) : fail_on_(fail_on) {}
+
   std::string add(CheckReport part) override {
     // Twins need fingerprints of their own. They are in one file, so in one part.
     std::map<std::string, std::size_t> seen;
     std::string text;
-    for (const CheckResult& result : part.results) {
-      for (const ReportedFinding& reported : result.findings) {
-        const std::string what = identity(result, reported);
-        text += issues_.add(
-            issue_of(result, reported, crypto::sha256_hex(what + std::to_string(seen[what]++))));
-      }
-    }
+    const auto add_issue = [&](const std::string& description, std::string_view code,
+                               const std::string& what, const char* severity,
+                               const std::string& file, std::uint32_t line) {
+      text += issues_.add({{"description", description},
+                           {"check_name", code},
+                           {"fingerprint", crypto::sha256_hex(what + std::to_string(seen[what]++))},
+                           {"severity", severity},
+                           {"location", {{"path", file}, {"lines", {{"begin", line}}}}}});
+    };
+    for (const CheckResult& result : part.results)
+      for (const ReportedFinding& reported : result.findings)
+        add_issue(description_of(reported), reported.finding.what.code, identity(result, reported),
+                  severity_of(reported), file_of(result, reported),
+                  reported.place().value_or(Position{result.line, 0}).line);
+    for (const NotJudgedObject& object : part.not_judged)
+      add_issue("not judged: " + why_not_judged(object), not_judged_code,
+                object.file + '\0' + why_not_judged(object),
+                fail_on_ == FailOn::not_judged ? "major" : "info", object.file, object.line);
     return text;
   }
 
   std::string end() override { return issues_.end() + '\n'; }
 
  private:
+  FailOn fail_on_;
   JsonList issues_{"", 0};
 };
 
 }  // namespace
 
-std::unique_ptr<ReportWriter> code_quality_writer() {
-  return std::make_unique<CodeQualityWriter>();
+std::unique_ptr<ReportWriter> code_quality_writer(FailOn fail_on) {
+  return std::make_unique<CodeQualityWriter>(fail_on);
 }
 
 }  // namespace tempo_admission::app

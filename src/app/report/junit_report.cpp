@@ -10,12 +10,6 @@
 namespace tempo_admission::app {
 namespace {
 
-std::string where(const CheckResult& result, const ReportedFinding& reported) {
-  if (!reported.in_file) return result.file + ':' + std::to_string(result.line);
-  return file_of(result, reported) + ':' + std::to_string(reported.in_file->line) + ':' +
-         std::to_string(reported.in_file->column);
-}
-
 bool fails(const ReportedFinding& reported, FailOn fail_on) {
   if (fail_on == FailOn::never) return false;
   return fail_on == FailOn::warning || reported.finding.what.severity == Severity::error;
@@ -24,7 +18,7 @@ bool fails(const ReportedFinding& reported, FailOn fail_on) {
 // Escaped, so that only our own newlines end a line.
 std::string line_for(const CheckResult& result, const ReportedFinding& reported) {
   const Diagnostic& what = reported.finding.what;
-  std::string line = where(result, reported) + ": " + what.code + ": " + what.message;
+  std::string line = place_of(result, reported) + ": " + what.code + ": " + what.message;
   if (!what.hint.empty()) line += " (" + what.hint + ")";
   return xml_text(line) + '\n';
 }
@@ -51,10 +45,10 @@ std::string notes_of(const CheckResult& result, FailOn fail_on) {
   return lines.empty() ? lines : "      <system-out>" + lines + "</system-out>\n";
 }
 
-std::string case_of(const CheckResult& result, FailOn fail_on) {
-  const std::string name = title_of(result);
-  return "    <testcase classname=\"" + xml_text(result.file) + "\" name=\"" + xml_text(name) +
-         "\">\n" + failure_of(result, fail_on) + notes_of(result, fail_on) + "    </testcase>\n";
+template <class Object>
+std::string case_of(const Object& object, const std::string& content) {
+  return "    <testcase classname=\"" + xml_text(object.file) + "\" name=\"" +
+         xml_text(title_of(object)) + "\">\n" + content + "    </testcase>\n";
 }
 
 struct Suite {
@@ -63,11 +57,21 @@ struct Suite {
   std::size_t failures = 0;
 
   void add(const CheckResult& result, FailOn fail_on) {
-    cases += case_of(result, fail_on);
+    cases += case_of(result, failure_of(result, fail_on) + notes_of(result, fail_on));
     ++tests;
     failures += std::ranges::any_of(result.findings, [fail_on](const ReportedFinding& reported) {
       return fails(reported, fail_on);
     });
+  }
+
+  void add(const NotJudgedObject& object, FailOn fail_on) {
+    const std::string why = xml_text(place_of(object) + ": not judged: " + why_not_judged(object));
+    const bool is_failure = fail_on == FailOn::not_judged;
+    cases += case_of(object, is_failure ? "      <failure type=\"" + std::string(not_judged_code) +
+                                              "\" message=\"" + why + "\">" + why + "</failure>\n"
+                                        : "      <skipped message=\"" + why + "\"/>\n");
+    ++tests;
+    if (is_failure) ++failures;
   }
 
   [[nodiscard]] std::string counts() const {
@@ -83,6 +87,8 @@ class JunitWriter : public ReportWriter {
 
   std::string add(CheckReport part) override {
     for (const CheckResult& result : part.results) suites_[result.file].add(result, fail_on_);
+    for (const NotJudgedObject& object : part.not_judged)
+      suites_[object.file].add(object, fail_on_);
     return {};
   }
 

@@ -1,4 +1,5 @@
 // The report as Markdown, for the summary page of a CI job.
+#include <array>
 #include <string>
 
 #include "app/report/file_table.hpp"
@@ -46,7 +47,14 @@ std::string line_of(const CheckResult& result, const ReportedFinding& reported) 
 
 class MarkdownWriter : public ReportWriter {
  public:
+  explicit MarkdownWriter(FailOn fail_on) : fail_on_(fail_on) {}
+
   std::string add(CheckReport part) override {
+    std::size_t listed = summary_.not_judged;
+    for (const NotJudgedObject& object : part.not_judged)
+      if (++listed <= max_findings)
+        put_row(not_judged_,
+                std::array{markdown_text(place_of(object)), markdown_text(why_not_judged(object))});
     summary_ += summarize(part);
     table_.add(part);
     for (const CheckResult& result : part.results)
@@ -61,12 +69,18 @@ class MarkdownWriter : public ReportWriter {
     if (findings_ > 0)
       text += "| where | | what | code |\n| --- | --- | --- | --- |\n" + lines_ + '\n';
     if (findings_ > max_findings) text += std::to_string(findings_ - max_findings) + " more.\n\n";
+    if (summary_.not_judged > 0)
+      text += (fail_on_ == FailOn::not_judged ? "**error**: " : "") +
+              std::to_string(summary_.not_judged) +
+              " not judged\n\n| where | why |\n| --- | --- |\n" + not_judged_ + '\n';
     return text + counted(summary_.objects, "object") + ", " + std::to_string(summary_.selected) +
            " judged: " + std::to_string(summary_.denied) + " denied, " +
            std::to_string(summary_.patched) + " patched.\n";
   }
 
  private:
+  FailOn fail_on_;
+  std::string not_judged_;  // the rows of the first max_findings
   Summary summary_;
   FileTable table_;
   std::size_t findings_ = 0;
@@ -75,8 +89,8 @@ class MarkdownWriter : public ReportWriter {
 
 }  // namespace
 
-std::unique_ptr<ReportWriter> markdown_writer() {
-  return std::make_unique<MarkdownWriter>();
+std::unique_ptr<ReportWriter> markdown_writer(FailOn fail_on) {
+  return std::make_unique<MarkdownWriter>(fail_on);
 }
 
 }  // namespace tempo_admission::app

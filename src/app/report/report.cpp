@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "app/output.hpp"
+#include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::app {
 
@@ -43,7 +44,40 @@ class WholeWriter : public ReportWriter {
   CheckReport whole_;
 };
 
+// The hints' own URLs are examples, so a hint is redacted only with its message or path.
+void redact_urls(ReportedFinding& found) {
+  Diagnostic& what = found.finding.what;
+  const bool is_in_message = tempo::redact_urls(what.message);
+  if (!tempo::redact_urls(what.path) && !is_in_message) return;
+  tempo::redact_urls(what.hint);
+  found.excerpt = {};
+}
+
 }  // namespace
+
+std::string place_of(const CheckResult& result, const ReportedFinding& reported) {
+  const std::string file = file_of(result, reported) + ':';
+  const auto place = reported.place();
+  if (!place) return file + std::to_string(result.line);
+  return file + std::to_string(place->line) + ':' + std::to_string(place->column);
+}
+
+std::string why_not_judged(const NotJudgedObject& object) {
+  return title_of(object) + ": " + (object.key.empty() ? "" : object.key + ": ") + object.reason;
+}
+
+void redact_urls(CheckReport& report) {
+  for (NotJudgedObject& object : report.not_judged)
+    for (std::string* text : {&object.name, &object.key, &object.reason}) tempo::redact_urls(*text);
+  for (auto& installation : report.installations)
+    for (std::string* text : {&installation.chart.name, &installation.chart.version})
+      tempo::redact_urls(*text);
+  for (CheckResult& result : report.results) {
+    tempo::redact_urls(result.name);
+    for (ReportedFinding& found : result.findings) redact_urls(found);
+    for (SuppressedReport& suppressed : result.suppressed) redact_urls(suppressed.reported);
+  }
+}
 
 int exit_code(const Summary& summary, FailOn fail_on) {
   if (fail_on == FailOn::never) return exit_ok;
@@ -62,13 +96,13 @@ std::unique_ptr<ReportWriter> writer_of(ReportFormat format, FailOn fail_on, Lis
     case ReportFormat::json:
       return json_writer();
     case ReportFormat::sarif:
-      return sarif_writer();
+      return sarif_writer(fail_on);
     case ReportFormat::junit:
       return junit_writer(fail_on);
     case ReportFormat::code_quality:
-      return code_quality_writer();
+      return code_quality_writer(fail_on);
     case ReportFormat::markdown:
-      return markdown_writer();
+      return markdown_writer(fail_on);
     case ReportFormat::text:
       break;
   }

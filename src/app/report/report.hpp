@@ -39,6 +39,22 @@ template <class Object>
   return object.kind + ' ' + object.namespace_name + '/' + object.name;
 }
 
+// "FILE:LINE" of a CheckResult or NotJudgedObject.
+template <class Object>
+[[nodiscard]] std::string place_of(const Object& object) {
+  return object.file + ':' + std::to_string(object.line);
+}
+// "FILE:LINE:COLUMN", or the line of the object if the finding has no place of its own.
+[[nodiscard]] std::string place_of(const CheckResult& result, const ReportedFinding& reported);
+
+// What was not judged and why, without its place: "ConfigMap tempo/a: tempo.yaml: ...".
+[[nodiscard]] std::string why_not_judged(const NotJudgedObject& object);
+// Stands in for the code of a finding where a format needs one.
+inline constexpr std::string_view not_judged_code = "not-judged";
+
+// Redacts the URLs in all that the report quotes from files.
+void redact_urls(CheckReport& report);
+
 // The exit code of a run that judged all that it was given.
 [[nodiscard]] int exit_code(const Summary& summary, FailOn fail_on);
 
@@ -60,8 +76,8 @@ class ReportWriter {
   [[nodiscard]] virtual std::string end() = 0;
 };
 
-// Every format cleans what comes from files. Without a `colour`, text is coloured if standard
-// output is a terminal, unless NO_COLOR is set.
+// Every format cleans what comes from files, and lists what was not judged. Without a `colour`,
+// text is coloured if standard output is a terminal, unless NO_COLOR is set.
 [[nodiscard]] std::unique_ptr<ReportWriter> writer_of(ReportFormat format, FailOn fail_on,
                                                       Listed listed,
                                                       std::optional<Colour> colour = {});
@@ -71,13 +87,13 @@ class ReportWriter {
 [[nodiscard]] std::unique_ptr<ReportWriter> whole_writer(
     std::function<std::string(const CheckReport&)> write);
 // Static Analysis Results Interchange Format 2.1.0, for code scanning.
-[[nodiscard]] std::unique_ptr<ReportWriter> sarif_writer();
+[[nodiscard]] std::unique_ptr<ReportWriter> sarif_writer(FailOn fail_on);
 // One test case per object; findings that `fail_on` selects are failures.
 [[nodiscard]] std::unique_ptr<ReportWriter> junit_writer(FailOn fail_on);
 // GitLab's report of code quality: a JSON list of findings.
-[[nodiscard]] std::unique_ptr<ReportWriter> code_quality_writer();
+[[nodiscard]] std::unique_ptr<ReportWriter> code_quality_writer(FailOn fail_on);
 // For the summary of a CI job: a table of files, and one of findings.
-[[nodiscard]] std::unique_ptr<ReportWriter> markdown_writer();
+[[nodiscard]] std::unique_ptr<ReportWriter> markdown_writer(FailOn fail_on);
 
 // What an upgrade of Tempo breaks and changes, object by object, as text, Markdown or JSON. The
 // report is that for the new version.

@@ -1,7 +1,7 @@
 // SARIF 2.1.0 (OASIS): one run, one rule per code, one result per finding.
 #include <algorithm>
-#include <cctype>
 #include <nlohmann/json.hpp>
+#include <ranges>
 #include <string_view>
 #include <vector>
 
@@ -10,33 +10,20 @@
 #include "app/report/report.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/catalog/pages.hpp"
+#include "tempo_admission/client/http_client.hpp"
 
 namespace tempo_admission::app {
 namespace {
 
 using OrderedJson = nlohmann::ordered_json;
 
-bool may_stand_in_uri(char c) {
-  return std::isalnum(static_cast<unsigned char>(c)) != 0 ||
-         std::string_view("-._~/").find(c) != std::string_view::npos;
-}
-
 // A relative reference (RFC 3986); the first segment of one must not look like a scheme.
 std::string uri_of(std::string_view file) {
   if (file == "-") return "stdin";
-  constexpr std::string_view digits = "0123456789ABCDEF";
-  std::string uri;
-  for (const char c : file) {
-    if (may_stand_in_uri(c)) {
-      uri += c;
-      continue;
-    }
-    const auto byte = static_cast<unsigned char>(c);
-    uri += '%';
-    uri += digits[byte >> 4U];
-    uri += digits[byte & 0xFU];
-  }
-  return uri;
+  std::vector<std::string> segments;
+  for (const auto name : std::views::split(file, '/'))
+    segments.push_back(client::percent_encoded({name.begin(), name.end()}));
+  return joined(segments, "/");
 }
 
 OrderedJson region_of(const CheckResult& result, const ReportedFinding& reported) {
@@ -101,9 +88,22 @@ OrderedJson result_of(const CheckResult& result, const ReportedFinding& reported
         {"tempoFatal", fatal == Fatal::never ? OrderedJson() : OrderedJson(to_string(fatal))}}}};
 }
 
+OrderedJson result_of(const NotJudgedObject& object, FailOn fail_on, std::size_t rule) {
+  const OrderedJson place{{"artifactLocation", {{"uri", uri_of(object.file)}}},
+                          {"region", {{"startLine", object.line}}}};
+  return {{"ruleId", not_judged_code},
+          {"ruleIndex", rule},
+          {"level", fail_on == FailOn::not_judged ? "error" : "note"},
+          {"message", {{"text", "not judged: " + why_not_judged(object)}}},
+          {"locations", OrderedJson::array({{{"physicalLocation", place}}})}};
+}
+
 // What a viewer shows beside each result of the rule.
 OrderedJson rule_of(const std::string& code) {
   OrderedJson rule{{"id", code}};
+  if (code == not_judged_code)
+    rule["shortDescription"] = {
+        {"text", "it looks like Tempo's, and was not judged, or only in part"}};
   const FindingInfo* info = find_finding(code);
   if (info == nullptr) return rule;
   const std::string page = page_section(*info).shown();
@@ -130,19 +130,24 @@ constexpr const char* sarif_head = R"({
 // run instead.
 class SarifWriter : public ReportWriter {
  public:
+  explicit SarifWriter(FailOn fail_on) : fail_on_(fail_on) {}
+
   std::string add(CheckReport part) override {
     std::string text;
     for (const CheckResult& result : part.results) {
       for (const ReportedFinding& reported : result.findings)
-        text += results_.add(result_of(result, reported, rule_index(reported)));
+        text += results_.add(result_of(result, reported, rule_index(reported.finding.what.code)));
       for (const auto& [reported, reason] : result.suppressed) {
-        OrderedJson suppressed = result_of(result, reported, rule_index(reported));
+        OrderedJson suppressed =
+            result_of(result, reported, rule_index(reported.finding.what.code));
         // By a file, not in the source: "external".
         suppressed["suppressions"] =
             OrderedJson::array({{{"kind", "external"}, {"justification", reason}}});
         suppressed_.push_back(std::move(suppressed));
       }
     }
+    for (const NotJudgedObject& object : part.not_judged)
+      text += results_.add(result_of(object, fail_on_, rule_index(not_judged_code)));
     return text;
   }
 
@@ -157,13 +162,13 @@ class SarifWriter : public ReportWriter {
   }
 
  private:
-  std::size_t rule_index(const ReportedFinding& reported) {
-    const std::string& code = reported.finding.what.code;
+  std::size_t rule_index(std::string_view code) {
     const auto index = static_cast<std::size_t>(std::ranges::find(codes_, code) - codes_.begin());
-    if (index == codes_.size()) codes_.push_back(code);
+    if (index == codes_.size()) codes_.emplace_back(code);
     return index;
   }
 
+  FailOn fail_on_;
   JsonList results_{sarif_head, 3};
   OrderedJson suppressed_ = OrderedJson::array();
   std::vector<std::string> codes_;
@@ -171,8 +176,8 @@ class SarifWriter : public ReportWriter {
 
 }  // namespace
 
-std::unique_ptr<ReportWriter> sarif_writer() {
-  return std::make_unique<SarifWriter>();
+std::unique_ptr<ReportWriter> sarif_writer(FailOn fail_on) {
+  return std::make_unique<SarifWriter>(fail_on);
 }
 
 }  // namespace tempo_admission::app

@@ -40,13 +40,6 @@ void put_excerpt(TerminalText& text, const ReportedFinding& reported) {
   text.end_line();
 }
 
-std::string location(const CheckResult& result, const ReportedFinding& reported) {
-  std::string text = file_of(result, reported) + ':';
-  const auto place = reported.place();
-  if (!place) return text + std::to_string(result.line) + ": ";
-  return text + std::to_string(place->line) + ':' + std::to_string(place->column) + ": ";
-}
-
 // "rule overrides (enforce), overrides.yaml team-a.ingestion.rate_limit_byte": the path names the
 // tenant even if several share the line through an alias or merge key. A line within the key is
 // given only if the file has none for it.
@@ -77,7 +70,7 @@ void put_hint(TerminalText& text, std::string_view hint) {
 void put_finding(TerminalText& text, const CheckResult& result, const ReportedFinding& reported) {
   const policy::Finding& finding = reported.finding;
   const bool error = finding.what.severity == Severity::error;
-  text.put("  ").put(location(result, reported), Style::bold);
+  text.put("  ").put(place_of(result, reported) + ": ", Style::bold);
   text.put(error ? "error: " : "warning: ", error ? Style::red : Style::yellow);
   text.put(finding.what.message).put(" ").put("[" + finding.what.code + "]", Style::dim);
   text.end_line();
@@ -152,8 +145,7 @@ std::string tempo_verdict(const CheckResult& result) {
 template <class Object>
 void put_title(TerminalText& text, const Object& object) {
   text.put(title_of(object), Style::bold).put("  ");
-  if (object.written != Written::file)
-    text.put(object.file + ':' + std::to_string(object.line), Style::dim).put("  ");
+  if (object.written != Written::file) text.put(place_of(object), Style::dim).put("  ");
 }
 
 void put_result(TerminalText& text, const CheckResult& result) {
@@ -205,6 +197,8 @@ void put_not_judged(TerminalText& text, const std::vector<NotJudgedObject>& obje
   text.end_line().put("not judged, though it looks like Tempo's:", Style::yellow).end_line();
   for (const NotJudgedObject& object : std::span(objects).first(std::min(shown, objects.size()))) {
     put_title(text.put("  "), object);
+    if (object.written == Written::file && object.line > 1)
+      text.put(place_of(object), Style::dim).put("  ");
     if (!object.key.empty()) text.put(object.key + ": ");
     text.put(object.reason).end_line();
   }
@@ -222,7 +216,7 @@ void put_installations(TerminalText& text, const std::vector<helm::TempoInstalla
   }
   text.put(counted(all.size(), "Tempo installation") + ':', Style::bold).end_line();
   for (const auto& [place, tool, chart, version] : all) {
-    text.put("  " + place.file + ':' + std::to_string(place.line)).put("  ").put(tool);
+    text.put("  " + place_of(place)).put("  ").put(tool);
     if (!chart.name.empty()) text.put(", chart " + chart.name);
     if (!chart.name.empty() && !chart.version.empty()) text.put(' ' + chart.version);
     text.put(version.empty() ? ", Tempo's version unknown" : ", Tempo " + version).end_line();

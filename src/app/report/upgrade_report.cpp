@@ -55,13 +55,6 @@ std::vector<Part> parts_of(const CheckReport& report) {
   return parts;
 }
 
-std::string place_of(const CheckResult& result, const ReportedFinding& found) {
-  std::string text = file_of(result, found) + ':';
-  const auto place = found.place();
-  if (!place) return text + std::to_string(result.line);
-  return text + std::to_string(place->line) + ':' + std::to_string(place->column);
-}
-
 // One line for each item; the hint is its first line.
 void put_items(std::string& text, const char* title, const std::vector<Item>& items,
                const CheckResult& result, Escape escape) {
@@ -135,7 +128,7 @@ std::vector<Unjudged> not_judged_in(const CheckReport& report) {
                    "found no tempo.yaml or overrides file that could be judged; pass their "
                    "ConfigMaps, or a file with --config or --overrides"});
   const auto name_of = [](const auto& object) {
-    return title_of(object) + " (" + object.file + ':' + std::to_string(object.line) + ')';
+    return title_of(object) + " (" + place_of(object) + ')';
   };
   for (const NotJudgedObject& object : report.not_judged)
     all.push_back({name_of(object), (object.key.empty() ? "" : object.key + ": ") + object.reason});
@@ -191,10 +184,8 @@ std::string as_page(const CheckReport& report, const std::vector<Part>& parts,
                      " to " + std::string(name_of_goal(report, upgrade)) + "\n\n";
   for (const Part& part : parts) {
     const CheckResult& result = *part.result;
-    text +=
-        (is_markdown ? "## " : "") +
-        escape(title_of(result) + " (" + result.file + ':' + std::to_string(result.line) + ')') +
-        "\n\n";
+    text += (is_markdown ? "## " : "") + escape(title_of(result) + " (" + place_of(result) + ')') +
+            "\n\n";
     put_items(text, "Breaks:", part.breaks, result, escape);
     put_items(text, "Changes:", part.changes, result, escape);
   }
