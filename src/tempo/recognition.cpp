@@ -9,6 +9,7 @@
 #include "tempo/findings/foreign_fields.hpp"
 #include "tempo/schema/tempo_fields.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/nearest_name.hpp"
 
 namespace tempo_admission::tempo {
 namespace {
@@ -85,19 +86,20 @@ class KeyTally {
   // `depth` is 0 at the top level, where `block` is the key itself.
   void count(std::string_view block, std::size_t depth, std::string_view key) {
     if (depth == 0) count_block(key);
-    if (depth == 1 && block != "overrides" && is_known_block_)
+    if (is_one_slip(block, "overrides"))
+      count_in_overrides(depth, key);
+    else if (depth == 1 && is_known_block_)
       foreign_ += is_foreign_key(workload_keys, key);
-    if (depth == 2 && block == "overrides") count_limit(key);
     if (depth > 1) return;
     for (const auto& mark : config_marks)
       if (mark.block == block && mark.key == (depth == 0 ? "" : key)) marks_ += mark.weight;
   }
 
-  [[nodiscard]] Recognition result() const {
+  [[nodiscard]] Recognition result(Recognition::Kind expected) const {
     using enum Recognition::Kind;
     if (has_overrides_ && known_blocks_ == 1) {
       if (foreign_ > 0 || foreign_limits_ > own_limits_) return {};
-      return {overrides, own_limits_ > 0};
+      return {settings_ > 0 && tenants_ == 0 ? expected : overrides, own_limits_ > 0};
     }
     // One key that was pasted from the wrong example does not make it another product's file.
     if (marks_ > 2 * foreign_) return {config, true};
@@ -105,7 +107,26 @@ class KeyTally {
   }
 
  private:
+  // The fields of `overrides` in tempo.yaml that are not limits.
+  static bool is_setting(std::string_view key) {
+    return key == "defaults" || key.starts_with("per_tenant_override_") ||
+           key == "user_configurable_overrides" || key == "enable_legacy_overrides";
+  }
+
+  // In whatever section, since that may be misspelled. Other products have no limits this deep.
+  static bool is_scoped_limit(std::string_view key) {
+    return key == "rate_limit_bytes" || key == "burst_size_bytes" || key == "block_retention" ||
+           key == "max_traces_per_user" || key == "max_bytes_per_trace";
+  }
+
+  void count_in_overrides(std::size_t depth, std::string_view key) {
+    if (depth == 1) ++(is_setting(key) ? settings_ : tenants_);
+    if (depth == 2) count_limit(key);
+    if (depth == 3 && is_scoped_limit(key)) ++own_limits_;
+  }
+
   void count_block(std::string_view key) {
+    if (is_one_slip(key, "overrides")) key = "overrides";
     is_known_block_ = config_fields().root().find_any(key) != nullptr;
     if (key == "overrides" && has_overrides_) return;
     ++(is_known_block_ ? known_blocks_ : unknown_blocks_);
@@ -114,16 +135,23 @@ class KeyTally {
   }
 
   void count_limit(std::string_view key) {
+    constexpr auto sections = std::to_array<std::string_view>(
+        {"ingestion", "compaction", "metrics_generator", "cost_attribution"});
     if (Fields::of(*overrides_fields().root().first()).find_any(key) != nullptr)
       own_limits_ += !names_include(shared_limits, key);
+    else if (find_foreign_field(key) != nullptr)
+      ++foreign_limits_;
     else
-      foreign_limits_ += find_foreign_field(key) != nullptr;
+      own_limits_ +=
+          std::ranges::any_of(sections, [key](auto one) { return is_one_slip(key, one); });
   }
 
   int marks_ = 0;
   int foreign_ = 0;
   int known_blocks_ = 0;
   int unknown_blocks_ = 0;
+  int settings_ = 0;
+  int tenants_ = 0;
   int own_limits_ = 0;
   int foreign_limits_ = 0;
   bool has_overrides_ = false;
@@ -168,9 +196,15 @@ class KeyOutline {
     const auto word = take_word(line);
     // The keys of a list's items are nested in its dash, even if the list is not indented.
     if (word == "-") enter({2 * column + 1, word});
+    // A blank may precede the colon, and a tenant's name may contain blanks.
+    const bool is_tenant = word != "-" && !path_.empty() && path_[0].name == "overrides" &&
+                           column > path_[0].level / 2;
+    line.remove_prefix(
+        std::min(line.size(), is_tenant ? line.find_first_of(":#") : line.find_first_not_of(' ')));
     if (!line.starts_with(':')) return false;
     enter({2 * column, word});
     line.remove_prefix(std::min(line.size(), line.find_first_not_of(' ', 1)));
+    if (line.starts_with('&')) line.remove_prefix(std::min(line.size(), line.find('{')));
     return line.starts_with('{');
   }
 
@@ -199,17 +233,22 @@ class KeyOutline {
 
 }  // namespace
 
-Recognition recognize(std::string_view text) {
+Recognition recognize(std::string_view text, Recognition::Kind expected) {
   constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
   if (text.starts_with(byte_order_mark)) text.remove_prefix(byte_order_mark.size());
-  text = text.substr(0, recognized_bytes);
   KeyOutline outline;
-  while (!text.empty() && !(text.starts_with("---") && outline.has_keys())) {
-    const auto line = text.substr(0, text.find('\n'));
-    outline.read(line);
+  std::size_t left = recognized_bytes;
+  while (!text.empty() && left > 0 && !(text.starts_with("---") && outline.has_keys())) {
+    auto line = std::string_view(
+        text.begin(), std::ranges::find_if(text, [](char c) { return c == '\n' || c == '\r'; }));
     text.remove_prefix(std::min(text.size(), line.size() + 1));
+    if (const auto first = line.find_first_not_of(" \t"); first == line.npos || line[first] == '#')
+      continue;
+    line = line.substr(line.starts_with("--- ") ? 4 : 0, left);
+    outline.read(line);
+    left -= line.size();
   }
-  return outline.tally().result();
+  return outline.tally().result(expected);
 }
 
 }  // namespace tempo_admission::tempo

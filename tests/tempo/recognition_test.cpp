@@ -31,7 +31,7 @@ TEST(Recognize, MistakesDoNotHideAFile) {
   expect_all({overrides, true},
              {"overrides:\n  a:\n    ingestion: [\n  b:\n",
               "overrides:\n  a:\n    ingestion_rate_mb: 4\n    max_bytes_per_trace: 1\n",
-              "overrides:\n  defaults:\n    global: {}\n",
+              "overrides:\n  defaults:\n    global: {}\n  a: {}\n",
               "overrides: {}\noverrides:\n  a: {read: {}}\n"});
 }
 
@@ -39,6 +39,25 @@ TEST(Recognize, OverridesAreEvidentInBothFormats) {
   expect_all({overrides, true}, {"overrides:\n  Team-A:\n    ingestion:\n      burst: 1\n",
                                  "overrides:\n  '*':\n    max_traces_per_user: 1\n",
                                  R"({"overrides":{"a":{"global":{}}}})"});
+}
+
+TEST(Recognize, OverridesAreEvidentHoweverTheyAreWritten) {
+  const std::string behind_comment =
+      std::string(recognized_bytes, '#') + "\noverrides:\n  a:\n    read: {}\n";
+  expect_all(
+      {overrides, true},
+      {behind_comment, "overrides:\r  a:\r    read: {}\r",
+       "  'overrides' :\n    \"a\" :\n      read: {}\n", "overrides:\n  team a:\n    read: {}\n",
+       "--- {overrides: {a: {read: {}}}}", "overrides:\n  a: &a {read: {}}\n",
+       "overides:\n  a:\n    read: {}\n", "overrides:\n  a:\n    ingestoin: {}\n",
+       "overrides:\n  a:\n    limits: {rate_limit_bytes: 1}\n"});
+}
+
+TEST(Recognize, DefaultsAloneAreNotATenant) {
+  EXPECT_EQ(recognize("overrides: {defaults: {read: {}}}", overrides).kind, overrides);
+  expect_all({config, true},
+             {"overrides:\n  defaults:\n    global: {}\n",
+              "overrides:\n  per_tenant_override_period: 1s\n  defaults: {read: {}}\n"});
 }
 
 TEST(Recognize, TheFormAloneIsNotEvidence) {

@@ -23,7 +23,10 @@ struct Recognition {
 };
 
 // Reads the first document without parsing it, so a file with a syntax error is recognized too.
-// Takes linear time, and looks at no more than the first `recognized_bytes` of UTF-8.
-[[nodiscard]] Recognition recognize(std::string_view text);
+// Takes linear time, and looks at no more than `recognized_bytes` of UTF-8 besides lines of
+// comments.
+// `overrides.defaults` alone has the form of both kinds, and is taken for the `expected` one.
+[[nodiscard]] Recognition recognize(std::string_view text,
+                                    Recognition::Kind expected = Recognition::Kind::config);
 
 }  // namespace tempo_admission::tempo

@@ -25,7 +25,7 @@ bool has_file(FileKind kind, const std::string& key, std::string_view name, Read
   return std::ranges::any_of(readings.texts(key), [&](const ConfigMapText& file) {
     const auto bytes = std::min(file.text().size(), tempo::recognized_bytes);
     if (!readings.effort().spend(bytes * steps_for_byte, "recognizing a file")) return false;
-    const auto found = tempo::recognize(file.text());
+    const auto found = tempo::recognize(std::string_view(file.text()).substr(0, bytes), kind);
     return found.kind == kind && (found.is_evident || !names_other_product(name));
   });
 }
