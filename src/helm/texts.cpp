@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "tempo_admission/base/base64.hpp"
+#include "tempo_admission/yaml/node_count.hpp"
 
 namespace tempo_admission::helm {
 namespace {
@@ -177,6 +178,8 @@ Value Texts::read_made(std::string text, Position start) {
 }
 
 Result<Values, Diagnostic> Texts::read_documents(std::string_view content, const Source& source) {
+  if (auto refusal = yaml::refusal_by_count(content, file_limits.max_nodes))
+    return tl::unexpected(*std::move(refusal));
   Documents documents;
   std::uint32_t lines = 0;  // before the document
   do {

@@ -19,6 +19,7 @@ add_room(yaml
     go/written_value.cpp
     moved_entry.cpp
     nested_entries.cpp
+    node_count.cpp
     reading/dialect.cpp
     reading/event_reader.cpp
     reading/fault.cpp

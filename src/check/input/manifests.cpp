@@ -11,6 +11,7 @@
 #include "check/input/entry.hpp"
 #include "check/input/strings_only.hpp"
 #include "tempo_admission/check/json_conversion.hpp"
+#include "tempo_admission/yaml/node_count.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -180,6 +181,8 @@ bool is_template(const Diagnostic& fault, const LineIndex& lines) {
 
 Subjects read_manifests(const std::string& text, const LineIndex& lines,
                         const std::string& namespace_name, Strays strays) {
+  if (auto refusal = yaml::refusal_by_count(text, file_limits.max_nodes))
+    return tl::unexpected(*std::move(refusal));
   const auto documents = yaml::read_all(text, file_limits);
   Subjects subjects;
   if (documents) {
