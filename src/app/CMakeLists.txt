@@ -19,6 +19,8 @@ add_room(app
     command_line.cpp
     report/endpoint_table.cpp
     explain/explain_command.cpp
+    files/file_fixer.cpp
+    files/git_ignore.cpp
     flag_values.cpp
     health_command.cpp
     manual/completion.cpp

@@ -1,18 +1,15 @@
 #include "app/commands.hpp"
-#include "app/files/replace_file.hpp"
-#include "tempo_admission/base/clean_text.hpp"
-#include "tempo_admission/base/utf16.hpp"
 #include "tempo_admission/check/check.hpp"
-#include "tempo_admission/check/line_diff.hpp"
+#include "tempo_admission/tempo/secret.hpp"
 
 #include <algorithm>
-#include <functional>
 #include <memory>
 #include <string>
 #include <thread>
 #include <utility>
 #include <vector>
 
+#include "app/files/file_fixer.hpp"
 #include "app/files/input_groups.hpp"
 #include "app/files/ordered_work.hpp"
 #include "app/files/progress.hpp"
@@ -26,33 +23,19 @@ namespace {
 
 using check::CheckRun;
 
-// Prints the changes or the text, or replaces the file.
-Result<void> write_fixed(FixMode mode, const NamedText& before, const std::string& after) {
-  if (mode == FixMode::diff)
-    print_text(check::line_diff(one_terminal_line(before.file), as_utf8(before.text).value_or(""),
-                                as_utf8(after).value_or("")));
-  else if (before.file == "-")
-    print_text(after);
-  else if (before.text != after)
-    return replace_file(before, after);
-  return {};
-}
-
 // Any thread may call it, but with --fix, which prints, only the main one.
 CheckRun judge(const CheckCommand& command, const policy::Policy& policy, const Inputs& inputs,
-               const check::Group& group) {
+               const check::Group& group, FileFixer& fixer) {
   std::vector<std::string> unread;
   auto texts = read(group.task.files, inputs, unread);
   const auto options = check::options_for(group, command.options);
-  const check::FixTarget target{.write = std::bind_front(write_fixed, command.fix),
-                                .is_preview = command.fix == FixMode::diff};
   CheckRun run;
   if (command.plans_upgrade)
     run = check::plan_upgrade(policy, options, texts);
   else if (command.fix == FixMode::none)
     run = check::check_all(policy, options, std::move(texts));
   else
-    run = check::fix_all(policy, options, std::move(texts), target);
+    run = fixer.fix(policy, options, std::move(texts));
   run.failures.insert(run.failures.begin(), unread.begin(), unread.end());
   check::describe_group(group, run);
   return run;
@@ -90,14 +73,33 @@ bool has_only_manifests(const check::Plan& plan) {
   });
 }
 
-// Prints what is found, group by group.
+// What is known without judging. A file that cannot be read is an error of the group that has it;
+// of any other, nobody knows whether it is Tempo's.
+CheckReport known_in(const check::Plan& plan) {
+  CheckReport report = plan.report;
+  auto unread = std::exchange(report.skipped.unread, {});
+  for (const check::Group& group : plan.groups)
+    for (const std::string& file : group.task.files) unread.erase(file);
+  report.skipped.no_object -= std::min(report.skipped.no_object, unread.size());
+  for (const auto& [file, why] : unread)
+    report.not_judged.push_back(
+        {file, 1, "File", {}, file, {}, "cannot be read: " + why, Written::file});
+  return report;
+}
+
+std::vector<std::string> without_urls(std::vector<std::string> lines) {
+  for (std::string& line : lines) tempo::redact_urls(line);
+  return lines;
+}
+
+// Prints what is found, group by group. URLs are redacted here, whichever message has them.
 class Output {
  public:
   Output(const CheckCommand& command, const Inputs& inputs)
       : command_(command),
         writer_(writer_for(command, inputs)),
         progress_(inputs.files),
-        known_(inputs.plan.report),
+        known_(known_in(inputs.plan)),
         needs_object_(!inputs.is_search && has_only_manifests(inputs.plan)) {
     fail(inputs.failures);
   }
@@ -105,13 +107,14 @@ class Output {
   void add(CheckRun group, const check::Group& planned) {
     if (planned.task.kind != helm::Content::manifests) repeats_.remove_from(group);
     if (command_.is_quiet) group.notes = group.fix_notes = {};
-    print_notes(group.fix_notes);
+    print_notes(without_urls(group.fix_notes));
     fail(group.failures);
     if (!group.notes.empty()) progress_.clear();
-    print_warnings(group.notes);
+    print_warnings(without_urls(group.notes));
     summary_ += summarize(group.report);
     if (command_.lists_endpoints)
       std::ranges::move(group.endpoints, std::back_inserter(endpoints_));
+    redact_urls(group.report);
     print(writer_->add(std::move(group.report)));
     progress_.add(planned.new_files);
   }
@@ -121,6 +124,7 @@ class Output {
     if (needs_object_ && summary_.objects == 0 && !has_failed_)
       fail({"no Kubernetes object in the input: nothing to check"});
     summary_ += summarize(known_);
+    redact_urls(known_);
     print(writer_->add(known_));
     print(writer_->end());
     if (command_.lists_endpoints) print_document(write_endpoints(endpoints_, command_.format));
@@ -134,7 +138,7 @@ class Output {
   void fail(const std::vector<std::string>& failures) {
     if (failures.empty()) return;
     progress_.clear();
-    report_failure(failures);
+    report_failure(without_urls(failures));
     has_failed_ = true;
   }
 
@@ -150,7 +154,7 @@ class Output {
   const CheckCommand& command_;
   std::unique_ptr<ReportWriter> writer_;
   Progress progress_;
-  const CheckReport& known_;
+  CheckReport known_;
   check::Repeats repeats_;
   bool needs_object_;  // as with kubectl, the manifests that were named must have one
   Summary summary_;
@@ -174,11 +178,14 @@ int run(CheckCommand command) {
   const std::size_t threads = threads_of(command);
   const Inputs inputs = find_inputs(command, threads);
   Output output(command, inputs);
+  FileFixer fixer(command);
   const auto& groups = inputs.plan.groups;
   auto group = groups.begin();
   work_in_order(
       groups.size(), threads,
-      [&](std::size_t index) { return judge(command, loaded->policy, inputs, groups[index]); },
+      [&](std::size_t index) {
+        return judge(command, loaded->policy, inputs, groups[index], fixer);
+      },
       [&](CheckRun judged) { output.add(std::move(judged), *group++); });
   return output.end();
 }

@@ -25,9 +25,11 @@ class OpenFile {
     if (descriptor_ > STDIN_FILENO) ::close(descriptor_);
   }
   [[nodiscard]] int descriptor() const { return descriptor_; }
-  [[nodiscard]] bool is_regular() const {
+  // nullopt unless it is a regular file.
+  [[nodiscard]] std::optional<std::size_t> size_bytes() const {
     struct stat status{};
-    return ::fstat(descriptor_, &status) == 0 && S_ISREG(status.st_mode);
+    if (::fstat(descriptor_, &status) != 0 || !S_ISREG(status.st_mode)) return std::nullopt;
+    return static_cast<std::size_t>(status.st_size);
   }
 
  private:
@@ -37,6 +39,10 @@ class OpenFile {
 tl::unexpected<Error> cannot_read(const std::string& file, int error) {
   if (error == EISDIR) return failure(file + ": is a directory; specify the files in it");
   return failure(file + ": " + std::generic_category().message(error));
+}
+
+std::string larger_than(std::size_t max_bytes) {
+  return "larger than " + std::to_string(max_bytes) + " bytes";
 }
 
 ssize_t read_some(int descriptor, std::array<char, 65536>& chunk) {
@@ -52,8 +58,9 @@ ssize_t read_some(int descriptor, std::array<char, 65536>& chunk) {
 Result<std::string> read_input(const std::string& file, std::size_t max_bytes, FileKind kind) {
   const OpenFile input(file, kind);
   if (input.descriptor() < 0) return cannot_read(file, errno);
-  if (kind == FileKind::regular && !input.is_regular())
-    return failure(file + ": not a regular file");
+  const auto size = input.size_bytes();
+  if (kind == FileKind::regular && !size) return failure(file + ": not a regular file");
+  if (size > max_bytes) return failure(file + ": " + larger_than(max_bytes));
   std::string bytes;
   std::array<char, 65536> chunk{};
   for (;;) {
@@ -61,10 +68,19 @@ Result<std::string> read_input(const std::string& file, std::size_t max_bytes, F
     if (got < 0) return cannot_read(file, errno);
     if (got == 0) return bytes;
     bytes.append(chunk.data(), static_cast<std::size_t>(got));
-    if (bytes.size() > max_bytes) {
-      return failure(file + ": larger than " + std::to_string(max_bytes) + " bytes");
-    }
+    if (bytes.size() > max_bytes) return failure(file + ": " + larger_than(max_bytes));
   }
+}
+
+// A search asks this of every file, so those that anybody may read cost one system call.
+std::optional<std::string> why_unreadable(const std::string& file) {
+  struct stat status{};
+  if (::stat(file.c_str(), &status) != 0 ||
+      ((status.st_mode & 0444U) != 0444U && ::access(file.c_str(), R_OK) != 0))
+    return std::generic_category().message(errno);
+  if (static_cast<std::size_t>(status.st_size) > input_limit_bytes)
+    return larger_than(input_limit_bytes);
+  return std::nullopt;
 }
 
 }  // namespace tempo_admission::app

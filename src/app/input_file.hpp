@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <optional>
 #include <string>
 
 #include "tempo_admission/base/result.hpp"
@@ -21,6 +22,9 @@ enum class FileKind : bool { any, regular };
 [[nodiscard]] Result<std::string> read_input(const std::string& file,
                                              std::size_t max_bytes = input_limit_bytes,
                                              FileKind kind = FileKind::any);
+
+// Why read_input() would refuse a regular file, without reading it; nullopt if it would not.
+[[nodiscard]] std::optional<std::string> why_unreadable(const std::string& file);
 
 using check::NamedText;
 

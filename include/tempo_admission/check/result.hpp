@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -127,11 +128,12 @@ struct NotJudgedObject {
 
 // What a search in directories left out.
 struct SkippedFiles {
-  std::size_t hidden = 0;     // and directories
-  std::size_t links = 0;      // symbolic ones
-  std::size_t excluded = 0;   // by the user
-  std::size_t other = 0;      // neither YAML nor JSON, by name
-  std::size_t no_object = 0;  // YAML or JSON without anything of Tempo's
+  std::size_t hidden = 0;                          // and directories
+  std::size_t links = 0;                           // symbolic ones
+  std::size_t excluded = 0;                        // by the user
+  std::size_t other = 0;                           // neither YAML nor JSON, by name
+  std::size_t no_object = 0;                       // YAML or JSON without anything of Tempo's
+  std::map<std::string, std::string> unread = {};  // why each of these files cannot be read
 
   [[nodiscard]] std::size_t all() const { return hidden + links + excluded + other + no_object; }
   SkippedFiles& operator+=(const SkippedFiles& more);

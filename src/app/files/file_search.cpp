@@ -14,6 +14,7 @@
 #include <system_error>
 #include <utility>
 
+#include "app/input_file.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/helm/file_facts.hpp"
 
@@ -255,10 +256,13 @@ class Finder {
 
  private:
   void add_file(FoundFile file) {
-    if (is_excluded(file, excluded_))
+    if (is_excluded(file, excluded_)) {
       ++found_.skipped.excluded;
-    else
-      found_.files.push_back(std::move(file));
+      return;
+    }
+    if (auto why = file.is_named ? std::nullopt : why_unreadable(file.name))
+      found_.skipped.unread[file.name] = *std::move(why);
+    found_.files.push_back(std::move(file));
   }
 
   Searched searched_;

@@ -1,0 +1,73 @@
+#include "app/files/file_fixer.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <string>
+#include <utility>
+
+#include "app/files/replace_file.hpp"
+#include "app/output.hpp"
+#include "tempo_admission/base/clean_text.hpp"
+#include "tempo_admission/base/utf16.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/line_diff.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+// Prints the changes or the text, or replaces the file.
+Result<void> write_fixed(FixMode mode, const NamedText& before, const std::string& after) {
+  if (mode == FixMode::diff)
+    print_text(check::line_diff(one_terminal_line(before.file), as_utf8(before.text).value_or(""),
+                                as_utf8(after).value_or("")));
+  else if (before.file == "-")
+    print_text(after);
+  else if (before.text != after)
+    return replace_file(before, after);
+  return {};
+}
+
+}  // namespace
+
+bool FileFixer::leaves(const std::string& file) {
+  return git_.ignores(file) && std::ranges::none_of(command_.files, [&file](const auto& named) {
+           std::error_code ignored;
+           return std::filesystem::equivalent(named, file, ignored);
+         });
+}
+
+check::CheckRun FileFixer::fix(const policy::Policy& policy, const check::CheckOptions& options,
+                               std::vector<NamedText> texts) {
+  const bool is_preview = command_.fix == FixMode::diff;
+  std::vector<NamedText> outcome;
+  std::vector<std::string> notes;
+  bool has_left = false;
+  bool has_changed = false;
+  const auto write = [&](const NamedText& before, const std::string& after) -> Result<void> {
+    outcome.push_back(before);
+    if (before.text != after && leaves(before.file)) {
+      has_left = true;
+      notes.push_back(before.file + ": not fixed: Git ignores it; name the file to fix it");
+      return {};
+    }
+    return write_fixed(command_.fix, before, after).map([&] {
+      if (std::exchange(outcome.back().text, after) == after) return;
+      has_changed = true;
+      notes.push_back(before.file + (is_preview ? ": can be fixed" : ": fixed"));
+    });
+  };
+  auto run = check::fix_all(policy, options, std::move(texts), {write, is_preview});
+  if (!has_left) return run;
+  // That report assumes that every text was written.
+  run.report = check::check_all(policy, options, std::move(outcome)).report;
+  run.fix_notes = std::move(notes);
+  for (check::CheckResult& result : run.report.results) {
+    result.is_preview = is_preview && has_changed;
+    for (check::ReportedFinding& found : result.findings)
+      if (found.finding.what.code == code::manifest_unfinished_fix.code)
+        found.finding.what.severity = Severity::error;
+  }
+  return run;
+}
+
+}  // namespace tempo_admission::app
