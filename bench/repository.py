@@ -2,7 +2,8 @@
 """`check .` on a generated repository, beside kubeconform parsing the same files: bench/repository.py PROGRAM [RUNS]
 
 The repository is like those of Flux users: each application has a release, a source, a kustomization and some objects,
-and few of them mention Tempo. Of 1,332 files, one application is Tempo.
+and few of them mention Tempo. Of 1,332 files, one application is Tempo. Further tables have many releases in one file, and
+the time to refuse a file that is past a limit.
 """
 import pathlib
 import shutil
@@ -13,6 +14,7 @@ import tempfile
 import time
 
 SIZES = (1_332, 10_000, 100_000)
+RELEASES = 1_000
 APPLICATIONS_PER_CLUSTER = 222
 TOOLS = pathlib.Path(__file__).resolve().parents[1] / "tests" / "e2e" / ".cache" / "bin"
 TEMPO_VALUES = "    tempo:\n      retention: 48h\n      per_tenant_overrides:\n        a:\n" \
@@ -53,11 +55,13 @@ def write(root: pathlib.Path, applications: range) -> None:
             (directory / name).write_text(text)
 
 
-def measure(command: list[str], root: pathlib.Path) -> tuple[float, float]:
+def measure(command: list[str], root: pathlib.Path, exit_code: int = 0) -> tuple[float, float]:
     """Seconds and MiB. A child of this process would start out with the peak memory of Python."""
     start = time.perf_counter()
     done = subprocess.run(["time", "--format", "%M", *command], cwd=root, stdout=subprocess.DEVNULL,
-                          stderr=subprocess.PIPE, check=True)
+                          stderr=subprocess.PIPE, check=False)
+    if done.returncode != exit_code:
+        sys.exit(f"{' '.join(command)}: exit code {done.returncode}, not {exit_code}\n{done.stderr.decode()}")
     return time.perf_counter() - start, int(done.stderr.split()[-1]) / 1024
 
 
@@ -84,5 +88,48 @@ def print_repositories(program: str, runs: int) -> None:
             print(line if kubeconform else line + "  kubeconform is missing: run tests/e2e/tools.sh", flush=True)
 
 
+def print_releases(program: str, runs: int) -> None:
+    """The same releases in a file each, and all in one."""
+    texts = ["apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\n"
+             f"metadata: {{name: tempo, namespace: team-{number}}}\n"
+             f"spec:\n  chart:\n    spec: {{chart: tempo, version: 1.24.4}}\n  values:\n{TEMPO_VALUES}"
+             for number in range(RELEASES)]
+    with tempfile.TemporaryDirectory() as apart, tempfile.TemporaryDirectory() as together:
+        for number, text in enumerate(texts):
+            pathlib.Path(apart, f"release-{number}.yaml").write_text(text)
+        pathlib.Path(together, "releases.yaml").write_text("---\n".join(texts))
+        pairs = [[measure([program, "check", "."], pathlib.Path(root))[0] for root in (apart, together)] for _ in range(runs)]
+    print(f"\n{f'{RELEASES:,} releases':26}{'ms':>9}{'ratio':>10}")
+    print(f"  {'in a file each':24}{statistics.median(many for many, _ in pairs) * 1e3:9,.0f}")
+    print(f"  {'in one file':24}{statistics.median(one for _, one in pairs) * 1e3:9,.0f}"
+          f"{statistics.median(one / many for many, one in pairs):10.2f}", flush=True)
+
+
+def print_refusals(program: str, runs: int) -> None:
+    """The time until exit code 2 for a file just past each limit of docs/limits.md."""
+    head = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: tempo}\n"
+    shapes = {  # what is repeated, how often, and what follows
+        "256 MiB": ("#", 256 << 20, ""),
+        "16,000,000 nodes": (f"---\n{head}a: [{'1,' * 1000}]\n", 16_000, ""),
+        "1,000,000 values": ("", 0, f"a: [{'1,' * 1_000_000}]\n"),
+        "15,000,000 values": ("", 0, "a:\n" + "- 1\n" * 15_000_000),
+        "100 levels": ("", 0, f"a: {'[' * 101}{']' * 101}\n"),
+    }
+    print(f"\n{'refusing a file past':26}{'ms':>9}{'MiB':>10}")
+    with tempfile.TemporaryDirectory() as temporary:
+        root = pathlib.Path(temporary)
+        for name, (piece, count, tail) in shapes.items():
+            (root / "tempo.yaml").write_text(head + piece * count + tail)
+            taken = [measure([program, "check", "tempo.yaml"], root, exit_code=2) for _ in range(runs)]
+            print(f"  {name:24}{statistics.median(took for took, _ in taken) * 1e3:9,.0f}"
+                  f"{max(mib for _, mib in taken):10.1f}", flush=True)
+
+
+def print_all(program: str, runs: int) -> None:
+    print_repositories(program, runs)
+    print_releases(program, runs)
+    print_refusals(program, runs)
+
+
 if __name__ == "__main__":
-    print_repositories(str(pathlib.Path(sys.argv[1]).resolve()), int(sys.argv[2]) if len(sys.argv) > 2 else 5)
+    print_all(str(pathlib.Path(sys.argv[1]).resolve()), int(sys.argv[2]) if len(sys.argv) > 2 else 5)

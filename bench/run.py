@@ -205,7 +205,7 @@ def main():
         print_two_workers(fleet, directory)
         print_idle_memory(fleet, directory)
         print_start(fleet, directory)
-        repository.print_repositories(f"{build}/tempo-admission", RUNS)
+        repository.print_all(f"{build}/tempo-admission", RUNS)
         say(f"load average at the end: {load_average()}")
 
 
