@@ -69,7 +69,7 @@ std::unique_ptr<ReportWriter> writer_for(const CheckCommand& command, const Inpu
 
 bool has_only_manifests(const check::Plan& plan) {
   return !plan.groups.empty() && std::ranges::all_of(plan.groups, [](const check::Group& group) {
-    return group.task.kind == helm::Content::manifests;
+    return group.task.kind == discovery::Content::manifests;
   });
 }
 
@@ -105,7 +105,7 @@ class Output {
   }
 
   void add(CheckRun group, const check::Group& planned) {
-    if (planned.task.kind != helm::Content::manifests) repeats_.remove_from(group);
+    if (planned.task.kind != discovery::Content::manifests) repeats_.remove_from(group);
     if (command_.is_quiet) group.notes = group.fix_notes = {};
     print_notes(without_urls(group.fix_notes));
     fail(group.failures);

@@ -2,7 +2,6 @@ add_room(check
   SOURCES
     check.cpp
     endpoints.cpp
-    file_groups.cpp
     fix/edited_text.cpp
     fix/fix.cpp
     fix/fix_texts.cpp
@@ -38,4 +37,4 @@ add_room(check
     run/upgrade_start.cpp
     run/values_config.cpp
     stored_objects.cpp
-  PUBLIC policy helm nlohmann_json::nlohmann_json)
+  PUBLIC policy discovery nlohmann_json::nlohmann_json)

@@ -13,9 +13,9 @@
 namespace tempo_admission::check {
 namespace {
 
-using helm::Content;
+using discovery::Content;
 
-helm::OwnFile own_file(std::string_view text) {
+discovery::OwnFile own_file(std::string_view text) {
   const auto [kind, is_evident] = tempo::recognize(text);
   if (kind == tempo::Recognition::Kind::other) return {};
   return {kind == tempo::Recognition::Kind::config ? Content::config : Content::overrides,
@@ -30,19 +30,19 @@ InputKind input_kind_of(Content content) {
 
 }  // namespace
 
-std::optional<helm::FileFacts> look_at(const NamedText& file, std::string_view path,
-                                       helm::Chosen chosen, const WantedWords& words) {
+std::optional<discovery::FileFacts> look_at(const NamedText& file, std::string_view path,
+                                            discovery::Chosen chosen, const WantedWords& words) {
   const std::string decoded = has_utf16_mark(file.text) ? as_utf8(file.text).value_or("") : "";
   std::string_view text = decoded.empty() ? file.text : decoded;
   if (text.starts_with(byte_order_mark)) text.remove_prefix(byte_order_mark.size());
-  if (chosen == helm::Chosen::by_search && !helm::may_concern_tempo(path, text, words))
+  if (chosen == discovery::Chosen::by_search && !discovery::may_concern_tempo(path, text, words))
     return std::nullopt;
-  return helm::examine(
+  return discovery::examine(
       {.file = file.file, .path = path, .text = text, .own = own_file(text), .chosen = chosen});
 }
 
 CheckOptions options_for(const Group& group, CheckOptions given) {
-  const helm::Task& task = group.task;
+  const discovery::Task& task = group.task;
   if (task.kind == Content::other) return given;
   given.is_search = !group.is_named;
   given.input = input_kind_of(task.kind);
@@ -93,24 +93,24 @@ void Repeats::remove_from(CheckRun& run) {
   seen_.merge(own);
 }
 
-void Planner::add(helm::FileFacts facts) {
+void Planner::add(discovery::FileFacts facts) {
   if (facts.content == Content::manifests) {
-    for (helm::ObjectMark& mark : facts.objects)
+    for (discovery::ObjectMark& mark : facts.objects)
       if (mark.namespace_name.empty()) mark.namespace_name = namespace_name_;
     manifests_.push_back(facts.file);
     are_named_.push_back(facts.is_named);
     traits_.emplace_back(facts.file, facts.objects);
   }
-  facts.objects = std::vector<helm::ObjectMark>();
+  facts.objects = std::vector<discovery::ObjectMark>();
   facts_.push_back(std::move(facts));
 }
 
 Plan Planner::plan(std::span<const std::string_view> files) const {
-  helm::Survey survey = helm::survey(facts_, files);
-  std::map<std::string, std::vector<helm::MountedKey>> mounted;  // by file
-  for (const helm::MountedKey& key : survey.mounted) mounted[key.file].push_back(key);
+  discovery::Survey survey = discovery::survey(facts_, files);
+  std::map<std::string, std::vector<discovery::MountedKey>> mounted;  // by file
+  for (const discovery::MountedKey& key : survey.mounted) mounted[key.file].push_back(key);
   Plan plan;
-  for (const auto& numbers : group_files(traits_)) {
+  for (const auto& numbers : discovery::group_files(traits_)) {
     Group& group = plan.groups.emplace_back(Group{{.kind = Content::manifests}, false});
     for (const std::size_t number : numbers) {
       if (are_named_[number]) group.is_named = true;
@@ -118,7 +118,7 @@ Plan Planner::plan(std::span<const std::string_view> files) const {
       std::ranges::move(mounted[manifests_[number]], std::back_inserter(group.mounted));
     }
   }
-  for (helm::Task& task : survey.tasks) plan.groups.push_back({std::move(task), false});
+  for (discovery::Task& task : survey.tasks) plan.groups.push_back({std::move(task), false});
   std::set<std::string_view> counted;
   for (Group& group : plan.groups)
     for (const std::string& file : group.task.files)

@@ -52,7 +52,7 @@ std::string file_of_text(std::string name) {
 }
 
 // What keeps the tempo.yaml of a container from being judged, if no ConfigMap has it.
-NotJudgedObject unseen_config(const helm::Container& container) {
+NotJudgedObject unseen_config(const discovery::Container& container) {
   const std::string& path = container.config_path;
   const std::string& namespace_name = container.place.namespace_name;
   NotJudgedObject unseen{.file = file_of_text(container.place.file),
@@ -61,7 +61,7 @@ NotJudgedObject unseen_config(const helm::Container& container) {
                          .name = container.place.file.substr(container.place.file.rfind(':') + 1),
                          .key = path.substr(path.rfind('/') + 1),
                          .reason = "no ConfigMap is mounted with the file " + in_quotes(path)};
-  for (const helm::Mount& mount : container.mounts) {
+  for (const discovery::Mount& mount : container.mounts) {
     if (!mount.object.starts_with("Secret/") || !path.starts_with(mount.path)) continue;
     unseen.kind = "Secret";
     unseen.name = mount.object.substr(mount.object.find('/') + 1);
@@ -160,12 +160,12 @@ void StoredObjects::add_workload(const Item& item) {
     mounted_.insert(stored_file(item.request.namespace_name, "ConfigMap", name));
   }
   if (item.json.find("config.file") == item.json.npos) return;
-  const auto facts = look_at({item.file(), item.manifest()}, {}, helm::Chosen::by_search);
+  const auto facts = look_at({item.file(), item.manifest()}, {}, discovery::Chosen::by_search);
   if (!facts || facts->containers.empty()) return;
   const kube::Object pod(item.request.object.json()["spec"]["template"]);
   keep(item, item.request.namespace_name).pod_labels = labels_as_json(pod);
-  for (const helm::Container& container : facts->containers)
-    for (const helm::Mount& mount : container.mounts)
+  for (const discovery::Container& container : facts->containers)
+    for (const discovery::Mount& mount : container.mounts)
       mounted_.insert(std::string(item.request.namespace_name) + '/' + lower_case(mount.object));
 }
 
@@ -249,21 +249,21 @@ void StoredObjects::take(CheckRun run, Namespace& objects) {
 
 void StoredObjects::judge_namespace(Namespace objects) {
   std::vector<NamedText> texts;
-  std::vector<helm::FileFacts> facts;
+  std::vector<discovery::FileFacts> facts;
   for (auto& [file, kept] : objects) {
     texts.push_back({text_name(file), std::move(kept.manifest)});
     if (kept.service_labels.empty())
-      facts.push_back(look_at(texts.back(), {}, helm::Chosen::by_name).value());
+      facts.push_back(look_at(texts.back(), {}, discovery::Chosen::by_name).value());
   }
-  helm::Survey survey = helm::survey(facts, {});
-  for (const helm::Gap& gap : survey.gaps) {
-    const auto workload = std::ranges::find(facts, gap.place.file, &helm::FileFacts::file);
-    for (const helm::Container& container : workload->containers) {
+  discovery::Survey survey = discovery::survey(facts, {});
+  for (const discovery::Gap& gap : survey.gaps) {
+    const auto workload = std::ranges::find(facts, gap.place.file, &discovery::FileFacts::file);
+    for (const discovery::Container& container : workload->containers) {
       const NotJudgedObject unseen = unseen_config(container);
       not_judged_[unseen.file] = unseen;
     }
   }
-  for (helm::TempoInstallation& installation : survey.installations) {
+  for (discovery::TempoInstallation& installation : survey.installations) {
     installation.place.file = file_of_text(installation.place.file);
     stored_.report.installations.push_back(std::move(installation));
   }

@@ -11,21 +11,12 @@ add_room(helm
     chart_data.cpp
     chart_values.cpp
     charts.cpp
-    commands.cpp
-    containers.cpp
-    examine.cpp
-    file_facts.cpp
-    file_names.cpp
     ignored_keys.cpp
     installed_config.cpp
-    layers.cpp
     operator_files.cpp
     passage.cpp
-    references.cpp
-    releases.cpp
     running_tempo.cpp
     search.cpp
-    survey.cpp
     tenant_files.cpp
     tenants_chart.cpp
     tenants_gateway.cpp

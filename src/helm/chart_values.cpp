@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "helm/texts.hpp"
 #include "helm/value_trees.hpp"
+#include "tempo_admission/helm/texts.hpp"
 
 namespace tempo_admission::helm {
 

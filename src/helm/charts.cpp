@@ -1,15 +1,15 @@
-#include "helm/charts.hpp"
+#include "tempo_admission/helm/charts.hpp"
 
 #include <algorithm>
 #include <array>
 #include <ranges>
 #include <span>
 
-#include "helm/chart_data.hpp"
-#include "helm/texts.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
+#include "tempo_admission/helm/chart_data.hpp"
 #include "tempo_admission/helm/password_secret.hpp"
+#include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/kube/chart_range.hpp"
 
 namespace tempo_admission::helm {

@@ -8,12 +8,12 @@
 #include <tuple>
 #include <utility>
 
-#include "helm/charts.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/helm/charts.hpp"
 
 namespace tempo_admission::helm {
 namespace {

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "helm/chart_values.hpp"
-#include "helm/texts.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {

@@ -7,12 +7,12 @@
 #include <utility>
 
 #include "helm/chart_config.hpp"
-#include "helm/charts.hpp"
 #include "helm/ignored_keys.hpp"
 #include "helm/passage.hpp"
 #include "helm/running_tempo.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/kube/chart_range.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 

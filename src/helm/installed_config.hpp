@@ -5,8 +5,8 @@
 
 #include "helm/chart_values.hpp"
 #include "helm/installation.hpp"
-#include "helm/texts.hpp"
 #include "tempo_admission/helm/rendering.hpp"
+#include "tempo_admission/helm/texts.hpp"
 
 namespace tempo_admission::helm {
 

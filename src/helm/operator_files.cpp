@@ -1,4 +1,4 @@
-#include "helm/operator_files.hpp"
+#include "tempo_admission/helm/operator_files.hpp"
 
 #include <algorithm>
 #include <array>

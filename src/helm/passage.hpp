@@ -8,9 +8,9 @@
 #include <string_view>
 #include <tuple>
 
-#include "helm/texts.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {

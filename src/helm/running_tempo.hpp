@@ -3,8 +3,8 @@
 
 #include "helm/chart_values.hpp"
 #include "helm/installation.hpp"
-#include "helm/texts.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/helm/texts.hpp"
 
 namespace tempo_admission::helm {
 

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <utility>
 
-#include "helm/operator_files.hpp"
+#include "tempo_admission/helm/operator_files.hpp"
 
 namespace tempo_admission::helm {
 namespace {

@@ -8,11 +8,11 @@
 #include <utility>
 #include <vector>
 
-#include "helm/charts.hpp"
 #include "helm/installation.hpp"
-#include "helm/layers.hpp"
-#include "helm/texts.hpp"
+#include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/helm/rendering.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {

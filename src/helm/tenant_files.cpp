@@ -9,17 +9,17 @@
 #include <utility>
 #include <variant>
 
-#include "helm/charts.hpp"
 #include "helm/ignored_keys.hpp"
 #include "helm/installation.hpp"
-#include "helm/operator_files.hpp"
 #include "helm/passage.hpp"
 #include "helm/running_tempo.hpp"
 #include "helm/search.hpp"
 #include "helm/tenants_chart.hpp"
-#include "helm/texts.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/helm/operator_files.hpp"
+#include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 
 namespace tempo_admission::helm {
@@ -96,7 +96,7 @@ void Renderer::render(Installation installation, std::span<const Found* const> k
   const auto tempo = running_tempo(installation, releases.back(), texts_);
   for (const Found* found : keys) render_key(*found, tempo);
   add_config(installation, releases, texts_, settings_, result_);
-  if (settings_.is_search && !settings_.release) installation.is_complete = false;
+  if (settings_.is_alone) installation.is_complete = false;
   if (auto open = check_gateway_values(installation, texts_))
     result_.open_gateways.push_back(*std::move(open));
 }
@@ -218,13 +218,9 @@ Diagnostic duplicate_remark(const Member& member, const Texts& texts) {
 
 }  // namespace
 
-Result<TenantFiles, UnreadableFile> tenant_files(std::span<const ValuesFile> files,
-                                                 const Settings& settings) {
-  Texts texts;
-  const auto all = read_values(files, settings.from, settings.release, texts);
-  if (!all) return tl::unexpected(all.error());
+TenantFiles tenant_files(const AllValues& all, Texts& texts, const Settings& settings) {
   Search search(texts, settings.chart.name == tenants_chart ? ChartVersion() : settings.chart);
-  for (const ReleaseValues& release : all->releases)
+  for (const ReleaseValues& release : all.releases)
     if (base_name(release.release.chart.name) != tenants_chart) search.run(release);
 
   Renderer renderer(texts, settings);
@@ -232,15 +228,15 @@ Result<TenantFiles, UnreadableFile> tenant_files(std::span<const ValuesFile> fil
   for (const Found& found : search.found()) keys[found.values].push_back(&found);
   for (const Installation& one : search.installations()) renderer.render(one, keys[one.values]);
   TenantFiles result = renderer.take();
-  for (const ReleaseValues& release : all->releases)
+  for (const ReleaseValues& release : all.releases)
     add_declaration(release, settings, texts, result);
-  for (const Value& document : all->objects)
+  for (const Value& document : all.objects)
     for (const Value* object : objects_in(document))
       if (is_for_operator(*object))
         std::ranges::move(operator_files(*object, texts), std::back_inserter(result.files));
-  std::ranges::copy(all->unread, std::back_inserter(result.unread));
+  std::ranges::copy(all.unread, std::back_inserter(result.unread));
   std::ranges::copy(search.unread(), std::back_inserter(result.unread));
-  result.remarks = all->errors;
+  result.remarks = all.errors;
   for (const Member* member : search.duplicates())
     result.remarks.push_back(duplicate_remark(*member, texts));
   return result;

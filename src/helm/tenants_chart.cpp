@@ -5,8 +5,8 @@
 #include <string>
 #include <utility>
 
-#include "helm/charts.hpp"
 #include "helm/passage.hpp"
+#include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 
 namespace tempo_admission::helm {
@@ -66,8 +66,7 @@ void add_declaration(const ReleaseValues& values, const Settings& settings, cons
   const auto [own, holder] = values_for_chart(values, settings.chart.name);
   if (own == nullptr) return;
   // A base or a copy of the chart leaves the declaration to its overlays.
-  const bool may_lack_lists =
-      !values.release.is_complete || (settings.is_search && !settings.release);
+  const bool may_lack_lists = !values.release.is_complete || settings.is_alone;
   if ((may_lack_lists || settings.is_search) && !declares_something(*own)) return;
   TenantFile file = rendered_declaration(*own, texts);
   file.path = values.root + (holder.empty() ? "tenants" : holder);

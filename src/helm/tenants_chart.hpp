@@ -5,9 +5,8 @@
 #include <optional>
 
 #include "helm/installation.hpp"
-#include "helm/layers.hpp"
-#include "helm/texts.hpp"
 #include "tempo_admission/helm/rendering.hpp"
+#include "tempo_admission/helm/texts.hpp"
 
 namespace tempo_admission::helm {
 

@@ -5,13 +5,13 @@
 #include <string>
 #include <utility>
 
-#include "helm/charts.hpp"
 #include "helm/tenants_chart.hpp"
-#include "helm/text_search.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/helm/text_search.hpp"
 
 namespace tempo_admission::helm {
 namespace {

@@ -7,8 +7,8 @@
 #include <variant>
 #include <vector>
 
-#include "helm/texts.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/helm/texts.hpp"
 
 namespace tempo_admission::helm {
 

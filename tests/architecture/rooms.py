@@ -5,23 +5,24 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 
-# app -> server; app -> check -> policy -> tempo -> yaml -> catalog -> base; policy -> kube -> base; check -> helm -> yaml, kube.
+# app -> server; app -> check -> policy -> tempo -> yaml -> catalog -> base; policy -> kube -> base; check -> discovery -> helm -> yaml, kube.
 MAY_INCLUDE = {
     "base": {"base"},
     "catalog": {"catalog", "base"},
     "yaml": {"yaml", "catalog", "base"},
     "kube": {"kube", "base"},
     "helm": {"helm", "kube", "yaml", "catalog", "base"},
+    "discovery": {"discovery", "helm", "kube", "yaml", "catalog", "base"},
     "tempo": {"tempo", "yaml", "catalog", "base"},
     "policy": {"policy", "tempo", "kube", "yaml", "catalog", "base"},
-    "check": {"check", "policy", "tempo", "helm", "kube", "yaml", "catalog", "base"},
+    "check": {"check", "policy", "tempo", "discovery", "helm", "kube", "yaml", "catalog", "base"},
     "crypto": {"crypto", "base"},
     "server": {"server", "base"},
     "client": {"client", "kube", "base"},
     "provision": {"provision", "client", "crypto", "policy", "tempo", "kube", "base"},
-    "app": {"app", "server", "client", "provision", "crypto", "check", "policy", "tempo", "helm", "kube", "yaml", "catalog", "base"},
+    "app": {"app", "server", "client", "provision", "crypto", "check", "policy", "tempo", "discovery", "helm", "kube", "yaml", "catalog", "base"},
 }
-PURE = {"base", "catalog", "yaml", "kube", "helm", "tempo", "policy", "check"}
+PURE = {"base", "catalog", "yaml", "kube", "helm", "discovery", "tempo", "policy", "check"}
 
 # A header's first path component (or its whole name) and the rooms that may include it.
 LIBRARIES = {
@@ -45,6 +46,7 @@ PURE_LINKS = {
     "kube": {"nlohmann_json::nlohmann_json", "simdjson::simdjson"},
     "catalog": set(),
     "helm": set(),
+    "discovery": set(),
     "check": {"nlohmann_json::nlohmann_json"},
     "tempo": {"PkgConfig::re2", "PkgConfig::zlib"},
     "policy": {"nlohmann_json::nlohmann_json", "PkgConfig::re2", "PkgConfig::zlib"},

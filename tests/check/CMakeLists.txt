@@ -1,7 +1,6 @@
 add_room_test(check
   SOURCES
     endpoints_test.cpp
-    file_groups_test.cpp
     finding_examples_test.cpp
     fix/edited_text_test.cpp
     fix/fix_test.cpp

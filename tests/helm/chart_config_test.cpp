@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "helm/rendered.hpp"
-#include "helm/texts.hpp"
+#include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 #include "test_data.hpp"
 

@@ -1,4 +1,4 @@
-#include "helm/chart_data.hpp"
+#include "tempo_admission/helm/chart_data.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,11 +1,11 @@
-#include "helm/charts.hpp"
+#include "tempo_admission/helm/charts.hpp"
 
 #include <gtest/gtest.h>
 
 #include <optional>
 #include <string>
 
-#include "helm/chart_data.hpp"
+#include "tempo_admission/helm/chart_data.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"
 
 namespace tempo_admission::helm::charts_test {

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "answer_texts.hpp"
+#include "helm/rendered.hpp"
 #include "tempo_admission/base/line_index.hpp"
-#include "tempo_admission/helm/tenant_files.hpp"
 
 namespace tempo_admission::helm {
 namespace {

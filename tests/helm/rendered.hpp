@@ -6,9 +6,22 @@
 #include <vector>
 
 #include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/discovery/layers.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"
 
 namespace tempo_admission::helm {
+
+using discovery::UnreadableFile;
+using discovery::ValuesFile;
+
+inline Result<TenantFiles, UnreadableFile> tenant_files(
+    const std::vector<ValuesFile>& files, const Settings& settings,
+    discovery::ReadFrom from = discovery::ReadFrom::values) {
+  Texts texts;
+  return discovery::read_values(files, from, std::nullopt, texts).map([&](const AllValues& all) {
+    return tenant_files(all, texts, settings);
+  });
+}
 
 // As `check` reads a tenant's fields, as far as the tests need them.
 inline bool takes_text(std::string_view field) {

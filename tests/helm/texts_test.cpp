@@ -1,4 +1,4 @@
-#include "helm/texts.hpp"
+#include "tempo_admission/helm/texts.hpp"
 
 #include <gtest/gtest.h>
 

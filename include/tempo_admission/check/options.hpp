@@ -10,7 +10,8 @@
 #include <vector>
 
 #include "tempo_admission/base/result.hpp"
-#include "tempo_admission/helm/survey.hpp"
+#include "tempo_admission/discovery/layers.hpp"
+#include "tempo_admission/discovery/survey.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -40,7 +41,7 @@ struct CheckOptions {
   helm::ChartVersion chart = {};  // of values; empty: the files say it, or their keys do
   std::optional<helm::Release> release =
       {};  // of values; nullopt: the texts say how they are merged
-  std::vector<helm::MountedKey> mounted =
+  std::vector<discovery::MountedKey> mounted =
       {};  // of manifests: they are judged whatever their labels
   // The files were not named, so documents and objects in them that are not Tempo's are skipped.
   bool is_search = false;

@@ -11,11 +11,11 @@
 #include <utility>
 #include <vector>
 
-#include "tempo_admission/check/file_groups.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/result.hpp"
-#include "tempo_admission/helm/examine.hpp"
-#include "tempo_admission/helm/survey.hpp"
+#include "tempo_admission/discovery/examine.hpp"
+#include "tempo_admission/discovery/file_groups.hpp"
+#include "tempo_admission/discovery/survey.hpp"
 
 namespace tempo_admission::check {
 
@@ -24,16 +24,17 @@ using WantedWords = std::vector<std::string>;
 
 // Returns nullopt, without parsing, for most files that are not Tempo's. `path` is the name below
 // the directory that is searched. Any thread may call this.
-[[nodiscard]] std::optional<helm::FileFacts> look_at(const NamedText& file, std::string_view path,
-                                                     helm::Chosen chosen,
-                                                     const WantedWords& words = {});
+[[nodiscard]] std::optional<discovery::FileFacts> look_at(const NamedText& file,
+                                                          std::string_view path,
+                                                          discovery::Chosen chosen,
+                                                          const WantedWords& words = {});
 
 // Files that are judged in one call.
 struct Group {
-  helm::Task task = {};
-  bool is_named = true;                        // not all of its files were found by a search
-  std::vector<helm::MountedKey> mounted = {};  // of manifests
-  std::size_t new_files = 0;                   // that no group before it has
+  discovery::Task task = {};
+  bool is_named = true;                             // not all of its files were found by a search
+  std::vector<discovery::MountedKey> mounted = {};  // of manifests
+  std::size_t new_files = 0;                        // that no group before it has
 };
 
 // The options for the group: what the user gave wins over what the files say.
@@ -63,18 +64,18 @@ class Planner {
   // `namespace_name` is that of objects without one.
   explicit Planner(std::string namespace_name) : namespace_name_(std::move(namespace_name)) {}
 
-  void add(helm::FileFacts facts);
+  void add(discovery::FileFacts facts);
   // Files with one of these words have to be added, too.
-  [[nodiscard]] WantedWords linking_names() const { return helm::linking_names(facts_); }
+  [[nodiscard]] WantedWords linking_names() const { return discovery::linking_names(facts_); }
   // References lead only to `files`, which are all that were found, added or not.
   [[nodiscard]] Plan plan(std::span<const std::string_view> files) const;
 
  private:
   std::string namespace_name_;
-  std::vector<helm::FileFacts> facts_;
+  std::vector<discovery::FileFacts> facts_;
   std::vector<std::string> manifests_;
   std::vector<bool> are_named_;
-  std::vector<FileTraits> traits_;  // of each of manifests_
+  std::vector<discovery::FileTraits> traits_;  // of each of manifests_
 };
 
 }  // namespace tempo_admission::check

@@ -14,7 +14,7 @@
 
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/check/endpoints.hpp"
-#include "tempo_admission/helm/file_facts.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/kube/json_patch.hpp"
 #include "tempo_admission/policy/decision.hpp"
 
@@ -146,7 +146,7 @@ struct CheckReport {
   std::vector<CheckResult> results;
   std::vector<NotJudgedObject> not_judged = {};
   SkippedFiles skipped = {};
-  std::vector<helm::TempoInstallation> installations = {};
+  std::vector<discovery::TempoInstallation> installations = {};
 };
 
 // All that a check of some texts gives.

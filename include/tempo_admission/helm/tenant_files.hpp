@@ -17,14 +17,13 @@
 #include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/helm/rendering.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
-#include "tempo_admission/helm/values_file.hpp"
+#include "tempo_admission/helm/texts.hpp"
 
 namespace tempo_admission::helm {
 
-// Values files are merged in their order, as by `helm --values a.yaml --values b.yaml`. Error: why
-// a file cannot be read, or is a manifest or a tempo.yaml.
-[[nodiscard]] Result<TenantFiles, UnreadableFile> tenant_files(std::span<const ValuesFile> files,
-                                                               const Settings& settings);
+// `texts` are those that the values were read from.
+[[nodiscard]] TenantFiles tenant_files(const AllValues& all, Texts& texts,
+                                       const Settings& settings);
 
 // Whether `name` is a chart whose values are known here.
 [[nodiscard]] bool is_known_chart(std::string_view name);

@@ -16,7 +16,7 @@
 
 #include "app/input_file.hpp"
 #include "tempo_admission/base/ascii.hpp"
-#include "tempo_admission/helm/file_facts.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -28,8 +28,8 @@ constexpr std::string_view wildcards = "*?[";
 bool has_searched_ending(std::string_view name) {
   constexpr std::array<std::string_view, 3> endings = {".yaml", ".yml", ".json"};
   const auto ending = lower_case(name.substr(std::min(name.rfind('.'), name.size())));
-  return std::ranges::find(endings, ending) != endings.end() || helm::has_template_ending(name) ||
-         helm::may_have_commands(name);
+  return std::ranges::find(endings, ending) != endings.end() ||
+         discovery::has_template_ending(name) || discovery::may_have_commands(name);
 }
 
 // A `*` also matches slashes here, so "**/" only has to match nothing as well.

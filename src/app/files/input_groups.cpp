@@ -51,7 +51,7 @@ Result<std::string> read_with_content(const std::string& file, const Inputs& inp
 // A file that may be Tempo's.
 struct Look {
   std::size_t number = 0;  // among the files that were found
-  helm::FileFacts facts;
+  discovery::FileFacts facts;
   std::optional<std::string> piped = {};
 };
 
@@ -60,11 +60,12 @@ std::optional<Look> look_at(std::span<const FoundFile> files, std::size_t number
                             const check::WantedWords& words) {
   const FoundFile& found = files[number];
   auto text = read_input(found.name);
-  if (!text && !found.is_named && !helm::says_tempo(found.path())) return std::nullopt;
-  if (!text) return Look{number, {.file = found.name, .content = helm::Content::manifests}};
+  if (!text && !found.is_named && !discovery::says_tempo(found.path())) return std::nullopt;
+  if (!text) return Look{number, {.file = found.name, .content = discovery::Content::manifests}};
   NamedText file{found.name, *std::move(text)};
   auto facts = check::look_at(
-      file, found.path(), found.is_named ? helm::Chosen::by_name : helm::Chosen::by_search, words);
+      file, found.path(),
+      found.is_named ? discovery::Chosen::by_name : discovery::Chosen::by_search, words);
   if (!facts) return std::nullopt;
   Look look{number, *std::move(facts)};
   if (found.is_named && is_output_of_command(found.name)) look.piped = std::move(file.text);

@@ -107,7 +107,7 @@ OrderedJson to_json(const NotJudgedObject& object) {
           {"reason", object.reason}};
 }
 
-OrderedJson to_json(const helm::TempoInstallation& installation) {
+OrderedJson to_json(const discovery::TempoInstallation& installation) {
   const auto or_null = [](const std::string& text) {
     return text.empty() ? OrderedJson() : OrderedJson(text);
   };

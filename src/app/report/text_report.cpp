@@ -209,7 +209,7 @@ void put_not_judged(TerminalText& text, const std::vector<NotJudgedObject>& obje
 }
 
 // "apps/tempo.yaml:7  Argo CD, chart tempo 1.24.4, Tempo 2.9"
-void put_installations(TerminalText& text, const std::vector<helm::TempoInstallation>& all) {
+void put_installations(TerminalText& text, const std::vector<discovery::TempoInstallation>& all) {
   if (all.empty()) {
     text.put("no Tempo installation found", Style::yellow).end_line();
     return;
@@ -267,7 +267,7 @@ class TextWriter : public ReportWriter {
   Summary summary_;
   FileTable table_;
   std::vector<NotJudgedObject> not_judged_;
-  std::vector<helm::TempoInstallation> installations_;
+  std::vector<discovery::TempoInstallation> installations_;
 };
 
 }  // namespace

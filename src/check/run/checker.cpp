@@ -245,7 +245,8 @@ Result<Checked> Checker::check(const Subject& subject, const LineIndex& file) {
 std::optional<CheckResult> Checker::describe(const Subject& subject) {
   const auto request = read(subject, std::get<Creation>(subject.asked).object);
   if (!request) return std::nullopt;
-  if (options_.is_search && !helm::says_tempo(request->name) && !is_labelled_tempo(request->object))
+  if (options_.is_search && !discovery::says_tempo(request->name) &&
+      !is_labelled_tempo(request->object))
     return std::nullopt;
   CheckResult result;
   result.line = subject.line;
@@ -344,8 +345,8 @@ void Checker::add_mounted(const kube::AdmissionRequest& request, const Subject& 
     if (flags.image_tag.empty()) flags.image_tag = image_tag;
     const auto key = name.substr(object.size());
     if (std::ranges::count(policy::judged_keys(policy_, request), key) > 0) continue;
-    flags.mounted[kind == helm::Content::config ? policy::TextFormat::config
-                                                : policy::TextFormat::overrides] = key;
+    flags.mounted[kind == discovery::Content::config ? policy::TextFormat::config
+                                                     : policy::TextFormat::overrides] = key;
   }
 }
 

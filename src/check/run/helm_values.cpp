@@ -67,7 +67,7 @@ void hide_values(CheckResult& result) {
 
 class ValuesCheck {
  public:
-  ValuesCheck(const CheckOptions& options, std::vector<NamedText> values, helm::ReadFrom from,
+  ValuesCheck(const CheckOptions& options, std::vector<NamedText> values, discovery::ReadFrom from,
               Checker& checker, Judged& judged)
       : options_(options),
         from_(from),
@@ -96,7 +96,7 @@ class ValuesCheck {
   void fail(const Error& why) { judged_.failures.push_back(why.message); }
 
   const CheckOptions& options_;
-  helm::ReadFrom from_;
+  discovery::ReadFrom from_;
   Checker& checker_;
   Judged& judged_;
   CheckReport& report_;
@@ -106,20 +106,20 @@ class ValuesCheck {
 };
 
 helm::TenantFiles ValuesCheck::render() {
-  helm::Settings settings{.from = from_,
-                          .chart = options_.chart,
+  helm::Settings settings{.chart = options_.chart,
                           .takes_text = takes_text,
-                          .release = options_.release,
-                          .is_search = options_.is_search};
+                          .is_search = options_.is_search,
+                          .is_alone = options_.is_search && !options_.release};
   if (options_.tempo.upgraded_from && options_.tempo.version)
     settings.upgrade_to = to_string(options_.tempo.version->version);
   while (!texts_.empty()) {
     files_ = join(texts_);
-    std::vector<helm::ValuesFile> values;
+    std::vector<discovery::ValuesFile> values;
     for (const auto& file : files_.files())
       values.push_back({file.text, file.lines_before, file.name});
-    auto rendered = helm::tenant_files(values, settings);
-    if (rendered) return *std::move(rendered);
+    helm::Texts texts;
+    const auto rendered = discovery::read_values(values, from_, options_.release, texts);
+    if (rendered) return helm::tenant_files(*rendered, texts, settings);
     const auto unreadable = texts_.begin() + static_cast<std::ptrdiff_t>(rendered.error().file);
     fail({describe(unreadable->file, rendered.error().why)});
     texts_.erase(unreadable);
@@ -186,7 +186,7 @@ void ValuesCheck::judge_config(std::span<const TenantFile> files, const LineInde
 // The resource is counted as an object already, and has fields of its own.
 void ValuesCheck::add(CheckResult result, const TenantFile& file) {
   if (file.is_secret) hide_values(result);
-  if (from_ == helm::ReadFrom::operator_objects)
+  if (from_ == discovery::ReadFrom::operator_objects)
     for (ReportedFinding& found : result.findings)
       found = as_of_operator(std::move(found), file.kind);
   else
@@ -251,7 +251,7 @@ void ValuesCheck::run() {
     if (const auto judged = judge(file, lines); !judged)
       fail({files_.file_at(file.position.line).name + ": " + judged.error().message});
   }
-  if (from_ == helm::ReadFrom::operator_objects) return;
+  if (from_ == discovery::ReadFrom::operator_objects) return;
   for (const helm::PossibleConfigs& files : rendered.configs) judge_config(files, lines);
   for (const TenantFile& gateway : rendered.open_gateways)
     add(result_of_open_gateway(gateway, namespace_of(gateway), lines), gateway);
@@ -266,14 +266,15 @@ void ValuesCheck::run() {
 
 void check_helm_values(const CheckOptions& options, std::vector<NamedText> values, Checker& checker,
                        Judged& judged) {
-  ValuesCheck(options, std::move(values), helm::ReadFrom::values, checker, judged).run();
+  ValuesCheck(options, std::move(values), discovery::ReadFrom::values, checker, judged).run();
 }
 
 void check_operator_objects(const CheckOptions& options, NamedText manifest, Checker& checker,
                             Judged& judged) {
   std::vector<NamedText> texts;
   texts.push_back(std::move(manifest));
-  ValuesCheck(options, std::move(texts), helm::ReadFrom::operator_objects, checker, judged).run();
+  ValuesCheck(options, std::move(texts), discovery::ReadFrom::operator_objects, checker, judged)
+      .run();
 }
 
 }  // namespace tempo_admission::check

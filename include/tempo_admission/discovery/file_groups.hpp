@@ -8,14 +8,14 @@
 #include <string>
 #include <vector>
 
-#include "tempo_admission/helm/file_facts.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
 
-namespace tempo_admission::check {
+namespace tempo_admission::discovery {
 
 // What is kept of a file until the groups are known.
 class FileTraits {
  public:
-  FileTraits(std::string file, const std::vector<helm::ObjectMark>& marks);
+  FileTraits(std::string file, const std::vector<ObjectMark>& marks);
 
  private:
   friend class Grouping;
@@ -36,4 +36,4 @@ class FileTraits {
 [[nodiscard]] std::vector<std::vector<std::size_t>> group_files(
     const std::vector<FileTraits>& files);
 
-}  // namespace tempo_admission::check
+}  // namespace tempo_admission::discovery

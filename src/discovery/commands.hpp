@@ -6,11 +6,11 @@
 #include <string_view>
 #include <vector>
 
-#include "tempo_admission/helm/file_facts.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
 
-namespace tempo_admission::helm {
+namespace tempo_admission::discovery {
 
 [[nodiscard]] std::vector<ReleaseReference> releases_in_commands(const std::string& file,
                                                                  std::string_view text);
 
-}  // namespace tempo_admission::helm
+}  // namespace tempo_admission::discovery

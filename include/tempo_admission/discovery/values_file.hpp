@@ -7,7 +7,7 @@
 
 #include "tempo_admission/base/diagnostic.hpp"
 
-namespace tempo_admission::helm {
+namespace tempo_admission::discovery {
 
 // A file of values, or of objects that hold values for Argo CD, Flux, k3s, ... All positions are in
 // the text that the caller's files form one after the other.
@@ -25,4 +25,4 @@ struct UnreadableFile {
   Diagnostic why;        // with a position in that file
 };
 
-}  // namespace tempo_admission::helm
+}  // namespace tempo_admission::discovery

@@ -1,4 +1,4 @@
-#include "helm/layers.hpp"
+#include "tempo_admission/discovery/layers.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -8,15 +8,14 @@
 #include <utility>
 #include <variant>
 
-#include "helm/charts.hpp"
-#include "helm/file_names.hpp"
-#include "helm/operator_files.hpp"
-#include "helm/references.hpp"
-#include "helm/releases.hpp"
+#include "discovery/file_names.hpp"
+#include "discovery/helm_names.hpp"
+#include "discovery/references.hpp"
+#include "discovery/releases.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/words.hpp"
 
-namespace tempo_admission::helm {
+namespace tempo_admission::discovery {
 namespace {
 
 using yaml::NodeKind;
@@ -330,4 +329,4 @@ Result<AllValues, UnreadableFile> read_values(std::span<const ValuesFile> files,
   return reader.take();
 }
 
-}  // namespace tempo_admission::helm
+}  // namespace tempo_admission::discovery

@@ -9,10 +9,10 @@
 #include <string_view>
 #include <vector>
 
-#include "tempo_admission/helm/file_facts.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/helm/release.hpp"
 
-namespace tempo_admission::helm {
+namespace tempo_admission::discovery {
 
 // Files that are judged together.
 struct Task {
@@ -58,4 +58,4 @@ struct Survey {
 // that a file with such a name in it has to be examined.
 [[nodiscard]] std::vector<std::string> linking_names(std::span<const FileFacts> facts);
 
-}  // namespace tempo_admission::helm
+}  // namespace tempo_admission::discovery

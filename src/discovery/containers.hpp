@@ -6,11 +6,11 @@
 #include <string_view>
 #include <vector>
 
-#include "helm/texts.hpp"
-#include "tempo_admission/helm/file_facts.hpp"
+#include "discovery/helm_names.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
-namespace tempo_admission::helm {
+namespace tempo_admission::discovery {
 
 // `document` is an object with pods, or a Compose file; anything else has no containers.
 [[nodiscard]] std::vector<Container> containers_in(const yaml::Value& document,
@@ -21,4 +21,4 @@ namespace tempo_admission::helm {
 // "2.10.1" of the same; empty if the tag is not a version.
 [[nodiscard]] std::string image_version(std::string_view image);
 
-}  // namespace tempo_admission::helm
+}  // namespace tempo_admission::discovery

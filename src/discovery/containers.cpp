@@ -1,4 +1,4 @@
-#include "helm/containers.hpp"
+#include "discovery/containers.hpp"
 
 #include <algorithm>
 #include <array>
@@ -7,11 +7,11 @@
 #include <optional>
 #include <utility>
 
-#include "helm/file_names.hpp"
+#include "discovery/file_names.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"
 
-namespace tempo_admission::helm {
+namespace tempo_admission::discovery {
 namespace {
 
 using yaml::Value;
@@ -178,4 +178,4 @@ std::vector<Container> containers_in(const Value& document, const std::string& f
   return found;
 }
 
-}  // namespace tempo_admission::helm
+}  // namespace tempo_admission::discovery

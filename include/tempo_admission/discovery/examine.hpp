@@ -5,9 +5,9 @@
 #include <string>
 #include <string_view>
 
-#include "tempo_admission/helm/file_facts.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
 
-namespace tempo_admission::helm {
+namespace tempo_admission::discovery {
 
 // False for most files that are not Tempo's and have none of the `words`, without parsing them.
 // `path` is the file's name below the directory that is searched.
@@ -34,4 +34,4 @@ struct FileText {
 
 [[nodiscard]] FileFacts examine(const FileText& file);
 
-}  // namespace tempo_admission::helm
+}  // namespace tempo_admission::discovery

@@ -1,4 +1,4 @@
-#include "tempo_admission/helm/survey.hpp"
+#include "tempo_admission/discovery/survey.hpp"
 
 #include <algorithm>
 #include <map>
@@ -7,14 +7,13 @@
 #include <tuple>
 #include <utility>
 
-#include "helm/chart_data.hpp"
-#include "helm/charts.hpp"
-#include "helm/containers.hpp"
-#include "helm/file_names.hpp"
-#include "helm/nearest.hpp"
-#include "helm/releases.hpp"
+#include "discovery/containers.hpp"
+#include "discovery/file_names.hpp"
+#include "discovery/helm_names.hpp"
+#include "discovery/nearest.hpp"
+#include "discovery/releases.hpp"
 
-namespace tempo_admission::helm {
+namespace tempo_admission::discovery {
 namespace {
 
 constexpr std::string_view render_it = "is a template; render it first";
@@ -263,4 +262,4 @@ std::vector<std::string> linking_names(std::span<const FileFacts> facts) {
   return {names.begin(), names.end()};
 }
 
-}  // namespace tempo_admission::helm
+}  // namespace tempo_admission::discovery

@@ -1,4 +1,4 @@
-#include "tempo_admission/check/file_groups.hpp"
+#include "tempo_admission/discovery/file_groups.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -8,11 +8,11 @@
 #include <numeric>
 #include <utility>
 
-namespace tempo_admission::check {
+namespace tempo_admission::discovery {
 
-FileTraits::FileTraits(std::string file, const std::vector<helm::ObjectMark>& marks)
+FileTraits::FileTraits(std::string file, const std::vector<ObjectMark>& marks)
     : file_(std::move(file)) {
-  for (const helm::ObjectMark& mark : marks) {
+  for (const ObjectMark& mark : marks) {
     releases_.insert(mark.namespace_name + '/' + mark.release);
     if (mark.reaches_further) reaches_further_ = true;
     if (mark.kind == "ConfigMap" || mark.kind == "Secret") has_texts_ = true;
@@ -144,4 +144,4 @@ std::vector<std::vector<std::size_t>> group_files(const std::vector<FileTraits>&
   return Grouping(files).groups();
 }
 
-}  // namespace tempo_admission::check
+}  // namespace tempo_admission::discovery

@@ -1,20 +1,17 @@
-#include "tempo_admission/helm/examine.hpp"
+#include "tempo_admission/discovery/examine.hpp"
 
 #include <algorithm>
 #include <array>
 #include <iterator>
 #include <utility>
 
-#include "helm/charts.hpp"
-#include "helm/commands.hpp"
-#include "helm/containers.hpp"
-#include "helm/file_names.hpp"
-#include "helm/operator_files.hpp"
-#include "helm/references.hpp"
-#include "helm/text_search.hpp"
-#include "helm/texts.hpp"
+#include "discovery/commands.hpp"
+#include "discovery/containers.hpp"
+#include "discovery/file_names.hpp"
+#include "discovery/helm_names.hpp"
+#include "discovery/references.hpp"
 
-namespace tempo_admission::helm {
+namespace tempo_admission::discovery {
 namespace {
 
 using yaml::Value;
@@ -198,4 +195,4 @@ FileFacts examine(const FileText& file) {
           .content = is_tempos ? Content::unrendered : Content::other};
 }
 
-}  // namespace tempo_admission::helm
+}  // namespace tempo_admission::discovery

@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-#include "helm/file_names.hpp"
-#include "tempo_admission/helm/file_facts.hpp"
+#include "discovery/file_names.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/helm/release.hpp"
 
-namespace tempo_admission::helm {
+namespace tempo_admission::discovery {
 
 struct FoundRelease {
   std::string_view tool;
@@ -28,4 +28,4 @@ struct FoundRelease {
 [[nodiscard]] std::vector<FoundRelease> releases_in(std::span<const FileFacts> facts,
                                                     const FileNames& files);
 
-}  // namespace tempo_admission::helm
+}  // namespace tempo_admission::discovery

@@ -1,12 +1,12 @@
-#include "tempo_admission/helm/file_facts.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
 
 #include <algorithm>
 
-#include "helm/file_names.hpp"
-#include "helm/text_search.hpp"
+#include "discovery/file_names.hpp"
+#include "discovery/helm_names.hpp"
 #include "tempo_admission/base/ascii.hpp"
 
-namespace tempo_admission::helm {
+namespace tempo_admission::discovery {
 
 bool says_tempo(std::string_view text) {
   for (const std::string_view word : {"empo", "EMPO"}) {
@@ -33,4 +33,4 @@ bool may_have_commands(std::string_view file) {
                              [&](auto ending) { return file.ends_with(ending); });
 }
 
-}  // namespace tempo_admission::helm
+}  // namespace tempo_admission::discovery

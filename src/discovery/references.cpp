@@ -1,4 +1,4 @@
-#include "helm/references.hpp"
+#include "discovery/references.hpp"
 
 #include <algorithm>
 #include <array>
@@ -8,12 +8,12 @@
 #include <variant>
 #include <vector>
 
-#include "helm/charts.hpp"
-#include "helm/file_names.hpp"
+#include "discovery/file_names.hpp"
+#include "discovery/helm_names.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/words.hpp"
 
-namespace tempo_admission::helm {
+namespace tempo_admission::discovery {
 namespace {
 
 using By = LayerReference::By;
@@ -363,4 +363,4 @@ void add_references(const Value& document, std::size_t number, Texts& texts, Fil
   ReferenceReader(texts, facts, number).read(document);
 }
 
-}  // namespace tempo_admission::helm
+}  // namespace tempo_admission::discovery

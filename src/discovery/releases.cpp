@@ -1,4 +1,4 @@
-#include "helm/releases.hpp"
+#include "discovery/releases.hpp"
 
 #include <algorithm>
 #include <map>
@@ -7,10 +7,10 @@
 #include <string_view>
 #include <utility>
 
-#include "helm/charts.hpp"
-#include "helm/nearest.hpp"
+#include "discovery/helm_names.hpp"
+#include "discovery/nearest.hpp"
 
-namespace tempo_admission::helm {
+namespace tempo_admission::discovery {
 namespace {
 
 using By = LayerReference::By;
@@ -250,4 +250,4 @@ std::vector<FoundRelease> releases_in(std::span<const FileFacts> facts, const Fi
   return Resolver(facts, files).run();
 }
 
-}  // namespace tempo_admission::helm
+}  // namespace tempo_admission::discovery

@@ -4,8 +4,8 @@
 
 #include <vector>
 
-#include "helm/texts.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {

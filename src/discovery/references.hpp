@@ -4,11 +4,11 @@
 
 #include <cstddef>
 
-#include "helm/texts.hpp"
-#include "tempo_admission/helm/file_facts.hpp"
+#include "discovery/helm_names.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
-namespace tempo_admission::helm {
+namespace tempo_admission::discovery {
 
 // Whether they have a setting that only Tempo's charts have, also below the name of a subchart.
 [[nodiscard]] bool has_tempo_values(const yaml::Value& values);
@@ -21,4 +21,4 @@ namespace tempo_admission::helm {
 void add_references(const yaml::Value& document, std::size_t number, Texts& texts,
                     FileFacts& facts);
 
-}  // namespace tempo_admission::helm
+}  // namespace tempo_admission::discovery

@@ -1,12 +1,11 @@
-#include "tempo_admission/check/file_groups.hpp"
+#include "tempo_admission/discovery/file_groups.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace tempo_admission::check {
+namespace tempo_admission::discovery {
 namespace {
 
-using helm::ObjectMark;
 using testing::ElementsAre;
 
 FileTraits file(std::string name, const std::vector<ObjectMark>& objects) {
@@ -50,4 +49,4 @@ TEST(FileGroups, AddWhateverAServiceMonitorMaySelect) {
 }
 
 }  // namespace
-}  // namespace tempo_admission::check
+}  // namespace tempo_admission::discovery

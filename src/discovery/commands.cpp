@@ -1,15 +1,15 @@
-#include "helm/commands.hpp"
+#include "discovery/commands.hpp"
 
 #include <algorithm>
 #include <array>
 #include <cstdint>
 #include <utility>
 
-#include "helm/charts.hpp"
+#include "discovery/helm_names.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/line_index.hpp"
 
-namespace tempo_admission::helm {
+namespace tempo_admission::discovery {
 namespace {
 
 // Each of the words is followed by what the column is called.
@@ -92,4 +92,4 @@ std::vector<ReleaseReference> releases_in_commands(const std::string& file, std:
   return releases;
 }
 
-}  // namespace tempo_admission::helm
+}  // namespace tempo_admission::discovery

@@ -1,4 +1,4 @@
-#include "helm/file_names.hpp"
+#include "discovery/file_names.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -6,7 +6,7 @@
 
 #include "tempo_admission/base/words.hpp"
 
-namespace tempo_admission::helm {
+namespace tempo_admission::discovery {
 namespace {
 
 // Without ".", empty names, and ".." behind a name.
@@ -50,4 +50,4 @@ std::string FileNames::from_root(std::string_view directory, std::string_view pa
   }
 }
 
-}  // namespace tempo_admission::helm
+}  // namespace tempo_admission::discovery

@@ -9,10 +9,10 @@
 #include <string>
 #include <utility>
 
-#include "helm/file_names.hpp"
-#include "tempo_admission/helm/file_facts.hpp"
+#include "discovery/file_names.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
 
-namespace tempo_admission::helm {
+namespace tempo_admission::discovery {
 
 template <class Item>
 class Nearest {
@@ -51,4 +51,4 @@ class Nearest {
   std::map<std::string, std::map<std::string, const Item*>> items_;
 };
 
-}  // namespace tempo_admission::helm
+}  // namespace tempo_admission::discovery

@@ -10,7 +10,11 @@
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/helm/release.hpp"
 
-namespace tempo_admission::helm {
+namespace tempo_admission::discovery {
+
+using helm::ChartVersion;
+using helm::Layer;
+using helm::Release;
 
 struct Place {
   std::string file;
@@ -145,4 +149,4 @@ struct FileFacts {
 // Whether files with this name may run Helm: Terraform's, scripts and makefiles.
 [[nodiscard]] bool may_have_commands(std::string_view file);
 
-}  // namespace tempo_admission::helm
+}  // namespace tempo_admission::discovery

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tempo_admission::helm {
+namespace tempo_admission::discovery {
 
 // "a/b/" of "a/b/c.yaml"; empty without a directory.
 [[nodiscard]] inline std::string_view directory_of(std::string_view file) {
@@ -35,4 +35,4 @@ class FileNames {
       longer_;  // those with "./" or "//", by their shortest names
 };
 
-}  // namespace tempo_admission::helm
+}  // namespace tempo_admission::discovery

@@ -1,0 +1,1 @@
+add_room_test(discovery SOURCES file_groups_test.cpp)
