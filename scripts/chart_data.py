@@ -26,7 +26,7 @@ from chart_templates import ANY_KEY, Keys, Reads, definitions_in
 
 HELM = sys.argv[2] if len(sys.argv) > 2 else "helm"
 OUTPUT = Path(__file__).resolve().parent.parent / "src/helm/charts"
-HEADER = "# Written by scripts/chart_data.py. helm/chart_data.hpp explains the sections.\n"
+HEADER = "# Written by scripts/chart_data.py. src/helm/chart_data.hpp explains the sections.\n"
 
 # These keep their defaults while Helm is asked about tempo.yaml: the enterprise edition, the names of objects, a
 # deprecated switch, the caches for single roles, and what the program merges itself.

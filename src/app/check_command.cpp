@@ -4,8 +4,10 @@
 
 #include <algorithm>
 #include <memory>
+#include <set>
 #include <string>
 #include <thread>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -27,7 +29,7 @@ using check::CheckRun;
 CheckRun judge(const CheckCommand& command, const policy::Policy& policy, const Inputs& inputs,
                const check::Group& group, FileFixer& fixer) {
   std::vector<std::string> unread;
-  auto texts = read(group.task.files, inputs, unread);
+  auto texts = read(group.files, inputs, unread);
   const auto options = check::options_for(group, command.options);
   CheckRun run;
   if (command.plans_upgrade)
@@ -37,7 +39,7 @@ CheckRun judge(const CheckCommand& command, const policy::Policy& policy, const 
   else
     run = fixer.fix(policy, options, std::move(texts));
   run.failures.insert(run.failures.begin(), unread.begin(), unread.end());
-  check::describe_group(group, run);
+  run.report.files = std::min(run.report.files, group.new_files);
   return run;
 }
 
@@ -69,7 +71,7 @@ std::unique_ptr<ReportWriter> writer_for(const CheckCommand& command, const Inpu
 
 bool has_only_manifests(const check::Plan& plan) {
   return !plan.groups.empty() && std::ranges::all_of(plan.groups, [](const check::Group& group) {
-    return group.task.kind == discovery::Content::manifests;
+    return group.kind == InputKind::manifests;
   });
 }
 
@@ -79,7 +81,7 @@ CheckReport known_in(const check::Plan& plan) {
   CheckReport report = plan.report;
   auto unread = std::exchange(report.skipped.unread, {});
   for (const check::Group& group : plan.groups)
-    for (const std::string& file : group.task.files) unread.erase(file);
+    for (const std::string& file : group.files) unread.erase(file);
   report.skipped.no_object -= std::min(report.skipped.no_object, unread.size());
   for (const auto& [file, why] : unread)
     report.not_judged.push_back(
@@ -105,15 +107,17 @@ class Output {
   }
 
   void add(CheckRun group, const check::Group& planned) {
-    if (planned.task.kind != discovery::Content::manifests) repeats_.remove_from(group);
     if (command_.is_quiet) group.notes = group.fix_notes = {};
     print_notes(without_urls(group.fix_notes));
     fail(group.failures);
     if (!group.notes.empty()) progress_.clear();
     print_warnings(without_urls(group.notes));
+    remove_repeated_gaps(group.report);
     summary_ += summarize(group.report);
     if (command_.lists_endpoints)
       std::ranges::move(group.endpoints, std::back_inserter(endpoints_));
+    std::ranges::move(std::exchange(group.report.installations, {}),
+                      std::back_inserter(known_.installations));
     redact_urls(group.report);
     print(writer_->add(std::move(group.report)));
     progress_.add(planned.new_files);
@@ -123,7 +127,11 @@ class Output {
     progress_.clear();
     if (needs_object_ && summary_.objects == 0 && !has_failed_)
       fail({"no Kubernetes object in the input: nothing to check"});
+    remove_repeated_gaps(known_);
     summary_ += summarize(known_);
+    std::ranges::stable_sort(known_.installations, {}, [](const auto& one) {
+      return std::tie(one.place.file, one.place.line);
+    });
     redact_urls(known_);
     print(writer_->add(known_));
     print(writer_->end());
@@ -135,6 +143,14 @@ class Output {
   }
 
  private:
+  // Installations may share what they lack.
+  void remove_repeated_gaps(CheckReport& report) {
+    std::erase_if(report.not_judged, [this](const NotJudgedObject& one) {
+      return one.written != Written::object &&
+             !gaps_.emplace(one.file, one.line, one.name + one.reason).second;
+    });
+  }
+
   void fail(const std::vector<std::string>& failures) {
     if (failures.empty()) return;
     progress_.clear();
@@ -155,8 +171,8 @@ class Output {
   std::unique_ptr<ReportWriter> writer_;
   Progress progress_;
   CheckReport known_;
-  check::Repeats repeats_;
   bool needs_object_;  // as with kubectl, the manifests that were named must have one
+  std::set<std::tuple<std::string, std::uint32_t, std::string>> gaps_;
   Summary summary_;
   std::vector<Endpoint> endpoints_;
   bool has_failed_ = false;

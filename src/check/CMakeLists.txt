@@ -22,16 +22,16 @@ add_room(check
     result/excerpt.cpp
     result/shown_lines.cpp
     run/checker.cpp
-    run/closeness.cpp
     run/config_file.cpp
     run/helm_values.cpp
     run/hidden_errors.cpp
     run/open_gateways.cpp
+    run/partial.cpp
+    run/readings.cpp
     run/release.cpp
     run/scraped_twice.cpp
-    run/service_targets.cpp
+    run/shared_files.cpp
     run/source_map.cpp
-    run/tempo_processes.cpp
     run/text_check.cpp
     run/unfinished_fixes.cpp
     run/upgrade_start.cpp

@@ -1,31 +1,74 @@
 #include "tempo_admission/check/plan.hpp"
 
 #include <algorithm>
-#include <iterator>
 #include <map>
 #include <set>
 #include <utility>
 
+#include "check/run/partial.hpp"
 #include "tempo_admission/base/utf16.hpp"
 #include "tempo_admission/base/utf8.hpp"
-#include "tempo_admission/tempo/recognition.hpp"
+#include "tempo_admission/discovery/layers.hpp"
 
 namespace tempo_admission::check {
 namespace {
 
 using discovery::Content;
+using discovery::Installation;
 
-discovery::OwnFile own_file(std::string_view text) {
-  const auto [kind, is_evident] = tempo::recognize(text);
-  if (kind == tempo::Recognition::Kind::other) return {};
-  return {kind == tempo::Recognition::Kind::config ? Content::config : Content::overrides,
-          is_evident};
+std::string_view without_mark(std::string_view text) {
+  return text.substr(text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0);
 }
 
-InputKind input_kind_of(Content content) {
-  if (content == Content::config) return InputKind::config;
-  if (content == Content::overrides) return InputKind::overrides;
-  return content == Content::values ? InputKind::helm_values : InputKind::manifests;
+void add_once(const Installation& installation, Group& group) {
+  if (group.installations.empty() || group.installations.back() != &installation)
+    group.installations.push_back(&installation);
+}
+
+// Releases that share a file are one group, so that the file is parsed and edited once.
+void add_groups_of_values(Plan& plan) {
+  std::vector<Group> groups;
+  std::map<std::string, std::size_t> numbers;  // by file
+  for (const Installation& installation : plan.installations) {
+    if (!installation.release) continue;
+    auto files = files_of(*installation.release);
+    files.push_back(installation.place.file);
+    std::size_t own = groups.size();
+    for (const std::string& file : files)
+      if (numbers.contains(file)) own = std::min(own, numbers[file]);
+    if (own == groups.size()) groups.push_back({InputKind::helm_values});
+    Group& group = groups[own];
+    for (const std::string& file : files) {
+      const auto [number, is_new] = numbers.try_emplace(file, own);
+      if (is_new) group.files.push_back(file);
+      if (number->second == own) continue;
+      const Group other = std::exchange(groups[number->second], {});
+      for (const std::string& moved : other.files) numbers[group.files.emplace_back(moved)] = own;
+      group.installations.insert(group.installations.end(), other.installations.begin(),
+                                 other.installations.end());
+    }
+    group.installations.push_back(&installation);
+  }
+  for (Group& group : groups)
+    if (group.kind) plan.groups.push_back(std::move(group));
+}
+
+// `plan` has the groups of manifests.
+void add_readers(Plan& plan) {
+  std::map<std::pair<InputKind, std::string>, std::size_t> numbers;
+  for (std::size_t number = 0; number < plan.groups.size(); ++number)
+    for (const std::string& file : plan.groups[number].files)
+      numbers[{InputKind::manifests, file}] = number;
+  for (const Installation& installation : plan.installations) {
+    for (const discovery::TempoFile& file : installation.files) {
+      const auto kind = !file.object.empty()           ? InputKind::manifests
+                        : file.kind == Content::config ? InputKind::config
+                                                       : InputKind::overrides;
+      const auto [number, is_new] = numbers.try_emplace({kind, file.file}, plan.groups.size());
+      if (is_new) plan.groups.push_back({kind, {file.file}});
+      add_once(installation, plan.groups[number->second]);
+    }
+  }
 }
 
 }  // namespace
@@ -33,64 +76,18 @@ InputKind input_kind_of(Content content) {
 std::optional<discovery::FileFacts> look_at(const NamedText& file, std::string_view path,
                                             discovery::Chosen chosen, const WantedWords& words) {
   const std::string decoded = has_utf16_mark(file.text) ? as_utf8(file.text).value_or("") : "";
-  std::string_view text = decoded.empty() ? file.text : decoded;
-  if (text.starts_with(byte_order_mark)) text.remove_prefix(byte_order_mark.size());
+  const std::string_view text = without_mark(decoded.empty() ? file.text : decoded);
   if (chosen == discovery::Chosen::by_search && !discovery::may_concern_tempo(path, text, words))
     return std::nullopt;
-  return discovery::examine(
-      {.file = file.file, .path = path, .text = text, .own = own_file(text), .chosen = chosen});
+  return discovery::examine({.file = file.file, .path = path, .text = text, .chosen = chosen});
 }
 
 CheckOptions options_for(const Group& group, CheckOptions given) {
-  const discovery::Task& task = group.task;
-  if (task.kind == Content::other) return given;
+  if (!group.kind) return given;
   given.is_search = !group.is_named;
-  given.input = input_kind_of(task.kind);
-  given.release = task.release;
-  given.mounted = group.mounted;
-  given.tempo.image_tag = task.image_tag;
-  given.tempo.containers = task.containers;
-  if (!given.tempo.expand_env) given.tempo.expand_env = task.expands_env;
-  if (task.has_variables) given.tempo.likely_expand_env = true;
-  if (given.tempo.targets.empty()) given.tempo.targets = task.targets;
+  given.input = *group.kind;
+  given.installations = group.installations;
   return given;
-}
-
-void describe_group(const Group& group, CheckRun& run) {
-  CheckReport& report = run.report;
-  report.files = std::min(report.files, group.new_files);
-  if (!group.task.installation) return;
-  auto installation = *group.task.installation;
-  if (!report.installations.empty())
-    installation.tempo_version = report.installations.front().tempo_version;
-  report.installations = {std::move(installation)};
-  // The installation shows what is not known of it, and such a note would not say which one it
-  // means.
-  std::erase_if(run.notes, [&group](const std::string& note) {
-    return std::ranges::none_of(group.task.files,
-                                [&](const auto& file) { return note.starts_with(file); });
-  });
-}
-
-void Repeats::remove_from(CheckRun& run) {
-  CheckReport& report = run.report;
-  std::set<std::string> own;
-  const auto is_seen = [&](const std::string& file, Position place, const std::string& text) {
-    auto key = file + ':' + std::to_string(place.line) + ':' + std::to_string(place.column) + text;
-    return seen_.contains(*own.insert(std::move(key)).first);
-  };
-  std::erase_if(report.results, [&](const CheckResult& result) {
-    const auto repeated = std::ranges::count_if(result.findings, [&](const ReportedFinding& found) {
-      return is_seen(file_of(result, found), found.place().value_or(Position{result.line, 0}),
-                     found.finding.what.message);
-    });
-    return repeated > 0 && repeated == std::ssize(result.findings);
-  });
-  std::erase_if(report.not_judged, [&](const NotJudgedObject& object) {
-    return is_seen(object.file, {object.line, 0}, object.name + object.reason);
-  });
-  std::erase_if(run.fix_notes, [&](const std::string& note) { return is_seen({}, {}, note); });
-  seen_.merge(own);
 }
 
 void Planner::add(discovery::FileFacts facts) {
@@ -105,35 +102,39 @@ void Planner::add(discovery::FileFacts facts) {
   facts_.push_back(std::move(facts));
 }
 
-Plan Planner::plan(std::span<const std::string_view> files) const {
-  discovery::Survey survey = discovery::survey(facts_, files);
-  std::map<std::string, std::vector<discovery::MountedKey>> mounted;  // by file
-  for (const discovery::MountedKey& key : survey.mounted) mounted[key.file].push_back(key);
+Plan Planner::plan(std::vector<std::string_view> files, const discovery::ReadFile& read) const {
+  auto [installations, unread] =
+      discovery::survey(facts_, std::move(files), [&read](const std::string& file) {
+        auto text = read(file);
+        if (text) text = std::string(without_mark(as_utf8(*text).value_or(*text)));
+        return text;
+      });
   Plan plan;
+  plan.installations = std::move(installations);
   for (const auto& numbers : discovery::group_files(traits_)) {
-    Group& group = plan.groups.emplace_back(Group{{.kind = Content::manifests}, false});
+    Group& group = plan.groups.emplace_back(Group{InputKind::manifests});
     for (const std::size_t number : numbers) {
       if (are_named_[number]) group.is_named = true;
-      group.task.files.push_back(manifests_[number]);
-      std::ranges::move(mounted[manifests_[number]], std::back_inserter(group.mounted));
+      group.files.push_back(manifests_[number]);
     }
   }
-  for (discovery::Task& task : survey.tasks) plan.groups.push_back({std::move(task), false});
+  add_readers(plan);
+  add_groups_of_values(plan);
   std::set<std::string_view> counted;
   for (Group& group : plan.groups)
-    for (const std::string& file : group.task.files)
+    for (const std::string& file : group.files)
       if (counted.insert(file).second) ++group.new_files;
-  plan.report.installations = std::move(survey.installations);
-  for (auto& [place, kind, name, reason] : survey.gaps)
-    plan.report.not_judged.push_back(
-        {.file = place.file,
-         .line = place.line,
-         .kind = kind,
-         .namespace_name = place.namespace_name.empty() ? namespace_name_ : place.namespace_name,
-         .name = std::move(name),
-         .key = {},
-         .reason = std::move(reason),
-         .written = kind == "File" ? Written::file : Written::part_of_file});
+  for (const Installation& one : plan.installations)
+    if (!one.release) list_installation(one, one.gaps, namespace_name_, plan.report);
+  for (const discovery::Gap& gap : unread)
+    plan.report.not_judged.push_back({.file = gap.place.file,
+                                      .line = gap.place.line,
+                                      .kind = "File",
+                                      .namespace_name = namespace_name_,
+                                      .name = gap.place.file.substr(gap.place.file.rfind('/') + 1),
+                                      .key = {},
+                                      .reason = gap.reason,
+                                      .written = Written::file});
   return plan;
 }
 

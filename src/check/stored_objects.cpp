@@ -51,23 +51,23 @@ std::string file_of_text(std::string name) {
   return name.replace(name.rfind(':'), 1, "/");
 }
 
-// What keeps the tempo.yaml of a container from being judged, if no ConfigMap has it.
-NotJudgedObject unseen_config(const discovery::Container& container) {
-  const std::string& path = container.config_path;
-  const std::string& namespace_name = container.place.namespace_name;
-  NotJudgedObject unseen{.file = file_of_text(container.place.file),
+// A file that a container reads may be in a Secret, or in no object.
+NotJudgedObject unseen_file(const discovery::Gap& gap) {
+  const std::string& namespace_name = gap.place.namespace_name;
+  NotJudgedObject unseen{.file = file_of_text(gap.place.file),
                          .kind = "Container",
                          .namespace_name = namespace_name,
-                         .name = container.place.file.substr(container.place.file.rfind(':') + 1),
-                         .key = path.substr(path.rfind('/') + 1),
-                         .reason = "no ConfigMap is mounted with the file " + in_quotes(path)};
-  for (const discovery::Mount& mount : container.mounts) {
-    if (!mount.object.starts_with("Secret/") || !path.starts_with(mount.path)) continue;
-    unseen.kind = "Secret";
-    unseen.name = mount.object.substr(mount.object.find('/') + 1);
-    unseen.file = stored_file(namespace_name, unseen.kind, unseen.name);
-    unseen.reason = "a scan does not read Secrets; give the file to `check`";
-  }
+                         .name = gap.place.file.substr(gap.place.file.rfind(':') + 1),
+                         .key = gap.source.substr(gap.source.rfind('/') + 1),
+                         .reason = gap.source.empty() ? gap.reason
+                                                      : "no ConfigMap is mounted with the file " +
+                                                            in_quotes(gap.path)};
+  if (!gap.source.starts_with("Secret/")) return unseen;
+  const auto name = gap.source.substr(gap.source.find('/') + 1);
+  unseen.kind = "Secret";
+  unseen.name = name.substr(0, name.find('/'));
+  unseen.file = stored_file(namespace_name, unseen.kind, unseen.name);
+  unseen.reason = "a scan does not read Secrets; give the file to `check`";
   return unseen;
 }
 
@@ -161,11 +161,15 @@ void StoredObjects::add_workload(const Item& item) {
   }
   if (item.json.find("config.file") == item.json.npos) return;
   const auto facts = look_at({item.file(), item.manifest()}, {}, discovery::Chosen::by_search);
-  if (!facts || facts->containers.empty()) return;
+  if (!facts || facts->declared.containers.empty()) return;
+  // Loki and Mimir have -config.file, too.
+  if (!facts->declared.containers.front().is_evident &&
+      item.request.object.labels().find("app.kubernetes.io/name") != "tempo")
+    return;
   const kube::Object pod(item.request.object.json()["spec"]["template"]);
   keep(item, item.request.namespace_name).pod_labels = labels_as_json(pod);
-  for (const discovery::Container& container : facts->containers)
-    for (const discovery::Mount& mount : container.mounts)
+  for (const discovery::Container& container : facts->declared.containers)
+    for (const discovery::Mount& mount : container.reader.mounts)
       mounted_.insert(std::string(item.request.namespace_name) + '/' + lower_case(mount.object));
 }
 
@@ -248,27 +252,35 @@ void StoredObjects::take(CheckRun run, Namespace& objects) {
 }
 
 void StoredObjects::judge_namespace(Namespace objects) {
-  std::vector<NamedText> texts;
+  std::map<std::string, std::string> manifests;
   std::vector<discovery::FileFacts> facts;
   for (auto& [file, kept] : objects) {
-    texts.push_back({text_name(file), std::move(kept.manifest)});
-    if (kept.service_labels.empty())
-      facts.push_back(look_at(texts.back(), {}, discovery::Chosen::by_name).value());
+    NamedText text{text_name(file), std::move(kept.manifest)};
+    facts.push_back(look_at(text, {}, discovery::Chosen::by_name).value());
+    manifests.emplace(std::move(text.file), std::move(text.text));
   }
-  discovery::Survey survey = discovery::survey(facts, {});
-  for (const discovery::Gap& gap : survey.gaps) {
-    const auto workload = std::ranges::find(facts, gap.place.file, &discovery::FileFacts::file);
-    for (const discovery::Container& container : workload->containers) {
-      const NotJudgedObject unseen = unseen_config(container);
-      not_judged_[unseen.file] = unseen;
+  const auto survey = discovery::survey(facts, {}, [&](const std::string& file) {
+    const auto found = manifests.find(file);
+    return found == manifests.end() ? std::nullopt : std::optional(found->second);
+  });
+  std::vector<const discovery::Installation*> installations;
+  for (const discovery::Installation& one : survey.installations) {
+    if (one.release) continue;
+    installations.push_back(&one);
+    stored_.report.installations.push_back({{file_of_text(one.place.file), one.place.line},
+                                            one.tool,
+                                            one.chart,
+                                            one.tempo_version,
+                                            one.gaps.empty()});
+    for (const discovery::Gap& gap : one.gaps) {
+      const NotJudgedObject unseen = unseen_file(gap);
+      not_judged_[unseen.file + '/' + unseen.key] = unseen;
     }
   }
-  for (discovery::TempoInstallation& installation : survey.installations) {
-    installation.place.file = file_of_text(installation.place.file);
-    stored_.report.installations.push_back(std::move(installation));
-  }
+  std::vector<NamedText> texts;
+  for (auto& [file, text] : manifests) texts.push_back({file, std::move(text)});
   CheckOptions options = options_;
-  options.mounted = std::move(survey.mounted);
+  options.installations = installations;
   take(check_all(policy_, options, std::move(texts)), objects);
 }
 

@@ -1,13 +1,36 @@
 add_room(discovery
   SOURCES
     commands.cpp
-    containers.cpp
+    compose.cpp
+    deployments.cpp
+    documents.cpp
     examine.cpp
     file_facts.cpp
     file_groups.cpp
     file_names.cpp
+    found.cpp
+    hcl.cpp
+    kustomize.cpp
     layers.cpp
+    local_charts.cpp
+    named_values.cpp
+    nearest.cpp
+    object.cpp
+    patch.cpp
+    readers.cpp
     references.cpp
     releases.cpp
+    scopes.cpp
+    service_ports.cpp
+    shell.cpp
+    stores.cpp
     survey.cpp
-  PUBLIC helm)
+    targets.cpp
+    terraform.cpp
+    transformers.cpp
+    trees.cpp
+    unknown_keys.cpp
+    variables.cpp
+    workloads.cpp
+  PUBLIC helm
+  PRIVATE tempo kube PkgConfig::re2)

@@ -1,27 +1,42 @@
 #include "tempo_admission/discovery/examine.hpp"
 
+#include <re2/re2.h>
+
 #include <algorithm>
-#include <array>
-#include <iterator>
 #include <utility>
 
-#include "discovery/commands.hpp"
-#include "discovery/containers.hpp"
+#include "discovery/declare.hpp"
+#include "discovery/deployments.hpp"
 #include "discovery/file_names.hpp"
-#include "discovery/helm_names.hpp"
-#include "discovery/references.hpp"
+#include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/tempo/recognition.hpp"
 
 namespace tempo_admission::discovery {
 namespace {
 
-using yaml::Value;
+// A text with a mistake has any blanks, quotes and line ends, and need not be UTF-8.
+class Pattern {
+ public:
+  explicit Pattern(const std::string& pattern) : expression_(pattern, RE2::Latin1) {}
+  [[nodiscard]] bool is_in(std::string_view text) const {
+    return RE2::PartialMatch({text.data(), text.size()}, expression_);
+  }
+
+ private:
+  RE2 expression_;
+};
 
 bool has_any_path(const Value& value, Words paths) {
   return std::ranges::any_of(paths, [&](auto path) { return find_path(value, path) != nullptr; });
 }
 
 bool has_top_key(std::string_view text, const std::string& key) {
-  return text.starts_with(key + ':') || has_any_word(text, {'\n' + key + ':'});
+  return text.starts_with(key + ':') || has_any_word(text, {'\n' + key + ':', '\r' + key + ':'});
+}
+
+bool says_kind(std::string_view text) {
+  return has_top_key(text, "kind") || has_any_word(text, {"\"kind\""});
 }
 
 // The file, or its directory, is called as people call Tempo's values.
@@ -31,14 +46,17 @@ bool is_named_like_values(std::string_view path) {
   const auto parent = name_of(directory.substr(0, directory.size() - 1));
   if (has_any_word(path, {"operator", "vulture"})) return false;
   return says_tempo(name) ? has_any_word(path, {"values", "helm"})
-                          : name.starts_with("values") && is_in_table(parent);
+                          : name.starts_with("values") && helm::is_in_table(parent);
 }
 
 bool are_values(const Value& mapping, const FileText& file) {
   if (mapping.members.empty() || has_any_path(mapping, {"datasources", "services", "apiVersion"}))
     return false;
   if (has_tempo_values(mapping) || is_named_like_values(file.path)) return true;
-  if (file.chosen == Chosen::by_name && has_form_of_declaration(mapping)) return true;
+  if (has_any_word(file.text, {"# tempo-admission/chart:"}) &&
+      !has_any_path(mapping, {"releases", "helm", "helmCharts", "dependencies"}))
+    return true;
+  if (file.chosen == Chosen::by_name && helm::has_form_of_declaration(mapping)) return true;
   return (file.chosen == Chosen::by_name || has_any_word(file.path, {"values", "helm"})) &&
          has_any_path(mapping, {"tempo.retention", "tempo.storage", "tempo.server"});
 }
@@ -46,119 +64,149 @@ bool are_values(const Value& mapping, const FileText& file) {
 // Values may have nothing but `overrides` or `storage`, and then only their name says what they
 // are.
 Content own_content(const FileText& file) {
-  const bool is_called_tempo =
-      file.chosen == Chosen::by_name || name_of(file.path).starts_with("tempo.");
-  if (!file.own.is_evident && !is_called_tempo) return Content::other;
-  const bool is_config = has_any_word(file.text, {" receivers:"}) && file.own.is_evident;
-  return is_named_like_values(file.path) && !is_config ? Content::other : file.own.kind;
-}
-
-bool has_config_lines(std::string_view text) {
-  return (has_any_word(text, {"distributor:"}) && has_any_word(text, {" receivers:"})) ||
-         (has_any_word(text, {"storage:"}) && has_any_word(text, {" trace:"}));
+  using Kind = tempo::Recognition::Kind;
+  const auto [kind, is_evident] = tempo::recognize(
+      file.text, has_any_word(name_of(file.path), {"overrides"}) ? Kind::overrides : Kind::config);
+  const bool is_called_tempo = file.chosen == Chosen::by_name ||
+                               name_of(file.path).starts_with("tempo.") ||
+                               (kind == Kind::overrides && says_tempo(file.path));
+  if (kind == Kind::other || (!is_evident && !is_called_tempo)) return Content::other;
+  const bool is_config = has_any_word(file.text, {" receivers:"}) && is_evident;
+  if (is_named_like_values(file.path) && !is_config) return Content::other;
+  return kind == Kind::config ? Content::config : Content::overrides;
 }
 
 // A mention is not enough: the files of Grafana and of collectors have Tempo's address.
 bool has_tempo_lines(std::string_view text, std::string_view path) {
-  return has_config_lines(text) || is_named_like_values(path) ||
-         has_any_word(text, {"grafana/tempo:", "grafana/tempo\n", "grafana/tempo-distributed",
-                             "chart: tempo\n", "chart: tempo-distributed", "charts/tempo\n",
-                             "charts/tempo-distributed",
-                             "per_tenant_overrides:", "app.kubernetes.io/name: tempo\n"}) ||
-         (has_top_key(text, "helmCharts") &&
-          has_any_word(text, {" name: tempo\n", " name: tempo-distributed"})) ||
-         (says_tempo(name_of(path)) &&
-          (has_top_key(text, "tempo") || has_top_key(text, "overrides")));
+  static const Pattern names_tempo(
+      R"((grafana/|charts?/|(chart|chart_ref|remoteChart|kubernetes.io/name|helm.sh/chart)\W{1,5}))"
+      R"((tempo|tempo-distributed|lgtm-distributed|tempo-tenants)(-\d|[^\w./-]|$)|per_tenant_overrides\W|)"
+      R"(tempo-admission.io/|tempo.grafana.com/v|access_policies\W)");
+  static const Pattern lists_chart(R"(name\W{1,5}tempo(-distributed)?([^\w./-]|$))");
+  static const Pattern has_release(
+      R"(kind\W{1,5}(HelmRelease|HelmChart|Application)|helmCharts\W|dependencies\W)");
+  const bool is_called_tempo = says_tempo(name_of(path));
+  return (has_any_word(text, {"distributor:"}) && has_any_word(text, {"receivers:"})) ||
+         (has_any_word(text, {"storage:"}) && has_any_word(text, {" trace:", "\ttrace:"})) ||
+         is_named_like_values(path) || names_tempo.is_in(text) ||
+         (has_release.is_in(text) && (is_called_tempo || lists_chart.is_in(text))) ||
+         (is_called_tempo && (has_top_key(text, "tempo") || has_top_key(text, "overrides")));
+}
+
+// A README, a dashboard or an Ingress can hold none of Tempo's settings.
+bool may_hold_settings(const FileText& file) {
+  static const Pattern has_kind(R"((^|\n)kind: *["']?[A-Z])");
+  static const Pattern of_settings(
+      R"(kind: *["']?(ConfigMap|Secret|Deployment|StatefulSet|DaemonSet|Pod\b|Helm|Application|Tempo|Kustom|List|\{))");
+  return !has_any_word(name_of(file.path), {".md", ".txt"}) &&
+         !has_any_word(file.text, {"\"panels\""}) &&
+         (!has_kind.is_in(file.text) || of_settings.is_in(file.text));
 }
 
 // Of a text that is not valid YAML. Whoever judges it says why.
 Content content_of_lines(const FileText& file) {
   const std::string_view text = file.text;
   if (const Content own = own_content(file); own != Content::other) return own;
-  const bool has_kind = has_top_key(text, "kind") || has_any_word(text, {"\"kind\""});
+  const bool has_kind = says_kind(text);
   const bool is_tempos = has_tempo_lines(text, file.path);
-  if (file.chosen == Chosen::by_name && (has_kind || !is_tempos)) return Content::manifests;
-  if (!is_tempos) return Content::other;
-  if (has_template(text)) return Content::unrendered;
+  const bool is_named = file.chosen == Chosen::by_name;
+  if (!is_tempos) return is_named ? Content::manifests : Content::other;
+  if (is_named && has_kind) return Content::manifests;
+  if (has_template(text)) return may_hold_settings(file) ? Content::unrendered : Content::other;
   if (has_kind) return Content::manifests;
-  return is_named_like_values(file.path) || has_top_key(text, "tempo") ? Content::values
-                                                                       : Content::unreadable;
-}
-
-// What a release consists of that `check` looks at together: processes, files and metrics.
-bool concerns_others(std::string_view kind) {
-  constexpr std::array<std::string_view, 13> kinds = {
-      "ConfigMap",  "Secret",      "Service",   "ServiceMonitor",
-      "Deployment", "StatefulSet", "DaemonSet", "ReplicaSet",
-      "Pod",        "Job",         "CronJob",   "TempoMonolithic",
-      "TempoStack"};
-  return std::ranges::find(kinds, kind) != kinds.end();
+  if (is_named_like_values(file.path) || has_top_key(text, "tempo")) return Content::values;
+  return is_named ? Content::manifests : Content::unreadable;
 }
 
 // Its kind may be misspelled or missing.
 bool is_labelled_tempo(const Value& object) {
-  return label_at(object, "app.kubernetes.io/name") == "tempo";
+  return label_at(object, "app.kubernetes.io/name") == "tempo" ||
+         !label_at(object, "tempo-admission.io/tenants").empty();
 }
 
-void add_resource(const Value& object, const Texts& texts, FileFacts& facts) {
-  const Value* data = find_member(object, "data");
-  const bool has_files = data != nullptr && is_labelled_tempo(object) &&
-                         (find_member(*data, "tempo.yaml") != nullptr ||
-                          find_member(*data, "overrides.yaml") != nullptr);
-  if (!has_files && !is_for_operator(object)) return;
-  facts.resources.push_back(
-      {.place = {facts.file, texts.place(object.source, object.text).line},
-       .tool = has_files ? "manifests" : "tempo-operator",
-       .tempo_version = has_files ? label_at(object, "app.kubernetes.io/version") : ""});
-}
-
-void add_object(const Value& object, const Texts& texts, FileFacts& facts) {
-  const auto kind = text_at(object, "kind");
-  if (concerns_others(kind) || kind == "AdmissionReview" || is_labelled_tempo(object))
+void add_object(const Object& object, Documents& documents, FileFacts& facts) {
+  // What a release consists of that `check` looks at together: processes, files and metrics.
+  const bool concerns_others =
+      is_listed(object.kind,
+                "ConfigMap Secret Service ServiceMonitor Deployment StatefulSet DaemonSet "
+                "ReplicaSet Pod Job CronJob TempoMonolithic TempoStack");
+  const Value& tree = *object.tree;
+  if (concerns_others || object.kind == "AdmissionReview" || is_labelled_tempo(tree))
     facts.content = Content::manifests;
-  auto containers = containers_in(object, facts.file, texts);
-  if (concerns_others(kind)) {
-    const Value* selector = find_path(object, "spec.namespaceSelector");
-    facts.objects.push_back(
-        {.kind = kind,
-         .namespace_name = text_at(object, "metadata.namespace"),
-         .name = text_at(object, "metadata.name"),
-         .release = label_at(object, "app.kubernetes.io/instance"),
-         .reaches_further = kind == "ServiceMonitor" && selector && !selector->members.empty(),
-         .runs_tempo = !containers.empty()});
-  }
-  std::ranges::move(containers, std::back_inserter(facts.containers));
-  add_resource(object, texts, facts);
+  const auto containers = facts.declared.containers.size();
+  declare(object, documents, facts.declared);
+  for (const Deployment& one : deployments_in(object))
+    facts.deployed.emplace_back(one.path, one.is_flux);
+  for (const Value& source : items_at(tree, "spec.postBuild.substituteFrom"))
+    facts.linking.push_back(text_at(source, "name"));
+  if (find_path(tree, "spec.postBuild") != nullptr) facts.has_post_build = true;
+  if (!concerns_others) return;
+  facts.objects.push_back({.kind = object.kind,
+                           .namespace_name = object.first_namespace,
+                           .name = object.name,
+                           .release = label_at(tree, "app.kubernetes.io/instance"),
+                           .reaches_further = object.kind == "ServiceMonitor" &&
+                                              !members_at(tree, "spec.namespaceSelector").empty(),
+                           .runs_tempo = facts.declared.containers.size() > containers});
 }
 
-// Manifests may have other documents between them, which then are nobody's.
+void add_corrections(std::string_view text, FileFacts& facts) {
+  constexpr std::string_view start = "# tempo-admission/";
+  if (!has_any_word(text, {start})) return;
+  for (std::uint32_t number = 1; !text.empty(); ++number) {
+    auto line = without_blanks_around(take_line(text));
+    if (!line.starts_with(start)) continue;
+    line = line.substr(start.size(), line.find(" #") - start.size());
+    const auto colon = std::min(line.find(':'), line.size());
+    facts.corrections.push_back(
+        {number, std::string(line.substr(0, colon)),
+         std::string(without_blanks_around(line.substr(colon), ": \t\"'"))});
+  }
+}
+
+bool may_be_values(const Value& document, Content own, std::string_view path) {
+  return own != Content::other && !helm::is_tempo_config(document) &&
+         !name_of(path).starts_with("tempo.") &&
+         (own == Content::config || has_any_word(path, {"values"}));
+}
+
+// Documents between manifests that are not objects are ignored.
 void add_other_document(const Value& document, const FileText& file, FileFacts& facts) {
-  for (const yaml::Member& member : document.members) facts.keys.push_back(member.key);
-  if (facts.content != Content::other || !facts.containers.empty()) return;
+  for (const Member& member : document.members)
+    if (member.value.kind == NodeKind::mapping) facts.keys.push_back(member.key);
+  facts.is_compose =
+      (has_any_word(file.path, {"compose"}) && !items_at(document, "include").empty()) ||
+      std::ranges::any_of(members_at(document, "services"), [](const Member& one) {
+        return has_any_path(one.value, {"image", "build", "extends", "command", "volumes"});
+      });
+  if (facts.content != Content::other || facts.is_compose) return;
   facts.content = own_content(file);
+  facts.may_be_values = may_be_values(document, facts.content, file.path);
   if (facts.content == Content::other && are_values(document, file))
     facts.content = Content::values;
 }
 
-void add_documents(const std::vector<Value>& documents, Texts& texts, const FileText& file,
-                   FileFacts& facts) {
-  for (std::size_t number = 0; number < documents.size(); ++number) {
-    const Value& document = documents[number];
-    add_references(document, number, texts, facts);
-    for (const Value* object : objects_in(document)) add_object(*object, texts, facts);
-    if (!is_object(document)) add_other_document(document, file, facts);
-  }
+void add_documents(const std::vector<Value>& documents, const FileText& file, FileFacts& facts) {
+  if (!is_object(documents.back())) add_other_document(documents.back(), file, facts);
+  Declarations& declared = facts.declared;
+  facts.has_services = declared.containers.empty() && !declared.services.empty();
+  if (facts.has_services) declared.services = std::vector<Service>();
   if (file.chosen == Chosen::by_search) return;
-  const bool refers =
-      !facts.releases.empty() || !facts.containers.empty() || !facts.entries.empty();
+  const bool refers = !declared.releases.empty() || facts.is_compose || is_kustomization(file.file);
   if (is_object(documents.front()) || (facts.content == Content::other && !refers))
     facts.content = Content::manifests;
+}
+
+// Jinja's marks can be configured, so its ending is enough.
+bool has_placeholders(std::string_view file, std::string_view text) {
+  return has_any_word(name_of(file), {".j2", ".jinja"}) || has_any_word(text, {"${"}) ||
+         has_template(text);
 }
 
 // Tempo's own files have no use for "{{", but Helm values and manifests may pass it on.
 bool is_filled_in(const FileText& file, const FileFacts& facts) {
   if (file.chosen == Chosen::by_name && facts.content == Content::manifests) return false;
-  if (has_template_ending(file.path)) return facts.has_variables || has_template(file.text);
+  if (has_template_ending(file.path)) return has_placeholders(file.path, file.text);
   const bool is_own_file = facts.content == Content::config || facts.content == Content::overrides;
   return (is_own_file || has_any_word(file.path, {"templates/"})) && has_template(file.text);
 }
@@ -167,32 +215,57 @@ bool is_filled_in(const FileText& file, const FileFacts& facts) {
 
 bool may_concern_tempo(std::string_view path, std::string_view text,
                        std::span<const std::string> words) {
-  if (path.ends_with(".json") && !has_any_word(text, {"\"kind\""})) return false;  // dashboards
-  return says_tempo(path) || says_tempo(text) || text.starts_with("overrides:") ||
-         has_any_word(text, {" trace:", "\noverrides:", "_overrides:", "etricsGenerator:",
-                             "metrics_generator:", "\ntraces:", "kind: ServiceMonitor",
-                             "access_policies:"}) ||
+  if (may_have_commands(path)) return has_any_word(text, {"helm", "HELM"});
+  if (path.ends_with(".json") && !has_any_word(text, {"\"kind\"", "\"overrides\": {", "\"trace\""}))
+    return false;  // dashboards
+  return says_tempo(path) || says_tempo(text) || has_any_word(name_of(path), {"compose"}) ||
+         has_any_word(
+             text, {" trace:", "overrides:", "overrides\"", "overrides'",
+                    "etricsGenerator:", "metrics_generator:", "\ntraces:", "kind: ServiceMonitor",
+                    "lgtm-dist", "access_policies:", "kustomize.toolkit.", "secretGenerator",
+                    " kustomize:", "grafana.github.io/helm"}) ||
          std::ranges::any_of(words, [&](const auto& word) { return has_any_word(text, {word}); });
 }
 
-FileFacts examine(const FileText& file) {
-  FileFacts facts{.file = std::string(file.file), .is_named = file.chosen == Chosen::by_name};
-  if (!facts.is_named && may_have_commands(file.path)) {
-    facts.releases = releases_in_commands(facts.file, file.text);
-    return facts;
+FileFacts references_of(const std::string& file, Documents& documents) {
+  FileFacts facts{.file = file};
+  add_corrections(documents.text(file).value_or(""), facts);
+  for (const Object& object : objects_of(file, documents)) {
+    add_object(object, documents, facts);
+    for (const Generated& made : generated_by(*object.tree, documents))
+      facts.declared.stores.push_back(store_of(made.object, documents));
   }
-  Texts texts;
-  if (const auto documents = texts.read(file.text, {}))
-    add_documents(*documents, texts, file, facts);
+  return facts;
+}
+
+bool is_template_file(const std::string& file, Documents& documents) {
+  const auto text = documents.text(file).value_or("");
+  return has_template_ending(file) ? has_placeholders(file, text)
+                                   : !documents.parsed(file) && has_template(text);
+}
+
+FileFacts examine(const FileText& file) {
+  const std::string name(file.file);
+  if (file.chosen == Chosen::by_search && may_have_commands(file.path)) {
+    FileFacts script{.file = name, .is_named = false, .has_commands = true};
+    add_corrections(file.text, script);
+    return script;
+  }
+  Documents documents;
+  const auto readable = without_surrogates(file.text);
+  documents.add(name, readable ? *readable : file.text);
+  FileFacts facts = references_of(name, documents);
+  facts.is_named = file.chosen == Chosen::by_name;
+  if (const Documents::Parsed& parsed = documents.parsed(name))
+    add_documents(*parsed, file, facts);
   else
     facts.content = content_of_lines(file);
   facts.has_variables = has_any_word(file.text, {"${"});
-  facts.overrides_path = overrides_path_in(file.text);
   if (!is_filled_in(file, facts)) return facts;
-  const bool is_tempos = (facts.content != Content::other && facts.content != Content::manifests) ||
-                         has_tempo_lines(file.text, file.path);
-  return {.file = std::move(facts.file),
-          .content = is_tempos ? Content::unrendered : Content::other};
+  const bool is_tempos =
+      facts.content > Content::manifests || has_tempo_lines(file.text, file.path);
+  return {.file = name,
+          .content = is_tempos && may_hold_settings(file) ? Content::unrendered : Content::other};
 }
 
 }  // namespace tempo_admission::discovery

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "discovery/file_names.hpp"
-#include "discovery/helm_names.hpp"
+#include "discovery/trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
 
 namespace tempo_admission::discovery {
@@ -29,8 +29,12 @@ bool has_template_ending(std::string_view file) {
 }
 
 bool may_have_commands(std::string_view file) {
-  return std::ranges::any_of(Words{".tf", ".sh", ".mk", "Makefile", "justfile"},
+  return std::ranges::any_of(Words{".tf", ".sh", ".bash", ".zsh", ".mk", "akefile", "ustfile"},
                              [&](auto ending) { return file.ends_with(ending); });
+}
+
+bool is_kustomization(std::string_view file) {
+  return is_any_of(name_of(file), {"kustomization.yaml", "kustomization.yml", "Kustomization"});
 }
 
 }  // namespace tempo_admission::discovery

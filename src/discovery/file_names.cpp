@@ -7,9 +7,7 @@
 #include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::discovery {
-namespace {
 
-// Without ".", empty names, and ".." behind a name.
 std::string shortest_path(std::string_view path) {
   const std::string root = path.starts_with('/') ? "/" : "";
   std::vector<std::string_view> names;
@@ -23,8 +21,6 @@ std::string shortest_path(std::string_view path) {
   }
   return root + joined(names, "/");
 }
-
-}  // namespace
 
 FileNames::FileNames(std::vector<std::string_view> files) : files_(std::move(files)) {
   std::ranges::sort(files_);
@@ -48,6 +44,12 @@ std::string FileNames::from_root(std::string_view directory, std::string_view pa
     auto file = from(directory.substr(0, end), path);
     if (!file.empty() || end == directory.size()) return file;
   }
+}
+
+std::span<const std::string_view> FileNames::below(std::string_view start) const {
+  const auto first = std::ranges::lower_bound(files_, start);
+  return {first, std::partition_point(first, files_.end(),
+                                      [&](auto file) { return file.starts_with(start); })};
 }
 
 }  // namespace tempo_admission::discovery

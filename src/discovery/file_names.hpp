@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -18,6 +19,14 @@ namespace tempo_admission::discovery {
   return file.substr(file.rfind('/') + 1);
 }
 
+// "a/" of "a/b/", and empty of "a/".
+[[nodiscard]] inline std::string_view parent_of(std::string_view directory) {
+  return directory_of(directory.substr(0, directory.size() - 1));
+}
+
+// Without ".", empty names, and ".." behind a name.
+[[nodiscard]] std::string shortest_path(std::string_view path);
+
 class FileNames {
  public:
   // The names must outlive this.
@@ -28,6 +37,8 @@ class FileNames {
   // The same for a path from the root of the repository that contains the directory. The root is
   // not known: it is the outermost directory from which the path leads to a file.
   [[nodiscard]] std::string from_root(std::string_view directory, std::string_view path) const;
+  // The files whose names start with this text, such as a directory, sorted.
+  [[nodiscard]] std::span<const std::string_view> below(std::string_view start) const;
 
  private:
   std::vector<std::string_view> files_;  // sorted

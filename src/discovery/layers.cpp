@@ -1,30 +1,41 @@
 #include "tempo_admission/discovery/layers.hpp"
 
 #include <algorithm>
-#include <charconv>
-#include <map>
 #include <set>
 #include <string_view>
 #include <utility>
 #include <variant>
 
 #include "discovery/file_names.hpp"
-#include "discovery/helm_names.hpp"
+#include "discovery/patch.hpp"
 #include "discovery/references.hpp"
-#include "discovery/releases.hpp"
+#include "discovery/trees.hpp"
+#include "discovery/variables.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/discovery/examine.hpp"
 
 namespace tempo_admission::discovery {
 namespace {
 
-using yaml::NodeKind;
-using yaml::Value;
+constexpr const char* encrypted = "encrypted with SOPS; check the decrypted file";
+// Keys of the charts and of their components below which nothing changes Tempo's settings.
+constexpr std::string_view harmless_values =
+    "ingress route resources persistence annotations podAnnotations labels podLabels nodeSelector "
+    "tolerations affinity serviceAccount serviceMonitor env extraEnv extraEnvFrom service "
+    "priorityClassName extraObjects";
 
-std::string single_quoted(std::string_view text) {
-  std::string written = "'";
-  for (const char c : text) written.append(c == '\'' ? 2 : 1, c);
-  return written + '\'';
+// Below these, a key of that name is a tenant or a setting.
+constexpr std::string_view keys_of_settings =
+    "per_tenant_overrides overrides global_overrides structuredConfig config storage receivers";
+
+bool is_harmless(std::span<const std::string_view> path) {
+  for (const std::string_view key : path) {
+    if (is_listed(key, keys_of_settings)) return false;
+    if (is_listed(key, harmless_values)) return true;
+  }
+  return false;
 }
 
 // As YAML. To --set, only these words and whole numbers are not strings, and "{a,b}" is a list.
@@ -43,7 +54,7 @@ std::string typed_as_set(std::string_view text) {
   const bool is_number = text == "0" || (!digits.empty() && text.front() != '0' &&
                                          std::ranges::all_of(digits, is_digit));
   return is_number || word == "true" || word == "false" || word == "null" ? word
-                                                                          : single_quoted(text);
+                                                                          : yaml_string(text);
 }
 
 // "{'a': {'b.c': VALUE}}" of "a.b\.c".
@@ -58,275 +69,228 @@ std::string parameter_text(const Layer& layer, std::string_view value) {
     is_escaped = c == '\\' && !is_escaped;
   }
   std::string text;
-  for (const std::string& key : keys) text += '{' + single_quoted(key) + ": ";
-  return text + (layer.is_string ? single_quoted(value) : typed_as_set(value)) +
-         std::string(keys.size(), '}');
+  for (const std::string& key : keys) text += '{' + yaml_string(key) + ": ";
+  return text + std::string(value) + std::string(keys.size(), '}');
 }
 
-bool has_template_below(const Value& value) {
-  return (value.source && has_template(value.source.text())) ||
-         std::ranges::any_of(value.items, has_template_below) ||
-         std::ranges::any_of(value.members, has_template_below, &yaml::Member::value);
+std::string typed(std::string_view text, Layer::Typing typing) {
+  const bool has_quotes =
+      text.size() > 1 && text.find_first_of("'\"") == 0 && text.back() == text.front();
+  if (typing == Layer::Typing::quotes_count && has_quotes)
+    return yaml_string(text.substr(1, text.size() - 2));
+  return typing == Layer::Typing::string ? yaml_string(text) : typed_as_set(text);
 }
 
-// The value at the end of a path, and the key or item that the path ends with.
-struct Addressed {
-  const Value* value = nullptr;
-  yaml::Node written = {};
-};
-
-Addressed follow_path(const Value& document, const std::vector<std::string>& path) {
-  Addressed at{&document, document.source};
-  for (const std::string& step : path) {
-    const auto& members = at.value->members;
-    const auto member = std::ranges::find(members, step, &yaml::Member::key);
-    std::size_t number = at.value->items.size();
-    std::from_chars(step.data(), step.data() + step.size(), number);
-    if (member != members.end())
-      at = {&member->value, member->written};
-    else if (number < at.value->items.size())
-      at = {&at.value->items[number], at.value->items[number].source};
-    else
-      return {};
-  }
-  return at;
+// "spec.values"; the items of a list of layers have the path of the list.
+std::string path_of(const Address& address) {
+  std::vector<std::string_view> keys;
+  for (const Address::Step& step : address.steps)
+    if (!step.patch) keys.push_back(step.key);
+  if (!keys.empty() && index_of(keys.back())) keys.pop_back();
+  return joined(keys, ".");
 }
 
-// The items of a list of layers have the path of the list.
-std::string root_of(const Layer& layer) {
-  std::span path(layer.path);
-  if (!path.empty() && std::ranges::all_of(path.back(), is_digit))
-    path = path.first(path.size() - 1);
-  return path.empty() ? "" : joined(path, ".") + '.';
-}
-
-tl::unexpected<UnreadableFile> not_values(std::size_t file, std::string message,
-                                          Position position = {}) {
-  Diagnostic why;
-  why.message = std::move(message);
-  why.position = position;
-  return tl::unexpected(UnreadableFile{file, std::move(why)});
-}
-
-Result<void, UnreadableFile> require_values(const Value& document, std::size_t file) {
-  if (is_tempo_config(document))
-    return not_values(file, "is a tempo.yaml, not Helm values; use --config instead of --values");
-  if (document.kind != NodeKind::mapping && !is_null(document))
-    return not_values(file, "Helm values must be a mapping", {1, 1});
-  return {};
-}
-
-bool has_kind(const std::vector<Value>& documents, bool (*is_of_kind)(const Value&)) {
-  return std::ranges::any_of(documents, [&](const Value& document) {
-    return std::ranges::any_of(objects_in(document), [&](auto* one) { return is_of_kind(*one); });
-  });
-}
-
-bool may_hold_values(const Value& object) {
-  const auto kind = text_at(object, "kind");
-  return kind.starts_with("Application") || kind == "HelmRelease" ||
-         kind.starts_with("HelmChart") || is_for_operator(object);
-}
-
-bool is_judged_as_manifest(const Value& object) {
-  const auto kind = text_at(object, "kind");
-  return kind == "ConfigMap" || kind == "Service";
+void add_files(const Address& address, std::vector<std::string>& files) {
+  if (!address.file.empty() && std::ranges::count(files, address.file) == 0)
+    files.push_back(address.file);
+  for (const Address::Step& step : address.steps)
+    if (step.patch) add_files(*step.patch, files);
 }
 
 class LayerReader {
  public:
-  LayerReader(std::span<const ValuesFile> files, Texts& texts) : files_(files), texts_(texts) {}
+  LayerReader(const Release& release, Documents& documents)
+      : release_(release),
+        documents_(documents),
+        texts_(documents.texts()),
+        merged_{.values = {release}, .failures = {}} {}
 
-  Result<void, UnreadableFile> read_files();
-  void add_release(Release release);
-  // Those that the files declare, and one of all other values.
-  Result<void, UnreadableFile> add_all_releases();
-  AllValues take() { return std::move(all_); }
-  void keep_objects();
+  MergedValues run() {
+    std::set<std::string> roots;
+    for (const Layer& layer : release_.layers) {
+      add_layer(layer);
+      if (layer.parameter.empty()) roots.insert(path_of(layer.address));
+    }
+    helm::ReleaseValues& values = merged_.values;
+    values.merged = helm::merge(std::move(layers_));
+    if (roots.size() == 1 && !roots.begin()->empty()) values.root = *roots.begin() + '.';
+    merged_.is_enabled =
+        std::ranges::all_of(release_.conditions, [this](auto& one) { return holds(one); });
+    if (const Value* own = find_path(values.merged, release_.subchart)) note_unknown(*own, {});
+    return std::move(merged_);
+  }
 
  private:
-  // Returns the files that declare the releases or have their values.
-  std::set<std::string> add_declared_releases();
-  void add_layer(const Layer& layer, ReleaseValues& values, std::vector<Value>& layers);
-  void add_value(Addressed at, const Layer& layer, ReleaseValues& values,
-                 std::vector<Value>& layers);
-  void add_text(const Value& string, const Layer& layer, ReleaseValues& values,
-                std::vector<Value>& layers);
-  void leave_template(std::string path, Position position, bool is_secret) {
-    all_.unread.push_back({std::move(path), position, "is a template; render it first", is_secret});
+  // The first of its paths that has a boolean decides. Source: pkg/chartutil/dependencies.go.
+  [[nodiscard]] bool holds(std::string_view condition) const {
+    for (const auto path : split(condition, ','))
+      if (const Value* value = find_path(merged_.values.merged, without_blanks_around(path)))
+        if (const bool* is_on = std::get_if<bool>(&value->scalar)) return *is_on;
+    return true;
   }
 
-  std::span<const ValuesFile> files_;
-  Texts& texts_;
-  std::vector<std::string> names_;  // distinct, also where a file is given twice
-  std::map<std::string_view, std::size_t> numbers_;
-  std::vector<std::vector<Value>> documents_;  // none of a template
-  AllValues all_;
-};
-
-Result<void, UnreadableFile> LayerReader::read_files() {
-  names_.reserve(files_.size());
-  for (const auto& [text, lines_before, name] : files_) {
-    const std::size_t number = names_.size();
-    names_.emplace_back(numbers_.contains(name) ? '#' + std::to_string(number) : std::string(name));
-    numbers_.emplace(names_.back(), number);
-    auto documents = texts_.read(text, {.lines = lines_before});
-    const bool is_template = has_template_ending(name)
-                                 ? has_template(text) || text.find("${") != text.npos
-                                 : !documents && has_template(text);
-    if (is_template) leave_template(std::string(name_of(name)), {lines_before + 1, 1}, false);
-    if (!documents && !is_template)
-      return tl::unexpected(UnreadableFile{number, std::move(documents.error())});
-    documents_.push_back(is_template ? std::vector<Value>() : *std::move(documents));
+  void add_gap(Place place, std::string reason) {
+    merged_.gaps.push_back({std::move(place), std::move(reason)});
   }
-  return {};
-}
 
-void LayerReader::add_text(const Value& string, const Layer& layer, ReleaseValues& values,
-                           std::vector<Value>& layers) {
-  const bool is_packed = layer.holder == Layer::Holder::packed_secret;
-  auto documents = texts_.read_inside(string, is_packed ? Packing::base64 : Packing::none);
-  if (documents) {
-    if (documents->empty() || documents->back().kind != NodeKind::mapping) return;
-    if (!values.ignored_document)
-      values.ignored_document = texts_.ignored_document(documents->back());
-    return layers.push_back(std::move(documents->back()));
+  void add_layer(const Layer& layer) {
+    const std::string& file = layer.address.file;
+    const bool is_file = !layer.address.document && layer.address.steps.empty();
+    merged_.values.is_secret |= layer.holder != Layer::Holder::plain && !layer.text;
+    if (layer.text || (is_file && !layer.parameter.empty()))
+      return add_text(layer, layer.text.value_or(std::string(documents_.text(file).value_or(""))),
+                      documents_.position(file, std::max(layer.line, 1U)));
+    if (is_file && is_unread_template(layer))
+      return add_gap({file}, "is a template; render it first");
+    if (const Documents::Parsed& parsed = documents_.parsed(file); !parsed) {
+      if (documents_.text(file)) merged_.failures.push_back(describe(file, parsed.error()));
+      return add_gap({file}, "its values cannot be read");
+    }
+    if (const Value* value = documents_.find(layer.address)) add_value(layer, *value);
   }
-  values.release.is_complete = false;
+
+  // The variables of Terraform's templates can be filled in, but no loop or condition is run.
+  bool is_unread_template(const Layer& layer) {
+    const std::string& file = layer.address.file;
+    const auto text = documents_.text(file).value_or("");
+    if (!layer.variables || !layer.variables->has_braces) return is_template_file(file, documents_);
+    return has_any_word(text, {"%{"}) ||
+           (!documents_.parsed(file) && (has_template(text) || has_any_word(text, {"${"})));
+  }
+
+  void add_value(const Layer& layer, const Value& value) {
+    const Place place = documents_.place(value);
+    const std::string written(value.source ? value.source.text() : "");
+    if (written.starts_with("ENC[") || find_path(value, "sops.mac") != nullptr)
+      return add_gap(place, encrypted);
+    if (value.kind == NodeKind::scalar) return add_scalar(layer, value, written);
+    if (!layer.parameter.empty()) return add_gap(place, "a list as a parameter is not followed");
+    add_mapping(layer, value,
+                !layer.address.steps.empty() && layer.variables && layer.variables->drops_quotes);
+  }
+
+  void add_scalar(const Layer& layer, const Value& value, const std::string& written) {
+    const bool is_packed = layer.holder == Layer::Holder::packed_secret;
+    if (!layer.parameter.empty())
+      return add_text(layer, is_packed ? decode_base64(written).value_or("") : written,
+                      documents_.position(value));
+    if (!std::holds_alternative<std::string>(value.scalar)) return;
+    const Documents::Parsed& inner =
+        documents_.inside(value, is_packed ? Packing::base64 : Packing::none);
+    if (inner && !inner->empty()) return add_mapping(layer, inner->back(), false);
+    if (!inner) refuse_string(layer, written, documents_.place(value), inner.error());
+  }
+
   // Values of other charts are nobody's business here.
-  const std::string_view text = string.source.text();
-  const bool is_secret = layer.holder != Layer::Holder::plain;
-  if (!is_in_table(base_name(values.release.chart.name)) && !is_secret &&
-      text.find("overrides") == text.npos)
-    return;
-  const auto path = joined(layer.path, ".");
-  if (has_template(text))
-    return leave_template(path, texts_.place(string.source, string.text), is_secret);
-  Diagnostic& why = all_.errors.emplace_back(std::move(documents.error()));
-  why.severity = Severity::error;
-  why.message =
-      "the values in '" + path + "' cannot be read" + (is_secret ? "" : ": " + why.message);
-}
-
-void LayerReader::add_layer(const Layer& layer, ReleaseValues& values, std::vector<Value>& layers) {
-  const auto number = numbers_.find(layer.file);
-  if (number == numbers_.end() || layer.document >= documents_[number->second].size()) {
-    values.release.is_complete = false;
-    return;
+  void refuse_string(const Layer& layer, std::string_view text, const Place& place,
+                     Diagnostic why) {
+    const bool is_secret = layer.holder != Layer::Holder::plain;
+    if (!installs_tempo(release_.chart.name) && !is_secret && !has_any_word(text, {"overrides"}))
+      return;
+    const bool is_template =
+        has_template(text) || (layer.variables && !expand(text, *layer.variables).unknown.empty());
+    add_gap(place, is_template ? "is a template; render it first" : "its values cannot be read");
+    if (is_template) return;
+    const Place at = documents_.place(why.position);
+    why.position.line = at.line;
+    why.message = "the values in " + in_quotes(path_of(layer.address)) + " cannot be read" +
+                  (is_secret ? "" : ": " + why.message);
+    merged_.failures.push_back(describe(at.file, why));
   }
-  const auto& documents = documents_[number->second];
-  const auto [value, written] =
-      follow_path(layer.path.empty() ? documents.back() : documents[layer.document], layer.path);
-  if (value != nullptr && written) add_value({value, written}, layer, values, layers);
-}
 
-void LayerReader::add_value(Addressed at, const Layer& layer, ReleaseValues& values,
-                            std::vector<Value>& layers) {
-  const auto [value, written] = at;
-  const bool is_secret = layer.holder != Layer::Holder::plain;
-  const Position position = texts_.place(written, value->text);
-  const bool is_encrypted = value->source.text().starts_with("ENC[");
-  if (is_encrypted || (layer.may_be_template && has_template_below(*value))) {
-    values.release.is_complete = false;
-    leave_template(joined(layer.path, "."), position, is_secret);
-    if (is_encrypted) all_.unread.back().reason = "encrypted with SOPS; check the decrypted file";
-    return;
-  }
-  values.is_secret |= is_secret;
-  if (!layer.parameter.empty()) {
+  void add_text(const Layer& layer, const std::string& text, Position start) {
+    if (layer.parameter.empty()) {
+      const Value value = texts_.read_made(text, start);
+      if (value.kind != NodeKind::mapping)
+        add_gap(documents_.place(start), "its values cannot be read");
+      return add_mapping(layer, value, false);
+    }
     // An item of a list ("a[0].b") is not a layer: it changes the list that is there.
-    if (is_secret || layer.parameter.find('[') != std::string::npos)
-      values.release.is_complete = false;
-    else
-      layers.push_back(texts_.read_made(parameter_text(layer, value->source.text()), position));
-  } else if (value->kind == NodeKind::mapping) {
-    if (!values.ignored_document && layer.path.empty())
-      values.ignored_document = texts_.ignored_document(*value);
-    layers.push_back(*value);
-  } else if (std::holds_alternative<std::string>(value->scalar)) {
-    add_text(*value, layer, values, layers);
+    const auto name = layer.parameter.substr(0, layer.parameter.find('['));
+    if (name != layer.parameter && !is_harmless(names_in_path(name)))
+      add_gap(documents_.place(start),
+              "an item of a list, as in " + in_quotes(name + "[0]") + ", is not followed");
+    if (name != layer.parameter) return;
+    layers_.push_back(
+        texts_.read_made(parameter_text(layer, typed(filled(text, layer), layer.typing)), start));
   }
-}
 
-void LayerReader::add_release(Release release) {
-  ReleaseValues& values = all_.releases.emplace_back(ReleaseValues{std::move(release)});
-  std::vector<Value> layers;
-  std::set<std::string> roots;
-  for (const Layer& layer : values.release.layers) {
-    add_layer(layer, values, layers);
-    if (layer.parameter.empty()) roots.insert(root_of(layer));
+  void add_mapping(const Layer& layer, Value mapping, bool drops_quotes) {
+    if (mapping.kind != NodeKind::mapping) return;
+    if (!merged_.values.ignored_document)
+      merged_.values.ignored_document = texts_.ignored_document(mapping);
+    if (mentions(mapping, {"ENC[AES"}))
+      merged_.gaps.push_back({documents_.place(mapping), encrypted, Lack::variable, "ENC["});
+    if (layer.variables) fill(mapping, layer, drops_quotes);
+    if (!layer.is_patch) return layers_.push_back(std::move(mapping));
+    const Value lower = helm::merge(std::exchange(layers_, {}));
+    layers_.push_back(apply_patch(lower, mapping).value_or(mapping));
   }
-  std::erase_if(layers, is_null);
-  values.merged = merge(std::move(layers));
-  if (roots.size() == 1) values.root = *roots.begin();
-}
 
-std::set<std::string> LayerReader::add_declared_releases() {
-  std::vector<FileFacts> facts;
-  for (std::size_t file = 0; file < files_.size(); ++file) {
-    facts.push_back({.file = names_[file]});
-    for (std::size_t number = 0; number < documents_[file].size(); ++number)
-      add_references(documents_[file][number], number, texts_, facts.back());
+  std::string filled(std::string_view text, const Layer& layer) {
+    if (!layer.variables) return std::string(text);
+    Expanded result = expand(text, *layer.variables);
+    unknown_.insert(result.unknown.begin(), result.unknown.end());
+    return std::move(result.text);
   }
-  std::set<std::string> used;
-  for (FoundRelease& found : releases_in(facts, FileNames({names_.begin(), names_.end()}))) {
-    // Values may have anything, also what looks like a release of another chart.
-    const auto& documents = documents_[numbers_.at(found.place.file)];
-    if (!found.is_tempos && !is_object(documents.back())) continue;
-    used.insert(found.place.file);
-    for (const Layer& layer : found.release.layers) used.insert(layer.file);
-    for (const std::string& name : found.missing)
-      if (found.is_tempos)
-        all_.unread.push_back({name, {found.place.line, 1}, "is not among the files"});
-    add_release(std::move(found.release));
-  }
-  return used;
-}
 
-// Files with other objects may come with a release, such as its Namespace.
-Result<void, UnreadableFile> LayerReader::add_all_releases() {
-  const auto used = add_declared_releases();
-  Release others;
-  bool has_values = !used.empty();
-  for (std::size_t file = 0; file < files_.size(); ++file) {
-    const auto& documents = documents_[file];
-    if (used.contains(names_[file]) || documents.empty() || has_kind(documents, may_hold_values)) {
-      has_values = true;
-    } else if (const Value& last = documents.back(); !is_object(last)) {
-      if (auto required = require_values(last, file); !required) return required;
-      others.layers.push_back({names_[file]});
-      has_values = true;
-    } else if (has_kind(documents, is_judged_as_manifest) ||
-               (!has_values && file + 1 == files_.size())) {
-      return not_values(file, "is a Kubernetes manifest; leave out --values");
+  // The tool replaces text, so a value without quotes gets the type of what it then says.
+  void fill(Value& value, const Layer& layer, bool drops_quotes) {
+    for (Value& item : value.items) fill(item, layer, drops_quotes);
+    for (Member& member : value.members) {
+      member.key = filled(member.key, layer);
+      fill(member.value, layer, drops_quotes);
+    }
+    auto* text = std::get_if<std::string>(&value.scalar);
+    const auto result = text == nullptr ? "" : filled(*text, layer);
+    if (text == nullptr || result == *text) return;
+    *text = result;
+    const auto style = value.source.style();
+    if (style != yaml::ScalarStyle::plain && (!drops_quotes || style >= yaml::ScalarStyle::literal))
+      return;
+    const Value retyped = texts_.read_made("a: " + result, documents_.position(value));
+    if (retyped.members.size() == 1 && retyped.members[0].value.kind == NodeKind::scalar)
+      value.scalar = retyped.members[0].value.scalar;
+  }
+
+  // Only a variable that is still there after the merge, and may change a setting, leaves a gap.
+  void note_unknown(const Value& value, std::string_view key) {
+    if (unknown_.empty() || is_harmless(path_)) return;
+    const auto* text = std::get_if<std::string>(&value.scalar);
+    const Variables any{
+        .has_braces = true, .has_parentheses = true, .has_bare = true, .marks = {"{{", "ref+"}};
+    for (const std::string& variable :
+         expand(std::string(key) + ' ' + (text ? *text : ""), any).unknown) {
+      if (!unknown_.contains(variable)) continue;
+      Gap& gap = merged_.gaps.emplace_back(variable_gap(documents_.place(value), variable));
+      if (key == "tag") gap.lack = Lack::patch;  // it decides which Tempo runs
+    }
+    for (const Value& item : value.items) note_unknown(item, {});
+    for (const Member& member : value.members) {
+      note_unknown(member.value, path_.emplace_back(member.key));
+      path_.pop_back();
     }
   }
-  if (others.layers.empty()) return {};
-  add_release(std::move(others));
-  std::ranges::rotate(all_.releases, std::prev(all_.releases.end()));
-  return {};
-}
 
-void LayerReader::keep_objects() {
-  for (auto& documents : documents_)
-    for (Value& document : documents)
-      if (is_object(document)) all_.objects.push_back(std::move(document));
-}
+  const Release& release_;
+  Documents& documents_;
+  helm::Texts& texts_;
+  MergedValues merged_;
+  std::vector<Value> layers_;
+  std::vector<std::string_view> path_;  // of the value that note_unknown() is at
+  std::set<std::string> unknown_;       // variables, as they are written
+};
 
 }  // namespace
 
-Result<AllValues, UnreadableFile> read_values(std::span<const ValuesFile> files, ReadFrom from,
-                                              const std::optional<Release>& release, Texts& texts) {
-  LayerReader reader(files, texts);
-  auto read = reader.read_files();
-  if (read && release) {
-    reader.add_release(*release);
-    return reader.take();
-  }
-  if (read && from == ReadFrom::values) read = reader.add_all_releases();
-  if (!read) return tl::unexpected(std::move(read.error()));
-  reader.keep_objects();
-  return reader.take();
+MergedValues merge_values(const Release& release, Documents& documents) {
+  return LayerReader(release, documents).run();
+}
+
+std::vector<std::string> files_of(const Release& release) {
+  std::vector<std::string> files;
+  for (const Layer& layer : release.layers) add_files(layer.address, files);
+  return files;
 }
 
 }  // namespace tempo_admission::discovery

@@ -2,265 +2,249 @@
 
 #include <algorithm>
 #include <array>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <variant>
-#include <vector>
 
 #include "discovery/file_names.hpp"
-#include "discovery/helm_names.hpp"
-#include "tempo_admission/base/blanks.hpp"
+#include "discovery/tools.hpp"
+#include "discovery/unknown_keys.hpp"
+#include "discovery/variables.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/helm/charts.hpp"
 
 namespace tempo_admission::discovery {
 namespace {
 
 using By = LayerReference::By;
-using yaml::NodeKind;
-using yaml::Value;
-
-// What a key of a release holds.
-enum class Holds : std::uint8_t {
-  values,       // a mapping, the text of a file, or a list of mappings and names of files
-  files,        // the name of a file, or a list of them
-  chart_files,  // the same from the chart's directory, or from a repository: "$values/a.yaml"
-  objects,      // references to keys of ConfigMaps and Secrets
-  parameters    // --set: a list of names and values, or a mapping
-};
-
-struct LayerKey {
-  std::string_view path = {};
-  Holds holds = Holds::values;
-  std::string_view unless = {};  // a key that the tool reads instead
-};
-
-// A row is for a mapping that is the `spec` of the kind `within`, or an item of the list `within`,
-// or that has one of the keys `marks`. The first such row counts.
-struct Way {
-  std::string_view tool;
-  std::string_view within = {};
-  std::array<std::string_view, 2> marks = {};
-  std::string_view chart;
-  std::string_view version;
-  std::array<LayerKey, 4> layers = {};  // a later one wins
-  bool has_templates = false;           // the tool fills in "{{ }}" in the values
-};
-
-constexpr std::string_view umbrella_chart = "umbrella chart";
-constexpr std::string_view any_tool = "Helm";
-
-// clang-format off
-constexpr auto ways = std::to_array<Way>({
-    {"Argo CD", "", {"repoURL", "targetRevision"}, "chart", "targetRevision",
-     {{{"helm.valueFiles", Holds::chart_files}, {"helm.values", Holds::values, "helm.valuesObject"},
-       {"helm.valuesObject"}, {"helm.parameters", Holds::parameters}}}},
-    {any_tool, "", {"chart.name"}, "chart.name", "chart.version",  // Flux v1, Crossplane
-     {{{"values"}, {"set", Holds::parameters}}}},
-    {"Flux", "HelmRelease", {"chart.spec", "chartRef"}, "chart.spec.chart", "chart.spec.version",
-     {{{"valuesFrom", Holds::objects}, {"values"}}}},
-    {"k3s", "HelmChart", {"valuesContent"}, "chart", "version",
-     {{{"valuesContent"}, {"set", Holds::parameters}}}},
-    {"kustomize", "helmCharts", {"valuesInline"}, "name", "version",
-     {{{"valuesFile", Holds::files}, {"valuesInline"}, {"additionalValuesFiles", Holds::files}}}},
-    {umbrella_chart, "dependencies", {}, "name", "version"},
-    {"Skaffold", "", {"remoteChart", "chartPath"}, "remoteChart", "version",
-     {{{"valuesFiles", Holds::files}, {"setValues", Holds::parameters}}}},
-    {"helmfile", "releases", {}, "chart", "version",
-     {{{"values"}, {"set", Holds::parameters}}}, true},
-    {"Ansible", "", {"chart_ref"}, "chart_ref", "chart_version",
-     {{{"values_files", Holds::files}, {"values"}, {"release_values"}}}, true},
-    {any_tool, "", {"chart"}, "chart", "version",  // Fleet, Pulumi
-     {{{"values"}, {"valuesFiles", Holds::files}}}},
-});
-// clang-format on
 
 // An empty cell of the table finds nothing.
-const Value* find_key_path(const Value& mapping, std::string_view path) {
+const Value* find_cell(const Value& mapping, std::string_view path) {
   return path.empty() ? nullptr : find_path(mapping, path);
 }
 
-const Way* way_of(const Value& mapping, std::string_view within) {
-  const auto found = std::ranges::find_if(ways, [&](const Way& way) {
-    const auto has = [&](std::string_view key) { return find_key_path(mapping, key) != nullptr; };
-    return (!within.empty() && way.within == within) || std::ranges::any_of(way.marks, has);
+// A patch of an Application may have nothing but values.
+const ToolRow* row_of(const Value& mapping, std::string_view within, std::string_view kind) {
+  if (kind.starts_with("Application") && find_path(mapping, "helm.values") != nullptr)
+    return tool_rows.data();
+  if (within == "HelmChartConfig") within = "HelmChart";
+  const auto found = std::ranges::find_if(tool_rows, [&](const ToolRow& row) {
+    const auto has = [&](std::string_view key) { return find_cell(mapping, key) != nullptr; };
+    return (!within.empty() && row.within == within) || std::ranges::any_of(row.marks, has);
   });
-  return found == ways.end() ? nullptr : &*found;
+  return found == tool_rows.end() ? nullptr : &*found;
 }
 
-std::string text_or(const Value& value, std::string_view path, std::string otherwise) {
-  auto text = text_at(value, path);
-  return text.empty() ? std::move(otherwise) : std::move(text);
-}
-
-Layer layer_below(Layer layer, std::string_view key) {
-  layer.path.emplace_back(key);
-  return layer;
+std::string known_keys(const ToolRow& row) {
+  std::string known = joined(std::array{row.harmless, row.chart, row.version, row.repository}, " ");
+  for (const LayerKey& key : row.layers) (known += ' ') += key.path;
+  return known;
 }
 
 LayerReference file_reference(std::string name, Holds holds) {
   if (holds != Holds::chart_files) return {By::file, std::move(name)};
   if (name.starts_with('$')) return {By::repository_file, name.substr(name.find('/') + 1)};
-  return {name.starts_with('/') ? By::repository_file : By::chart_file, std::move(name)};
+  const bool is_charts_own = name == "values.yaml";
+  return {name.starts_with('/') ? By::repository_file : By::chart_file,
+          std::move(name),
+          {},
+          is_charts_own};
 }
 
 // Flux sets a value with a targetPath as --set does.
 LayerReference object_reference(const Value& item) {
-  const auto target = text_at(item, "targetPath");
   return {.by = By::entry,
           .name = text_at(item, "kind") + '/' + text_at(item, "name") + '/' +
                   text_or(item, "valuesKey", "values.yaml"),
-          .layer = {.file = {}, .parameter = target},
-          .is_optional = !target.empty() || text_at(item, "optional") == "true"};
+          .layer = {.address = {},
+                    .parameter = text_at(item, "targetPath"),
+                    .typing = Layer::Typing::quotes_count}};
 }
 
-void add_parameters(const Value& parameters, const Layer& here, ReleaseReference& release) {
-  const auto add = [&release](Layer layer, std::string name) -> Layer& {
-    layer.parameter = std::move(name);
-    return release.layers.emplace_back(LayerReference{.layer = std::move(layer)}).layer;
-  };
-  for (const yaml::Member& member : parameters.members)
-    add(layer_below(here, member.key), member.key);
-  for (std::size_t i = 0; i < parameters.items.size(); ++i) {
-    const Value& item = parameters.items[i];
-    if (text_at(item, "name").empty() || find_member(item, "value") == nullptr) continue;
-    add(layer_below(layer_below(here, std::to_string(i)), "value"), text_at(item, "name"))
-        .is_string = text_at(item, "forceString") == "true";
-  }
-}
-
-// The chart of a release may also be a directory, or be named by another object.
-void read_chart(const Value& mapping, const Way& way, ReleaseReference& release) {
-  release.chart = {text_at(mapping, way.chart), text_at(mapping, way.version)};
-  release.source = text_at(mapping, "chartRef.name");
-  release.directory = text_at(mapping, "chartPath");
-  auto& name = release.chart.name;
-  if (name.find('/') != name.npos) release.directory = name;
-  if (name.starts_with('.') && !name.ends_with(".tgz")) release.chart = {};
-  const auto address = text_at(mapping, "repoURL");
-  if (!name.empty() || address.empty()) return;
-  if (address.starts_with("oci://")) {
-    name = address;
-    return;
-  }
-  release.chart = {};  // in Git, the revision is not the chart's
-  release.source = address + '/';
-  release.directory = text_at(mapping, "path");
-}
-
-bool is_description_of_tempo(std::string_view description) {
-  return description == "Grafana Tempo Single Binary Mode" ||
-         description == "Grafana Tempo in MicroService mode";
+Layer::Typing typing_of(const Value& value, Holds holds) {
+  const bool is_text = std::holds_alternative<std::string>(value.scalar) &&
+                       !is_listed(text_at(value, ""), "true false null");
+  const bool is_string = holds == Holds::strings || (holds == Holds::typed && is_text);
+  return is_string ? Layer::Typing::string : Layer::Typing::as_set;
 }
 
 class ReferenceReader {
  public:
-  ReferenceReader(Texts& texts, FileFacts& facts, std::size_t document)
-      : texts_(texts), facts_(facts), here_{.file = facts.file, .document = document} {}
+  ReferenceReader(const Object& object, Documents& documents, Declarations& declared)
+      : object_(object), documents_(documents), declared_(declared), here_(object.address) {}
 
-  void read(const Value& value);
+  void read();
 
  private:
-  [[nodiscard]] Place place_of(const Value& value) const {
-    return {facts_.file, value.source ? texts_.place(value.source, value.text).line : 1,
-            namespace_name_};
+  [[nodiscard]] Origin origin_of(const Value& value) const {
+    Origin origin = object_.origin;
+    if (Place place = documents_.place(value); place.file == origin.place.file)
+      origin.place.line = place.line;
+    return origin;
+  }
+  // With the variables that Flux fills in.
+  [[nodiscard]] std::string text_of(const Value& mapping, std::string_view path) const {
+    auto text = path.empty() ? "" : text_at(mapping, path);
+    return object_.origin.variables ? expand(text, *object_.origin.variables).text : text;
   }
   void visit(const Value& value, std::string_view within);
-  void add_release(const Value& mapping, const Way& way);
-  void add_layers(const Value& value, Holds holds, const Layer& here, ReleaseReference& release);
+  void read_chart(const Value& mapping, const ToolRow& row, ReleaseReference& release) const;
+  void add_all_layers(const Value& mapping, const ToolRow& row, ReleaseReference& release);
+  void add_release(const Value& mapping, const ToolRow& row);
+  void add_layers(const Value& value, Holds holds, const Address& at, ReleaseReference& release);
+  void add_parameters(const Value& value, Holds holds, const Address& at, const std::string& name,
+                      ReleaseReference& release);
+  [[nodiscard]] std::shared_ptr<const Variables> variables_of(const LayerReference& layer,
+                                                              Fills fills) const;
   void add_chart(ReleaseReference release);
-  void add_entries(const Value& object, const std::string& section);
-  void add_generated(const Value& generator, const std::string& kind);
-  void read_kustomization(const Value& document);
-  bool holds_tempo_values(const Value& value, Packing packing);
 
-  Texts& texts_;
-  FileFacts& facts_;
-  Layer here_;
-  std::string kind_;  // of the object that is being read
-  std::string name_;
-  std::string namespace_name_;
+  const Object& object_;
+  Documents& documents_;
+  Declarations& declared_;
+  Address here_;
 };
 
-void ReferenceReader::read(const Value& value) {
-  kind_ = text_at(value, "kind");
-  name_ = text_at(value, "metadata.name");
-  namespace_name_ = text_at(value, "metadata.namespace");
-  if (kind_.ends_with("List") && find_member(value, "items") != nullptr) {
-    const Layer list = layer_below(here_, "items");
-    std::size_t number = 0;
-    for (const Value& item : items_at(value, "items")) {
-      here_ = layer_below(list, std::to_string(number++));
-      read(item);
-    }
-  } else if (kind_ == "ConfigMap" || kind_ == "Secret") {
-    for (const char* section : {"data", "stringData"}) add_entries(value, section);
-  } else if (text_at(value, "apiVersion").starts_with("source.toolkit.fluxcd.io/")) {
-    auto version = text_or(value, "spec.ref.semver", text_at(value, "spec.ref.tag"));
-    if (kind_ == "OCIRepository" || kind_ == "HelmChart")
-      facts_.sources.push_back({place_of(value),
-                                name_,
-                                {text_or(value, "spec.url", text_at(value, "spec.chart")),
-                                 text_or(value, "spec.version", std::move(version))}});
-  } else {
-    read_kustomization(value);
-    // A copy of one of Tempo's charts. Other charts may have the same name.
-    const auto description = text_at(value, "description");
-    const bool is_ours = text_at(value, "name") == tenants_chart;  // its values declare nothing
-    if (is_ours || is_description_of_tempo(description))
-      add_chart({.tool = "chart",
-                 .place = place_of(value),
-                 .chart = {text_at(value, "name"), text_at(value, "version")},
-                 .is_complete = !is_ours});
-    visit(value, {});
+void ReferenceReader::read() {
+  const Value& value = *object_.tree;
+  if (text_at(value, "apiVersion").starts_with("source.toolkit.fluxcd.io/")) {
+    const auto address = text_of(value, "spec.url");
+    const auto version = text_of(value, find_path(value, "spec.version")      ? "spec.version"
+                                        : find_path(value, "spec.ref.semver") ? "spec.ref.semver"
+                                                                              : "spec.ref.tag");
+    if (is_listed(object_.kind, "OCIRepository HelmChart HelmRepository"))
+      declared_.sources.push_back({object_.origin,
+                                   object_.kind + '/' + object_.name,
+                                   {text_or(value, "spec.chart", address), version, address}});
+    return;
   }
+  // A copy of one of Tempo's charts. Other charts may have the same name.
+  if (text_at(value, "name") == helm::tenants_chart ||
+      is_any_of(text_at(value, "description"),
+                {"Grafana Tempo Single Binary Mode", "Grafana Tempo in MicroService mode"}))
+    add_chart({.tool = Tool::chart,
+               .origin = origin_of(value),
+               .name = text_at(value, "name"),
+               .chart = {text_at(value, "name"), text_at(value, "version")}});
+  visit(value, {});
 }
 
 void ReferenceReader::visit(const Value& value, std::string_view within) {
-  const auto descend = [this](const Value& inner, std::string step, std::string_view list) {
+  const auto descend = [this](const Value& inner, const std::string& key, std::string_view list) {
     if (inner.kind == NodeKind::scalar) return;
-    here_.path.push_back(std::move(step));
+    here_.steps.push_back({key});
     visit(inner, list);
-    here_.path.pop_back();
+    here_.steps.pop_back();
   };
   for (std::size_t i = 0; i < value.items.size(); ++i)
     descend(value.items[i], std::to_string(i), within);
   if (value.members.empty()) return;
-  if (const Way* way = way_of(value, within)) add_release(value, *way);
+  const ToolRow* row = row_of(value, within, object_.kind);
+  if (row != nullptr) add_release(value, *row);
   const auto kind = text_at(value, "kind");
   const std::string no_name;
-  for (const yaml::Member& member : value.members) {
-    if (member.key == "labels" || member.key == "matchLabels") continue;  // `chart` is a label, too
+  for (const Member& member : value.members) {
+    // A label may be called `chart`, and the `chart` of a release has one of its own.
+    if (is_any_of(member.key, {"labels", "matchLabels"}) ||
+        (row != nullptr && member.key == "chart"))
+      continue;
     const bool is_list = member.value.kind == NodeKind::sequence;
     descend(member.value, member.key, is_list ? member.key : member.key == "spec" ? kind : no_name);
   }
 }
 
-void ReferenceReader::add_release(const Value& mapping, const Way& way) {
-  ReleaseReference release{
-      .tool = way.tool, .place = place_of(mapping), .name = text_or(mapping, "name", name_)};
-  read_chart(mapping, way, release);
-  if (way.tool == umbrella_chart) {
-    const auto repository = text_at(mapping, "repository");
-    release.subchart = text_or(mapping, "alias", release.name);
-    if (!repository.empty() && !repository.starts_with("file:")) add_chart(std::move(release));
-    return;
-  }
-  for (const LayerKey& key : way.layers) {
-    const Value* value = find_key_path(mapping, key.path);
-    if (value == nullptr || find_key_path(mapping, key.unless) != nullptr) continue;
-    Layer layer = here_;
-    for (const auto step : names_in_path(key.path)) layer.path.emplace_back(step);
-    layer.may_be_template = way.has_templates || kind_ == "ApplicationSet";
-    add_layers(*value, key.holds, layer, release);
-  }
-  if (way.tool != any_tool || !release.layers.empty())
-    facts_.releases.push_back(std::move(release));
+// The chart of a release may also be a directory, or be named by another object.
+void ReferenceReader::read_chart(const Value& mapping, const ToolRow& row,
+                                 ReleaseReference& release) const {
+  const auto name = text_of(mapping, row.chart);
+  release.chart = {{}, text_of(mapping, row.version), text_of(mapping, row.repository)};
+  release.directory = name.find('/') == name.npos ? text_at(mapping, "chartPath") : name;
+  set_chart_name(name, release);
+  const auto reference = [&](const std::string& key, const std::string& kind) {
+    const auto object = text_at(mapping, key + ".name");
+    return object.empty() ? "" : text_or(mapping, key + ".kind", kind) + '/' + object;
+  };
+  release.source = reference("chartRef", "OCIRepository");
+  release.repository = reference("chart.spec.sourceRef", "HelmRepository");
+  release.source_namespace =
+      text_at(mapping, "chartRef.namespace") + text_at(mapping, "chart.spec.sourceRef.namespace");
+  const auto address = text_at(mapping, "repoURL");
+  if (!name.empty() || address.empty()) return;
+  if (address.starts_with("oci://")) return set_chart_name(address, release);
+  release.chart = {};  // in Git, the revision is not the chart's
+  release.source = address + '/';
+  release.directory = text_at(mapping, "path");
 }
 
-void ReferenceReader::add_layers(const Value& value, Holds holds, const Layer& here,
+void ReferenceReader::add_all_layers(const Value& mapping, const ToolRow& row,
+                                     ReleaseReference& release) {
+  for (const LayerKey& key : row.layers) {
+    const Value* value = find_cell(mapping, key.path);
+    if (value == nullptr || find_cell(mapping, key.unless) != nullptr) continue;
+    Address at = here_;
+    for (const auto step : names_in_path(key.path)) at.steps.push_back({std::string(step)});
+    add_layers(*value, key.holds, at, release);
+  }
+  for (LayerReference& one : release.layers) one.layer.variables = variables_of(one, row.fills);
+}
+
+void ReferenceReader::add_release(const Value& mapping, const ToolRow& row) {
+  if (text_at(mapping, "installed") == "false") return;
+  ReleaseReference release{.tool = row.tool,
+                           .origin = origin_of(mapping),
+                           .name = text_or(mapping, "name", object_.name)};
+  read_chart(mapping, row, release);
+  note_unknown_keys(mapping, known_keys(row), documents_, release.origin.gaps);
+  for (const auto& [path, word] : row.outer)
+    if (const Value* outer = find_cell(*object_.tree, path); outer && mentions(*outer, {word}))
+      release.origin.gaps.push_back(unfollowed(documents_.place(*outer), path));
+  if (row.tool == Tool::umbrella_chart) {
+    release.subchart = text_or(mapping, "alias", release.name);
+    release.condition = text_at(mapping, "condition");
+    return add_chart(std::move(release));
+  }
+  add_all_layers(mapping, row, release);
+  if (row.tool != Tool::helm || !release.layers.empty() ||
+      (installs_tempo(release.chart.name) && !release.chart.version.empty()))
+    declared_.releases.push_back(std::move(release));
+}
+
+std::shared_ptr<const Variables> ReferenceReader::variables_of(const LayerReference& layer,
+                                                               Fills fills) const {
+  const bool is_here = layer.by == By::content;
+  Variables variables;
+  if (fills == Fills::references) variables.marks.emplace_back("ref+");
+  if (is_here &&
+      (fills == Fills::references || fills == Fills::templates || object_.kind == "ApplicationSet"))
+    variables.marks.emplace_back("{{");
+  variables.has_bare = fills == Fills::environment && !layer.layer.parameter.empty();
+  variables.has_braces = variables.has_bare || fills == Fills::braces;
+  if (variables.marks.empty() && !variables.has_braces) return object_.origin.variables;
+  return std::make_shared<const Variables>(std::move(variables));
+}
+
+void ReferenceReader::add_parameters(const Value& value, Holds holds, const Address& at,
+                                     const std::string& name, ReleaseReference& release) {
+  if (!name.empty() && value.kind != NodeKind::mapping)
+    return release.layers.push_back(
+        {.layer = {.address = at, .parameter = name, .typing = typing_of(value, holds)}});
+  for (const Member& member : value.members)
+    add_parameters(member.value, holds, at.below(member.key),
+                   name.empty() ? member.key : name + '.' + member.key, release);
+  for (std::size_t i = 0; i < value.items.size(); ++i) {
+    const Value& item = value.items[i];
+    note_unknown_keys(item, "name value forceString", documents_, release.origin.gaps);
+    const Value* given = find_member(item, "value");
+    if (given == nullptr || text_at(item, "name").empty()) continue;
+    add_parameters(*given, text_at(item, "forceString") == "true" ? Holds::strings : holds,
+                   at.below(std::to_string(i)).below("value"), text_at(item, "name"), release);
+  }
+}
+
+void ReferenceReader::add_layers(const Value& value, Holds holds, const Address& at,
                                  ReleaseReference& release) {
-  if (holds == Holds::parameters) return add_parameters(value, here, release);
+  if (holds >= Holds::parameters) return add_parameters(value, holds, at, {}, release);
   for (std::size_t i = 0; i < value.items.size(); ++i) {
     const Value& item = value.items[i];
     if (holds == Holds::objects)
@@ -268,70 +252,26 @@ void ReferenceReader::add_layers(const Value& value, Holds holds, const Layer& h
     else if (const auto name = text_at(item, ""); !name.empty() && name.find('\n') == name.npos)
       release.layers.push_back(file_reference(name, holds));
     else
-      add_layers(item, holds, layer_below(here, std::to_string(i)), release);
+      add_layers(item, holds, at.below(std::to_string(i)), release);
   }
   if (value.kind == NodeKind::sequence || is_null(value)) return;
-  if (holds != Holds::values)
+  if (holds > Holds::patch)
     return release.layers.push_back(file_reference(text_at(value, ""), holds));
-  release.layers.push_back({.layer = here});
-  if (holds_tempo_values(value, Packing::none)) release.has_tempo_values = true;
+  release.layers.push_back({.layer = {.address = at, .is_patch = holds == Holds::patch}});
+  if (holds_tempo_values(value, Packing::none, documents_)) release.has_tempo_values = true;
 }
 
-// A chart is a release of its own values.yaml.
+// A chart is a release of its own values.yaml. A dependency in a directory has only that.
 void ReferenceReader::add_chart(ReleaseReference release) {
-  const auto file = name_of(facts_.file);
-  if ((file != "Chart.yaml" && file != "requirements.yaml") || !is_in_table(release.chart.name))
+  const std::string& repository = release.chart.repository;
+  if (!is_listed(name_of(object_.origin.place.file), "Chart.yaml requirements.yaml")) return;
+  if (release.tool != Tool::chart && (repository.empty() || repository.starts_with("file://")))
+    release.directory = repository.empty() ? "charts/" + release.name : repository.substr(7);
+  else if (!installs_tempo(release.chart.name))
     return;
   release.is_chart = true;
   release.layers.push_back({.by = By::file, .name = "values.yaml", .is_optional = true});
-  facts_.releases.push_back(std::move(release));
-}
-
-bool ReferenceReader::holds_tempo_values(const Value& value, Packing packing) {
-  if (!std::holds_alternative<std::string>(value.scalar)) return has_tempo_values(value);
-  const auto documents = texts_.read_inside(value, packing);
-  return documents && std::ranges::any_of(*documents, has_tempo_values);
-}
-
-void ReferenceReader::add_entries(const Value& object, const std::string& section) {
-  const Value* data = find_member(object, section);
-  if (data == nullptr) return;
-  const bool is_packed = kind_ == "Secret" && section == "data";
-  Layer layer = layer_below(here_, section);
-  if (kind_ == "Secret")
-    layer.holder = is_packed ? Layer::Holder::packed_secret : Layer::Holder::secret;
-  for (const yaml::Member& member : data->members)
-    facts_.entries.push_back(
-        {.place = place_of(object),
-         .object = kind_ + '/' + name_,
-         .key = member.key,
-         .layer = layer_below(layer, member.key),
-         .overrides_path = overrides_path_in(member.value.source.text()),
-         .has_tempo_values =
-             member.key.find("values") != member.key.npos &&
-             holds_tempo_values(member.value, is_packed ? Packing::base64 : Packing::none)});
-}
-
-void ReferenceReader::read_kustomization(const Value& document) {
-  for (const Value& item : items_at(document, "configMapGenerator"))
-    add_generated(item, "ConfigMap");
-  for (const Value& item : items_at(document, "secretGenerator")) add_generated(item, "Secret");
-  for (const Value& item : items_at(document, "images"))
-    if (auto tag = text_at(item, "newTag"); !tag.empty())
-      facts_.images.push_back({text_at(item, "name"), std::move(tag)});
-}
-
-// An item of `files` is "PATH" or "KEY=PATH".
-void ReferenceReader::add_generated(const Value& generator, const std::string& kind) {
-  for (const Value& item : items_at(generator, "files")) {
-    const auto text = text_at(item, "");
-    const auto equals = text.find('=');
-    facts_.entries.push_back(
-        {.place = place_of(item),
-         .object = kind + '/' + text_at(generator, "name"),
-         .key = equals == text.npos ? std::string(name_of(text)) : text.substr(0, equals),
-         .generated_from = text.substr(equals + 1)});
-  }
+  declared_.releases.push_back(std::move(release));
 }
 
 }  // namespace
@@ -341,26 +281,39 @@ bool has_tempo_values(const Value& values) {
       {"per_tenant_overrides", "global_overrides", "traces.otlp.grpc.enabled",
        "traces.otlp.http.enabled", "traces.jaeger", "storage.trace", "metricsGenerator",
        "tempoQuery", "tempo.structuredConfig", "tempo.receivers", "tempo.overrides"});
-  return has_declaration(values) || names_tokens_passwords(values) ||
+  return helm::has_declaration(values) || helm::names_tokens_passwords(values) ||
          std::ranges::any_of(paths,
                              [&](auto path) { return find_path(values, path) != nullptr; }) ||
          std::ranges::any_of(values.members, [](const yaml::Member& member) {
-           return is_in_table(member.key) && has_tempo_values(member.value);
+           return installs_tempo(member.key) && has_tempo_values(member.value);
          });
 }
 
-std::string overrides_path_in(std::string_view config) {
-  constexpr std::string_view key = "per_tenant_override_config:";
-  const auto at = config.find(key);
-  if (at == config.npos) return {};
-  const auto before = config.substr(0, at);
-  if (before.find('#', before.rfind('\n') + 1) != before.npos) return {};
-  const auto rest = config.substr(at + key.size());
-  return std::string(without_blanks_around(rest.substr(0, rest.find_first_of("\n#,}")), " \r\"'"));
+bool holds_tempo_values(const Value& value, Packing packing, Documents& documents) {
+  if (!std::holds_alternative<std::string>(value.scalar)) return has_tempo_values(value);
+  const Documents::Parsed& inner = documents.inside(value, packing);
+  return inner && std::ranges::any_of(*inner, has_tempo_values);
 }
 
-void add_references(const Value& document, std::size_t number, Texts& texts, FileFacts& facts) {
-  ReferenceReader(texts, facts, number).read(document);
+bool installs_tempo(std::string_view chart) {
+  return helm::is_in_table(helm::base_name(chart)) || helm::base_name(chart) == "lgtm-distributed";
+}
+
+void set_chart_name(const std::string& name, ReleaseReference& release) {
+  const auto tag =
+      name.starts_with("oci://") ? name.find_first_of(":@", name.rfind('/')) : name.npos;
+  if (tag != name.npos)
+    release.chart.version = name.substr(tag + 1, name.find('@', tag + 1) - tag - 1);
+  if (name.starts_with('.') && !name.ends_with(".tgz"))
+    release.directory = name;
+  else
+    release.chart.name = name.substr(0, tag);
+  if (!name.empty() && !release.chart.repository.empty() && !name.starts_with('.'))
+    release.directory.clear();
+}
+
+void add_references(const Object& object, Documents& documents, Declarations& declared) {
+  ReferenceReader(object, documents, declared).read();
 }
 
 }  // namespace tempo_admission::discovery

@@ -1,24 +1,26 @@
 // The ways in which tools refer to a chart and its values, as rows of one table, and the objects
-// that such references name. Reads one document and knows nothing of other files.
+// that name charts. Reads one document and knows nothing of other files.
 #pragma once
 
-#include <cstddef>
+#include <string>
 
-#include "discovery/helm_names.hpp"
-#include "tempo_admission/discovery/file_facts.hpp"
-#include "tempo_admission/yaml/value.hpp"
+#include "discovery/object.hpp"
 
 namespace tempo_admission::discovery {
 
 // Whether they have a setting that only Tempo's charts have, also below the name of a subchart.
 [[nodiscard]] bool has_tempo_values(const yaml::Value& values);
+// The same for a mapping, or for a string that holds one.
+[[nodiscard]] bool holds_tempo_values(const yaml::Value& value, helm::Packing packing,
+                                      Documents& documents);
 
-// The value of per_tenant_override_config in the text of a tempo.yaml, which need not be valid.
-[[nodiscard]] std::string overrides_path_in(std::string_view config);
+// Whether the chart is one of Tempo's, or has one of them as a subchart.
+[[nodiscard]] bool installs_tempo(std::string_view chart);
 
-// Adds the releases, chart sources, entries and image tags of a document to the facts of its file.
-// `number` is as Layer::document.
-void add_references(const yaml::Value& document, std::size_t number, Texts& texts,
-                    FileFacts& facts);
+// `name` is what Helm is given: "grafana/tempo", "oci://host/tempo:1.24.4" or "./chart".
+void set_chart_name(const std::string& name, ReleaseReference& release);
+
+// Adds the releases and chart sources of a document.
+void add_references(const Object& object, Documents& documents, Declarations& declared);
 
 }  // namespace tempo_admission::discovery

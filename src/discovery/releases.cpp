@@ -2,13 +2,14 @@
 
 #include <algorithm>
 #include <map>
-#include <optional>
-#include <set>
-#include <string_view>
+#include <memory>
 #include <utility>
 
-#include "discovery/helm_names.hpp"
-#include "discovery/nearest.hpp"
+#include "discovery/local_charts.hpp"
+#include "discovery/references.hpp"
+#include "discovery/trees.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/helm/charts.hpp"
 
 namespace tempo_admission::discovery {
 namespace {
@@ -19,235 +20,342 @@ bool is_patch(const ReleaseReference& reference) {
   return reference.chart.name.empty() && reference.source.empty() && reference.directory.empty();
 }
 
+bool has_values_for(const FileFacts& facts, const std::string& subchart) {
+  if (subchart.empty()) return facts.content == Content::values || facts.may_be_values;
+  return std::ranges::count(facts.keys, subchart.substr(0, subchart.find('.'))) > 0;
+}
+
 // A release with its chart, before its layers are looked for.
 struct Declared {
   const ReleaseReference* own = nullptr;
+  const Scope* scope = nullptr;
   const ReleaseReference* chart = nullptr;  // in the repository, whose values come first
   std::string chart_file = {};              // the Chart.yaml of any chart in the repository
 };
 
 class Resolver {
  public:
-  Resolver(std::span<const FileFacts> facts, const FileNames& files);
-  std::vector<FoundRelease> run();
+  Resolver(const Scopes& scopes, Repository& repository, std::set<std::string>& used)
+      : scopes_(scopes),
+        unbuilt_(scopes.all().back()),
+        repository_(repository),
+        charts_(repository),
+        used_(used) {}
+  std::vector<Found> run();
 
  private:
-  void declare(const ReleaseReference& reference, std::vector<Declared>& all);
-  [[nodiscard]] std::vector<Declared> declarations();
-  // Names of objects mean what they mean at `place`.
-  FoundRelease resolve(const Declared& declared, const Place& place);
-  void choose_chart(const Declared& declared, FoundRelease& found) const;
+  void declare(const ReleaseReference& reference, const Scope& scope);
+  // `origin` is where the names of objects are looked up from.
+  Found resolve(const Declared& declared, const Origin& origin);
+  helm::ChartVersion chart_of(const ReleaseReference& reference, const Scope& scope,
+                              std::vector<Gap>& gaps) const;
+  void choose_chart(const Declared& declared, Found& found) const;
   void add_layers(const ReleaseReference& reference, std::string_view chart_file,
-                  const Place& place, FoundRelease& found);
-  [[nodiscard]] std::string find_file(By by, const std::string& name,
+                  const Origin& origin, Found& found);
+  [[nodiscard]] std::string find_file(const LayerReference& layer,
                                       std::string_view from_file) const;
-  void add_file(const std::string& file, Layer layer, FoundRelease& found);
-  bool add_entry(const Entry& entry, const std::string& parameter, FoundRelease& found);
-  void add_patch(const ReleaseReference& patch);
-  void add_overlay(const Entry& entry);
-  void add_overlay(const FileFacts& values);
+  bool add_file(const std::string& file, Layer layer, Found& found);
+  bool add_entry(const Store& store, const Entry* entry, Layer layer, Found& found);
+  void add_patch(const ReleaseReference& patch, const Scope& scope);
+  void add_variant(const Store& store);
+  void add_unused_values(const Store& store, const Scope& scope);
+  void add_environment(const FileFacts& values);
+  void add_charts_alone();
+  void add_sibling(const FileFacts& values);
+  [[nodiscard]] std::shared_ptr<const Variables> variables_of(const Origin& origin) const {
+    return origin.variables ? origin.variables : undeployed_;
+  }
 
-  std::span<const FileFacts> facts_;
-  const FileNames& files_;
-  std::set<std::string_view> tempo_values_;                          // files
-  std::multimap<std::string_view, const ReleaseReference*> charts_;  // by directory
-  Nearest<ChartSource> sources_;
-  Nearest<Entry> entries_;
-  Nearest<Declared> by_name_;
-  Nearest<Declared> by_object_;  // that has values for it
-  std::set<const ReleaseReference*> installed_charts_;
+  const Scopes& scopes_;
+  const Scope& unbuilt_;
+  Repository& repository_;
+  LocalCharts charts_;
+  std::set<std::string>& used_;
+  std::shared_ptr<const Variables> undeployed_;  // for what Flux deploys in a way that is not seen
+  std::deque<Declared> declared_;
+  Nearest<const Declared> by_name_;
+  Nearest<const Declared> by_store_;               // that has values for it
+  Nearest<const ReleaseReference> chart_configs_;  // of k3s
+  std::set<const ReleaseReference*> installed_;    // charts, and the HelmChartConfigs of releases
+  std::set<const ReleaseReference*> overridden_;   // charts, by the file of an environment
   std::set<const Entry*> used_entries_;
-  std::set<std::string> used_files_;
-  std::vector<FoundRelease> found_;
+  std::set<std::string> named_entries_;  // by any release or patch, as it is written
+  std::map<std::string, Release, std::less<>> by_directory_;  // of their values files
+  std::vector<Found> found_;
 };
 
-Resolver::Resolver(std::span<const FileFacts> facts, const FileNames& files)
-    : facts_(facts), files_(files) {
-  for (const FileFacts& file : facts) {
-    if (file.content == Content::values) tempo_values_.insert(file.file);
-    for (const ChartSource& source : file.sources)
-      if (!source.name.empty()) sources_.add(source.name, source.place, source);
-    for (const Entry& entry : file.entries) entries_.add(entry.name(), entry.place, entry);
-    for (const ReleaseReference& release : file.releases)
-      if (release.is_chart) charts_.emplace(directory_of(file.file), &release);
-  }
-}
-
 // An umbrella chart may have both of Tempo's charts.
-void Resolver::declare(const ReleaseReference& reference, std::vector<Declared>& all) {
-  std::string chart_file;
-  if (!reference.directory.empty()) {
-    const auto here = directory_of(reference.place.file);
-    const auto path = reference.directory + "/Chart.yaml";
-    if (reference.directory.starts_with('.')) chart_file = files_.from(here, path);
-    if (chart_file.empty()) chart_file = files_.from_root(here, path);
-  }
-  const auto [first, end] = charts_.equal_range(directory_of(chart_file));
-  if (chart_file.empty() || first == end) return all.push_back({&reference, nullptr, chart_file});
-  for (auto chart = first; chart != end; ++chart) {
-    installed_charts_.insert(chart->second);
-    all.push_back({&reference, chart->second, chart_file});
+void Resolver::declare(const ReleaseReference& reference, const Scope& scope) {
+  if (is_patch(reference) && reference.tool == Tool::k3s)
+    chart_configs_.add(reference.name, reference.origin.place, reference);
+  if (reference.is_chart || is_patch(reference)) return;
+  const auto chart_file = charts_.chart_file_of(reference);
+  const auto charts = charts_.all().find(directory_of(chart_file));
+  if (chart_file.empty() || charts == charts_.all().end())
+    return declared_.push_back({&reference, &scope, nullptr, chart_file});
+  for (const ReleaseReference& chart : charts->second) {
+    installed_.insert(&chart);
+    declared_.push_back({&reference, &scope, &chart, chart_file});
   }
 }
 
-std::vector<Declared> Resolver::declarations() {
-  std::vector<Declared> all;
-  for (const FileFacts& file : facts_)
-    for (const ReleaseReference& reference : file.releases)
-      if (!reference.is_chart && !is_patch(reference)) declare(reference, all);
-  for (const auto& [directory, chart] : charts_)
-    if (!installed_charts_.contains(chart)) all.push_back({chart});
-  return all;
+helm::ChartVersion Resolver::chart_of(const ReleaseReference& reference, const Scope& scope,
+                                      std::vector<Gap>& gaps) const {
+  Origin from = reference.origin;
+  if (!reference.source_namespace.empty()) from.place.namespace_name = reference.source_namespace;
+  if (const ChartSource* source = scopes_.source(reference.source, from, scope)) {
+    append(gaps, source->origin.gaps);
+    return source->chart;
+  }
+  helm::ChartVersion chart = locked_chart(reference, repository_, gaps);
+  if (const ChartSource* address = scopes_.source(reference.repository, from, scope))
+    chart.repository = address->chart.repository;
+  return chart;
 }
 
 // Anybody may choose the name of a directory or an object, so "tempo" does not say which of Tempo's
 // charts it is.
-void Resolver::choose_chart(const Declared& declared, FoundRelease& found) const {
+void Resolver::choose_chart(const Declared& declared, Found& found) const {
   const ReleaseReference& reference = declared.chart ? *declared.chart : *declared.own;
-  Release& release = found.release;
-  const ChartSource* source = sources_.find(reference.source, reference.place);
-  release.chart = source != nullptr ? source->chart : reference.chart;
+  Release& release = *found.installation.release;
+  release.chart = chart_of(reference, *declared.scope, found.installation.gaps);
   release.subchart = reference.subchart;
+  release.conditions = {reference.condition};
+  unpack_bundle(release);
   const bool is_own_chart = !declared.chart_file.empty() && declared.chart == nullptr;
-  const bool is_bitnamis = base_name(release.chart.name) == "grafana-tempo";
-  found.needs_rendering = is_own_chart || is_bitnamis;
-  if (!release.chart.name.empty() && !is_own_chart) {
-    found.is_tempos = is_bitnamis || is_in_table(base_name(release.chart.name));
-    return;
-  }
+  const bool is_bitnamis = helm::base_name(release.chart.name) == "grafana-tempo";
+  found.installation.needs_rendering = is_own_chart || is_bitnamis;
+  found.is_tempos = is_bitnamis || installs_tempo(release.chart.name);
+  if (!release.chart.name.empty() && !is_own_chart) return;
   const auto name = reference.source + reference.directory;
   release.is_chart_unknown = !says_tempo(name + ' ' + reference.name);
-  release.chart = {release.is_chart_unknown ? (name.empty() ? reference.name : name) : "", {}};
+  release.chart = {};
+  if (release.is_chart_unknown) release.chart.name = name.empty() ? reference.name : name;
   found.is_tempos =
-      !reference.layers.empty() && (is_in_table(reference.name) || is_in_table(base_name(name)));
+      !reference.layers.empty() && (installs_tempo(reference.name) || installs_tempo(name));
 }
 
-FoundRelease Resolver::resolve(const Declared& declared, const Place& place) {
-  FoundRelease found{.tool = declared.own->tool, .place = place, .name = declared.own->name};
+Found Resolver::resolve(const Declared& declared, const Origin& origin) {
+  const ReleaseReference& own = *declared.own;
+  Found found{{.place = origin.changed_at.value_or(origin.place),
+               .tool = own.tool,
+               .name = own.name,
+               .release = Release()},
+              declared.scope};
   choose_chart(declared, found);
-  if (declared.chart) add_layers(*declared.chart, {}, place, found);
-  add_layers(*declared.own, declared.chart_file, place, found);
-  if (!declared.own->is_complete || !found.missing.empty()) found.release.is_complete = false;
-  if (!declared.own->is_complete && declared.own->layers.empty()) found.needs_rendering = true;
+  if (declared.chart) add_layers(*declared.chart, {}, origin, found);
+  add_layers(own, declared.chart_file, origin, found);
+  const ReleaseReference* config =
+      own.tool == Tool::k3s ? chart_configs_.find(own.name, origin.place) : nullptr;
+  if (config != nullptr && config != &own) {
+    installed_.insert(config);
+    add_layers(*config, {}, origin, found);
+  }
+  Installation& installation = found.installation;
+  for (const Layer& layer : installation.release->layers)
+    if (found.is_tempos && !installation.needs_rendering && !layer.address.document && !layer.text)
+      by_directory_.try_emplace(std::string(directory_of(layer.address.file)),
+                                *installation.release);
   return found;
 }
 
-std::string Resolver::find_file(By by, const std::string& name, std::string_view from_file) const {
-  if (by == By::entry || from_file.empty()) return {};
+std::string Resolver::find_file(const LayerReference& layer, std::string_view from_file) const {
+  if (from_file.empty()) return {};
   const auto here = directory_of(from_file);
-  auto file = by == By::repository_file ? "" : files_.from(here, name);
-  const bool may_be_from_root = by == By::repository_file || by == By::any_file;
-  return file.empty() && may_be_from_root ? files_.from_root(here, name) : file;
+  if (!layer.within.empty())
+    if (auto file = find_file({layer.by, layer.within + layer.name}, from_file); !file.empty())
+      return file;
+  auto file = layer.by == By::repository_file ? "" : repository_.names.from(here, layer.name);
+  const bool may_be_from_root = layer.by == By::repository_file || layer.by == By::any_file;
+  return file.empty() && may_be_from_root ? repository_.names.from_root(here, layer.name) : file;
 }
 
 void Resolver::add_layers(const ReleaseReference& reference, std::string_view chart_file,
-                          const Place& place, FoundRelease& found) {
+                          const Origin& origin, Found& found) {
   if (reference.has_tempo_values) found.is_tempos = true;
-  for (const auto& [by, name, layer, is_optional] : reference.layers) {
-    const auto known_layers = found.release.layers.size();
-    if (by == By::content) {
-      found.release.layers.push_back(layer);
-      continue;
+  append(found.installation.gaps, reference.origin.gaps);
+  for (const LayerReference& named : reference.layers) {
+    Layer layer = named.layer;
+    bool is_there = true;
+    if (named.by == By::content) {
+      if (reference.tool == Tool::flux) layer.variables = variables_of(reference.origin);
+      found.installation.release->layers.push_back(std::move(layer));
+    } else if (named.by == By::entry) {
+      const auto slash = named.name.rfind('/');
+      const Store* store = scopes_.store(named.name.substr(0, slash), origin, *found.scope);
+      is_there =
+          store && add_entry(*store, find_entry(store, named.name.substr(slash + 1)), layer, found);
+    } else {
+      is_there = add_file(
+          find_file(named, named.by == By::chart_file ? chart_file : reference.origin.place.file),
+          layer, found);
     }
-    const auto file = find_file(by, name, by == By::chart_file ? chart_file : reference.place.file);
-    const Entry* entry = by == By::entry ? entries_.find(name, place) : nullptr;
-    if (!file.empty())
-      add_file(file, layer, found);
-    else if (!(entry && add_entry(*entry, layer.parameter, found)) && !is_optional)
-      found.missing.push_back(name);
-    // An object that is not in the repository may still be in the cluster, and set values there.
-    if (by == By::entry && found.release.layers.size() == known_layers)
-      found.release.is_complete = false;
+    // Even an optional object that is not in the repository may be in the cluster.
+    if (!is_there && !named.is_optional)
+      found.installation.gaps.push_back(
+          {reference.origin.place, "its values " + in_quotes(named.name) +
+                                       " are not among the files; the others are judged"});
   }
 }
 
-void Resolver::add_file(const std::string& file, Layer layer, FoundRelease& found) {
-  layer.file = file;
-  layer.may_be_template = has_template_ending(file);
-  found.release.layers.push_back(std::move(layer));
-  used_files_.insert(file);
-  const bool is_chart_known = !found.release.chart.name.empty() && !found.release.is_chart_unknown;
-  if (!is_chart_known && tempo_values_.contains(file)) found.is_tempos = true;
+bool Resolver::add_file(const std::string& file, Layer layer, Found& found) {
+  if (file.empty()) return false;
+  Release& release = *found.installation.release;
+  layer.address = {file};
+  release.layers.push_back(std::move(layer));
+  used_.insert(file);
+  const bool is_chart_known = !release.chart.name.empty() && !release.is_chart_unknown;
+  if (!is_chart_known && repository_.facts_of(file).content == Content::values)
+    found.is_tempos = true;
+  return true;
 }
 
-// Returns false if its file is missing.
-bool Resolver::add_entry(const Entry& entry, const std::string& parameter, FoundRelease& found) {
-  used_entries_.insert(&entry);
-  if (entry.has_tempo_values) found.is_tempos = true;
-  if (entry.generated_from.empty()) {
-    found.release.layers.emplace_back(entry.layer).parameter = parameter;
-    return true;
-  }
-  const auto file = files_.from(directory_of(entry.place.file), entry.generated_from);
-  if (!file.empty() && parameter.empty()) add_file(file, {}, found);
-  return !file.empty();
+bool Resolver::add_entry(const Store& store, const Entry* entry, Layer layer, Found& found) {
+  if (entry == nullptr) return false;
+  Installation& installation = found.installation;
+  used_entries_.insert(entry);
+  named_entries_.insert(store.name + '/' + entry->key);
+  if (entry->has_tempo_values) found.is_tempos = true;
+  append(installation.gaps, store.origin.gaps);
+  if (store.origin.changed_at && found.scope->root) installation.place = *store.origin.changed_at;
+  Layer own = entry->layer;
+  own.parameter = std::move(layer.parameter);
+  own.typing = layer.typing;
+  own.variables = variables_of(store.origin);
+  if (!entry->generated_from.empty())
+    return add_file(repository_.source_of(*entry), std::move(own), found);
+  installation.release->layers.push_back(std::move(own));
+  return true;
 }
 
-void Resolver::add_patch(const ReleaseReference& patch) {
-  const Declared* base = by_name_.find(patch.name, patch.place);
-  if (base == nullptr) return found_.push_back(resolve({&patch}, patch.place));
-  if (patch.layers.empty() && patch.chart.version.empty()) return;
-  FoundRelease& found = found_.emplace_back(resolve(*base, patch.place));
-  if (!patch.chart.version.empty()) found.release.chart.version = patch.chart.version;
-  add_layers(patch, {}, patch.place, found);
+// It may be for any release of its name, and other patches may come with it.
+void Resolver::add_patch(const ReleaseReference& patch, const Scope& scope) {
+  if (installed_.contains(&patch) || (patch.layers.empty() && patch.chart.version.empty())) return;
+  const Declared* base =
+      patch.name.empty() ? nullptr : by_name_.find(patch.name, patch.origin.place);
+  Found& found =
+      found_.emplace_back(resolve(base ? *base : Declared{&patch, &scope}, patch.origin));
+  found.installation.gaps.push_back(
+      {patch.origin.place, base ? "no kustomization applies this patch; it is judged as if one did"
+                                : "the release that it changes is not among the files"});
+  if (base == nullptr) return;
+  if (!patch.chart.version.empty()) found.installation.release->chart.version = patch.chart.version;
+  add_layers(patch, {}, patch.origin, found);
 }
 
-// A key of another name is one that a patch adds to the release.
-void Resolver::add_overlay(const Entry& entry) {
-  if (used_entries_.contains(&entry)) return;
-  const Declared* base = by_object_.find(entry.object, entry.place);
-  const bool is_called_values = entry.key.find("values") != std::string::npos;
-  if (base != nullptr) {
-    FoundRelease found = resolve(*base, entry.place);
-    if (used_entries_.contains(&entry) || (is_called_values && add_entry(entry, {}, found)))
-      found_.push_back(std::move(found));
-  } else if (entry.key == "values.yaml" && entry.generated_from.empty()) {
-    const std::string name(name_of(entry.object));
-    add_entry(entry, {}, found_.emplace_back(FoundRelease{"values", entry.place, name}));
-  }
-}
-
-// The file is beside the Chart.yaml or in a directory beside it, and has values for the subchart.
-void Resolver::add_overlay(const FileFacts& values) {
-  if (used_files_.contains(values.file)) return;
-  auto directory = directory_of(values.file);
-  if (!charts_.contains(directory))
-    directory = directory_of(directory.substr(0, directory.size() - 1));
-  const auto [first, end] = charts_.equal_range(directory);
-  for (auto at = first; at != end; ++at) {
-    const ReleaseReference& chart = *at->second;
-    const bool is_for_chart = chart.subchart.empty()
-                                  ? values.content == Content::values
-                                  : std::ranges::count(values.keys, chart.subchart) > 0;
-    if (is_for_chart && values.containers.empty())
-      add_file(values.file, {}, found_.emplace_back(resolve({&chart}, {values.file})));
+// Without kustomize, each cluster's directory may have its own ConfigMap for one release.
+void Resolver::add_variant(const Store& store) {
+  const auto is_used = [this](const Entry& entry) { return used_entries_.contains(&entry); };
+  const Declared* base = by_store_.find(store.name, store.origin.place);
+  if (base != nullptr && std::ranges::none_of(store.entries, is_used)) {
+    Found found = resolve(*base, store.origin);
+    if (std::ranges::any_of(store.entries, is_used)) found_.push_back(std::move(found));
   }
 }
 
-std::vector<FoundRelease> Resolver::run() {
-  const std::vector<Declared> all = declarations();
-  for (const Declared& declared : all) {
+void Resolver::add_unused_values(const Store& store, const Scope& scope) {
+  if (!scope.root) add_variant(store);
+  for (const Entry& entry : store.entries) {
+    // An overlay has replaced these values, or has taken them from its release.
+    const bool is_dropped = scope.root && named_entries_.contains(store.name + '/' + entry.key);
+    if (is_dropped) used_.insert(repository_.source_of(entry));
+    const bool are_values = entry.key == "values.yaml" || entry.has_tempo_values;
+    if (used_entries_.contains(&entry) || is_dropped || !are_values ||
+        !entry.generated_from.empty())
+      continue;
+    Found found{{.place = store.origin.place,
+                 .tool = Tool::values,
+                 .name = std::string(name_of(store.name)),
+                 .release = Release()},
+                &scope,
+                false};
+    add_entry(store, &entry, {}, found);
+    found_.push_back(std::move(found));
+  }
+}
+
+// A file below a chart that has values for its Tempo is deployed with the chart's values.yaml.
+void Resolver::add_environment(const FileFacts& values) {
+  const auto directory = charts_.directory_above(values.file);
+  const auto charts = charts_.all().find(directory);
+  if (charts == charts_.all().end() || used_.contains(values.file) || values.is_compose ||
+      values.file.substr(directory.size()) == "values.yaml")
+    return;
+  for (const ReleaseReference& chart : charts->second) {
+    if (!has_values_for(values, chart.subchart)) continue;
+    if (!has_any_word(values.file.substr(directory.size()), {"ci/", "test/", "tests/"}))
+      overridden_.insert(&chart);
+    add_file(values.file, {}, found_.emplace_back(resolve({&chart, &unbuilt_}, {{values.file}})));
+  }
+}
+
+// values.yaml is deployed as it is if only tests override it, or if the file of an environment
+// leaves Tempo alone.
+void Resolver::add_charts_alone() {
+  for (const auto& [directory, charts] : charts_.all()) {
+    const auto has_other =
+        std::ranges::any_of(repository_.names.below(directory + "values"), [&](auto file) {
+          return !is_listed(name_of(file), "values.yaml values.schema.json") &&
+                 !used_.contains(std::string(file));
+        });
+    for (const ReleaseReference& chart : charts)
+      if (!installed_.contains(&chart) && (has_other || !overridden_.contains(&chart)))
+        found_.push_back(resolve({&chart, &unbuilt_}, chart.origin));
+  }
+}
+
+void Resolver::add_sibling(const FileFacts& values) {
+  const auto beside = by_directory_.find(directory_of(values.file));
+  if (beside == by_directory_.end() || used_.contains(values.file)) return;
+  Release release = beside->second;
+  if (values.is_compose || !(has_values_for(values, release.subchart) ||
+                             (release.subchart.empty() && has_values_for(values, "tempo"))))
+    return;
+  release.layers.clear();
+  Found found{
+      {.place = {values.file},
+       .tool = Tool::values,
+       .name = std::string(name_of(values.file)),
+       .release = std::move(release),
+       .gaps =
+           {{{values.file},
+             "no release names this file; it is judged for the chart of the values beside it"}}},
+      &unbuilt_};
+  add_file(values.file, {}, found_.emplace_back(std::move(found)));
+}
+
+std::vector<Found> Resolver::run() {
+  if (std::ranges::any_of(repository_.facts, &FileFacts::has_post_build))
+    undeployed_ = std::make_shared<const Variables>(Variables{.has_braces = true});
+  for (const FileFacts& facts : repository_.facts)
+    for (const ReleaseReference& release : facts.declared.releases)
+      for (const LayerReference& layer : release.layers) named_entries_.insert(layer.name);
+  scopes_.for_each(&Declarations::releases,
+                   [this](auto& one, auto& scope) { declare(one, scope); });
+  for (const Declared& declared : declared_) {
     const ReleaseReference& own = *declared.own;
-    found_.push_back(resolve(declared, own.place));
-    if (own.tool == "Flux") by_name_.add(own.name, own.place, declared);
+    found_.push_back(resolve(declared, own.origin));
+    by_name_.add(own.name, own.origin.place, declared);
     for (const LayerReference& layer : own.layers)
-      if (layer.by == By::entry)
-        by_object_.add(layer.name.substr(0, layer.name.rfind('/')), own.place, declared);
+      if (layer.by == By::entry && declared.scope == &unbuilt_)
+        by_store_.add(layer.name.substr(0, layer.name.rfind('/')), own.origin.place, declared);
   }
-  for (const FileFacts& file : facts_)
-    for (const ReleaseReference& reference : file.releases)
-      if (is_patch(reference)) add_patch(reference);
-  for (const FileFacts& file : facts_) {
-    for (const Entry& entry : file.entries) add_overlay(entry);
-    add_overlay(file);
-  }
+  scopes_.for_each(&Declarations::releases, [this](auto& one, auto& scope) {
+    if (is_patch(one)) add_patch(one, scope);
+  });
+  scopes_.for_each(&Declarations::stores,
+                   [this](auto& one, auto& scope) { add_unused_values(one, scope); });
+  for (const FileFacts& facts : repository_.facts) add_environment(facts);
+  add_charts_alone();
+  for (const FileFacts& facts : repository_.facts) add_sibling(facts);
   return std::move(found_);
 }
 
 }  // namespace
 
-std::vector<FoundRelease> releases_in(std::span<const FileFacts> facts, const FileNames& files) {
-  return Resolver(facts, files).run();
+std::vector<Found> releases_in(const Scopes& scopes, Repository& repository,
+                               std::set<std::string>& used) {
+  return Resolver(scopes, repository, used).run();
 }
 
 }  // namespace tempo_admission::discovery

@@ -4,9 +4,9 @@
 
 #include <span>
 
+#include "helm/chart_data.hpp"
 #include "helm/chart_values.hpp"
 #include "helm/passage.hpp"
-#include "tempo_admission/helm/chart_data.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {

@@ -1,4 +1,4 @@
-#include "tempo_admission/helm/chart_data.hpp"
+#include "helm/chart_data.hpp"
 
 #include <algorithm>
 #include <array>
@@ -9,7 +9,6 @@
 
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/words.hpp"
-#include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/kube/chart_range.hpp"
 #include "tempo_admission/yaml/document.hpp"
 

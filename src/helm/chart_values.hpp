@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-#include "tempo_admission/helm/chart_data.hpp"
+#include "helm/chart_data.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {

@@ -5,9 +5,9 @@
 #include <ranges>
 #include <span>
 
+#include "helm/chart_data.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
-#include "tempo_admission/helm/chart_data.hpp"
 #include "tempo_admission/helm/password_secret.hpp"
 #include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/kube/chart_range.hpp"

@@ -20,6 +20,8 @@ struct Installation {
   std::optional<std::string> label = {};  // "tempo-distributed-2.26.2", if the version is known
   // The outermost `global.extraArgs`, which Helm passes down to subcharts; null if there is none.
   const yaml::Value* global_args = nullptr;
+  std::string image_tag = {};  // as in Settings
+  Position start = {};         // of the release
   bool is_secret = false;
   bool is_complete = true;  // false if the chart gets more values, which could not be read
   // The ranges of chart versions for which its tenants are read.

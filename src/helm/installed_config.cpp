@@ -116,13 +116,12 @@ TenantFile ConfigWriter::empty_file(const ChartValues& values) const {
   TenantFile file;
   file.kind = TenantFile::Kind::config_part;
   file.path = installation_.root + "tempo.yaml";
-  file.position = users_.members.empty() ? Position{1, 1} : place_of(users_.members.front());
+  file.position = users_.members.empty() ? installation_.start : place_of(users_.members.front());
   file.chart = installation_.label.value_or("");
   file.tempo = running_tempo(installation_, values, texts_);
   file.text = "{}\n";
   file.is_secret = installation_.is_secret;
-  file.is_exact =
-      installation_.is_complete && installation_.label && is_recorded(*installation_.label);
+  file.is_exact = installation_.label && is_recorded(*installation_.label);
   return file;
 }
 
@@ -133,7 +132,14 @@ TenantFile ConfigWriter::from_fields(const ChartValues& values, const ChartRelea
   std::vector<ChartField> fields;
   for (const ChartField& field : of_template.fields) {
     const std::string source(source_of(*field.value));
-    if (field.path == "overrides") file.overrides_key = installation_.root + source;
+    if (field.path == "overrides") {
+      file.overrides_key = installation_.root + source;
+      // A string in place of that block is reported with the tenants.
+      if (!string_of(find_path(users_, source)).empty()) {
+        file.is_exact = false;
+        continue;
+      }
+    }
     if (users_template.empty() ||
         users_template.find(".Values." + source + ' ') != std::string::npos)
       fields.push_back(field);
@@ -205,6 +211,7 @@ std::optional<Diagnostic> refusal_of(const ChartValues& values, Position positio
                               "the chart " + values.release->label() + ' ' + std::string(message),
                               std::string(hint));
     refusal.tempo_fatal = Fatal::start;
+    if (conditions[1].starts_with('!')) refusal.cause = Cause::missing;
     return refusal;
   }
   return std::nullopt;
@@ -257,7 +264,7 @@ void add_config(const Installation& installation, const std::vector<ChartValues>
   auto refusal = refusal_of(read, file.position);
   if (is_upgrade) {
     file.tempo.of_chart = today.release->tempo;
-    file.is_exact = installation.is_complete;
+    file.is_exact = true;
     if (refusal) file.changes.push_back(*std::move(refusal));
   } else if (refusal) {
     file.is_exact = false;  // values that are in use have what the chart needs in another file

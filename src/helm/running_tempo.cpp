@@ -91,7 +91,9 @@ bool is_doubtful(const ChartContainer& container, const Installation& installati
 
 RunningTempo running_tempo(const Installation& installation, const ChartValues& values,
                            const Texts& texts) {
-  RunningTempo tempo{.of_chart = std::string(values.release->tempo), .expands_env = true};
+  RunningTempo tempo{.of_chart = std::string(values.release->tempo),
+                     .image_tag = installation.image_tag,
+                     .expands_env = true};
   const bool has_other_image = values.hold({"enterprise.enabled"});
   for (const ChartContainer& container : values.release->containers) {
     if (!values.hold(container.conditions) || is_doubtful(container, installation)) continue;

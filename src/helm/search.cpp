@@ -52,6 +52,12 @@ bool mentions(std::string_view text, std::string_view word) {
   return text.find(word) != std::string_view::npos;
 }
 
+// Values that have these beside `tempo` are those of the chart itself, and not of an umbrella.
+bool has_own_settings(const Value* values) {
+  return values != nullptr && (find_path(*values, "traces.otlp") != nullptr ||
+                               find_path(*values, "storage.trace") != nullptr);
+}
+
 // Their charts have `overrides` and a `provisioner`, too.
 bool is_of_other_database(std::string_view place) {
   return !mentions(place, block_name) &&
@@ -63,29 +69,28 @@ bool is_of_other_database(std::string_view place) {
 void Search::run(const ReleaseValues& values) {
   const Release& release = values.release;
   const bool has_chart = !release.chart.name.empty();
-  Context context{
-      .path = values.root,
-      .is_root = true,
-      .is_secret = values.is_secret,
-      .names_chart = has_chart && !release.is_chart_unknown,
-      .is_chart_unknown = release.is_chart_unknown,
-      .global_args = find_path(values.merged, "global.extraArgs"),
-      .chart = has_chart ? ChartReference{release.chart.name, release.chart.version} : chart_,
-      .ignored_document = values.ignored_document};
-  const Value* own = &values.merged;
-  if (!release.subchart.empty()) {
-    context.path += release.subchart + '.';
-    own = find_member(values.merged, release.subchart);
-  }
-  if (own == nullptr) return;
+  Context context{.path = values.root,
+                  .is_root = true,
+                  .is_secret = values.is_secret,
+                  .names_chart = has_chart && !release.is_chart_unknown,
+                  .is_chart_unknown = release.is_chart_unknown,
+                  .global_args = find_path(values.merged, "global.extraArgs"),
+                  .chart = has_chart ? release.chart : chart_,
+                  .ignored_document = values.ignored_document};
+  static const Value none;
+  const Value* own = find_path(values.merged, release.subchart);
+  if (own == nullptr) own = &none;
+  if (!release.subchart.empty()) context.path += release.subchart + '.';
   const auto first = installations_.size();
   visit(*own, std::move(context));
   // Values around those of a chart belong to an umbrella, unless they have tenants of their own.
   if (installations_.size() > first + 1 && installations_[first].values == own &&
       std::ranges::count(found_, own, &Found::values) == 0)
     installations_.erase(installations_.begin() + static_cast<std::ptrdiff_t>(first));
-  for (Installation& one : std::span(installations_).subspan(first))
+  for (Installation& one : std::span(installations_).subspan(first)) {
     one.is_complete = release.is_complete;
+    one.start = values.start;
+  }
 }
 
 // What the mapping says about itself and what is below it.
@@ -102,7 +107,7 @@ void Search::recognize_chart(const Value& value, Context& context) {
   const bool may_be_subchart = context.holder == block_name &&
                                (name != block_name || find_member(value, block_name) != nullptr) &&
                                !(context.names_chart && is_in_table(name));
-  if (may_be_subchart && is_whole_chart(value)) {
+  if (may_be_subchart && is_whole_chart(value) && !has_own_settings(context.chart_values)) {
     context.holder = {};
     context.is_root = true;
     if (!is_in_table(name)) context.chart = {};
@@ -175,7 +180,7 @@ bool Search::is_below_other_database(const Context& context) {
 }
 
 // The caller's version counts where the file has none, unless the file names Tempo's other chart.
-std::optional<std::string> Search::known_label(const ChartReference& chart) const {
+std::optional<std::string> Search::known_label(const ChartVersion& chart) const {
   if (auto label = label_of(chart)) return label;
   const auto name = base_name(chart.name);
   if (is_in_table(name) && name != base_name(chart_.name)) return std::nullopt;

@@ -33,7 +33,7 @@ struct Found {
 class Search {
  public:
   // `chart` is used where nothing in a file says which one it is.
-  Search(Texts& texts, ChartReference chart) : texts_(texts), chart_(std::move(chart)) {}
+  Search(Texts& texts, ChartVersion chart) : texts_(texts), chart_(std::move(chart)) {}
 
   // The values must outlive what is found.
   void run(const ReleaseValues& values);
@@ -55,7 +55,7 @@ class Search {
     bool is_chart_unknown = false;              // `chart` is only the name of a directory or object
     const yaml::Value* chart_values = nullptr;  // the mapping itself; in a block, the one above
     const yaml::Value* global_args = nullptr;
-    ChartReference chart = {};
+    ChartVersion chart = {};
     std::optional<Position> ignored_document = {};
   };
 
@@ -65,7 +65,7 @@ class Search {
   static void recognize_chart(const yaml::Value& value, Context& context);
   static bool are_tempos(const yaml::Value& values, const Context& context);
   static bool is_below_other_database(const Context& context);
-  [[nodiscard]] std::optional<std::string> known_label(const ChartReference& chart) const;
+  [[nodiscard]] std::optional<std::string> known_label(const ChartVersion& chart) const;
   bool add_keys(const yaml::Value& values, const Context& context);
   static const ChartKey* row_of(const yaml::Member& member, const yaml::Value& values,
                                 const std::string& label, const Context& context);
@@ -79,7 +79,7 @@ class Search {
                       const Context& context);
 
   Texts& texts_;
-  ChartReference chart_;
+  ChartVersion chart_;
   std::vector<Found> found_;
   std::vector<Installation> installations_;
   std::vector<const yaml::Member*> duplicates_;

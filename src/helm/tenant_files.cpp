@@ -18,7 +18,6 @@
 #include "helm/value_trees.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/helm/charts.hpp"
-#include "tempo_admission/helm/operator_files.hpp"
 #include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 
@@ -92,11 +91,11 @@ void Renderer::render(Installation installation, std::span<const Found* const> k
     else
       installation.ranges.push_back(found->row->charts);
   }
+  installation.image_tag = settings_.image_tag;
   const auto releases = possible_releases(installation);
   const auto tempo = running_tempo(installation, releases.back(), texts_);
   for (const Found* found : keys) render_key(*found, tempo);
   add_config(installation, releases, texts_, settings_, result_);
-  if (settings_.is_alone) installation.is_complete = false;
   if (auto open = check_gateway_values(installation, texts_))
     result_.open_gateways.push_back(*std::move(open));
 }
@@ -218,25 +217,17 @@ Diagnostic duplicate_remark(const Member& member, const Texts& texts) {
 
 }  // namespace
 
-TenantFiles tenant_files(const AllValues& all, Texts& texts, const Settings& settings) {
+TenantFiles tenant_files(const ReleaseValues& values, Texts& texts, const Settings& settings) {
   Search search(texts, settings.chart.name == tenants_chart ? ChartVersion() : settings.chart);
-  for (const ReleaseValues& release : all.releases)
-    if (base_name(release.release.chart.name) != tenants_chart) search.run(release);
+  if (base_name(values.release.chart.name) != tenants_chart) search.run(values);
 
   Renderer renderer(texts, settings);
   std::map<const Value*, std::vector<const Found*>> keys;
   for (const Found& found : search.found()) keys[found.values].push_back(&found);
   for (const Installation& one : search.installations()) renderer.render(one, keys[one.values]);
   TenantFiles result = renderer.take();
-  for (const ReleaseValues& release : all.releases)
-    add_declaration(release, settings, texts, result);
-  for (const Value& document : all.objects)
-    for (const Value* object : objects_in(document))
-      if (is_for_operator(*object))
-        std::ranges::move(operator_files(*object, texts), std::back_inserter(result.files));
-  std::ranges::copy(all.unread, std::back_inserter(result.unread));
+  add_declaration(values, settings, texts, result);
   std::ranges::copy(search.unread(), std::back_inserter(result.unread));
-  result.remarks = all.errors;
   for (const Member* member : search.duplicates())
     result.remarks.push_back(duplicate_remark(*member, texts));
   return result;

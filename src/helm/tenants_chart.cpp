@@ -27,7 +27,7 @@ std::pair<const Value*, std::string> values_for_chart(const ReleaseValues& value
   const Release& release = values.release;
   if (!release.chart.name.empty()) chart = base_name(release.chart.name);
   if (!release.subchart.empty())
-    return {chart == tenants_chart ? find_member(values.merged, release.subchart) : nullptr,
+    return {chart == tenants_chart ? find_path(values.merged, release.subchart) : nullptr,
             release.subchart};
   const Value& own = values.merged;
   const auto subchart = std::ranges::find_if(own.members, is_for_tenants_chart);
@@ -66,7 +66,7 @@ void add_declaration(const ReleaseValues& values, const Settings& settings, cons
   const auto [own, holder] = values_for_chart(values, settings.chart.name);
   if (own == nullptr) return;
   // A base or a copy of the chart leaves the declaration to its overlays.
-  const bool may_lack_lists = !values.release.is_complete || settings.is_alone;
+  const bool may_lack_lists = !values.release.is_complete;
   if ((may_lack_lists || settings.is_search) && !declares_something(*own)) return;
   TenantFile file = rendered_declaration(*own, texts);
   file.path = values.root + (holder.empty() ? "tenants" : holder);

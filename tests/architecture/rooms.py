@@ -5,14 +5,14 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 
-# app -> server; app -> check -> policy -> tempo -> yaml -> catalog -> base; policy -> kube -> base; check -> discovery -> helm -> yaml, kube.
+# app -> server; app -> check -> policy -> tempo -> yaml -> catalog -> base; policy -> kube -> base; check -> discovery -> tempo, helm -> yaml, kube.
 MAY_INCLUDE = {
     "base": {"base"},
     "catalog": {"catalog", "base"},
     "yaml": {"yaml", "catalog", "base"},
     "kube": {"kube", "base"},
     "helm": {"helm", "kube", "yaml", "catalog", "base"},
-    "discovery": {"discovery", "helm", "kube", "yaml", "catalog", "base"},
+    "discovery": {"discovery", "helm", "tempo", "kube", "yaml", "catalog", "base"},
     "tempo": {"tempo", "yaml", "catalog", "base"},
     "policy": {"policy", "tempo", "kube", "yaml", "catalog", "base"},
     "check": {"check", "policy", "tempo", "discovery", "helm", "kube", "yaml", "catalog", "base"},
@@ -30,7 +30,7 @@ LIBRARIES = {
     "yaml.h": {"yaml"},
     "simdjson.h": {"kube"},
     "nlohmann": {"kube", "policy", "check", "provision", "app"},
-    "re2": {"tempo", "policy"},
+    "re2": {"tempo", "policy", "discovery"},
     "zlib.h": {"tempo", "policy"},
     "boost": {"server", "client", "app"},
     "openssl": {"crypto", "server", "client"},
@@ -46,7 +46,7 @@ PURE_LINKS = {
     "kube": {"nlohmann_json::nlohmann_json", "simdjson::simdjson"},
     "catalog": set(),
     "helm": set(),
-    "discovery": set(),
+    "discovery": {"PkgConfig::re2"},
     "check": {"nlohmann_json::nlohmann_json"},
     "tempo": {"PkgConfig::re2", "PkgConfig::zlib"},
     "policy": {"nlohmann_json::nlohmann_json", "PkgConfig::re2", "PkgConfig::zlib"},

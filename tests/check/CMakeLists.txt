@@ -18,10 +18,8 @@ add_room_test(check
     result/excerpt_test.cpp
     result/shown_lines_test.cpp
     run/checker_test.cpp
-    run/closeness_test.cpp
     run/config_file_test.cpp
     run/helm_values_test.cpp
     run/scraped_twice_test.cpp
-    run/tempo_processes_test.cpp
     run/text_check_test.cpp
     run/unfinished_fixes_test.cpp)

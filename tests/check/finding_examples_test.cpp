@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "check/input/subject.hpp"
+#include "check/installations.hpp"
 #include "check/run/checker.hpp"
 #include "check/run/release.hpp"
 #include "check/run/scraped_twice.hpp"
@@ -95,15 +96,20 @@ std::string codes_found(const FindingExample& example) {
   if (!loaded) return "no policy: " + loaded.error().front().message;
   const auto file = std::make_shared<const SourceFile>(manifest_of(example));
   const auto& [text, lines] = *file;
-  const auto subjects = read_manifests(text, lines, "default");
+  auto subjects = read_manifests(text, lines, "default");
   if (!subjects) return subjects.error().code + "\n";
   const bool validates = option(example, "phase") == "validate";
+  const InstallationsIn installations({{"example", text}});
   Checker checker(std::move(loaded->policy),
-                  {.phase = validates ? std::optional(kube::Phase::validate) : std::nullopt});
+                  {.phase = validates ? std::optional(kube::Phase::validate) : std::nullopt,
+                   .installations = installations.all});
   CheckReport report;
   RenderedObjects rendered;
   Releases releases;
-  for (const auto& subject : *subjects) checker.note_processes(subject);
+  for (auto& subject : *subjects) {
+    subject.file = "example";
+    checker.note_gateway(subject);
+  }
   for (const auto& subject : *subjects) {
     const auto checked = checker.check(updated(subject, example), lines);
     if (!checked) return checked.error().message;

@@ -110,7 +110,7 @@ def test_people_see_what_needs_them_and_a_table(write):
     write("a.yaml", yaml.safe_dump(service()))
     directory = write("b.yaml", yaml.safe_dump(overrides(TYPO)))
     text = run("check", directory).stdout.decode()
-    assert "Service tempo/" not in text
+    assert "Service tempo/" in text and "check --fix writes them" in text
     assert f"{directory}/b.yaml" in text.split("file ")[1]
     assert "1 file without findings" in text
 

@@ -140,7 +140,7 @@ CONTAINERS = {
                             "c.yaml": config_map("k", CONFIG)}),
     "subPath": ("c.yaml:11", {"d.yaml": deployment(mount="mountPath: /conf/main.yaml, subPath: k"), "c.yaml": config_map("k", CONFIG)}),
     "generated": ("c.yaml:6", {"d.yaml": deployment("grafana/tempo"), "c.yaml": CONFIG,
-                               "kustomization.yaml": GENERATOR + "images: [{name: grafana/tempo, newTag: 2.10.1}]\n"}),
+                               "kustomization.yaml": GENERATOR + "resources: [d.yaml]\nimages: [{name: grafana/tempo, newTag: 2.10.1}]\n"}),
     "Compose file": ("c.yaml:6", {"a/compose.yaml": compose("../c.yaml:/conf/main.yaml:ro"), "c.yaml": CONFIG}),
     "Compose directory": ("a/main.yaml:6", {"compose.yaml": compose("./a:/conf", image="grafana/tempo:${TAG:-2.10.1}"),
                                             "a/main.yaml": CONFIG}),
@@ -150,7 +150,8 @@ CONTAINERS = {
 @pytest.mark.parametrize(("place", "files"), CONTAINERS.values(), ids=CONTAINERS)
 def test_a_container_is_followed_to_its_configuration(repository, place, files):
     code, report, errors = repository.write(files).check()
-    assert (code, [error.split()[0] for error in errors], report["notJudged"]) == (1, [place], [])
+    assert (code, [error.split()[0] for error in errors]) == (1, [place])
+    assert [one["reason"] for one in report["notJudged"]] == ["its '/conf/limits.yaml' is not among the files"]
     assert [one["tempoVersion"] for one in report["installations"]] == ["2.10.1"]
     assert [result["tempoVersionFrom"] for result in report["results"]] == ["image"]
 
@@ -178,10 +179,10 @@ OVERLAYS = {
 
 
 @pytest.mark.parametrize("files", OVERLAYS.values(), ids=OVERLAYS)
-def test_an_overlay_is_one_more_installation_of_the_same_chart(repository, files):
+def test_an_overlay_is_an_installation_of_the_same_chart(repository, files):
     _, report, errors = repository.write(files).check()
     assert [error.split(":")[0] for error in errors] == ["prod/v.yaml"]
-    assert [one["chartVersion"] for one in report["installations"]] == ["1.61.3"] * 2
+    assert [one["chartVersion"] for one in report["installations"]] == ["1.61.3"] * (1 if "Chart.yaml" in files else 2)
 
 
 def test_a_name_means_the_object_of_the_own_cluster(repository):

@@ -1,4 +1,4 @@
-#include "tempo_admission/helm/chart_data.hpp"
+#include "helm/chart_data.hpp"
 
 #include <gtest/gtest.h>
 

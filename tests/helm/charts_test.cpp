@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "tempo_admission/helm/chart_data.hpp"
+#include "helm/chart_data.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"
 
 namespace tempo_admission::helm::charts_test {

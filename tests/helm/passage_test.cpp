@@ -21,7 +21,7 @@ class OnTheWay : public testing::TestWithParam<Change> {};
 TEST_P(OnTheWay, ValuesChange) {
   const std::vector<std::string> files{"per_tenant_overrides:\n" + std::string(GetParam().tenants)};
   const auto all = rendered(files);
-  ASSERT_TRUE(all.has_value()) << all.error().why.message;
+  ASSERT_TRUE(all.has_value()) << all.error().message;
   ASSERT_EQ(all->files.size(), 1U);
   EXPECT_EQ(all->files[0].text, "overrides:\n" + std::string(GetParam().written));
   EXPECT_EQ(changes_of(all->files[0]), GetParam().changes);

@@ -29,14 +29,14 @@ std::string as_string(std::string_view text) {
 }
 
 std::string render(std::string_view text) {
-  std::vector<ValuesFile> files;
+  std::vector<std::string> files;
   while (true) {
     const auto end = text.find(separator);
-    files.push_back({.text = text.substr(0, end)});
+    files.emplace_back(text.substr(0, end));
     if (end == std::string_view::npos) break;
     text.remove_prefix(end + 1);
   }
-  const auto rendered = tenant_files(files, {.chart = {"tempo-distributed", "1.61.3"}});
+  const auto rendered = helm::rendered(files, {"tempo-distributed", "1.61.3"});
   if (!rendered) return "refused";
   // Helm refuses a template too; the program lists it as not judged, and reads the other files.
   for (const UnreadValue& value : rendered->unread)

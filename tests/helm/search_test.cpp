@@ -22,7 +22,7 @@ class EachWrapper : public testing::TestWithParam<Wrapper> {};
 TEST_P(EachWrapper, IsLookedInto) {
   const std::vector<std::string> files{GetParam().text};
   const auto all = rendered(files);
-  ASSERT_TRUE(all.has_value()) << all.error().why.message;
+  ASSERT_TRUE(all.has_value()) << all.error().message;
   std::vector<std::string> paths;
   for (const TenantFile& file : all->files) {
     if (file.kind == TenantFile::Kind::config) continue;
@@ -105,12 +105,12 @@ kind: Application
 spec:
   source:
     chart: lgtm-distributed
-    targetRevision: 2.1.0
+    targetRevision: 3.0.1
     helm:
       valuesObject:
         tempo:
           ingester: {replicas: 3}
-          overrides: {team-a: {}}
+          per_tenant_overrides: {team-a: {}}
 )";
 constexpr const char* kustomize = R"(
 helmCharts:
@@ -147,9 +147,7 @@ INSTANTIATE_TEST_SUITE_P(
                 {"items.0.stringData.values.yaml.per_tenant_overrides",
                  "items.1.data.values.yaml.per_tenant_overrides"},
                 {"tempo-distributed >=1.33"}},
-        Wrapper{umbrella,
-                {"spec.source.helm.valuesObject.tempo.overrides"},
-                {"tempo-distributed >=1.15.2 <1.33"}},
+        Wrapper{umbrella, {"spec.source.helm.valuesObject.tempo.per_tenant_overrides"}},
         Wrapper{kustomize, {"helmCharts.0.valuesInline.per_tenant_overrides"}},
         Wrapper{helmfile, {"releases.0.values.per_tenant_overrides"}}, Wrapper{other_charts, {}},
         Wrapper{"a: {b: {c: {d: {e: {per_tenant_overrides: {team-a: {}}}}}}}",

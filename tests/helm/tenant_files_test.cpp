@@ -46,7 +46,7 @@ TEST(TenantFiles, SayWhichFileCannotBeRead) {
   const std::vector<std::string> files{"a: 1\n", "b: [\n"};
   const auto all = rendered(files);
   ASSERT_FALSE(all.has_value());
-  EXPECT_EQ(all.error().file, 1U);
+  EXPECT_TRUE(all.error().message.starts_with("1:")) << all.error().message;
 }
 
 TEST(TenantFiles, HaveOneStringWhereTheValueIsOne) {

@@ -6,12 +6,12 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
 #include "tempo_admission/base/result.hpp"
-#include "tempo_admission/discovery/layers.hpp"
-#include "tempo_admission/discovery/survey.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -39,10 +39,10 @@ struct CheckOptions {
   // tempo.upgraded_from was given; otherwise it is a guess, and the files may say another version.
   bool names_running_version = false;
   helm::ChartVersion chart = {};  // of values; empty: the files say it, or their keys do
-  std::optional<helm::Release> release =
-      {};  // of values; nullopt: the texts say how they are merged
-  std::vector<discovery::MountedKey> mounted =
-      {};  // of manifests: they are judged whatever their labels
+  // Those that read the texts; they must outlive the check. Without any, values say themselves how
+  // they are merged, and other files have only the flags above.
+  std::span<const discovery::Installation* const> installations = {};
+  std::span<const discovery::Gap> gaps = {};  // of the one that is being judged
   // The files were not named, so documents and objects in them that are not Tempo's are skipped.
   bool is_search = false;
   // The file that each secret annotation value came from. Results have its name in the value's

@@ -1,11 +1,9 @@
-// Decides which of many files are Tempo's, what each one is, and which are judged together. Keeps
-// facts about the files, not their texts. Knows nothing of file systems.
+// Decides which of many files are judged together. Keeps facts about the files, not their texts.
+// Knows nothing of file systems.
 #pragma once
 
 #include <cstddef>
 #include <optional>
-#include <set>
-#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -29,34 +27,28 @@ using WantedWords = std::vector<std::string>;
                                                           discovery::Chosen chosen,
                                                           const WantedWords& words = {});
 
-// Files that are judged in one call.
+// Files that are judged in one call: manifests that say something about each other, one of Tempo's
+// own files, or the values of all releases that share a file.
 struct Group {
-  discovery::Task task = {};
-  bool is_named = true;                             // not all of its files were found by a search
-  std::vector<discovery::MountedKey> mounted = {};  // of manifests
-  std::size_t new_files = 0;                        // that no group before it has
+  std::optional<InputKind> kind = {};  // nullopt: the user has said it
+  std::vector<std::string> files = {};
+  std::vector<const discovery::Installation*> installations = {};  // of the plan
+  bool is_named = false;      // not all of its files were found by a search
+  std::size_t new_files = 0;  // that no group before it has
 };
 
-// The options for the group: what the user gave wins over what the files say.
+// The options borrow from the group.
 [[nodiscard]] CheckOptions options_for(const Group& group, CheckOptions given);
 
-// Adds the group's installation to its report, and counts each file in only one group.
-void describe_group(const Group& group, CheckRun& run);
-
-// Installations may share files, and then have the same findings.
-class Repeats {
- public:
-  // Removes the results whose findings were all in earlier reports, and what those did not judge or
-  // noted.
-  void remove_from(CheckRun& run);
-
- private:
-  std::set<std::string> seen_;
-};
-
 struct Plan {
+  Plan() = default;
+  Plan(Plan&&) = default;
+  Plan& operator=(Plan&&) = default;
+
+  std::vector<discovery::Installation> installations;
   std::vector<Group> groups;
-  CheckReport report;  // what is known without judging: gaps, and installations in no group
+  // What is known without judging: the installations that no chart makes, and what is not judged.
+  CheckReport report;
 };
 
 class Planner {
@@ -67,8 +59,9 @@ class Planner {
   void add(discovery::FileFacts facts);
   // Files with one of these words have to be added, too.
   [[nodiscard]] WantedWords linking_names() const { return discovery::linking_names(facts_); }
-  // References lead only to `files`, which are all that were found, added or not.
-  [[nodiscard]] Plan plan(std::span<const std::string_view> files) const;
+  // References lead only to `files`, added or not. `read` may return them in any encoding.
+  [[nodiscard]] Plan plan(std::vector<std::string_view> files,
+                          const discovery::ReadFile& read) const;
 
  private:
   std::string namespace_name_;

@@ -14,7 +14,7 @@
 
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/check/endpoints.hpp"
-#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/kube/json_patch.hpp"
 #include "tempo_admission/policy/decision.hpp"
 
@@ -48,6 +48,8 @@ struct ReportedFinding {
   std::string file = {};  // of these positions; empty: the file of the result
   // Of the key whose value the finding is about: the next best place if in_file is unknown.
   std::optional<Position> key_in_file = {};
+  // Where several installations share its file: the places of those that have it.
+  std::vector<std::string> installations = {};
   // Only `check --upgrade` sets these.
   FixOutcome after_fix = FixOutcome::left;
   bool is_new = false;  // the Tempo that runs now does not have this finding
@@ -103,6 +105,7 @@ struct CheckResult {
   std::size_t suppressed_count = 0;               // all of them
   Written written = Written::object;
   bool is_preview = false;  // the result is that of a corrected text which was not saved
+  bool is_partial = false;  // there is no verdict, because its installation lacks something
 };
 
 // True if Tempo is known to load the object's files, or a finding says why it does not.
@@ -140,13 +143,22 @@ struct SkippedFiles {
   friend bool operator==(const SkippedFiles&, const SkippedFiles&) = default;
 };
 
+// An installation as a report lists it.
+struct ListedInstallation {
+  discovery::Place place;
+  discovery::Tool tool = discovery::Tool::manifests;
+  helm::ChartVersion chart = {};
+  std::string tempo_version = {};  // empty: not known
+  bool is_complete = true;         // otherwise the report lists what it lacks as not judged
+};
+
 struct CheckReport {
   std::size_t files = 0;
   std::size_t objects = 0;  // read, whether or not a rule selects them
   std::vector<CheckResult> results;
   std::vector<NotJudgedObject> not_judged = {};
   SkippedFiles skipped = {};
-  std::vector<discovery::TempoInstallation> installations = {};
+  std::vector<ListedInstallation> installations = {};
 };
 
 // All that a check of some texts gives.

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 
 namespace tempo_admission::discovery {
@@ -18,20 +19,19 @@ namespace tempo_admission::discovery {
 // is taken for manifests.
 enum class Chosen : bool { by_search, by_name };
 
-// Which of Tempo's own files a text is, going by its keys.
-struct OwnFile {
-  Content kind = Content::other;
-  bool is_evident = false;  // otherwise it only has the form of such a file
-};
-
 struct FileText {
   std::string_view file;
   std::string_view path;  // as for may_concern_tempo()
   std::string_view text;  // UTF-8
-  OwnFile own = {};
   Chosen chosen = Chosen::by_search;
 };
 
 [[nodiscard]] FileFacts examine(const FileText& file);
+
+// The same for a file whose kind the user has said: only what it says about others.
+[[nodiscard]] FileFacts references_of(const std::string& file, Documents& documents);
+
+// Whether another program has to fill in the file before it means anything.
+[[nodiscard]] bool is_template_file(const std::string& file, Documents& documents);
 
 }  // namespace tempo_admission::discovery

@@ -1,24 +1,27 @@
-// Reads and merges the layers of values, for each release in some files. Knows nothing of what
-// charts make of the values.
+// Reads the layers of a release's values and merges them, as its tool and Helm do. Knows nothing of
+// what charts make of the values.
 #pragma once
 
-#include <optional>
-#include <span>
 #include <string>
 #include <vector>
 
-#include "tempo_admission/discovery/values_file.hpp"
-#include "tempo_admission/helm/release.hpp"
+#include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/helm/rendering.hpp"
-#include "tempo_admission/helm/tenant_file.hpp"
-#include "tempo_admission/helm/texts.hpp"
-#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
 
-// Without a `release`, the files say which releases there are.
-[[nodiscard]] Result<helm::AllValues, UnreadableFile> read_values(
-    std::span<const ValuesFile> files, ReadFrom from, const std::optional<helm::Release>& release,
-    helm::Texts& texts);
+struct MergedValues {
+  helm::ReleaseValues values;
+  bool is_enabled = true;             // false: a condition turns the chart off
+  std::vector<Gap> gaps = {};         // that only the values show
+  std::vector<std::string> failures;  // "FILE:LINE:COLUMN: why values cannot be read"
+};
+
+// The values borrow from `documents`, which must have all files of the layers.
+[[nodiscard]] MergedValues merge_values(const Release& release, Documents& documents);
+
+// The files of the layers and of their patches, each once.
+[[nodiscard]] std::vector<std::string> files_of(const Release& release);
 
 }  // namespace tempo_admission::discovery

@@ -3,56 +3,35 @@
 // these.
 #pragma once
 
-#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
-#include "tempo_admission/helm/release.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 
 namespace tempo_admission::discovery {
 
-// Files that are judged together.
-struct Task {
-  Content kind = Content::other;  // other: the caller knows
-  std::vector<std::string> files = {};
-  std::optional<Release> release = {};  // of values; nullopt: the file is all that is known
-  std::string image_tag = {};
-  std::optional<bool> expands_env = {};
-  bool has_variables = false;  // of a file that no known container reads
-  std::vector<std::string> targets = {};
-  std::optional<TempoInstallation> installation = {};
-  std::vector<TempoContainer> containers = {};
-};
-
-// A key of a ConfigMap or Secret that a Tempo container reads.
-struct MountedKey {
-  std::string file;
-  std::string name;  // as Entry::name()
-  Content kind = Content::config;
-  std::string image_tag = {};
-};
-
-// Something of Tempo's that cannot be judged.
-struct Gap {
-  Place place;
-  std::string kind;  // "File", "Release" or "Container"
-  std::string name;
-  std::string reason;
-};
-
 struct Survey {
-  std::vector<Task> tasks;                       // none for manifests
-  std::vector<TempoInstallation> installations;  // those without a task
-  std::vector<MountedKey> mounted;
-  std::vector<Gap> gaps;
+  std::vector<Installation> installations;
+  std::vector<Gap> unread;  // files that look like Tempo's and belong to no installation
 };
 
-// `files` are the names of all files, whether or not they were examined.
-[[nodiscard]] Survey survey(std::span<const FileFacts> facts,
-                            std::span<const std::string_view> files);
+// `files` are the names of all files, whether or not they were examined. `read` is asked only for
+// those that something refers to, and for kustomizations and Terraform's files.
+[[nodiscard]] Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> files,
+                            ReadFile read);
+
+struct NamedValues {
+  std::vector<Installation> installations;  // each has a release, of whatever chart
+  std::vector<std::string> failures;        // "FILE: why it cannot be values"
+};
+
+// For files that the user says are values, and that were added to `documents`: the releases that
+// they declare, after one that has all other files as its layers, in their order.
+[[nodiscard]] NamedValues survey_values(std::span<const std::string> files, Documents& documents);
 
 // Names that link Tempo's files to others and do not say "tempo": may_concern_tempo() does not know
 // that a file with such a name in it has to be examined.

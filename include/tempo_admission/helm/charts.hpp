@@ -54,8 +54,6 @@ inline constexpr std::array<ChartKey, 13> chart_keys = {{
 // Our own chart. It is in the table without rows, and has no label.
 inline constexpr std::string_view tenants_chart = "tempo-tenants";
 
-using ChartReference = ChartVersion;
-
 // The name without path, address, and version of an archive: "tempo" of
 // "https://example.com/charts/tempo-1.23.0.tgz".
 [[nodiscard]] std::string_view base_name(std::string_view chart);

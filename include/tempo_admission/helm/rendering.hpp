@@ -1,7 +1,6 @@
 // What the rendering of Helm values is told, and what it gives.
 #pragma once
 
-#include <deque>
 #include <functional>
 #include <optional>
 #include <string>
@@ -18,16 +17,10 @@ namespace tempo_admission::helm {
 struct ReleaseValues {
   Release release;  // without a chart, the caller's counts
   yaml::Value merged = {};
-  std::string root = {};  // their path, if they are written in one place: "spec.values."
+  std::string root = {};    // their path, if they are written in one place: "spec.values."
+  Position start = {1, 1};  // of the release, for what no value says
   bool is_secret = false;
   std::optional<Position> ignored_document = {};  // where Helm 3 stops reading a layer
-};
-
-struct AllValues {
-  std::deque<ReleaseValues> releases;  // files that no release refers to are one more
-  std::vector<yaml::Value> objects;    // none if the caller names the release
-  std::vector<UnreadValue> unread;
-  Diagnostics errors;  // why strings that should hold values of Tempo's charts cannot be read
 };
 
 struct Settings {
@@ -35,8 +28,8 @@ struct Settings {
   std::string upgrade_to = {};  // "3.0": tempo.yaml is that of the newest chart for this Tempo
   // Whether a field of a tenant ("ingestion.rate_limit_bytes") takes strings.
   std::function<bool(std::string_view field)> takes_text = {};
-  bool is_search = false;
-  bool is_alone = false;  // no release names these values, so they may be only some
+  bool is_search = false;      // nobody named the values, so they need not declare anything
+  std::string image_tag = {};  // that the user says it runs, whatever the values say
 };
 
 struct TenantFiles {
@@ -45,7 +38,7 @@ struct TenantFiles {
   std::vector<TenantFile> open_gateways;  // without a text: the finding is in `changes`
   std::vector<UnreadValue> unread;
   std::vector<std::string> assumed;  // "tempo-distributed >=1.33", where nobody says the version
-  // About the rest of the values, without codes. Errors: values that cannot be read.
+  // Warnings about the rest of the values, without codes.
   Diagnostics remarks;
 };
 

@@ -40,7 +40,7 @@ struct TenantFile {
   bool is_secret = false;                  // values of a Secret: nothing of them may be shown
   std::string backend;                     // of declared tenants; empty: not said
   // The rest is only for tempo.yaml.
-  bool is_exact = false;      // the chart's release and all values are known
+  bool is_exact = false;      // the chart's release is known
   bool is_written = false;    // the user wrote all of `text`; otherwise only what `origin` has
   std::string overrides_key;  // the path of the value that becomes `overrides`
 };

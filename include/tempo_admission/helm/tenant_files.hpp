@@ -22,7 +22,7 @@
 namespace tempo_admission::helm {
 
 // `texts` are those that the values were read from.
-[[nodiscard]] TenantFiles tenant_files(const AllValues& all, Texts& texts,
+[[nodiscard]] TenantFiles tenant_files(const ReleaseValues& values, Texts& texts,
                                        const Settings& settings);
 
 // Whether `name` is a chart whose values are known here.

@@ -29,7 +29,12 @@ bool has_searched_ending(std::string_view name) {
   constexpr std::array<std::string_view, 3> endings = {".yaml", ".yml", ".json"};
   const auto ending = lower_case(name.substr(std::min(name.rfind('.'), name.size())));
   return std::ranges::find(endings, ending) != endings.end() ||
-         discovery::has_template_ending(name) || discovery::may_have_commands(name);
+         discovery::has_template_ending(name) || discovery::may_have_commands(name) ||
+         name == "Kustomization";
+}
+
+bool may_be_referred_to(std::string_view name) {
+  return name.starts_with('.') ? name == ".env" : !has_searched_ending(name);
 }
 
 // A `*` also matches slashes here, so "**/" only has to match nothing as well.
@@ -135,6 +140,7 @@ void Search::visit(const std::string& prefix, const dirent& entry, std::vector<s
   if (name == "." || name == "..") return;
   std::string path = prefix + entry.d_name;
   const auto type = type_of(entry, path);
+  if (type == DT_REG && may_be_referred_to(name)) found_.others.push_back(path);
   if (name.starts_with('.'))
     ++found_.skipped.hidden;
   else if (type == DT_LNK)
@@ -244,7 +250,11 @@ class Finder {
           argument + (is_searched ? ": has no .yaml, .yml or .json file" : ": matches no file"));
   }
 
-  FoundFiles take() { return std::move(found_); }
+  FoundFiles take() {
+    std::erase_if(found_.others,
+                  [this](const auto& file) { return is_excluded({file}, excluded_); });
+    return std::move(found_);
+  }
 
   // Several arguments may lead to one file.
   void remove_repeated() {

@@ -21,7 +21,8 @@ struct FoundFile {
 };
 
 struct FoundFiles {
-  std::vector<FoundFile> files;  // in the order given, each once; those of one search by name
+  std::vector<FoundFile> files;     // in the order given, each once; those of one search by name
+  std::vector<std::string> others;  // in the directories; only a reference makes them count
   SkippedFiles skipped;
   std::vector<std::string> failures;  // "WHAT: why nothing was found"
 };

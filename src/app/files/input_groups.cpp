@@ -4,6 +4,7 @@
 #include <array>
 #include <filesystem>
 #include <optional>
+#include <set>
 #include <span>
 #include <string_view>
 #include <utility>
@@ -104,8 +105,25 @@ void add_files(std::span<const FoundFile> files, const check::WantedWords& words
                 });
 }
 
+// Compose and Helm read these beside a file, also if only that one was named.
+std::vector<std::string> companions_of(std::span<const FoundFile> files) {
+  std::vector<std::string> companions;
+  for (const FoundFile& file : files) {
+    if (!file.is_named) continue;
+    for (const char* name :
+         {".env", "compose.override.yaml", "compose.override.yml", "docker-compose.override.yaml",
+          "docker-compose.override.yml", "Chart.lock"}) {
+      std::error_code ignored;
+      auto path = file.name.substr(0, file.name.rfind('/') + 1) + name;
+      if (is_regular_file(std::filesystem::symlink_status(path, ignored)))
+        companions.push_back(std::move(path));
+    }
+  }
+  return companions;
+}
+
 void plan_by_content(const CheckCommand& command, std::span<const FoundFile> files,
-                     std::size_t threads, Inputs& inputs) {
+                     std::span<const std::string> others, std::size_t threads, Inputs& inputs) {
   check::Planner planner(command.options.namespace_name);
   std::vector<bool> known(files.size());
   add_files(files, kinds_to_read(command), threads, known, planner, inputs);
@@ -115,10 +133,27 @@ void plan_by_content(const CheckCommand& command, std::span<const FoundFile> fil
     const auto before = std::exchange(links, planner.linking_names());
     if (links != before) add_files(files, links, threads, known, planner, inputs);
   }
-  std::vector<std::string_view> names;
-  names.reserve(files.size());
+  const std::vector<std::string> companions = companions_of(files);
+  std::vector<std::string_view> names(others.begin(), others.end());
+  names.insert(names.end(), companions.begin(), companions.end());
   for (const FoundFile& file : files) names.emplace_back(file.name);
-  inputs.plan = planner.plan(names);
+  inputs.plan = planner.plan(std::move(names), [&inputs](const std::string& file) {
+    const auto piped = inputs.piped.find(file);
+    if (piped != inputs.piped.end()) return std::optional(piped->second);
+    auto text = file.empty() ? failure("no file") : read_input(file);
+    return text ? std::optional(*std::move(text)) : std::nullopt;
+  });
+}
+
+// Those that no group has, and that the report does not name.
+std::size_t count_unrelated(std::span<const FoundFile> files, const check::Plan& plan) {
+  std::set<std::string_view> related;
+  for (const check::Group& group : plan.groups)
+    related.insert(group.files.begin(), group.files.end());
+  for (const auto& unread : plan.report.not_judged) related.insert(unread.file);
+  for (const auto& installation : plan.installations) related.insert(installation.place.file);
+  return static_cast<std::size_t>(std::ranges::count_if(
+      files, [&](const FoundFile& file) { return !related.contains(file.name); }));
 }
 
 }  // namespace
@@ -135,15 +170,16 @@ Inputs find_inputs(const CheckCommand& command, std::size_t threads) {
   inputs.failures = std::move(found.failures);
   inputs.is_search = !std::ranges::all_of(found.files, &FoundFile::is_named);
   auto& groups = inputs.plan.groups;
-  if (!has_kind) plan_by_content(command, found.files, threads, inputs);
+  if (!has_kind) plan_by_content(command, found.files, found.others, threads, inputs);
   for (const FoundFile& file : has_kind ? std::span(found.files) : std::span<FoundFile>()) {
     if (groups.empty() || !are_values) groups.emplace_back();
-    groups.back().task.files.push_back(file.name);
+    groups.back().files.push_back(file.name);
     ++groups.back().new_files;
   }
   for (const check::Group& group : groups) inputs.files += group.new_files;
   inputs.plan.report.skipped = found.skipped;
-  if (inputs.is_search) inputs.plan.report.skipped.no_object = found.files.size() - inputs.files;
+  if (inputs.is_search)
+    inputs.plan.report.skipped.no_object = count_unrelated(found.files, inputs.plan);
   return inputs;
 }
 

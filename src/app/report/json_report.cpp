@@ -60,6 +60,7 @@ OrderedJson to_json(const CheckResult& result, const ReportedFinding& reported) 
           {"file", file_of(result, reported)},
           {"fileLine", number_or_null(in_file.line)},
           {"fileColumn", number_or_null(in_file.column)},
+          {"installations", reported.installations},
           {"hint", finding.what.hint},
           {"edits", json_edits(reported)},
           {"tempoRejects", finding.what.tempo_rejects},
@@ -107,16 +108,17 @@ OrderedJson to_json(const NotJudgedObject& object) {
           {"reason", object.reason}};
 }
 
-OrderedJson to_json(const discovery::TempoInstallation& installation) {
+OrderedJson to_json(const check::ListedInstallation& installation) {
   const auto or_null = [](const std::string& text) {
     return text.empty() ? OrderedJson() : OrderedJson(text);
   };
   return {{"file", installation.place.file},
           {"line", installation.place.line},
-          {"kind", installation.tool},
+          {"kind", to_string(installation.tool)},
           {"chart", or_null(installation.chart.name)},
           {"chartVersion", or_null(installation.chart.version)},
-          {"tempoVersion", or_null(installation.tempo_version)}};
+          {"tempoVersion", or_null(installation.tempo_version)},
+          {"complete", installation.is_complete}};
 }
 
 OrderedJson to_json(const Summary& summary) {

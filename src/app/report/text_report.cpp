@@ -67,6 +67,16 @@ void put_hint(TerminalText& text, std::string_view hint) {
   }
 }
 
+void put_concerned(TerminalText& text, std::span<const std::string> installations) {
+  constexpr std::size_t shown = 5;
+  if (installations.empty()) return;
+  text.put("       = for " + joined(installations.first(std::min(shown, installations.size()))),
+           Style::dim);
+  if (installations.size() > shown)
+    text.put(" and " + std::to_string(installations.size() - shown) + " more", Style::dim);
+  text.end_line();
+}
+
 void put_finding(TerminalText& text, const CheckResult& result, const ReportedFinding& reported) {
   const policy::Finding& finding = reported.finding;
   const bool error = finding.what.severity == Severity::error;
@@ -76,6 +86,7 @@ void put_finding(TerminalText& text, const CheckResult& result, const ReportedFi
   text.end_line();
   put_excerpt(text, reported);
   put_hint(text, finding.what.hint);
+  put_concerned(text, reported.installations);
   text.put("       = " + origin(result, reported), Style::dim).end_line();
 }
 
@@ -112,6 +123,7 @@ std::string loaders_of(const CheckResult& result) {
 }
 
 std::string open_verdict(const CheckResult& result) {
+  if (result.is_partial) return ", no verdict: its installation is partial";
   if (has_finding(result, "yaml/too-")) return ", not read to the end";
   if (has_finding(result, "/older-field"))
     return ", no verdict: this Tempo is older than " + result.tempo_version +
@@ -160,6 +172,9 @@ void put_result(TerminalText& text, const CheckResult& result) {
         .put(keys_of(result) + tempo_verdict(result));
   text.end_line();
   put_patch(text, result);
+  if (!result.patch_edits.empty())
+    text.put("  the policy wants these annotations; check --fix writes them", Style::dim)
+        .end_line();
   for (const ReportedFinding& reported : result.findings) put_finding(text, result, reported);
   text.end_line();
 }
@@ -209,17 +224,18 @@ void put_not_judged(TerminalText& text, const std::vector<NotJudgedObject>& obje
 }
 
 // "apps/tempo.yaml:7  Argo CD, chart tempo 1.24.4, Tempo 2.9"
-void put_installations(TerminalText& text, const std::vector<discovery::TempoInstallation>& all) {
+void put_installations(TerminalText& text, const std::vector<check::ListedInstallation>& all) {
   if (all.empty()) {
     text.put("no Tempo installation found", Style::yellow).end_line();
     return;
   }
   text.put(counted(all.size(), "Tempo installation") + ':', Style::bold).end_line();
-  for (const auto& [place, tool, chart, version] : all) {
-    text.put("  " + place_of(place)).put("  ").put(tool);
+  for (const auto& [place, tool, chart, version, is_complete] : all) {
+    text.put("  " + place_of(place)).put("  ").put(to_string(tool));
     if (!chart.name.empty()) text.put(", chart " + chart.name);
     if (!chart.name.empty() && !chart.version.empty()) text.put(' ' + chart.version);
-    text.put(version.empty() ? ", Tempo's version unknown" : ", Tempo " + version).end_line();
+    text.put(version.empty() ? ", Tempo's version unknown" : ", Tempo " + version);
+    text.put(is_complete ? "" : ", partial", Style::yellow).end_line();
   }
 }
 
@@ -234,7 +250,9 @@ class TextWriter : public ReportWriter {
     std::ranges::move(part.installations, std::back_inserter(installations_));
     TerminalText text(colour_);
     for (const CheckResult& result : part.results)
-      if (listed_ == Listed::all || !result.findings.empty()) put_result(text, result);
+      if (listed_ == Listed::all || !result.findings.empty() ||
+          (listed_ == Listed::with_findings && !result.patch_edits.empty()))
+        put_result(text, result);
     return text.take();
   }
 
@@ -267,7 +285,7 @@ class TextWriter : public ReportWriter {
   Summary summary_;
   FileTable table_;
   std::vector<NotJudgedObject> not_judged_;
-  std::vector<discovery::TempoInstallation> installations_;
+  std::vector<check::ListedInstallation> installations_;
 };
 
 }  // namespace

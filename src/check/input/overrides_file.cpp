@@ -11,6 +11,7 @@ Subjects read_overrides_file(const std::string& text, const policy::Policy& poli
     Subject subject;
     subject.asked = creation_of(config_map_of(example, "overrides", text), namespace_name);
     subject.origins[example.key] = yaml::TextOrigin{};  // the file is the string
+    subject.is_bare_file = true;
     subjects.push_back(std::move(subject));
   }
   if (subjects.empty()) return nobody_judges(policy::TextFormat::overrides);

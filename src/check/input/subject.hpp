@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -16,6 +17,7 @@
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/policy/example_object.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/tempo_flags.hpp"
@@ -39,6 +41,8 @@ struct Subject {
   // What Helm changes on the way from the file to the object; positions in the file.
   std::vector<Diagnostic> changes = {};
   policy::TempoFlags reader = {};  // of the Tempo that reads it, where no container is known
+  std::span<const discovery::Gap> gaps = {};  // of that Tempo
+  bool is_bare_file = false;                  // the object only stands for the file
 };
 
 // Error: why the file cannot be judged.

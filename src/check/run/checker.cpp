@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <set>
@@ -10,8 +11,10 @@
 #include <utility>
 
 #include "check/input/creation.hpp"
+#include "check/run/shared_files.hpp"
 #include "check/run/source_map.hpp"
 #include "check/run/upgrade_start.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 
@@ -137,24 +140,39 @@ std::optional<tempo::Version> oldest_of(std::optional<tempo::Version> a,
   return a && b ? std::min(a, b) : (a ? a : b);
 }
 
-void describe_upgrade(CheckResult& result, UpgradeStart start) {
-  result.upgraded_from = oldest_of(result.upgraded_from, start.version);
-  if (!start.older_release.empty()) result.older_release = std::move(start.older_release);
-}
-
 void describe_verdict(CheckResult& result, const policy::Decision& decision) {
   result.allowed = result.allowed && decision.allowed;
   if (result.patch.empty()) result.patch = decision.patch;
   if (!decision.tempo_version) return;
-  const bool is_first = result.tempo_version.empty();
-  result.tempo_accepts = is_first
-                             ? decision.tempo_accepts
-                             : tempo::joint_answer(result.tempo_accepts, decision.tempo_accepts);
-  result.tempo_runs =
-      is_first ? decision.tempo_runs : tempo::joint_answer(result.tempo_runs, decision.tempo_runs);
-  result.loaded_by = is_first ? decision.loaded_by : result.loaded_by & decision.loaded_by;
+  result.tempo_accepts = decision.tempo_accepts;
+  result.tempo_runs = decision.tempo_runs;
+  result.loaded_by = decision.loaded_by;
   result.tempo_version = to_string(*decision.tempo_version);
   result.tempo_version_from = decision.tempo_version_from;
+}
+
+// An object has one result, however many Tempos read it. It names the version that refuses it.
+CheckResult as_one_result(std::vector<Judgement> judgements) {
+  CheckResult all = judgements.front().results.front();
+  for (const Judgement& judgement : judgements) {
+    const CheckResult& one = judgement.results.front();
+    if (one.tempo_version.empty()) continue;
+    if (all.tempo_accepts != false && all.tempo_runs != false) {
+      all.tempo_version = one.tempo_version;
+      all.tempo_version_from = one.tempo_version_from;
+    }
+    all.allowed = all.allowed && one.allowed;
+    all.is_partial = all.is_partial || one.is_partial;
+    all.tempo_accepts = tempo::joint_answer(all.tempo_accepts, one.tempo_accepts);
+    all.tempo_runs = tempo::joint_answer(all.tempo_runs, one.tempo_runs);
+    all.loaded_by = all.loaded_by & one.loaded_by;
+    all.upgraded_from = oldest_of(all.upgraded_from, one.upgraded_from);
+    if (!one.older_release.empty()) all.older_release = one.older_release;
+  }
+  all.findings.clear();
+  for (CheckResult& one : combined(std::move(judgements)))
+    std::ranges::move(one.findings, std::back_inserter(all.findings));
+  return all;
 }
 
 // Borrows from the finding. The position is first because it is the quickest to compare.
@@ -278,8 +296,8 @@ Result<void> Checker::judge_phases(const Subject& subject, const LineIndex& file
 void Checker::judge(kube::Phase phase, const kube::AdmissionRequest& request,
                     const Subject& subject, const LineIndex& file, Checked& checked) {
   if (holds_data_source(request)) return;
-  const auto policies = policies_for(request, subject);
-  const policy::Policy& selecting = policies.front().second;
+  const auto readings = readings_of(request, subject);
+  const policy::Policy& selecting = policy_with(readings.front().flags);
   if (phase == options_.phase.value_or(kube::Phase::mutate)) {
     checked.not_judged = not_judged_of(selecting, request, subject.line);
     if (has_encrypted_value(request.object.json())) {
@@ -292,62 +310,74 @@ void Checker::judge(kube::Phase phase, const kube::AdmissionRequest& request,
       }
     }
   }
-  for (const auto& [flags, policy] : policies) {
-    auto decision = policy::decide(policy, phase, request, options_.now);
-    if (decision.rules.empty()) return;
-    auto& result = checked.result;
-    if (!result) {
-      result.emplace();
-      result->line = subject.line;
-      describe_object(*result, request);
-      result->keys = policy::judged_keys(policy, request);
-    }
-    describe_verdict(*result, decision);
-    if (flags.upgraded_from) describe_upgrade(*result, start_of(options_, request.object, flags));
-    if (!decision.patch.empty() && subject.annotations)
-      result->patch_edits = {edit_that_adds(annotations_in(decision.patch), *subject.annotations)};
-    add_findings(*result, std::move(decision), request.object, SourceMap(subject, file));
+  if (readings.front().installations.empty())
+    return judge_for(readings.front(), phase, request, subject, file, checked.result);
+  std::vector<Judgement> judgements;
+  for (const Reading& reading : readings) {
+    std::optional<CheckResult> result;
+    judge_for(reading, phase, request, subject, file, result);
+    if (result)
+      judgements.emplace_back(Judgement{reading.installations, reading.gaps})
+          .results.push_back(*std::move(result));
   }
+  if (judgements.empty()) return;
+  checked.result = as_one_result(std::move(judgements));
+  if (std::ranges::any_of(readings, &Reading::is_secret)) hide_values(*checked.result);
 }
 
-void Checker::note_processes(const Subject& subject) {
-  gateways_.add(subject);
-  const auto* creation = std::get_if<Creation>(&subject.asked);
-  if (creation && creation->kind != "ConfigMap") processes_.add(creation->object, subject.file);
+void Checker::judge_for(const Reading& reading, kube::Phase phase,
+                        const kube::AdmissionRequest& request, const Subject& subject,
+                        const LineIndex& file, std::optional<CheckResult>& result) {
+  const policy::Policy& policy = policy_with(reading.flags);
+  auto decision = policy::decide(policy, phase, request, options_.now);
+  if (decision.rules.empty()) return;
+  if (std::erase_if(decision.findings,
+                    [&](auto& one) { return reading.replaced.contains(one.key); }) > 0) {
+    decision.allowed =
+        std::ranges::none_of(decision.findings, [](auto& one) { return policy::denies(one); });
+    decision.tempo_version.reset();
+  }
+  if (!result) {
+    result.emplace();
+    result->line = subject.line;
+    describe_object(*result, request);
+    result->keys = policy::judged_keys(policy, request);
+  }
+  describe_verdict(*result, decision);
+  if (reading.flags.upgraded_from) {
+    UpgradeStart start = start_of(options_, request.object, reading.flags);
+    result->upgraded_from = start.version;
+    result->older_release = std::move(start.older_release);
+  }
+  if (!decision.patch.empty() && subject.annotations)
+    result->patch_edits = {edit_that_adds(annotations_in(decision.patch), *subject.annotations)};
+  add_findings(*result, std::move(decision), request.object, SourceMap(subject, file));
+  forget_variables(*result, reading.gaps, [&](const policy::Finding& finding) {
+    const auto of_secret = request.object.json()["stringData"][finding.key].string_or_empty();
+    return request.object.data().find(finding.key).value_or(of_secret);
+  });
+  soften(*result, reading.gaps);
 }
 
-std::vector<Checker::PolicyOfReader> Checker::policies_for(const kube::AdmissionRequest& request,
-                                                           const Subject& subject) {
-  if (!request.is_core("ConfigMap") && !request.is_core("Secret")) return {{{}, policy_}};
-  auto ways = processes_.readers_of(request.object, subject.file);
-  if (ways.empty()) ways.push_back(subject.reader);
-  std::vector<PolicyOfReader> policies;
-  for (policy::TempoFlags& flags : ways) {
-    add_mounted(request, subject, flags);
-    if (options_.tempo.expand_env) flags.expand_env = options_.tempo.expand_env;
-    if (!options_.tempo.targets.empty()) flags.targets = options_.tempo.targets;
-    flags.version = options_.tempo.version;
+std::vector<Reading> Checker::readings_of(const kube::AdmissionRequest& request,
+                                          const Subject& subject) const {
+  if (!request.is_core("ConfigMap") && !request.is_core("Secret")) return {Reading()};
+  const Reading assumed{.flags = subject.reader, .gaps = subject.gaps};
+  auto readings =
+      subject.is_bare_file
+          ? readings_.of(subject.file, {}, {}, assumed)
+          : readings_.of(subject.file, std::string(request.kind.kind) + '/' + name_of(request),
+                         std::string(request.namespace_name), assumed);
+  for (Reading& reading : readings) {
+    policy::TempoFlags& flags = reading.flags;
+    // A key that the policy selects as it is stays with the rules that select it.
+    std::erase_if(flags.mounted, [&](const auto& mounted) {
+      return std::ranges::count(policy::judged_keys(policy_, request), mounted.second) > 0;
+    });
     flags.upgraded_from = start_of(options_, request.object, flags).version;
     flags.max_findings = options_.tempo.max_findings;
-    if (std::ranges::find(policies, flags, &PolicyOfReader::first) == policies.end())
-      policies.emplace_back(flags, policy_with(flags));
   }
-  return policies;
-}
-
-// A key that the policy selects as it is stays with the rules that select it.
-void Checker::add_mounted(const kube::AdmissionRequest& request, const Subject& subject,
-                          policy::TempoFlags& flags) const {
-  if (flags.image_tag.empty()) flags.image_tag = options_.tempo.image_tag;
-  const auto object = std::string(request.kind.kind) + '/' + name_of(request) + '/';
-  for (const auto& [file, name, kind, image_tag] : options_.mounted) {
-    if (file != subject.file || !name.starts_with(object)) continue;
-    if (flags.image_tag.empty()) flags.image_tag = image_tag;
-    const auto key = name.substr(object.size());
-    if (std::ranges::count(policy::judged_keys(policy_, request), key) > 0) continue;
-    flags.mounted[kind == discovery::Content::config ? policy::TextFormat::config
-                                                     : policy::TextFormat::overrides] = key;
-  }
+  return readings;
 }
 
 const policy::Policy& Checker::policy_with(const policy::TempoFlags& flags) {

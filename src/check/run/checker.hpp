@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <optional>
 #include <string>
 #include <utility>
@@ -11,7 +12,7 @@
 
 #include "check/input/subject.hpp"
 #include "check/run/open_gateways.hpp"
-#include "check/run/tempo_processes.hpp"
+#include "check/run/readings.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/check/options.hpp"
@@ -34,15 +35,17 @@ struct Checked {
 class Checker {
  public:
   explicit Checker(policy::Policy policy, CheckOptions options = {})
-      : policy_(std::move(policy)), options_(std::move(options)) {}
+      : policy_(std::move(policy)), options_(std::move(options)), readings_(options_) {}
 
   [[nodiscard]] const policy::Policy& policy_in_use() const { return policy_; }
 
   // As TempoFlags::max_findings, for further checks.
   void set_max_findings(std::size_t count) { options_.tempo.max_findings = count; }
 
-  // Notes the flags of Tempo containers, for ConfigMaps that are checked afterwards.
-  void note_processes(const Subject& subject);
+  [[nodiscard]] const Readings& readings() const { return readings_; }
+
+  // Notes a workload that mounts the declared tokens, for ConfigMaps that are checked afterwards.
+  void note_gateway(const Subject& subject) { gateways_.add(subject); }
 
   // Error: why the server would not answer 200. `file` maps positions in the subject to the file.
   [[nodiscard]] Result<Checked> check(const Subject& subject, const LineIndex& file);
@@ -58,19 +61,17 @@ class Checker {
              const LineIndex& file, Checked& checked);
   // The result of an object that nobody judged.
   [[nodiscard]] std::optional<CheckResult> describe(const Subject& subject);
-  // The policy for each way in which a Tempo reads the object.
-  using PolicyOfReader = std::pair<policy::TempoFlags, policy::Policy>;
-  [[nodiscard]] std::vector<PolicyOfReader> policies_for(const kube::AdmissionRequest& request,
-                                                         const Subject& subject);
-  void add_mounted(const kube::AdmissionRequest& request, const Subject& subject,
-                   policy::TempoFlags& flags) const;
+  void judge_for(const Reading& reading, kube::Phase phase, const kube::AdmissionRequest& request,
+                 const Subject& subject, const LineIndex& file, std::optional<CheckResult>& result);
+  [[nodiscard]] std::vector<Reading> readings_of(const kube::AdmissionRequest& request,
+                                                 const Subject& subject) const;
   [[nodiscard]] const policy::Policy& policy_with(const policy::TempoFlags& flags);
 
   policy::Policy policy_;
   CheckOptions options_;
-  TempoProcesses processes_;
+  Readings readings_;
   OpenGateways gateways_;
-  std::vector<PolicyOfReader> policies_;  // made so far
+  std::deque<std::pair<policy::TempoFlags, policy::Policy>> policies_;  // made so far
   kube::JsonReader review_reader_;
   kube::JsonReader object_reader_{{.max_depth = kube::JsonLimits{}.max_depth - levels_of_review}};
 };

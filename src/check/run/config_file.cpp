@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "check/run/partial.hpp"
 #include "check/run/source_map.hpp"
 #include "check/run/upgrade_start.hpp"
 #include "tempo_admission/policy/bare_config.hpp"
@@ -53,6 +54,7 @@ CheckResult config_findings(const CheckOptions& options, const policy::ChosenVer
   for (Diagnostic& diagnostic : judgement.diagnostics)
     result.findings.push_back(map.in_file(
         {.rule = "config", .mode = mode, .key = std::string(key), .what = std::move(diagnostic)}));
+  forget_variables(result, options.gaps, [&text](const auto&) { return std::string_view(text); });
   return result;
 }
 

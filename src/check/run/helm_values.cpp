@@ -1,6 +1,9 @@
 #include "check/run/helm_values.hpp"
 
 #include <algorithm>
+#include <deque>
+#include <iterator>
+#include <set>
 #include <span>
 #include <utility>
 #include <variant>
@@ -11,8 +14,12 @@
 #include "check/input/joined_files.hpp"
 #include "check/input/subject.hpp"
 #include "check/run/open_gateways.hpp"
+#include "check/run/shared_files.hpp"
 #include "check/run/values_config.hpp"
 #include "tempo_admission/base/utf16.hpp"
+#include "tempo_admission/discovery/layers.hpp"
+#include "tempo_admission/discovery/survey.hpp"
+#include "tempo_admission/helm/operator_files.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
@@ -22,6 +29,7 @@
 namespace tempo_admission::check {
 namespace {
 
+using discovery::Installation;
 using helm::TenantFile;
 
 // A name is as good as any other string.
@@ -53,82 +61,78 @@ ReportedFinding as_of_operator(ReportedFinding found, TenantFile::Kind kind) {
   return found;
 }
 
-// Of a Secret, reports may say where something is wrong, but not what is written there.
-void hide_values(CheckResult& result) {
-  result.kind = "Secret";
-  const auto hide = [](ReportedFinding& found) {
-    policy::forget_values(found.finding.what);
-    found.excerpt = {};
-    found.edits_in_file.clear();
-  };
-  for (ReportedFinding& found : result.findings) hide(found);
-  for (SuppressedReport& suppressed : result.suppressed) hide(suppressed.reported);
+// Notes where the keys and values are written, and the lines of strings that hold files.
+void note_lines(const yaml::Value& value, const discovery::Documents& documents,
+                Judgement& judgement) {
+  const auto [file, first, unused] = documents.place(value);
+  const auto* text = std::get_if<std::string>(&value.scalar);
+  const auto more = static_cast<std::uint32_t>(text ? std::ranges::count(*text, '\n') : 0);
+  for (auto line = first; line <= first + more; ++line) judgement.lines->emplace(file, line);
+  for (const yaml::Value& item : value.items) note_lines(item, documents, judgement);
+  for (const yaml::Member& member : value.members) {
+    const discovery::Place key = documents.place(member);
+    judgement.lines->emplace(key.file, key.line);
+    note_lines(member.value, documents, judgement);
+  }
 }
 
 class ValuesCheck {
  public:
-  ValuesCheck(const CheckOptions& options, std::vector<NamedText> values, discovery::ReadFrom from,
-              Checker& checker, Judged& judged)
+  ValuesCheck(const CheckOptions& options, const std::vector<NamedText>& texts, Checker& checker,
+              Judged& judged)
       : options_(options),
-        from_(from),
         checker_(checker),
         judged_(judged),
         report_(judged.report),
-        texts_(std::move(values)) {}
+        files_(join(texts)),
+        text_(files_.joined()),
+        lines_(text_) {
+    for (const auto& file : files_.files()) {
+      documents_.add(file.name, file.text, file.lines_before);
+      if (is_encrypted(file.text) || discovery::may_have_commands(file.name))
+        sealed_.insert(file.name);
+    }
+  }
 
-  void run();
+  void judge_releases();
+  void judge_resources();
 
  private:
-  // What can be read; the others are reported and left out.
-  helm::TenantFiles render();
-  Result<void> judge(const TenantFile& file, const LineIndex& lines);
-  Result<CheckResult> check_as(const policy::ExampleObject& example, const TenantFile& file,
-                               const LineIndex& lines);
+  void judge_release(const Installation& installation, bool is_shared);
+  void judge_files(const helm::TenantFiles& rendered);
+  Result<void> judge(const TenantFile& file);
+  Result<CheckResult> check_as(const policy::ExampleObject& example, const TenantFile& file);
   void add(CheckResult result, const TenantFile& file);
-  void judge_config(std::span<const TenantFile> files, const LineIndex& lines);
+  void judge_config(std::span<const TenantFile> files);
   [[nodiscard]] const std::string& namespace_of(const TenantFile& file) const {
     return file.namespace_name.empty() ? options_.namespace_name : file.namespace_name;
   }
   void add_not_judged(const helm::UnreadValue& value);
-  void note_what_was_assumed(const helm::TenantFiles& rendered);
-  void note_empty_report(const helm::TenantFiles& rendered);
-  void add_installation(const TenantFile& config);
-  void fail(const Error& why) { judged_.failures.push_back(why.message); }
+  void add_notes(const helm::TenantFiles& rendered);
+  void list(const Installation& installation, const helm::TenantFiles& rendered);
+  void say_once(std::string text, std::vector<std::string>& list) {
+    if (said_.insert(text).second) list.push_back(std::move(text));
+  }
 
   const CheckOptions& options_;
-  discovery::ReadFrom from_;
   Checker& checker_;
   Judged& judged_;
   CheckReport& report_;
-  std::vector<NamedText> texts_;
   JoinedFiles files_;
-  bool has_tenants_ = false;
+  std::string text_;
+  LineIndex lines_;
+  discovery::Documents documents_;
+  std::set<std::string> sealed_;  // files of which no line is shown or edited
+  std::set<std::string> said_;
+  std::deque<std::vector<discovery::Gap>> gaps_;  // of each judgement
+  std::vector<Judgement> judgements_;             // the last is that of the current release
+  bool has_tenants_ = false;                      // in the current release
+  bool is_operators_ = false;
+  std::string why_empty_ = "no tenants in these values: nothing to judge";
 };
 
-helm::TenantFiles ValuesCheck::render() {
-  helm::Settings settings{.chart = options_.chart,
-                          .takes_text = takes_text,
-                          .is_search = options_.is_search,
-                          .is_alone = options_.is_search && !options_.release};
-  if (options_.tempo.upgraded_from && options_.tempo.version)
-    settings.upgrade_to = to_string(options_.tempo.version->version);
-  while (!texts_.empty()) {
-    files_ = join(texts_);
-    std::vector<discovery::ValuesFile> values;
-    for (const auto& file : files_.files())
-      values.push_back({file.text, file.lines_before, file.name});
-    helm::Texts texts;
-    const auto rendered = discovery::read_values(values, from_, options_.release, texts);
-    if (rendered) return helm::tenant_files(*rendered, texts, settings);
-    const auto unreadable = texts_.begin() + static_cast<std::ptrdiff_t>(rendered.error().file);
-    fail({describe(unreadable->file, rendered.error().why)});
-    texts_.erase(unreadable);
-  }
-  return {};
-}
-
 Result<CheckResult> ValuesCheck::check_as(const policy::ExampleObject& example,
-                                          const TenantFile& file, const LineIndex& lines) {
+                                          const TenantFile& file) {
   Subject subject;
   subject.line = file.position.line;
   auto object = config_map_of(example, file.path, file.text);
@@ -139,6 +143,7 @@ Result<CheckResult> ValuesCheck::check_as(const policy::ExampleObject& example,
   subject.asked = creation_of(object, namespace_of(file));
   if (file.origin) subject.origins[example.key] = *file.origin;
   subject.changes = file.changes;
+  subject.gaps = judgements_.back().gaps;
   if (auto error = refuse_size(file.text.size(), file.position);
       error && file.kind == TenantFile::Kind::overrides) {
     error->hint = "the chart renders these tenants into one ConfigMap; shorten them";
@@ -147,37 +152,39 @@ Result<CheckResult> ValuesCheck::check_as(const policy::ExampleObject& example,
   if (tempo::parse_version(file.tempo.image_tag)) subject.reader.image_tag = file.tempo.image_tag;
   if (file.tempo.expands_env) subject.reader.expand_env = true;
   subject.reader.likely_expand_env = file.tempo.expands_env;
-  auto checked = checker_.check(subject, lines);
+  auto checked = checker_.check(subject, lines_);
   if (!checked) return failure("the webhook cannot process it: " + checked.error().message);
   if (!checked->result)
     return failure("the policy exempts this namespace, or its rule selects nothing");
   return *std::move(checked->result);
 }
 
-Result<void> ValuesCheck::judge(const TenantFile& file, const LineIndex& lines) {
+Result<void> ValuesCheck::judge(const TenantFile& file) {
   const auto format = file.kind == TenantFile::Kind::declared_tenants
                           ? policy::TextFormat::declared_tenants
                           : policy::TextFormat::overrides;
   const auto examples = example_objects(checker_.policy_in_use(), format);
   if (examples.empty()) return failure(nobody_judges(format).value().message);
   for (const auto& example : examples) {
-    auto result = check_as(example, file, lines);
+    auto result = check_as(example, file);
     if (!result) return tl::unexpected(result.error());
     add(*std::move(result), file);
   }
   return {};
 }
 
-// Beside tenants, a file that the values leave as it is gets no result of its own.
-void ValuesCheck::judge_config(std::span<const TenantFile> files, const LineIndex& lines) {
+// Beside tenants or gaps, a file that the values leave as it is gets no result of its own.
+void ValuesCheck::judge_config(std::span<const TenantFile> files) {
   const TenantFile& file = files.back();
   CheckOptions options = options_;
+  options.gaps = judgements_.back().gaps;
   if (!has_tenants_ && file.is_exact)  // where the two charts mount them
     options.tempo.files_without_tenants = {"/runtime-config/overrides.yaml",
                                            "/conf/overrides.yaml"};
-  auto result = check_config_of_values(std::move(options), checker_.policy_in_use(), files, lines);
+  auto result = check_config_of_values(std::move(options), checker_.policy_in_use(), files, lines_);
   const bool is_whole = file.kind == TenantFile::Kind::config;
-  const bool is_untouched = !file.origin && !file.is_written && has_tenants_;
+  const bool is_untouched =
+      !file.origin && !file.is_written && (has_tenants_ || !judgements_.back().gaps.empty());
   if (result.findings.empty() && (!is_whole || is_untouched)) return;
   result.namespace_name = namespace_of(file);
   add(std::move(result), file);
@@ -185,15 +192,17 @@ void ValuesCheck::judge_config(std::span<const TenantFile> files, const LineInde
 
 // The resource is counted as an object already, and has fields of its own.
 void ValuesCheck::add(CheckResult result, const TenantFile& file) {
+  soften(result, judgements_.back().gaps);
   if (file.is_secret) hide_values(result);
-  if (from_ == discovery::ReadFrom::operator_objects)
-    for (ReportedFinding& found : result.findings)
-      found = as_of_operator(std::move(found), file.kind);
-  else
-    ++report_.objects;
   result.written = Written::part_of_file;
   files_.locate(result);
-  report_.results.push_back(std::move(result));
+  for (ReportedFinding& found : result.findings) {
+    if (is_operators_) found = as_of_operator(std::move(found), file.kind);
+    if (!sealed_.contains(file_of(result, found))) continue;
+    found.excerpt = {};
+    found.edits_in_file.clear();
+  }
+  judgements_.back().results.push_back(std::move(result));
 }
 
 void ValuesCheck::add_not_judged(const helm::UnreadValue& value) {
@@ -208,73 +217,130 @@ void ValuesCheck::add_not_judged(const helm::UnreadValue& value) {
                                 .written = Written::part_of_file});
 }
 
-void ValuesCheck::note_what_was_assumed(const helm::TenantFiles& rendered) {
+// In a search, the list of installations shows what is not known of each.
+void ValuesCheck::add_notes(const helm::TenantFiles& rendered) {
   for (Diagnostic remark : rendered.remarks) {
     const auto& file = files_.file_at(remark.position.line);
     remark.position.line -= file.lines_before;
-    auto& list = remark.severity == Severity::error ? judged_.failures : judged_.notes;
-    list.push_back(describe(file.name, remark));
+    say_once(describe(file.name, remark), judged_.notes);
   }
+  if (!options_.installations.empty()) return;
   for (const std::string& charts : rendered.assumed)
-    judged_.notes.push_back("read as values of " + charts + "; name another version with --chart");
+    say_once("read as values of " + charts + "; name another version with --chart", judged_.notes);
+  // Where the chart's release is known, its tempo.yaml has a verdict, which says enough.
+  if (has_tenants_ || (!rendered.configs.empty() && !rendered.configs.back().back().chart.empty()))
+    why_empty_.clear();
+  else if (!rendered.configs.empty() && !why_empty_.empty())
+    why_empty_ =
+        "no tenants in these values; to check their keys, name the chart's version with --chart";
 }
 
-// Where the chart's release is known, its tempo.yaml has a verdict, which says enough.
-void ValuesCheck::note_empty_report(const helm::TenantFiles& rendered) {
-  if (has_tenants_ || !judged_.failures.empty() || !report_.not_judged.empty()) return;
-  if (rendered.configs.empty())
-    judged_.notes.emplace_back("no tenants in these values: nothing to judge");
-  else if (rendered.configs.back().back().chart.empty())
-    judged_.notes.emplace_back(
-        "no tenants in these values; to check their keys, name the chart's version with --chart");
-}
-
-void ValuesCheck::add_installation(const TenantFile& config) {
-  const auto& file = files_.file_at(config.position.line);
+// The chart and the values say which Tempo it is.
+void ValuesCheck::list(const Installation& installation, const helm::TenantFiles& rendered) {
+  list_installation(installation, judgements_.back().gaps, options_.namespace_name, report_);
+  ListedInstallation& listed = report_.installations.back();
+  if (!rendered.unread.empty()) listed.is_complete = false;
+  for (const helm::UnreadValue& value : rendered.unread) add_not_judged(value);
+  if (rendered.configs.empty()) {
+    if (options_.installations.empty()) report_.installations.pop_back();
+    return;
+  }
+  const TenantFile& config = rendered.configs.back().back();
   const auto label = deciding_label(config);
-  report_.installations.push_back(
-      {.place = {file.name, config.position.line - file.lines_before},
-       .tool = "values",
-       .tempo_version = label.empty() ? config.tempo.image_tag : label});
+  listed.tempo_version = label.empty() ? config.tempo.image_tag : label;
 }
 
-void ValuesCheck::run() {
-  const auto rendered = render();
-  const std::string text = files_.joined();
-  const LineIndex lines(text);
+void ValuesCheck::judge_files(const helm::TenantFiles& rendered) {
   has_tenants_ = !rendered.files.empty();
   for (const TenantFile& file : rendered.files) {
-    if (file.kind == TenantFile::Kind::config_part) {
-      judge_config({&file, 1}, lines);
-      continue;
-    }
-    if (const auto judged = judge(file, lines); !judged)
-      fail({files_.file_at(file.position.line).name + ": " + judged.error().message});
+    if (file.kind == TenantFile::Kind::config_part)
+      judge_config({&file, 1});
+    else if (const auto judged = judge(file); !judged)
+      say_once(files_.file_at(file.position.line).name + ": " + judged.error().message,
+               judged_.failures);
   }
-  if (from_ == discovery::ReadFrom::operator_objects) return;
-  for (const helm::PossibleConfigs& files : rendered.configs) judge_config(files, lines);
+  for (const helm::PossibleConfigs& files : rendered.configs) judge_config(files);
   for (const TenantFile& gateway : rendered.open_gateways)
-    add(result_of_open_gateway(gateway, namespace_of(gateway), lines), gateway);
-  report_.files += texts_.size();
-  for (const helm::UnreadValue& value : rendered.unread) add_not_judged(value);
-  note_what_was_assumed(rendered);
-  if (!rendered.configs.empty()) add_installation(rendered.configs.back().back());
-  note_empty_report(rendered);
+    add(result_of_open_gateway(gateway, namespace_of(gateway), lines_), gateway);
+}
+
+void ValuesCheck::judge_release(const Installation& installation, bool is_shared) {
+  auto [values, is_enabled, gaps, failures] = merge_values(*installation.release, documents_);
+  for (std::string& failure : failures) say_once(std::move(failure), judged_.failures);
+  if (!is_enabled && gaps.empty() && installation.gaps.empty()) return;
+  gaps.insert(gaps.begin(), installation.gaps.begin(), installation.gaps.end());
+  // Values that a search finds on their own may be one file of several.
+  values.release.is_complete =
+      gaps.empty() && !(options_.is_search && installation.tool == discovery::Tool::values);
+  values.start = documents_.position(installation.place.file, installation.place.line);
+  Judgement& judgement =
+      judgements_.emplace_back(Judgement{{&installation}, gaps_.emplace_back(std::move(gaps))});
+  if (is_shared) {
+    judgement.lines.emplace();
+    note_lines(values.merged, documents_, judgement);
+  }
+  helm::Settings settings{.chart = options_.chart,
+                          .takes_text = takes_text,
+                          .is_search = options_.is_search,
+                          .image_tag = installation.tempo_version};
+  if (options_.tempo.upgraded_from && options_.tempo.version)
+    settings.upgrade_to = to_string(options_.tempo.version->version);
+  const auto rendered = helm::tenant_files(values, documents_.texts(), settings);
+  judge_files(rendered);
+  add_notes(rendered);
+  list(installation, rendered);
+}
+
+void ValuesCheck::judge_releases() {
+  std::vector<const Installation*> releases(options_.installations.begin(),
+                                            options_.installations.end());
+  discovery::NamedValues named;
+  if (releases.empty()) {
+    std::vector<std::string> names;
+    for (const auto& file : files_.files()) names.push_back(file.name);
+    named = discovery::survey_values(names, documents_);
+    for (const std::string& failure : named.failures) say_once(failure, judged_.failures);
+    for (const Installation& one : named.installations) releases.push_back(&one);
+  }
+  for (const Installation* one : releases) judge_release(*one, releases.size() > 1);
+  if (options_.installations.empty()) judge_resources();
+  const auto known = report_.results.size();
+  std::ranges::move(combined(std::move(judgements_)), std::back_inserter(report_.results));
+  report_.objects += report_.results.size() - known;
+  report_.files += files_.files().size() - named.failures.size();
+  if (options_.installations.empty() && !why_empty_.empty() && judged_.failures.empty() &&
+      report_.not_judged.empty())
+    judged_.notes.push_back(why_empty_);
+}
+
+void ValuesCheck::judge_resources() {
+  helm::TenantFiles made;
+  for (const auto& file : files_.files())
+    if (const auto& parsed = documents_.parsed(file.name))
+      for (const yaml::Value& document : *parsed)
+        for (const yaml::Value* object : helm::objects_in(document))
+          if (helm::is_for_operator(*object))
+            std::ranges::move(helm::operator_files(*object, documents_.texts()),
+                              std::back_inserter(made.files));
+  if (made.files.empty()) return;
+  is_operators_ = true;
+  why_empty_.clear();
+  judgements_.emplace_back();
+  judge_files(made);
+  if (options_.input == InputKind::manifests)
+    std::ranges::move(judgements_.back().results, std::back_inserter(report_.results));
 }
 
 }  // namespace
 
-void check_helm_values(const CheckOptions& options, std::vector<NamedText> values, Checker& checker,
-                       Judged& judged) {
-  ValuesCheck(options, std::move(values), discovery::ReadFrom::values, checker, judged).run();
+void check_helm_values(const CheckOptions& options, const std::vector<NamedText>& values,
+                       Checker& checker, Judged& judged) {
+  ValuesCheck(options, values, checker, judged).judge_releases();
 }
 
-void check_operator_objects(const CheckOptions& options, NamedText manifest, Checker& checker,
-                            Judged& judged) {
-  std::vector<NamedText> texts;
-  texts.push_back(std::move(manifest));
-  ValuesCheck(options, std::move(texts), discovery::ReadFrom::operator_objects, checker, judged)
-      .run();
+void check_operator_objects(const CheckOptions& options, const NamedText& manifest,
+                            Checker& checker, Judged& judged) {
+  ValuesCheck(options, {manifest}, checker, judged).judge_resources();
 }
 
 }  // namespace tempo_admission::check

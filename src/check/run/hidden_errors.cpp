@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "check/run/helm_values.hpp"
+#include "check/run/partial.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::check {
@@ -54,14 +55,8 @@ std::vector<CheckResult> unknown_errors(const CheckOptions& options,
 
 // The verdict is about the merged values, which Tempo reads without this error.
 ReportedFinding as_hidden(ReportedFinding found, const std::string& file) {
-  Diagnostic& what = found.finding.what;
-  what.severity = Severity::warning;
-  what.message = "hidden by a later values file: " + what.message;
-  what.tempo_rejects = false;
-  what.tempo_fatal = Fatal::never;
-  what.edits.clear();
-  what.no_edits_because.clear();
-  found.edits_in_file.clear();
+  demote(found);
+  found.finding.what.message.insert(0, "hidden by a later values file: ");
   found.file = file;
   return found;
 }

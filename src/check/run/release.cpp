@@ -9,8 +9,8 @@
 #include <string_view>
 #include <utility>
 
-#include "check/run/closeness.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/discovery/nearest.hpp"
 #include "tempo_admission/policy/example_object.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 
@@ -135,7 +135,8 @@ void Releases::check_tenants(const std::vector<Member>& members, const policy::P
     for (const auto& tenant : tempo::judge_overrides(file->second, {}).tenants) {
       const Member& owner = *owners.try_emplace(tenant.name, &member).first->second;
       const std::string& name = report.results[owner.result].name;
-      if (name != result.name && are_on_one_path(owner.subject.file, member.subject.file))
+      if (name != result.name &&
+          discovery::are_on_one_path(owner.subject.file, member.subject.file))
         result.findings.push_back(
             map.locate(tenant_twice(tenant, file->first, name), file->second));
     }

@@ -1,5 +1,6 @@
 #include "check/run/text_check.hpp"
 
+#include <algorithm>
 #include <iterator>
 #include <memory>
 #include <span>
@@ -10,6 +11,7 @@
 #include "check/run/config_file.hpp"
 #include "check/run/helm_values.hpp"
 #include "check/run/hidden_errors.hpp"
+#include "check/run/shared_files.hpp"
 #include "check/run/unfinished_fixes.hpp"
 #include "tempo_admission/base/line_index.hpp"
 
@@ -110,8 +112,6 @@ Result<void> check_overrides_file(const CheckOptions& options, const ReadText& f
   auto read = with_subjects(
       file, read_overrides_file(text, checker.policy_in_use(), options.namespace_name));
   if (!read) return tl::unexpected(read.error());
-  for (Subject& subject : read->subjects)
-    subject.reader.likely_expand_env = options.tempo.likely_expand_env;
   // This is not a finding, because tenants need not be in a ConfigMap.
   if (refuse_size(text.size(), {}))
     judged.notes.push_back(file.file + ": larger than 1 MiB; a ConfigMap holds it only gzipped");
@@ -123,9 +123,21 @@ Result<void> check_config_file(const CheckOptions& options, const ReadText& read
   CheckReport& report = judged.report;
   ++report.files;
   ++report.objects;
-  report.results.push_back(
-      check_config(options, checker.policy_in_use(), read.source->text, read.source->lines));
-  report.results.back().file = read.file;
+  std::vector<Judgement> judgements;
+  const auto readings = checker.readings().of(read.file, {}, {}, {options.tempo});
+  for (const Reading& reading : readings) {
+    CheckOptions own = options;
+    own.tempo = reading.flags;
+    own.gaps = reading.gaps;
+    CheckResult result =
+        check_config(own, checker.policy_in_use(), read.source->text, read.source->lines);
+    result.file = read.file;
+    soften(result, reading.gaps);
+    if (std::ranges::any_of(readings, &Reading::is_secret)) hide_values(result);
+    judgements.emplace_back(Judgement{reading.installations, reading.gaps})
+        .results.push_back(std::move(result));
+  }
+  std::ranges::move(combined(std::move(judgements)), std::back_inserter(report.results));
   return {};
 }
 
@@ -148,7 +160,7 @@ void check_manifests(const CheckOptions& options, std::vector<NamedText> texts, 
       judged.failures.push_back(read.error().message);
       continue;
     }
-    for (const Subject& subject : read->subjects) checker.note_processes(subject);
+    for (const Subject& subject : read->subjects) checker.note_gateway(subject);
     files.push_back(*std::move(read));
   }
   for (const ReadText& file : files)
@@ -170,6 +182,7 @@ void check_own_files(const char* name, FileCheck check, const CheckOptions& opti
 
 void check_values(const CheckOptions& options, std::vector<NamedText> texts, Checker& checker,
                   Judged& judged) {
+  if (!options.installations.empty()) return check_helm_values(options, texts, checker, judged);
   leave_encrypted(options, "values", texts, judged.report);
   if (texts.empty()) return;
   check_helm_values(options, texts, checker, judged);
@@ -201,7 +214,7 @@ RenderedObjects note_objects(const CheckOptions& options, const std::vector<Name
     const auto read = read_objects(options, text);
     if (!read) continue;  // whoever judges it says why
     for (const Subject& subject : read->subjects) {
-      checker.note_processes(subject);
+      checker.note_gateway(subject);
       if (const auto* creation = std::get_if<Creation>(&subject.asked))
         objects.add(creation->object);
     }

@@ -20,11 +20,11 @@ struct Judged : CheckRun {
 };
 
 // Adds what is found in these texts: Helm values are merged in their order, anything else is judged
-// text by text, with the flags of Tempo that any of them has.
+// text by text, for the installations of the options.
 void check_texts(const CheckOptions& options, std::vector<NamedText> texts, Checker& checker,
                  Judged& judged);
 
-// Notes the flags of Tempo that these texts have, for others that are checked one by one
+// Notes the gateways that these texts have, for others that are checked one by one
 // afterwards. Returns their Services and ServiceMonitors.
 RenderedObjects note_objects(const CheckOptions& options, const std::vector<NamedText>& texts,
                              Checker& checker);

@@ -9,6 +9,7 @@
 
 #include "check/input/subject.hpp"
 #include "check/run/config_file.hpp"
+#include "check/run/partial.hpp"
 #include "check/run/source_map.hpp"
 #include "check/run/upgrade_start.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -64,10 +65,7 @@ bool is_certain(const Diagnostic& what, const TenantFile& file, const LineIndex&
   if (what.position.known() && text.line(what.position.line).find("{{") != std::string_view::npos)
     return false;
   if (file.kind == TenantFile::Kind::config_part) return what.tempo_rejects;
-  const bool lacks_value = what.cause == Cause::missing ||
-                           what.code == code::config_empty_value.code ||
-                           what.code == code::config_dies_on_null.code;
-  return file.is_exact || file.is_written || !lacks_value;
+  return file.is_exact || file.is_written || !is_about_absence(what);
 }
 
 // Hints name a block of tempo.yaml that has another name in the values, and promise edits that may
@@ -87,6 +85,7 @@ void adapt_hint(ReportedFinding& found, const TenantFile& file) {
 policy::Finding as_of_chart(policy::Finding finding, const TenantFile& file) {
   Diagnostic& what = finding.what;
   what.position = file.tempo.tag_position.known() ? file.tempo.tag_position : file.position;
+  what.cause = Cause::missing;  // other values may replace the chart's own
   what.edits.clear();
   what.no_edits_because.clear();
   if (what.stops_tempo()) what.message = "in the tempo.yaml of the chart: " + what.message;
@@ -182,7 +181,9 @@ void add_flags(const policy::Policy& policy, const TenantFile& file, CheckOption
   policy::TempoFlags& flags = options.tempo;
   if (!flags.expand_env)
     flags.expand_env = file.tempo.some_expand_env || policy::expands_env(policy);
-  if (flags.targets.empty()) flags.targets = file.tempo.targets;
+  // The text of a whole tempo.yaml does not show which of the charts it is for.
+  if (flags.targets.empty() && !(file.is_written && file.chart.empty()))
+    flags.targets = file.tempo.targets;
   // Values that name no chart may be one file of several, and another may hold the flags.
   if (file.is_exact && !file.chart.empty()) flags.containers = file.tempo.containers;
 }

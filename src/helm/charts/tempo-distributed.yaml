@@ -1,4 +1,4 @@
-# Written by scripts/chart_data.py. helm/chart_data.hpp explains the sections.
+# Written by scripts/chart_data.py. src/helm/chart_data.hpp explains the sections.
 releases:
   2.4.0: [1.9.0]
   2.4.1: [1.9.1, 1.9.2, 1.9.3, 1.9.4, 1.9.5, 1.9.6, 1.9.7, 1.9.8, 1.9.9]

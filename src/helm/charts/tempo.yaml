@@ -1,4 +1,4 @@
-# Written by scripts/chart_data.py. helm/chart_data.hpp explains the sections.
+# Written by scripts/chart_data.py. src/helm/chart_data.hpp explains the sections.
 releases:
   2.4.2: [1.8.0]
   2.5.0: [1.9.0, 1.10.0, 1.10.1, 1.10.2, 1.10.3, 1.11.0, 1.12.0]

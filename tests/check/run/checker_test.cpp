@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 
+#include "check/installations.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 
 namespace tempo_admission::check::checker_test {
@@ -69,12 +70,15 @@ std::optional<tempo::Version> upgraded_from(const std::string& label, RunningVer
       "{name: a}}]\n  containers:\n  - {image: 'grafana/tempo:2.9.1', args: [-config.file=/c], "
       "volumeMounts: [{name: c}]}\n";
   const LineIndex lines(text);
+  const InstallationsIn installations({{"map", text}, {"pod", pod}});
   Checker checker(policy::load_policy(*policy::preset("default")).value().policy,
-                  {.tempo = {.upgraded_from = tempo::Version::v2_10,
+                  {.namespace_name = "tempo",
+                   .tempo = {.upgraded_from = tempo::Version::v2_10,
                              .version = tempo::ParsedVersion{.version = tempo::Version::v3_0}},
-                   .names_running_version = running == RunningVersion::given});
-  checker.note_processes(read_manifests(pod, LineIndex(pod), "tempo")->front());
-  const auto subjects = read_manifests(text, lines, "tempo");
+                   .names_running_version = running == RunningVersion::given,
+                   .installations = installations.all});
+  auto subjects = read_manifests(text, lines, "tempo");
+  subjects->front().file = "map";
   return checker.check(subjects->front(), lines)->result->upgraded_from;
 }
 

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "check/installations.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 
 namespace tempo_admission::check::text_check_test {
@@ -37,10 +38,12 @@ TEST(CheckTexts, ReadsATextAsAnyTempoInTheOthersDoes) {
       "  tempo.yaml: \"server: {http_listen_port: '${PORT}'}\"\n";
   const std::string pod =
       "apiVersion: v1\nkind: Pod\nmetadata: {name: p}\nspec:\n  containers:\n"
-      "  - args: [-config.file=/c, -config.expand-env=true]\n    volumeMounts: [{name: v}]\n"
+      "  - args: [-config.file=/c/tempo.yaml, -config.expand-env=true]\n    name: tempo\n"
+      "    volumeMounts: [{name: v, mountPath: /c}]\n"
       "  volumes: [{name: v, configMap: {name: c}}]\n";
   const auto accepted = [&](std::vector<NamedText> texts) {
-    auto own = checker();
+    const InstallationsIn installations(texts);
+    Checker own(checker().policy_in_use(), {.installations = installations.all});
     Judged judged;
     check_texts({}, std::move(texts), own, judged);
     return judged.report.results.at(0).tempo_accepts;

@@ -1,0 +1,137 @@
+// One Tempo, as a repository or a cluster describes it: what it reads, and what is not known of it.
+// Borrows nothing from the files, and knows nothing of how settings are judged.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/discovery/layer.hpp"
+#include "tempo_admission/helm/release.hpp"
+
+namespace tempo_admission::discovery {
+
+struct Place {
+  std::string file;
+  std::uint32_t line = 1;
+  std::string namespace_name = {};  // of the object there; empty: not said
+
+  [[nodiscard]] std::string text() const { return file + ':' + std::to_string(line); }
+};
+
+// What is missing decides which findings still hold.
+enum class Lack : std::uint8_t {
+  file,      // a file that Tempo reads; it changes nothing in the others
+  values,    // more settings, flags or the version: what seems absent may be there
+  variable,  // the same, and the values that hold the variable are not known
+  patch      // anything, also what is written, may be changed or removed
+};
+
+// One reason why an installation is partial.
+struct Gap {
+  Place place;
+  std::string reason;  // never quotes a value
+  Lack lack = Lack::values;
+  std::string variable = {};  // as it is written: "${NAME}"
+  // Of a file that is not there: its path in the container, and "ConfigMap/NAME/KEY" or a path.
+  std::string path = {};
+  std::string source = {};
+};
+
+// What declares an installation. The last three are files that nothing refers to.
+enum class Tool : std::uint8_t {
+  flux,
+  argo_cd,
+  kustomize,
+  helmfile,
+  k3s,
+  skaffold,
+  ansible,
+  helm,
+  umbrella_chart,
+  chart,
+  terraform,
+  script,
+  compose,
+  manifests,
+  tempo_operator,
+  values,
+  config,
+  overrides
+};
+
+[[nodiscard]] constexpr std::string_view to_string(Tool tool) {
+  constexpr auto names = std::to_array<std::string_view>(
+      {"Flux", "Argo CD", "kustomize", "helmfile", "k3s", "Skaffold", "Ansible", "Helm",
+       "umbrella chart", "chart", "Terraform", "script", "Compose", "manifests", "tempo-operator",
+       "values", "tempo.yaml", "overrides"});
+  return names[static_cast<std::size_t>(tool)];
+}
+
+// other: not Tempo's, or only references. unrendered and unreadable files look like Tempo's.
+enum class Content : std::uint8_t {
+  other,
+  manifests,
+  config,
+  overrides,
+  values,
+  unrendered,
+  unreadable
+};
+
+// The values that one of Tempo's charts gets.
+struct Release : helm::Release {
+  std::vector<Layer> layers = {};  // a later one wins
+  // Of the dependencies that lead to the chart. Each lists paths of values that may turn it off.
+  std::vector<std::string> conditions = {};
+};
+
+// A file or directory in a container, and where it comes from.
+struct Mount {
+  std::string path;
+  std::string object;  // "ConfigMap/tempo"; empty: `source` is a path from the searched directory
+  std::string source;  // of an object: the key, or empty for all keys
+};
+
+// A container that runs Tempo.
+struct Reader {
+  Place place;
+  std::string image = {};
+  std::string tag = {};         // empty unless it is a version
+  TempoContainer process = {};  // with the ports that clients are sent to
+  std::vector<Mount> mounts = {};
+};
+
+// A file, or a key of a ConfigMap or Secret, that an installation reads.
+struct TempoFile {
+  Content kind = Content::other;  // other: an object that is only mounted, or of the same release
+  std::string file;
+  std::string object = {};          // as written there: "ConfigMap/tempo"; empty: the whole file
+  std::string namespace_name = {};  // as written there
+  std::string key = {};
+  bool is_secret = false;    // kustomize makes a Secret of the file
+  bool is_replaced = false;  // an overlay has another text for the key, so this one is not read
+
+  friend bool operator==(const TempoFile&, const TempoFile&) = default;
+};
+
+struct Installation {
+  Place place;
+  Tool tool = Tool::manifests;
+  std::string name = {};          // of the release or workload
+  helm::ChartVersion chart = {};  // as far as it is known
+  // The tag of the readers' image, or what a comment says; empty: the chart decides, or nobody.
+  std::string tempo_version = {};
+  std::optional<Release> release = {};  // then the chart makes readers and files
+  std::vector<Reader> readers = {};     // none of a file that nothing refers to
+  std::vector<TempoFile> files = {};
+  bool needs_rendering = false;  // it is a release of a chart whose templates are not known
+  bool has_variables = false;    // in a file without a known reader
+  std::vector<Gap> gaps = {};    // none: it is complete
+};
+
+}  // namespace tempo_admission::discovery

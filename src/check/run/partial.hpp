@@ -1,0 +1,34 @@
+// What holds of a result when its installation is partial, and how a report says what is missing.
+#pragma once
+
+#include <functional>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "tempo_admission/check/result.hpp"
+
+namespace tempo_admission::check {
+
+using Gaps = std::span<const discovery::Gap>;
+
+// Whether more values could remove the finding, although all that is written stays.
+[[nodiscard]] bool is_about_absence(const Diagnostic& what);
+
+// Makes a warning without edits of it.
+void demote(ReportedFinding& found);
+
+// Removes the findings about values that hold a variable of a gap. One about the key of such a
+// value is demoted. `text_of` returns the file that a finding's position is in.
+void forget_variables(CheckResult& result, Gaps gaps,
+                      const std::function<std::string_view(const policy::Finding&)>& text_of);
+
+// Demotes the findings that the missing part may remove, and takes back Tempo's verdict unless an
+// error is left that says it.
+void soften(CheckResult& result, Gaps gaps);
+
+// Lists the installation, and each of the gaps as not judged. `namespace_name` is the default.
+void list_installation(const discovery::Installation& installation, Gaps gaps,
+                       const std::string& namespace_name, CheckReport& report);
+
+}  // namespace tempo_admission::check

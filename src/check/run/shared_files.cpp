@@ -1,0 +1,112 @@
+#include "check/run/shared_files.hpp"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+namespace tempo_admission::check {
+namespace {
+
+using EditName = std::tuple<std::string, Position, Position, std::string>;
+
+EditName edit_name(const CheckResult& result, const ReportedFinding& found) {
+  const Edit& first = *found.edits_in_file.front();
+  return {file_of(result, found), first.begin, first.end, first.replacement};
+}
+
+// Two judgements for one Tempo differ only in values that one of them overrides, which an edit
+// leaves as they are.
+struct Editor {
+  std::set<std::string> tempo;
+  std::set<EditName> edits;
+};
+
+Editor editor_of(const Judgement& judgement) {
+  Editor editor;
+  if (std::ranges::count(judgement.gaps, discovery::Lack::patch, &discovery::Gap::lack) > 0)
+    editor.tempo.insert("patched");
+  for (const CheckResult& result : judgement.results) {
+    if (!result.tempo_version.empty())
+      editor.tempo.insert(result.tempo_version_from == "unknown" ? "unknown"
+                                                                 : result.tempo_version);
+    for (const ReportedFinding& found : result.findings)
+      if (found.is_fixable()) editor.edits.insert(edit_name(result, found));
+  }
+  return editor;
+}
+
+void withhold_unshared_edits(std::vector<Judgement>& judgements) {
+  std::vector<Editor> editors;
+  for (const Judgement& one : judgements) editors.push_back(editor_of(one));
+  const auto is_shared = [&](const EditName& edit, const Editor& own) {
+    for (std::size_t i = 0; i < judgements.size(); ++i) {
+      const auto& lines = judgements[i].lines;
+      if (editors[i].tempo != own.tempo && !editors[i].edits.contains(edit) &&
+          (!lines || lines->contains({std::get<0>(edit), std::get<1>(edit).line})))
+        return false;
+    }
+    return true;
+  };
+  for (std::size_t i = 0; i < judgements.size(); ++i) {
+    for (CheckResult& result : judgements[i].results) {
+      for (ReportedFinding& found : result.findings) {
+        if (!found.is_fixable() || is_shared(edit_name(result, found), editors[i])) continue;
+        found.finding.what.edits.clear();
+        found.finding.what.no_edits_because =
+            "another Tempo reads this too, and the edit is not right for it";
+        found.edits_in_file.clear();
+      }
+    }
+  }
+}
+
+void name_installations(const Judgement& judgement, ReportedFinding& found) {
+  for (const discovery::Installation* one : judgement.installations)
+    if (found.installations.empty() || found.installations.back() != one->place.text())
+      found.installations.push_back(one->place.text());
+}
+
+}  // namespace
+
+std::vector<CheckResult> combined(std::vector<Judgement> judgements) {
+  if (judgements.size() == 1 && judgements.front().installations.size() <= 1)
+    return std::move(judgements.front().results);
+  withhold_unshared_edits(judgements);
+  std::set<const discovery::Installation*> all;
+  for (const Judgement& one : judgements)
+    all.insert(one.installations.begin(), one.installations.end());
+  std::vector<CheckResult> results;
+  using Name = std::tuple<std::string, Position, std::string, std::string, std::string, Severity>;
+  std::map<Name, std::pair<std::size_t, std::size_t>> known;  // numbers of result and finding
+  for (Judgement& judgement : judgements) {
+    for (CheckResult& own : judgement.results) {
+      auto findings = std::exchange(own.findings, {});
+      CheckResult& result = results.emplace_back(std::move(own));
+      for (ReportedFinding& found : findings) {
+        const Diagnostic& what = found.finding.what;
+        const auto [at, is_new] = known.try_emplace(
+            {file_of(result, found), found.place().value_or(Position{result.line, 0}),
+             found.finding.key, what.path, what.message, what.severity},
+            results.size() - 1, result.findings.size());
+        if (is_new) result.findings.push_back(std::move(found));
+        if (all.size() > 1)
+          name_installations(judgement, results[at->second.first].findings[at->second.second]);
+      }
+      if (!findings.empty() && result.findings.empty()) results.pop_back();
+    }
+  }
+  return results;
+}
+
+void hide_values(CheckResult& result) {
+  result.kind = "Secret";
+  const auto hide = [](ReportedFinding& found) {
+    policy::forget_values(found.finding.what);
+    found.excerpt = {};
+    found.edits_in_file.clear();
+  };
+  for (ReportedFinding& found : result.findings) hide(found);
+  for (SuppressedReport& suppressed : result.suppressed) hide(suppressed.reported);
+}
+
+}  // namespace tempo_admission::check

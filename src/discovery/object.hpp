@@ -1,0 +1,37 @@
+// A Kubernetes object, or another document, as it is written or as kustomize has changed it.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+
+namespace tempo_admission::discovery {
+
+struct Object {
+  // The object as it was first written, or one of its merge patches.
+  struct Manifest {
+    const yaml::Value* tree = nullptr;
+    Address address;
+    bool is_in_file = true;  // false: in a string
+  };
+  const yaml::Value* tree = nullptr;
+  Address address = {};
+  Origin origin = {};
+  std::string kind = {};
+  std::string name = {};  // without prefix and suffix
+  std::string first_namespace = {};
+  std::vector<Manifest> manifests = {};
+  std::vector<Entry> generated = {};               // they win over the keys in `tree`
+  std::map<std::string, std::string> labels = {};  // that kustomize adds
+};
+
+// The documents of a file, with the items of Lists in their place. None if it is not valid YAML.
+[[nodiscard]] std::vector<Object> objects_of(const std::string& file, Documents& documents);
+
+// "NAME/INSTANCE" of the labels app.kubernetes.io/name and instance; empty if one is missing.
+[[nodiscard]] std::string release_label_of(const yaml::Value& object);
+
+}  // namespace tempo_admission::discovery

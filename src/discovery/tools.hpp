@@ -1,0 +1,126 @@
+// For each tool, how it declares a release: one row. A key that a row does not know makes the
+// installation partial.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string_view>
+#include <utility>
+
+#include "tempo_admission/discovery/installation.hpp"
+
+namespace tempo_admission::discovery {
+
+// What a key of a release holds.
+enum class Holds : std::uint8_t {
+  values,       // a mapping, the text of a file, or a list of mappings and names of files
+  patch,        // a mapping in which a null removes a key of the layers before it
+  files,        // the name of a file, or a list of them
+  chart_files,  // the same from the chart's directory, or from a repository: "$values/a.yaml"
+  objects,      // references to keys of ConfigMaps and Secrets
+  parameters,   // --set: a list of names and values, or a mapping of any depth
+  strings,      // the same for --set-string
+  typed         // the same, with --set-string for each string but true, false and null
+};
+
+// What the tool fills in before Helm gets the values.
+enum class Fills : std::uint8_t {
+  nothing,
+  templates,   // "{{ }}" in the release itself
+  references,  // those, and "ref+" in all values
+  braces,      // "${ }" in all values
+  environment  // "$NAME" in parameters
+};
+
+struct LayerKey {
+  std::string_view path = {};
+  Holds holds = Holds::values;
+  std::string_view unless = {};  // a key that the tool reads instead
+};
+
+// A row is for a mapping that is the `spec` of the kind `within`, or an item of the list `within`,
+// or that has one of the keys `marks`. The first such row counts.
+struct ToolRow {
+  Tool tool;
+  std::string_view within = {};
+  std::array<std::string_view, 4> marks = {};
+  std::string_view chart;
+  std::string_view version;
+  std::string_view repository;
+  std::array<LayerKey, 4> layers = {};  // a later one wins
+  // The other keys that cannot change the values, as note_unknown_keys() takes them.
+  std::string_view harmless = {};
+  Fills fills = Fills::nothing;
+  // Paths from the top of the document, each of which changes the release if the word is below it.
+  std::array<std::pair<std::string_view, std::string_view>, 2> outer = {};
+};
+
+// clang-format off
+inline constexpr auto tool_rows = std::to_array<ToolRow>({
+    // argo-cd: docs/user-guide/helm.md, util/helm/cmd.go, reposerver/repository/repository.go
+    {Tool::argo_cd, "", {"repoURL", "targetRevision", "helm.valuesObject", "helm.parameters"},
+     "chart", "targetRevision", "repoURL",
+     {{{"helm.valueFiles", Holds::chart_files}, {"helm.values", Holds::values, "helm.valuesObject"},
+       {"helm.valuesObject"}, {"helm.parameters", Holds::parameters}}},
+     "path ref name directory helm.releaseName helm.ignoreMissingValueFiles helm.passCredentials "
+     "helm.skipCrds helm.skipSchemaValidation helm.skipTests helm.version helm.namespace "
+     "helm.kubeVersion helm.apiVersions",
+     Fills::environment, {{{"spec.templatePatch", "helm"}}}},
+    // Flux v1, Crossplane
+    {Tool::helm, "", {"chart.name"}, "chart.name", "chart.version", "chart.repository",
+     {{{"values"}, {"set", Holds::parameters}}},
+     "chart.url chart.pullSecretRef namespace releaseName targetNamespace wait waitTimeout timeout "
+     "skipCreateNamespace skipCRDs helmVersion rollback test"},
+    // helm-controller: docs/spec/v2/helmreleases.md; fluxcd/pkg: chartutil/values.go
+    {Tool::flux, "HelmRelease", {"chart.spec", "chartRef"}, "chart.spec.chart", "chart.spec.version", "",
+     {{{"valuesFrom", Holds::objects}, {"values"}}},
+     "chart.metadata chart.spec.sourceRef chart.spec.interval chart.spec.reconcileStrategy "
+     "chart.spec.verify chartRef interval timeout releaseName targetNamespace storageNamespace "
+     "dependsOn install upgrade rollback uninstall test driftDetection maxHistory suspend "
+     "serviceAccountName kubeConfig persistentClient commonMetadata healthCheckExprs waitStrategy",
+     Fills::nothing, {{{"spec.upgrade", "preserveValues"}}}},
+    // k3s-io/helm-controller: pkg/controllers/chart/chart.go
+    {Tool::k3s, "HelmChart", {"valuesContent"}, "chart", "version", "repo",
+     {{{"valuesContent"}, {"values"}, {"set", Holds::typed}}},
+     "targetNamespace createNamespace helmVersion bootstrap jobImage backOffLimit timeout repoCA "
+     "failurePolicy repoCAConfigMap authSecret authPassCredentials dockerRegistrySecret plainHTTP "
+     "insecureSkipTLSVerify podSecurityContext securityContext takeOwnership"},
+    // kustomize: api/types/helmchartargs.go
+    {Tool::kustomize, "helmCharts", {"valuesInline"}, "name", "version", "repo",
+     {{{"valuesFile", Holds::files}, {"valuesInline", Holds::patch},
+       {"additionalValuesFiles", Holds::files}}},
+     "releaseName namespace valuesMerge=override includeCRDs skipHooks skipTests apiVersions "
+     "kubeVersion nameTemplate debug devel"},
+    // Helm: docs/topics/charts.md
+    {Tool::umbrella_chart, "dependencies", {}, "name", "version", "repository", {},
+     "alias condition enabled import-values"},
+    // skaffold: pkg/skaffold/helm/args.go
+    {Tool::skaffold, "", {"remoteChart", "chartPath"}, "remoteChart", "version", "repo",
+     {{{"valuesFiles", Holds::files}, {"overrides"}, {"setValues", Holds::parameters}}},
+     "name chartPath namespace createNamespace wait recreatePods skipBuildDependencies skipTests "
+     "useHelmSecrets upgradeOnChange dependsOn",
+     Fills::nothing, {{{"profiles", "patches"}, {"deploy.helm.flags", "--set"}}}},
+    // helmfile: docs/index.md
+    {Tool::helmfile, "releases", {}, "chart", "version", "",
+     {{{"values"}, {"set", Holds::parameters}, {"setString", Holds::strings}}},
+     "name namespace labels needs installed condition createNamespace wait waitForJobs timeout "
+     "atomic cleanupOnFail force historyMax hooks kubeContext disableValidation verify devel "
+     "disableValidationOnInstall disableOpenAPIValidation missingFileHandler skipDeps recreatePods",
+     Fills::references, {{{"helmDefaults", "--set"}, {"helmDefaults", "postRenderer"}}}},
+    // kubernetes.core: plugins/modules/helm.py
+    {Tool::ansible, "", {"chart_ref"}, "chart_ref", "chart_version", "chart_repo_url",
+     {{{"values_files", Holds::files}, {"values"}, {"release_values"}}},
+     "name release_name namespace release_namespace create_namespace state release_state wait "
+     "wait_timeout timeout atomic force kubeconfig kubeconfig_path context kube_context "
+     "update_repo_cache binary_path history_max skip_crds dependency_update validate_certs",
+     Fills::templates},
+    // rancher/fleet: internal/bundlereader/resources.go. Pulumi has the same keys.
+    {Tool::helm, "", {"chart"}, "chart", "version", "repo",
+     {{{"values"}, {"valuesFiles", Holds::files}}},
+     "name releaseName namespace repository repositoryOpts fetchOpts createNamespace force atomic "
+     "takeOwnership timeoutSeconds waitForJobs maxHistory disableDependencyUpdate",
+     Fills::braces, {{{"targetCustomizations", "helm"}}}},
+});
+// clang-format on
+
+}  // namespace tempo_admission::discovery

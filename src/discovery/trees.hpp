@@ -1,0 +1,63 @@
+// Looks into texts and YAML values, for all readers of this library. Knows no tool.
+#pragma once
+
+#include <algorithm>
+#include <charconv>
+#include <cstddef>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tempo_admission/helm/text_search.hpp"
+#include "tempo_admission/helm/texts.hpp"
+
+namespace tempo_admission::discovery {
+
+using helm::find_path;
+using helm::has_any_word;
+using helm::has_template;
+using helm::is_null;
+using helm::is_object;
+using helm::items_at;
+using helm::label_at;
+using helm::offset_of;
+using helm::Packing;
+using helm::text_at;
+using helm::Words;
+using yaml::Member;
+using yaml::NodeKind;
+using yaml::Value;
+
+[[nodiscard]] inline bool is_any_of(std::string_view word, Words words) {
+  return std::ranges::find(words, word) != words.end();
+}
+
+[[nodiscard]] inline std::optional<std::size_t> index_of(std::string_view text) {
+  std::size_t index = 0;
+  const char* const end = text.data() + text.size();
+  const auto [at, error] = std::from_chars(text.data(), end, index);
+  return error == std::errc() && at == end ? std::optional(index) : std::nullopt;
+}
+
+// Whether a list that is written with a blank between its words has this one.
+[[nodiscard]] bool is_listed(std::string_view word, std::string_view list);
+[[nodiscard]] std::vector<std::string_view> split(std::string_view text, char separator);
+// JSON with the escapes of surrogates replaced, which the YAML reader refuses. nullopt without any.
+[[nodiscard]] std::optional<std::string> without_surrogates(std::string_view json);
+// As a YAML string.
+[[nodiscard]] std::string yaml_string(std::string_view text);
+
+[[nodiscard]] std::string text_or(const Value& value, std::string_view path, std::string otherwise);
+// The members of the mapping at a path; none if it is not a mapping.
+[[nodiscard]] std::span<const Member> members_at(const Value& value, std::string_view path);
+// Whether a key or a scalar in the value contains one of the words.
+[[nodiscard]] bool mentions(const Value& value, Words words);
+
+template <class Item>
+void append(std::vector<Item>& to, const std::vector<Item>& more) {
+  to.insert(to.end(), more.begin(), more.end());
+}
+
+}  // namespace tempo_admission::discovery

@@ -1,0 +1,26 @@
+// The installations that discovery finds in some manifests, for the options of a test.
+#pragma once
+
+#include <vector>
+
+#include "tempo_admission/check/plan.hpp"
+
+namespace tempo_admission::check {
+
+class InstallationsIn {
+ public:
+  explicit InstallationsIn(const std::vector<NamedText>& texts) {
+    std::vector<discovery::FileFacts> facts;
+    for (const NamedText& text : texts)
+      facts.push_back(look_at(text, {}, discovery::Chosen::by_name).value());
+    found_ = discovery::survey(facts, {}, {});
+    for (const discovery::Installation& one : found_.installations) all.push_back(&one);
+  }
+
+  std::vector<const discovery::Installation*> all;
+
+ private:
+  discovery::Survey found_;
+};
+
+}  // namespace tempo_admission::check
