@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Puts what the tests run against into tests/e2e/.cache/bin: etcd, kube-apiserver, kubectl, Helm, kubeconform, and
-# the Go programs of the tests. Makes nothing that is already there. Prometheus is Debian's.
-# Where micromamba is installed, Kubernetes and Helm are conda-forge's, which takes seconds; else they are built.
+# Puts what the tests run against into tests/e2e/.cache/bin: etcd, kube-apiserver, kubectl, Helm, Compose, kubeconform,
+# and the Go programs of the tests. Makes nothing that is already there. Prometheus is Debian's.
+# Where micromamba is installed, Kubernetes, Helm and Compose are conda-forge's, which takes seconds; else they are built.
 # K8S=1.36.3 takes another Kubernetes; KUBEBUILDER_ASSETS names a folder with etcd, kube-apiserver and kubectl.
 set -euo pipefail
 cd "$(dirname "$0")"
@@ -13,6 +13,7 @@ readonly cache=$here/.cache
 readonly bin=$cache/bin
 readonly go_needed=25
 readonly cert_manager=v1.18.2
+readonly compose=v2.40.3 # the one that is built; later ones need a newer Go
 go=
 fetched=false # whether Kubernetes and Helm came from conda-forge
 
@@ -25,6 +26,7 @@ main() {
     enter_module
     fetch_kubernetes
     build_all
+    fetch_compose || build_compose
     echo "$stamp" >"$bin/built-from"
 }
 
@@ -89,11 +91,34 @@ build_all() {
     cert_manager_crds
 }
 
+# Only `docker-compose config` is used, which needs no Docker.
+fetch_compose() {
+    local from=$cache/conda-forge-compose
+    command -v micromamba >/dev/null &&
+        micromamba create --yes --quiet --prefix "$from" --override-channels --channel conda-forge \
+            'docker-compose>=2' >"$from.log" 2>&1 &&
+        ln -sf "$from/bin/docker-compose" "$bin/"
+}
+
+# In its own module, which needs other versions of Kubernetes' libraries than this folder's, and which `go install`
+# refuses because it excludes some.
+build_compose() {
+    local module
+    echo "e2e: building Compose $compose"
+    module=$(source_of "github.com/docker/compose/v2@$compose")
+    rm -f "$bin/docker-compose"
+    saying_so "$go" build -C "$module" "-gcflags=all=-dwarf=false -l" -ldflags "-s -w" -o "$bin/docker-compose" ./cmd
+}
+
+# source_of MODULE@VERSION: downloads it, and prints its folder.
+source_of() {
+    "$go" mod download -json "$1" | sed -n 's/.*"Dir": "\(.*\)".*/\1/p'
+}
+
 # What a cluster with cert-manager serves: its kinds. (Its module also has controllers; nothing here needs them.)
 cert_manager_crds() {
     local module
-    module=$("$go" mod download -json "github.com/cert-manager/cert-manager@$cert_manager" |
-        sed -n 's/.*"Dir": "\(.*\)".*/\1/p')
+    module=$(source_of "github.com/cert-manager/cert-manager@$cert_manager")
     mkdir -p "$cache/crds"
     install -m 644 "$module"/deploy/crds/crd-{certificates,issuers}.yaml "$cache/crds"
 }

@@ -1,0 +1,1 @@
+"""Generators of small repositories that deploy Tempo, each with what the real tool makes of it."""

@@ -1,0 +1,7 @@
+tempo:
+  tag: ""
+  retention: 24h
+  multitenancyEnabled: false
+  ingester: {}
+  server: {http_listen_port: 3200}
+  per_tenant_overrides: {}
