@@ -8,6 +8,12 @@ namespace {
 using testing::ElementsAre;
 using testing::IsEmpty;
 
+TEST(Words, AreOneOfASetOnlyAsAWhole) {
+  EXPECT_TRUE(is_one_of("b", {"a", "b"}));
+  EXPECT_TRUE(is_one_of("", {"", "b"}));
+  EXPECT_FALSE(is_one_of("ab", {"a", "b"}));
+}
+
 TEST(Words, AreJoinedWithWhatIsBetween) {
   const std::vector<std::string> words = {"", "a", "b"};
   EXPECT_EQ(joined(words), ", a, b");

@@ -1,11 +1,18 @@
-// Words to text, and paths to words. Pure: any thread may call these.
+// Words in a set, words to text, and paths to words. Pure: any thread may call these.
 #pragma once
 
+#include <algorithm>
+#include <initializer_list>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace tempo_admission {
+
+template <class Words = std::initializer_list<std::string_view>>
+[[nodiscard]] constexpr bool is_one_of(std::string_view word, const Words& words) {
+  return std::find(words.begin(), words.end(), word) != words.end();
+}
 
 template <class Words>
 [[nodiscard]] std::string joined(const Words& words, std::string_view between = ", ") {

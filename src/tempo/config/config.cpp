@@ -19,6 +19,7 @@
 #include "tempo/findings/scoped_edit.hpp"
 #include "tempo/findings/version_search.hpp"
 #include "tempo/schema/field_value.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 #include "tempo_admission/yaml/nested_entries.hpp"
@@ -34,18 +35,14 @@ using yaml::NodeKind;
 constexpr std::array<std::string_view, 3> needed_blocks = {"storage", "storage.trace",
                                                            "storage.trace.block"};
 
-// At the top, of enterprise builds only.
-bool is_enterprise_key(std::string_view name) {
-  constexpr std::array<std::string_view, 6> names = {"admin_api",  "admin_client", "auth",
-                                                     "federation", "gateway",      "license"};
-  return std::find(names.begin(), names.end(), name) != names.end();
-}
-
+// A key at the top that only enterprise builds have.
 GoNode enterprise_key(GoNode root) {
   if (!root || root.kind() != NodeKind::mapping) return {};
   for (std::size_t i = 0; i < root.size(); ++i) {
     const auto key = root.entry(i).key;
-    if (is_enterprise_key(key.as_string())) return key;
+    if (is_one_of(key.as_string(),
+                  {"admin_api", "admin_client", "auth", "federation", "gateway", "license"}))
+      return key;
   }
   return {};
 }
@@ -66,8 +63,7 @@ std::vector<std::string> checked_backends(const ConfigReading& reading) {
                                  ? "overrides.<legacy>.user_configurable_overrides.client."
                                  : "overrides.user_configurable_overrides.client.";
   const std::string backend(reading.text("storage.trace.backend"));
-  constexpr std::array<std::string_view, 4> known = {"local", "s3", "gcs", "azure"};
-  if (std::ranges::find(known, backend) == known.end()) return {};
+  if (!is_one_of(backend, {"local", "s3", "gcs", "azure"})) return {};
   if (reading.text(client + "backend") == backend)
     return {"storage.trace." + backend, client + backend};
   if (backend == "s3") return {"storage.trace.s3"};
@@ -155,11 +151,9 @@ std::optional<bool> verdict(const GoDocument& document, const Report& report,
 
 // The edit of those findings that are about limits in the flat format.
 void add_scoped_overrides(std::string_view text, Diagnostics& diagnostics) {
-  constexpr std::array codes = {&code::config_legacy_overrides,
-                                &code::config_legacy_overrides_disabled};
   for (auto& diagnostic : diagnostics) {
-    if (std::none_of(codes.begin(), codes.end(),
-                     [&](const FindingInfo* info) { return diagnostic.code == info->code; }))
+    if (!is_one_of(diagnostic.code, {code::config_legacy_overrides.code,
+                                     code::config_legacy_overrides_disabled.code}))
       continue;
     diagnostic.no_edits_because = "'overrides' is in braces, or has anchors or merge keys";
     const LineIndex lines(text);

@@ -1,7 +1,6 @@
 #include "tempo_admission/tempo/config_contents.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -17,6 +16,7 @@
 #include "tempo/schema/tempo_fields.hpp"
 #include "tempo/strict/types/block_fields.hpp"
 #include "tempo/strict/types/type_reader.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 
@@ -41,9 +41,7 @@ constexpr int max_compared_depth = 100;
 
 // Types that read themselves and take nothing but words of their own.
 bool has_closed_words(std::string_view type) {
-  constexpr std::array<std::string_view, 4> types = {"backend.Encoding", "config.TLSVersion",
-                                                     "flagext.Bytes", "log.Level"};
-  return std::find(types.begin(), types.end(), type) != types.end();
+  return is_one_of(type, {"backend.Encoding", "config.TLSVersion", "flagext.Bytes", "log.Level"});
 }
 
 bool is_safe(const FieldRow& row, const GoType& type, std::string_view path, GoNode node) {

@@ -5,6 +5,7 @@
 #include <cstddef>
 
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::tempo {
 namespace {
@@ -50,10 +51,8 @@ constexpr auto contrasts = std::to_array<Contrast>({
 
 // "insecure" of "secure"
 bool is_negation_of(std::string_view negated, std::string_view word) {
-  constexpr auto prefixes = std::to_array<std::string_view>({"in", "un", "no", "non", "de", "dis"});
-  return negated.ends_with(word) &&
-         std::ranges::find(prefixes, negated.substr(0, negated.size() - word.size())) !=
-             prefixes.end();
+  return negated.ends_with(word) && is_one_of(negated.substr(0, negated.size() - word.size()),
+                                              {"in", "un", "no", "non", "de", "dis"});
 }
 
 // Does not search for the spaces, because that would stop at every word.

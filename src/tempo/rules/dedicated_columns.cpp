@@ -1,6 +1,5 @@
 // Dedicated columns: what Validate() of tempodb/backend/block_meta.go refuses (in the runtime file
 // since 3.0), and how many each version stores.
-#include <algorithm>
 #include <array>
 #include <map>
 #include <set>
@@ -13,6 +12,7 @@
 #include "tempo/schema/entry_cursor.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
@@ -64,10 +64,6 @@ std::string given(const ColumnPart& part) {
 constexpr std::array<std::string_view, 2> types = {"string", "int"};
 constexpr std::array<std::string_view, 3> column_scopes = {"span", "resource", "event"};
 
-bool is_one_of(std::span<const std::string_view> known, std::string_view text) {
-  return std::find(known.begin(), known.end(), text) != known.end();
-}
-
 // "write scope: resource" if that was nearly written, else the first known value.
 std::string one_to_write(std::string_view field, const ColumnPart& part,
                          std::span<const std::string_view> known) {
@@ -101,11 +97,11 @@ void check_column(const ColumnEntry& column, SeenNames& seen) {
                       given(column.scope),
                   "keep one of them");
   check_options(column);
-  if (!is_one_of(types, column.type.text))
+  if (!is_one_of(column.type.text, types))
     column.refuse(column.type, "type",
                   "type of a dedicated column: expected string or int, found " + given(column.type),
                   one_to_write("type", column.type, types));
-  if (!is_one_of(column_scopes, column.scope.text))
+  if (!is_one_of(column.scope.text, column_scopes))
     column.refuse(column.scope, "scope",
                   "scope of a dedicated column: expected resource, span or event, found " +
                       given(column.scope),

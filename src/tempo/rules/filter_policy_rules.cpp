@@ -9,6 +9,7 @@
 #include "tempo/findings/messages.hpp"
 #include "tempo/rules/rule.hpp"
 #include "tempo/schema/field_value.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
@@ -150,13 +151,10 @@ class PolicyCheck {
 
   void check_intrinsic_value(std::string_view name, GoNode value, const Path& path) const {
     const auto text = text_of(value);
-    const auto is_one_of = [&](const auto& words) {
-      return std::find(words.begin(), words.end(), text) != words.end();
-    };
-    if (name.ends_with("kind") && !is_one_of(kinds))
+    if (name.ends_with("kind") && !is_one_of(text, kinds))
       warn(value, path, quoted_excerpt(text) + " is not a span kind",
            "write a kind such as SPAN_KIND_SERVER");
-    if (name.ends_with("status") && !is_one_of(span_statuses))
+    if (name.ends_with("status") && !is_one_of(text, span_statuses))
       warn(value, path, quoted_excerpt(text) + " is not a span status",
            "write STATUS_CODE_UNSET, STATUS_CODE_OK or STATUS_CODE_ERROR");
   }

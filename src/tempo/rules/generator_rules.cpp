@@ -9,6 +9,7 @@
 #include "tempo/schema/entry_cursor.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/values/values.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
@@ -131,7 +132,7 @@ void check_intrinsic_dimensions(const Reading& reading) {
     const auto key = entry->key;
     const auto name = key.as_string();
     const auto& known = intrinsic_dimensions;
-    if (std::find(known.begin(), known.end(), name) != known.end()) continue;
+    if (is_one_of(name, known)) continue;
     reading.report.add(
         code::overrides_intrinsic_dimension, position_of(key), reading.path.below(name), [&] {
           return Message{

@@ -1,7 +1,5 @@
 // What Tempo's runtimeConfigValidator refuses in each version, and warnings for versions that do
 // not check it. Source: cmd/tempo/app/overrides_validation.go and modules/generator/validation.
-#include <algorithm>
-#include <array>
 #include <cmath>
 #include <map>
 #include <optional>
@@ -12,6 +10,7 @@
 #include "tempo/schema/entry_cursor.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/values/values.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
@@ -43,9 +42,8 @@ void check_shard_size(const Reading& reading) {
 }
 
 void check_histogram_mode(const Reading& reading) {
-  constexpr std::array<std::string_view, 4> modes = {"", "classic", "native", "both"};
   const auto& mode = std::get<std::string>(reading.value.value);
-  if (std::find(modes.begin(), modes.end(), mode) != modes.end()) return;
+  if (is_one_of(mode, {"", "classic", "native", "both"})) return;
   reading.report.add(code::overrides_histogram_mode, reading.value.position, reading.path, [&] {
     return Message{"generate_native_histograms cannot be " + quoted_excerpt(mode),
                    "write classic, native or both"};
@@ -53,9 +51,8 @@ void check_histogram_mode(const Reading& reading) {
 }
 
 void check_sanitization(const Reading& reading) {
-  constexpr std::array<std::string_view, 3> modes = {"", "dry_run", "enabled"};
   const auto& mode = std::get<std::string>(reading.value.value);
-  if (std::find(modes.begin(), modes.end(), mode) != modes.end()) return;
+  if (is_one_of(mode, {"", "dry_run", "enabled"})) return;
   reading.report.add(code::overrides_span_name_sanitization, reading.value.position, reading.path,
                      [&] {
                        return Message{"span_name_sanitization cannot be " + quoted_excerpt(mode),

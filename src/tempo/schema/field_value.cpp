@@ -1,7 +1,6 @@
 #include "tempo/schema/field_value.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cctype>
 #include <limits>
 #include <map>
@@ -12,6 +11,7 @@
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/go_duration.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::tempo {
@@ -136,9 +136,7 @@ bool is_plain_character(char c) {
 
 // Words that some YAML readers take for a bool or null.
 bool is_reserved(std::string_view text) {
-  constexpr std::array<std::string_view, 9> words = {"y",   "n",    "yes",   "no",  "on",
-                                                     "off", "true", "false", "null"};
-  return std::find(words.begin(), words.end(), lower_case(text)) != words.end();
+  return is_one_of(lower_case(text), {"y", "n", "yes", "no", "on", "off", "true", "false", "null"});
 }
 
 // Characters that end a line inside quotes, that YAML does not allow literally, or that are

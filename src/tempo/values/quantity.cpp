@@ -4,10 +4,10 @@
 #include <array>
 #include <cctype>
 #include <charconv>
-#include <initializer_list>
 
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/go_duration.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::tempo {
@@ -28,12 +28,6 @@ bool has_thousands_separators(std::string_view text) {
     if (text[comma] != ',' || text.find_first_not_of("0123456789", comma + 1) < comma + 4)
       return false;
   return true;
-}
-
-std::string without_thousands_separators(std::string_view text) {
-  std::string plain(text);
-  if (has_thousands_separators(text)) std::erase(plain, ',');
-  return plain;
 }
 
 std::optional<double> bytes_in(std::string_view unit) {
@@ -85,23 +79,21 @@ std::optional<Quantity> read_quantity(std::string_view text) {
 }
 
 std::optional<std::int64_t> meant_integer(std::string_view text) {
-  const auto quantity = read_quantity(without_thousands_separators(text));
+  std::string plain(text);
+  if (has_thousands_separators(text)) std::erase(plain, ',');
+  const auto quantity = read_quantity(plain);
   return quantity && !quantity->is_ambiguous_number ? integer_of(*quantity) : std::nullopt;
 }
 
 std::optional<bool> meant_bool(std::string_view text) {
   const auto lower = lower_without_spaces(text);
-  const auto is_one_of = [&](std::initializer_list<std::string_view> words) {
-    return std::find(words.begin(), words.end(), lower) != words.end();
-  };
-  if (is_one_of({"true", "yes", "y", "on", "1", "enabled"})) return true;
-  if (is_one_of({"false", "no", "n", "off", "0", "disabled"})) return false;
+  if (is_one_of(lower, {"true", "yes", "y", "on", "1", "enabled"})) return true;
+  if (is_one_of(lower, {"false", "no", "n", "off", "0", "disabled"})) return false;
   return std::nullopt;
 }
 
 std::string_view duration_unit(std::string_view unit) {
-  for (const std::string_view known : {"ms", "millisecond", "milliseconds"})
-    if (unit == known) return "ms";
+  if (is_one_of(unit, {"ms", "millisecond", "milliseconds"})) return "ms";
   for (const std::string_view word : {"seconds", "minutes", "hours", "days", "weeks", "years"})
     if (!unit.empty() && word.starts_with(unit)) return word.substr(0, 1);
   if (unit == "min" || unit == "mins") return "m";

@@ -7,6 +7,7 @@
 
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::tempo {
 namespace {
@@ -47,9 +48,7 @@ std::optional<TenantIdFault> check_tenant_id(std::string_view name) {
   if (supported_prefix(name) != name.size()) return TenantIdFault::unsupported_character;
   if (name.size() > max_tenant_id_bytes) return TenantIdFault::too_long;
   if (name == "." || name == "..") return TenantIdFault::dot_segment;
-  const bool reserved =
-      std::find(reserved_names.begin(), reserved_names.end(), name) != reserved_names.end();
-  if (reserved) return TenantIdFault::reserved;
+  if (is_one_of(name, reserved_names)) return TenantIdFault::reserved;
   return std::nullopt;
 }
 

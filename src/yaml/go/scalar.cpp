@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "tempo_admission/base/base64.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "yaml/go/resolve.hpp"
 
 namespace tempo_admission::yaml {
@@ -54,37 +55,22 @@ Asked asked_by(std::string_view tag, Dialect dialect) {
   return found != known_tags.end() ? found->second : Asked::other;
 }
 
-template <std::size_t N>
-bool is_one_of(std::string_view text, const std::array<std::string_view, N>& words) {
-  return std::find(words.begin(), words.end(), text) != words.end();
-}
-
 std::optional<Scalar> resolve_boolean(std::string_view text, Dialect dialect) {
-  constexpr std::array<std::string_view, 3> yes = {"true", "True", "TRUE"};
-  constexpr std::array<std::string_view, 3> no = {"false", "False", "FALSE"};
-  constexpr std::array<std::string_view, 8> old_yes = {"y",   "Y",  "yes", "Yes",
-                                                       "YES", "on", "On",  "ON"};
-  constexpr std::array<std::string_view, 8> old_no = {"n",  "N",   "no",  "No",
-                                                      "NO", "off", "Off", "OFF"};
-  if (is_one_of(text, yes)) return true;
-  if (is_one_of(text, no)) return false;
+  if (is_one_of(text, {"true", "True", "TRUE"})) return true;
+  if (is_one_of(text, {"false", "False", "FALSE"})) return false;
   if (dialect == Dialect::go_yaml_v3) return std::nullopt;
-  if (is_one_of(text, old_yes)) return true;
-  if (is_one_of(text, old_no)) return false;
+  if (is_one_of(text, {"y", "Y", "yes", "Yes", "YES", "on", "On", "ON"})) return true;
+  if (is_one_of(text, {"n", "N", "no", "No", "NO", "off", "Off", "OFF"})) return false;
   return std::nullopt;
 }
 
 std::optional<Scalar> resolve_word(std::string_view text, Dialect dialect) {
-  constexpr std::array<std::string_view, 5> null = {"", "~", "null", "Null", "NULL"};
-  constexpr std::array<std::string_view, 3> nan = {".nan", ".NaN", ".NAN"};
-  constexpr std::array<std::string_view, 6> infinity = {".inf",  ".Inf",  ".INF",
-                                                        "+.inf", "+.Inf", "+.INF"};
-  constexpr std::array<std::string_view, 3> negative = {"-.inf", "-.Inf", "-.INF"};
+  constexpr double infinity = std::numeric_limits<double>::infinity();
   if (is_long_word(text)) return std::nullopt;
-  if (is_one_of(text, null)) return Null{};
-  if (is_one_of(text, nan)) return std::numeric_limits<double>::quiet_NaN();
-  if (is_one_of(text, infinity)) return std::numeric_limits<double>::infinity();
-  if (is_one_of(text, negative)) return -std::numeric_limits<double>::infinity();
+  if (is_one_of(text, {"", "~", "null", "Null", "NULL"})) return Null{};
+  if (is_one_of(text, {".nan", ".NaN", ".NAN"})) return std::numeric_limits<double>::quiet_NaN();
+  if (is_one_of(text, {".inf", ".Inf", ".INF", "+.inf", "+.Inf", "+.INF"})) return infinity;
+  if (is_one_of(text, {"-.inf", "-.Inf", "-.INF"})) return -infinity;
   return resolve_boolean(text, dialect);
 }
 
@@ -126,12 +112,6 @@ Hint hint_of(std::string_view text) {
   return starts_of_words.find(first) != std::string_view::npos ? Hint::word : Hint::string;
 }
 
-std::optional<Scalar> resolve_floating(std::string_view text) {
-  const auto floating = parse_go_float(text);
-  if (!floating) return std::nullopt;
-  return *floating;
-}
-
 std::optional<Scalar> resolve_timestamp(std::string_view text, Asked asked) {
   const bool wanted = asked == Asked::nothing || asked == Asked::timestamp;
   if (!wanted || !rewrite_go_timestamp(text)) return std::nullopt;
@@ -154,7 +134,7 @@ std::optional<Scalar> resolve_hinted(std::string_view text, Asked asked, Dialect
     if (auto word = resolve_word(text, dialect)) return word;
   }
   if (hint == Hint::word) return std::nullopt;
-  if (hint == Hint::point) return resolve_floating(text);
+  if (hint == Hint::point) return parse_go_float(text);
   if (auto timestamp = resolve_timestamp(text, asked)) return timestamp;
   return resolve_number(text, dialect);
 }

@@ -7,6 +7,8 @@
 
 #include "tempo/config/start/start_rule.hpp"
 #include "tempo/findings/messages.hpp"
+#include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
@@ -154,23 +156,13 @@ VersionSet versions_taking(std::string_view name) {
   return limited == limited_names.end() ? VersionSet::all() : limited->versions;
 }
 
-bool is_among(std::string_view name, Names names) {
-  return std::find(names.begin(), names.end(), name) != names.end();
-}
-
-std::string_view trimmed(std::string_view text) {
-  while (!text.empty() && text.front() == ' ') text.remove_prefix(1);
-  while (!text.empty() && text.back() == ' ') text.remove_suffix(1);
-  return text;
-}
-
 // The first name of a comma-separated list that is not known; nullopt if all are.
 std::optional<std::string_view> unknown_item(std::string_view list, const NameRow& row) {
   while (true) {
     const auto comma = list.find(',');
     auto name = list.substr(0, comma);
-    if (row.form == Form::list_of_words) name = trimmed(name);
-    if (!is_among(name, row.names)) return name;
+    if (row.form == Form::list_of_words) name = without_blanks_around(name, " ");
+    if (!is_one_of(name, row.names)) return name;
     if (comma == std::string_view::npos) return std::nullopt;
     list.remove_prefix(comma + 1);
   }
@@ -182,7 +174,7 @@ std::optional<std::string_view> unknown_name(std::string_view text, const NameRo
   if (row.form == Form::list || row.form == Form::list_of_words) return unknown_item(text, row);
   // Tempo 2.9 starts with any preview of a block version.
   const auto name = text.starts_with("vParquet5-preview") ? "vParquet5-preview2" : text;
-  const bool is_known = is_among(name, row.names) && versions_taking(name).contains(version);
+  const bool is_known = is_one_of(name, row.names) && versions_taking(name).contains(version);
   return is_known ? std::nullopt : std::optional(text);
 }
 
@@ -197,8 +189,8 @@ void report_name(const NameRow& row, std::string_view name, const ConfigValue& v
   Message words{name.empty() ? "empty " + what + consequence
                              : "unknown " + what + ' ' + quoted_or_redacted(name) + consequence,
                 did_you_mean(name, candidates)};
-  if (is_among(name, row.names)) report.note_stop(~versions_taking(name));
-  if (is_among(name, row.names))
+  if (is_one_of(name, row.names)) report.note_stop(~versions_taking(name));
+  if (is_one_of(name, row.names))
     return report.add(code::config_unknown_value, row.path, value,
                       {"Tempo " + std::string(to_string(version)) + " has no " + what + ' ' +
                            quoted_or_redacted(name) + consequence,
@@ -321,7 +313,7 @@ void check_start_names(StartReport& report) {
 bool is_known_name(std::string_view path, std::string_view text) {
   if (path == "target") return is_target(text);
   return std::any_of(name_rows.begin(), name_rows.end(), [&](const NameRow& row) {
-    return row.path == path && is_among(text, row.names);
+    return row.path == path && is_one_of(text, row.names);
   });
 }
 
