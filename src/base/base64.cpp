@@ -31,14 +31,6 @@ void write_group(char* out, std::uint32_t group) {
   out[3] = alphabet[group & 63U];
 }
 
-std::string without_line_breaks(std::string_view text) {
-  std::string kept;
-  kept.reserve(text.size());
-  for (const char c : text)
-    if (c != '\n' && c != '\r') kept += c;
-  return kept;
-}
-
 std::size_t padding_of(std::string_view digits) {
   if (digits.ends_with("==")) return 2;
   return digits.ends_with('=') ? 1 : 0;
@@ -61,7 +53,8 @@ void append_base64(TextBuffer& text, std::string_view bytes) {
 }
 
 std::optional<std::string> decode_base64(std::string_view text) {
-  const std::string digits = without_line_breaks(text);
+  std::string digits(text);
+  std::erase_if(digits, [](char c) { return c == '\n' || c == '\r'; });
   if (digits.size() % 4 != 0) return std::nullopt;
   const std::size_t count = digits.size() - padding_of(digits);
   std::string bytes;

@@ -1,5 +1,6 @@
 #include "tempo_admission/base/ip_address.hpp"
 
+#include <algorithm>
 #include <cstddef>
 
 #include "tempo_admission/base/ascii.hpp"
@@ -17,21 +18,13 @@ bool is_octet(std::string_view text) {
   return value <= 255;
 }
 
-std::size_t hex_digits(std::string_view text) {
-  std::size_t digits = 0;
-  while (digits < text.size() && is_hex_digit(text[digits])) ++digits;
-  return digits;
-}
-
 constexpr std::size_t all_groups = 8;  // of 16 bits
 
 // The groups of a part without "::", the last of which may be an IPv4 address; 0 if malformed.
 std::size_t groups(std::string_view text, bool ends_address) {
   for (std::size_t count = 1; count <= all_groups; ++count) {
-    const auto digits = hex_digits(text);
-    if (digits == 0 || digits > 4) {
-      return ends_address && is_ipv4(text) ? count + 1 : 0;
-    }
+    const auto digits = std::min(text.find_first_not_of("0123456789abcdefABCDEF"), text.size());
+    if (digits == 0 || digits > 4) return 0;
     if (digits == text.size()) return count;
     if (text[digits] == '.') return ends_address && is_ipv4(text) ? count + 1 : 0;
     if (text[digits] != ':') return 0;

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <map>
-#include <utility>
 
+#include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/utf8.hpp"
 
 namespace tempo_admission::yaml {
@@ -19,9 +19,7 @@ bool starts_item(std::string_view content) {
 
 // Without a comment and what is before it.
 std::string_view without_comment(std::string_view line) {
-  line = line.substr(0, line.find(" #"));
-  const auto last = line.find_last_not_of(" \t\r");
-  return line.substr(0, last == line.npos ? 0 : last + 1);
+  return without_blanks_behind(line.substr(0, line.find(" #")), " \t\r");
 }
 
 }  // namespace

@@ -18,12 +18,6 @@ constexpr char32_t first_mark = 0xE000;
 constexpr std::size_t mark_count = 6400;
 constexpr std::string_view first_bytes = "\xEE\xEF";
 
-std::string mark(std::size_t reference) {
-  const auto c = static_cast<std::uint32_t>(first_mark + reference);
-  return {static_cast<char>(0xE0U | c >> 12U), static_cast<char>(0x80U | (c >> 6U & 0x3FU)),
-          static_cast<char>(0x80U | (c & 0x3FU))};
-}
-
 // An argument with a line break or an open quote may end up as syntax for what follows.
 bool may_be_syntax(std::string_view reference) {
   constexpr std::array<std::string_view, 5> breaks = {"\n", "\r", "\u0085", "\u2028", "\u2029"};
@@ -152,16 +146,11 @@ void ConfigText::replace(const EnvTemplate& read, const LineIndex& lines, Report
       text_.emplace();
       return;
     }
-    replace_reference({.written = reference,
-                       .length = code_points_in(reference),
-                       .outputs = outputs_of<Output>(read, can_appear, i, original_)});
+    const auto length = code_points_in(reference);
+    const auto mark = static_cast<char32_t>(first_mark + references_.size());
+    for (std::size_t n = 0; n < length; ++n) append_utf8(*text_, mark);
+    references_.push_back({reference, length, outputs_of<Output>(read, can_appear, i, original_)});
   }
-}
-
-void ConfigText::replace_reference(Reference reference) {
-  const auto placeholder = mark(references_.size());
-  for (std::size_t i = 0; i < reference.length; ++i) *text_ += placeholder;
-  references_.push_back(std::move(reference));
 }
 
 // The reference that a run of one character stands for; nullptr if it is the user's own text.
@@ -232,18 +221,9 @@ std::vector<yaml::GoNode> ConfigText::mark_references(yaml::GoDocument& document
 Position ConfigText::in_original(Position position) const {
   const auto first = std::lower_bound(eaten_.begin(), eaten_.end(), Position{position.line, 0});
   const auto last = std::lower_bound(first, eaten_.end(), Position{position.line + 1, 0});
-  auto lost = first;
-  for (auto count = last - first; count > 0;) {
-    const auto half = count / 2;
-    const auto middle = lost + half;
-    const auto before = static_cast<std::uint32_t>(middle - first);
-    if (middle->column > position.column + before) {
-      count = half;
-    } else {
-      lost = middle + 1;
-      count -= half + 1;
-    }
-  }
+  const auto lost = std::partition_point(first, last, [&](const Position& eaten) {
+    return eaten.column <= position.column + static_cast<std::uint32_t>(&eaten - &*first);
+  });
   position.column += static_cast<std::uint32_t>(lost - first);
   return position;
 }

@@ -56,7 +56,6 @@ class ConfigText {
   void refuse(const EnvFault& fault, const LineIndex& lines, Report& report);
   void report_crashes(const EnvTemplate& read, const LineIndex& lines, Report& report) const;
   void replace(const EnvTemplate& read, const LineIndex& lines, Report& report);
-  void replace_reference(Reference reference);
   [[nodiscard]] const Reference* reference_of(char32_t character, std::size_t run) const;
   [[nodiscard]] Piece take_piece(std::string_view& string) const;
   [[nodiscard]] std::optional<std::string> with_references(std::string_view string) const;

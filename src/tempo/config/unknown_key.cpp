@@ -1,7 +1,6 @@
 #include "tempo/config/unknown_key.hpp"
 
 #include <algorithm>
-#include <array>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -19,6 +18,7 @@
 #include "tempo/strict/decoding.hpp"
 #include "tempo/strict/types/type_reader.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::tempo {
 namespace {
@@ -163,7 +163,7 @@ Message limit_words(const ConfigFault& fault, Version version, Search search) {
     spec.name = "defaults";
     return spec;
   }();
-  const auto block = std::string_view(fault.path).substr(0, parent_of(fault.path).size());
+  const auto block = parent_of(fault.path);
   const FieldSpec* section = &root;
   if (block.size() > defaults_block.size())
     section = Schema::compiled_in().find(without_items(block.substr(defaults_block.size() + 1)));
@@ -237,9 +237,7 @@ std::string other_blocks(std::string_view name, GoNode value, Version version) {
     blocks.resize(row.depth);
     if (row.name == name && row.depth > 0 && row.known_to(version) && takes(row, value)) {
       if (++count > max_blocks) return {};
-      std::string path;
-      for (const auto block : blocks) path += (path.empty() ? "" : ".") + std::string(block);
-      found += (found.empty() ? "" : " or ") + quoted_excerpt(path);
+      found += (found.empty() ? "" : " or ") + quoted_excerpt(joined(blocks, "."));
     }
     blocks.push_back(row.name);
   }
@@ -264,12 +262,6 @@ std::optional<std::string_view> nearest_field(const ConfigFault& fault, Version 
   if (nearest && is_one_slip(name, *nearest)) return nearest;
   const auto nearest_fitting = nearest_name(name, fitting);
   return nearest_fitting ? nearest_fitting : nearest;
-}
-
-std::string listed(const std::vector<std::string_view>& names) {
-  std::string all = "supported fields: ";
-  for (const auto name : names) all += (name == names.front() ? "" : ", ") + std::string(name);
-  return all;
 }
 
 }  // namespace
@@ -300,7 +292,7 @@ Message unknown_key_words(const ConfigFault& fault, Version version, Search sear
     words.hint = place_of_limit(limits.find(flat->path), version);
   const auto names = names_of(fault, version);
   if (words.hint.empty() && names.size() <= max_listed && !names.empty())
-    words.hint = listed(names);
+    words.hint = "supported fields: " + joined(names);
   return words;
 }
 

@@ -1,7 +1,7 @@
 #include "tempo/env/env_template.hpp"
 
 #include <algorithm>
-#include <limits>
+#include <charconv>
 
 #include "tempo_admission/base/utf8.hpp"
 
@@ -370,18 +370,11 @@ class Parser {
 
 // Go's strconv.Atoi; nullopt where it fails.
 std::optional<std::int64_t> go_atoi(std::string_view text) {
-  const bool is_negative = text.starts_with('-');
-  if (is_negative || text.starts_with('+')) text.remove_prefix(1);
-  if (text.empty()) return std::nullopt;
-  const auto limit = std::uint64_t{std::numeric_limits<std::int64_t>::max()} + is_negative;
-  std::uint64_t value = 0;
-  for (const char c : text) {
-    if (c < '0' || c > '9') return std::nullopt;
-    const auto digit = static_cast<std::uint64_t>(c - '0');
-    if (value > (limit - digit) / 10) return std::nullopt;
-    value = value * 10 + digit;
-  }
-  return static_cast<std::int64_t>(is_negative ? 0 - value : value);
+  if (text.starts_with('+') && !text.starts_with("+-")) text.remove_prefix(1);
+  std::int64_t value = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+  if (error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
+  return value;
 }
 
 }  // namespace

@@ -1,6 +1,5 @@
 #include "yaml/go/resolve.hpp"
 
-#include <algorithm>
 #include <array>
 #include <charconv>
 #include <cmath>
@@ -43,75 +42,18 @@ bool has_good_underscores(std::string_view text) {
   return true;
 }
 
-void take_sign(std::string_view& text) {
-  if (text.starts_with('+') || text.starts_with('-')) text.remove_prefix(1);
-}
-
-std::size_t take_digits(std::string_view& text) {
-  std::size_t digits = 0;
-  while (digits < text.size() && is_digit(text[digits])) ++digits;
-  text.remove_prefix(digits);
-  return digits;
-}
-
-// Empty, or "e" followed by an integer.
-bool is_exponent(std::string_view text) {
-  if (text.empty()) return true;
-  if (to_lower(text.front()) != 'e') return false;
-  text.remove_prefix(1);
-  take_sign(text);
-  return take_digits(text) > 0 && text.empty();
-}
-
-bool is_decimal_float(std::string_view text) {
-  take_sign(text);
-  std::size_t digits = take_digits(text);
-  if (text.starts_with('.')) {
-    text.remove_prefix(1);
-    digits += take_digits(text);
-  }
-  return digits > 0 && is_exponent(text);
-}
-
-// The digits and exponent of the shortest decimal number that reads back as `value`.
-struct Shortest {
-  std::string digits;
-  int exponent = 0;  // of the first digit
-};
-
+// strconv.FormatFloat's 'g' for the shortest form: an exponent below 1e-4 and from 1e6 on.
 template <class Float>
-Shortest shortest_of(Float value) {
-  std::array<char, 64> buffer{};
-  const auto end = std::to_chars(buffer.data(), buffer.data() + buffer.size(), value,
-                                 std::chars_format::scientific)
-                       .ptr;
-  Shortest shortest;
-  const char* at = buffer.data();
-  for (; at != end && *at != 'e'; ++at) {
-    if (is_digit(*at)) shortest.digits.push_back(*at);
-  }
-  std::from_chars(at + (at[1] == '+' ? 2 : 1), end, shortest.exponent);
-  return shortest;
-}
-
-std::string scientific(const Shortest& number) {
-  std::string text = number.digits.substr(0, 1);
-  if (number.digits.size() > 1) text += "." + number.digits.substr(1);
-  text += number.exponent < 0 ? "e-" : "e+";
-  const std::string exponent = std::to_string(std::abs(number.exponent));
-  if (exponent.size() < 2) text += '0';
-  return text + exponent;
-}
-
-std::string fixed(const Shortest& number) {
-  if (number.exponent < 0) {
-    return "0." + std::string(static_cast<std::size_t>(-number.exponent - 1), '0') + number.digits;
-  }
-  const auto whole = static_cast<std::size_t>(number.exponent) + 1;
-  if (number.digits.size() <= whole) {
-    return number.digits + std::string(whole - number.digits.size(), '0');
-  }
-  return number.digits.substr(0, whole) + "." + number.digits.substr(whole);
+std::string format(Float value) {
+  if (std::isnan(value)) return ".nan";
+  if (std::isinf(value)) return value > 0 ? ".inf" : "-.inf";
+  const Float size = std::abs(value);
+  const bool is_fixed =
+      size == 0 || (size >= static_cast<Float>(1e-4) && size < static_cast<Float>(1e6));
+  const auto form = is_fixed ? std::chars_format::fixed : std::chars_format::scientific;
+  std::array<char, 32> buffer{};
+  const auto end = std::to_chars(buffer.data(), buffer.data() + buffer.size(), value, form).ptr;
+  return {buffer.data(), end};
 }
 
 }  // namespace
@@ -142,33 +84,19 @@ std::optional<double> parse_go_float(std::string_view text) {
     if (!has_good_underscores(text)) return std::nullopt;
     std::erase(plain, '_');
   }
-  if (!is_decimal_float(plain)) return std::nullopt;
-  const std::string_view number = std::string_view(plain).substr(plain.starts_with('+') ? 1 : 0);
+  // std::from_chars takes "inf" and "nan" too, and no plus sign.
+  if (plain.find_first_not_of("0123456789+-.eE") != plain.npos || plain.starts_with("+-"))
+    return std::nullopt;
+  const char* const end = plain.data() + plain.size();
   double value = 0;
-  const auto result = std::from_chars(number.data(), number.data() + number.size(), value);
+  const auto result = std::from_chars(plain.data() + (plain.starts_with('+') ? 1 : 0), end, value);
+  if (result.ec == std::errc::invalid_argument || result.ptr != end) return std::nullopt;
   if (result.ec == std::errc()) return value;
   // Out of range: in Go, too small is zero and too large is an error. strtod tells which it is.
   value = std::strtod(plain.c_str(), nullptr);
   if (std::isinf(value)) return std::nullopt;
   return value;
 }
-
-namespace {
-
-template <class Float>
-std::string format(Float value) {
-  if (std::isnan(value)) return ".nan";
-  if (std::isinf(value)) return value > 0 ? ".inf" : "-.inf";
-  const std::string sign = std::signbit(value) ? "-" : "";
-  if (value == 0) return sign + "0";
-  constexpr int smallest_fixed = -4;
-  constexpr int precision = 6;  // FormatFloat's for the shortest form
-  const Shortest number = shortest_of(std::abs(value));
-  const bool is_fixed = number.exponent >= smallest_fixed && number.exponent < precision;
-  return sign + (is_fixed ? fixed(number) : scientific(number));
-}
-
-}  // namespace
 
 std::string format_go_float(double value) {
   return format(value);

@@ -1,8 +1,7 @@
 #include "yaml/go/resolve.hpp"
 
 #include <algorithm>
-#include <array>
-#include <cstdlib>
+#include <chrono>
 
 #include "tempo_admission/base/ascii.hpp"
 
@@ -14,7 +13,6 @@ class Cursor {
  public:
   explicit Cursor(std::string_view text) : rest_(text) {}
 
-  [[nodiscard]] bool done() const { return failed_ || rest_.empty(); }
   [[nodiscard]] bool ok() const { return !failed_ && rest_.empty(); }
   [[nodiscard]] char peek() const { return rest_.empty() ? '\0' : rest_.front(); }
   void fail() { failed_ = true; }
@@ -35,32 +33,19 @@ class Cursor {
     return value;
   }
 
-  std::string_view digits() {
-    std::size_t count = 0;
-    while (count < rest_.size() && is_digit(rest_[count])) ++count;
-    const auto taken = rest_.substr(0, count);
-    rest_.remove_prefix(count);
-    return taken;
-  }
-
   // "." or "," followed by at least one digit; otherwise consumes nothing.
   std::string_view fraction() {
     const bool mark = peek() == '.' || peek() == ',';
     if (!mark || rest_.size() < 2 || !is_digit(rest_[1])) return {};
-    rest_.remove_prefix(1);
-    return digits();
+    const auto digits = rest_.substr(1, rest_.find_first_not_of("0123456789", 1) - 1);
+    rest_.remove_prefix(1 + digits.size());
+    return digits;
   }
 
  private:
   std::string_view rest_;
   bool failed_ = false;
 };
-
-int days_in(int year, int month) {
-  constexpr std::array<int, 13> days = {0, 31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
-  const bool leap = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
-  return month == 2 && leap ? 29 : days[static_cast<std::size_t>(month)];
-}
 
 std::string padded(int value, std::size_t width) {
   std::string text = std::to_string(value);
@@ -73,9 +58,7 @@ std::string read_date(Cursor& cursor) {
   const int month = cursor.number(1, 2);
   cursor.expect('-');
   const int day = cursor.number(1, 2);
-  if (month < 1 || month > 12 || day < 1 || day > days_in(year, std::clamp(month, 1, 12))) {
-    cursor.fail();
-  }
+  if (!(std::chrono::year(year) / month / day).ok()) cursor.fail();
   return padded(year, 4) + "-" + padded(month, 2) + "-" + padded(day, 2);
 }
 

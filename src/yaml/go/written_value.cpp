@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstddef>
 #include <string_view>
-#include <type_traits>
 #include <utility>
 
 #include "tempo_admission/base/ascii.hpp"
@@ -58,20 +57,11 @@ ScalarStyle style_of(std::string_view text) {
 }
 
 std::string plain_text(const Scalar& scalar) {
-  return std::visit(
-      [](const auto& held) -> std::string {
-        using Held = std::decay_t<decltype(held)>;
-        if constexpr (std::is_same_v<Held, bool>) {
-          return held ? "true" : "false";
-        } else if constexpr (std::is_same_v<Held, double>) {
-          return format_go_float(held);
-        } else if constexpr (std::is_integral_v<Held>) {
-          return std::to_string(held);
-        } else {
-          return "null";
-        }
-      },
-      scalar);
+  if (const auto* truth = std::get_if<bool>(&scalar)) return *truth ? "true" : "false";
+  if (const auto* real = std::get_if<double>(&scalar)) return format_go_float(*real);
+  if (const auto* number = std::get_if<std::int64_t>(&scalar)) return std::to_string(*number);
+  if (const auto* large = std::get_if<std::uint64_t>(&scalar)) return std::to_string(*large);
+  return "null";
 }
 
 // The length of the line break that the text ends with, 0 if it ends with none.
