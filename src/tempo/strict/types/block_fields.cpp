@@ -52,6 +52,11 @@ GoNode BlockFields::last(std::string_view name) const {
   return found == entries_.rend() ? GoNode() : found->entry.value;
 }
 
+GoNode BlockFields::place_of(std::string_view name) const {
+  const auto field = last(name);
+  return field ? field : node_;
+}
+
 bool BlockFields::has(std::string_view name) const {
   const auto node = last(name);
   return node && !node.keeps_old_value();
@@ -81,6 +86,7 @@ BlockFields BlockFields::block(std::string_view name) const {
     if (key != name) continue;
     if (entry.value.is_null())
       fields.entries_.clear();  // as it empties Go's pointer, map or struct
+    fields.node_ = entry.value;
     fields.add(entry.value);
   }
   return fields;

@@ -12,10 +12,14 @@ namespace tempo_admission::tempo {
 class BlockFields {
  public:
   // A node of read_as_go_v2() whose fields were accepted. A null has no fields.
-  explicit BlockFields(yaml::GoNode block) { add(block); }
+  explicit BlockFields(yaml::GoNode block) : node_(block) { add(block); }
 
+  // The block as it is written; of several that were decoded over each other, the last one.
+  [[nodiscard]] yaml::GoNode node() const { return node_; }
   // The last value given; empty if none.
   [[nodiscard]] yaml::GoNode last(std::string_view name) const;
+  // Where to report: the same, or the block if the field is not given.
+  [[nodiscard]] yaml::GoNode place_of(std::string_view name) const;
   // True if a Go pointer with this name is not nil.
   [[nodiscard]] bool has(std::string_view name) const;
   // Of a string field: "" if it is not given.
@@ -42,6 +46,7 @@ class BlockFields {
   BlockFields() = default;
   void add(yaml::GoNode block);
 
+  yaml::GoNode node_;
   std::vector<NamedEntry> entries_;  // in the order of decoding
 };
 

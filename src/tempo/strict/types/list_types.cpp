@@ -2,11 +2,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <set>
-#include <utility>
 #include <variant>
 
 #include "tempo/findings/messages.hpp"
-#include "tempo/strict/decoding.hpp"
+#include "tempo/strict/types/block_fields.hpp"
 #include "tempo/strict/types/own_types.hpp"
 #include "tempo/values/values.hpp"
 
@@ -43,46 +42,22 @@ TypeFault list_fault(GoNode node, TenantRegexes& regexes, ReadOwnType read_item,
 // spanmetrics.Subprocessor is an int, and Tempo's default has these, each true.
 constexpr std::int64_t default_subprocessors = 3;
 
-struct Subprocessors {
-  std::set<std::int64_t> seen;
-
-  TypeFault add(const yaml::GoEntry& entry) {
-    const auto number =
-        entry.key.kind() == NodeKind::scalar ? go_int(entry.key.value()) : std::nullopt;
-    if (!number)
-      return unexpected(entry.key, "the number of a subprocessor",
-                        "use 'overrides' to choose the subprocessors of a tenant");
-    if (entry.value.kind() != NodeKind::scalar ||
-        (!entry.value.is_null() && !std::holds_alternative<bool>(entry.value.value())))
-      return unexpected(entry.value, "true or false", "");
-    const bool is_default = *number >= 0 && *number < default_subprocessors;
-    if (!is_default && seen.insert(*number).second) return std::nullopt;
-    return ValueFault{entry.key,
-                      "duplicate key " + quoted_excerpt(entry.key.as_string()) +
-                          (is_default ? " (Tempo's defaults contain it)" : ""),
-                      "remove the line"};
-  }
-
-  // NOLINTNEXTLINE(misc-no-recursion): bounded by `depth`.
-  TypeFault add_all(GoNode mapping, int depth) {
-    constexpr int max_depth = Decoding::max_merges;
-    if (depth > max_depth || mapping.kind() != NodeKind::mapping) return std::nullopt;
-    for (std::size_t i = 0; i < mapping.size(); ++i) {
-      const auto entry = mapping.entry(i);
-      auto fault = entry.key.is_merge_key() ? merge(entry.value, depth + 1) : add(entry);
-      if (fault) return fault;
-    }
-    return std::nullopt;
-  }
-
-  // NOLINTNEXTLINE(misc-no-recursion): bounded by `depth`.
-  TypeFault merge(GoNode value, int depth) {
-    if (value.kind() == NodeKind::mapping) return add_all(value, depth);
-    for (std::size_t i = value.size(); i-- > 0;)
-      if (auto fault = add_all(value.item(i), depth)) return fault;
-    return std::nullopt;
-  }
-};
+TypeFault add_subprocessor(const yaml::GoEntry& entry, std::set<std::int64_t>& seen) {
+  const auto number =
+      entry.key.kind() == NodeKind::scalar ? go_int(entry.key.value()) : std::nullopt;
+  if (!number)
+    return unexpected(entry.key, "the number of a subprocessor",
+                      "use 'overrides' to choose the subprocessors of a tenant");
+  if (entry.value.kind() != NodeKind::scalar ||
+      (!entry.value.is_null() && !std::holds_alternative<bool>(entry.value.value())))
+    return unexpected(entry.value, "true or false", "");
+  const bool is_default = *number >= 0 && *number < default_subprocessors;
+  if (!is_default && seen.insert(*number).second) return std::nullopt;
+  return ValueFault{entry.key,
+                    "duplicate key " + quoted_excerpt(entry.key.as_string()) +
+                        (is_default ? " (Tempo's defaults contain it)" : ""),
+                    "remove the line"};
+}
 
 }  // namespace
 
@@ -107,7 +82,10 @@ TypeFault read_subprocessors(GoNode node, TenantRegexes&) {
   if (node.kind() == NodeKind::scalar && node.is_null()) return std::nullopt;
   if (node.kind() != NodeKind::mapping)
     return unexpected(node, "a mapping of numbers to true or false", "");
-  return Subprocessors().add_all(node, 0);
+  std::set<std::int64_t> seen;
+  for (const auto& entry : BlockFields(node).entries())
+    if (auto fault = add_subprocessor(entry, seen)) return fault;
+  return std::nullopt;
 }
 
 }  // namespace tempo_admission::tempo::own_types

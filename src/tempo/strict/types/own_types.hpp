@@ -55,9 +55,6 @@ TypeFault check_relabel_of_utf8_names(yaml::GoNode node, TenantRegexes&);
 inline constexpr std::string_view classic_label_words =
     "a label name of letters, digits and '_' that does not start with a digit";
 
-// "a mapping", "a list", "another string", or the quoted scalar if it is a plain value.
-std::string found_words(yaml::GoNode node);
-
 // A scalar decodes into a Go string, anything else does not: "expected `wanted`, found a list".
 TypeFault refused_unless_scalar(yaml::GoNode node, std::string_view wanted);
 

@@ -63,8 +63,7 @@ constexpr auto unwanted_by_action = std::to_array<Unwanted>({
 class RelabelRule {
  public:
   explicit RelabelRule(GoNode node)
-      : node_(node),
-        fields_(node),
+      : fields_(node),
         action_(fields_.last("action") ? go_lower_case(fields_.text("action")) : "replace") {}
 
   [[nodiscard]] TypeFault fault(const LabelSyntax& syntax) const {
@@ -82,8 +81,7 @@ class RelabelRule {
 
  private:
   [[nodiscard]] TypeFault at(std::string_view name, std::string message, std::string hint) const {
-    const auto field = fields_.last(name);
-    return ValueFault{field ? field : node_, std::move(message), std::move(hint)};
+    return ValueFault{fields_.place_of(name), std::move(message), std::move(hint)};
   }
 
   // True if the field differs from Prometheus's default. Any regex does, for it is another object.
@@ -115,7 +113,6 @@ class RelabelRule {
               "write the name of the label");
   }
 
-  GoNode node_;
   BlockFields fields_;
   std::string action_;
 };

@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <array>
 #include <string>
-#include <utility>
 
 #include "tempo/findings/messages.hpp"
 #include "tempo/strict/types/block_fields.hpp"
@@ -10,6 +9,7 @@
 #include "tempo/strict/types/own_types.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::tempo::own_types {
 namespace {
@@ -44,62 +44,27 @@ bool is_reserved_header(std::string_view lower) {
   return std::binary_search(reserved_headers.begin(), reserved_headers.end(), lower);
 }
 
-// The fields of one remote_write, and where to report what is missing.
-class RemoteWrite {
- public:
-  explicit RemoteWrite(GoNode node) : node_(node), fields_(node) {}
+ValueFault conflict_at(GoNode node, const std::string& names) {
+  return {node, "more than one of " + names, "keep one of them"};
+}
 
-  [[nodiscard]] TypeFault fault() const {
-    if (!fields_.has("url"))
-      return at("url", "remote_write requires 'url'",
-                "for example url: https://mimir.example/api/v1/push");
-    if (auto fault = relabel_fault()) return fault;
-    if (auto fault = headers_fault()) return fault;
-    if (auto fault = message_type_fault()) return fault;
-    if (auto fault = bearer_fault()) return fault;
-    if (auto fault = basic_auth_fault()) return fault;
-    if (auto fault = authorization_fault()) return fault;
-    if (auto fault = oauth2_fault()) return fault;
-    if (auto fault = proxy_fault(node_, fields_)) return fault;
-    if (auto fault = http_headers_fault()) return fault;
-    return method_fault();
-  }
+ValueFault reserved_at(GoNode key, std::string_view name) {
+  return {key, "header " + quoted_excerpt(name) + " may not be set: Prometheus sets it",
+          "remove the line"};
+}
 
-  [[nodiscard]] static TypeFault proxy_fault(GoNode node, const BlockFields& fields);
+bool has_bearer(const BlockFields& fields) {
+  return fields.given({"bearer_token", "bearer_token_file"}) > 0;
+}
 
- private:
-  // At the field if it is given, else at the block.
-  [[nodiscard]] TypeFault at(std::string_view name, std::string message,
-                             std::string hint = "") const {
-    const auto field = fields_.last(name);
-    return ValueFault{field ? field : node_, std::move(message), std::move(hint)};
-  }
-  [[nodiscard]] bool has_bearer() const {
-    return fields_.given({"bearer_token", "bearer_token_file"}) > 0;
-  }
-  // Of three ways to give one credential.
-  [[nodiscard]] TypeFault several_fault(std::string_view block, std::string_view name) const {
-    const std::string base(name);
-    if (fields_.block(block).given({base, base + "_file", base + "_ref"}) < 2) return std::nullopt;
-    return at(block, "more than one of '" + base + "', '" + base + "_file' and '" + base + "_ref'",
-              "keep one of them");
-  }
-  [[nodiscard]] TypeFault relabel_fault() const;
-  [[nodiscard]] TypeFault headers_fault() const;
-  [[nodiscard]] TypeFault message_type_fault() const;
-  [[nodiscard]] TypeFault bearer_fault() const;
-  [[nodiscard]] TypeFault basic_auth_fault() const;
-  [[nodiscard]] TypeFault authorization_fault() const;
-  [[nodiscard]] TypeFault oauth2_fault() const;
-  [[nodiscard]] TypeFault http_headers_fault() const;
-  [[nodiscard]] TypeFault method_fault() const;
+// Of three ways to give one credential.
+TypeFault several_fault(const BlockFields& block, const std::string& name) {
+  if (block.given({name, name + "_file", name + "_ref"}) < 2) return std::nullopt;
+  return conflict_at(block.node(), "'" + name + "', '" + name + "_file' and '" + name + "_ref'");
+}
 
-  GoNode node_;
-  BlockFields fields_;
-};
-
-TypeFault RemoteWrite::relabel_fault() const {
-  const auto rules = fields_.last("write_relabel_configs");
+TypeFault relabel_fault(const BlockFields& fields) {
+  const auto rules = fields.last("write_relabel_configs");
   if (!rules || rules.kind() != NodeKind::sequence) return std::nullopt;
   for (std::size_t i = 0; i < rules.size(); ++i)
     if (rules.item(i).keeps_old_value())
@@ -107,120 +72,107 @@ TypeFault RemoteWrite::relabel_fault() const {
   return std::nullopt;
 }
 
-TypeFault RemoteWrite::headers_fault() const {
-  for (const auto key : fields_.keys("headers")) {
+TypeFault headers_fault(const BlockFields& fields) {
+  for (const auto key : fields.keys("headers")) {
     const auto name = go_lower_case(key.as_string());
     if (name == "authorization")
       return ValueFault{key, "header 'Authorization' may not be set here",
                         "use basic_auth, authorization, oauth2, sigv4 or azuread"};
-    if (is_reserved_header(name))
-      return ValueFault{key,
-                        "header " + quoted_excerpt(name) + " may not be set: Prometheus sets it",
-                        "remove the line"};
+    if (is_reserved_header(name)) return reserved_at(key, name);
   }
   return std::nullopt;
 }
 
 // Go leaves a name that is not a token unchanged; it is then not a reserved one.
-TypeFault RemoteWrite::http_headers_fault() const {
-  for (const auto key : fields_.keys("http_headers")) {
+TypeFault http_headers_fault(const BlockFields& fields) {
+  for (const auto key : fields.keys("http_headers")) {
     const auto name = lower_case(key.as_string());
     if (name == "authorization" || name == "x-prometheus-scrape-timeout-seconds" ||
         is_reserved_header(name))
-      return ValueFault{key,
-                        "header " + quoted_excerpt(name) + " may not be set: Prometheus sets it",
-                        "remove the line"};
+      return reserved_at(key, name);
   }
   return std::nullopt;
 }
 
-TypeFault RemoteWrite::message_type_fault() const {
-  constexpr std::array<std::string_view, 2> types = {"prometheus.WriteRequest",
-                                                     "io.prometheus.write.v2.Request"};
-  const auto node = fields_.last("protobuf_message");
-  if (!node || std::find(types.begin(), types.end(), node.as_string()) != types.end())
+TypeFault message_type_fault(const BlockFields& fields) {
+  const auto node = fields.last("protobuf_message");
+  if (!node ||
+      is_one_of(node.as_string(), {"prometheus.WriteRequest", "io.prometheus.write.v2.Request"}))
     return std::nullopt;
   return unexpected(node, "prometheus.WriteRequest or io.prometheus.write.v2.Request", "");
 }
 
-TypeFault RemoteWrite::bearer_fault() const {
-  if (fields_.given({"bearer_token", "bearer_token_file"}) > 1)
-    return at("bearer_token_file", "more than one of 'bearer_token' and 'bearer_token_file'",
-              "keep one of them");
-  if (has_bearer() && (fields_.has("basic_auth") || fields_.has("oauth2")))
-    return at(fields_.text("bearer_token").empty() ? "bearer_token_file" : "bearer_token",
-              "more than one of 'basic_auth', 'oauth2', 'bearer_token' and 'bearer_token_file'",
-              "keep one of them");
+TypeFault bearer_fault(const BlockFields& fields) {
+  if (fields.given({"bearer_token", "bearer_token_file"}) > 1)
+    return conflict_at(fields.last("bearer_token_file"), "'bearer_token' and 'bearer_token_file'");
+  if (has_bearer(fields) && (fields.has("basic_auth") || fields.has("oauth2")))
+    return conflict_at(
+        fields.last(fields.text("bearer_token").empty() ? "bearer_token_file" : "bearer_token"),
+        "'basic_auth', 'oauth2', 'bearer_token' and 'bearer_token_file'");
   return std::nullopt;
 }
 
-TypeFault RemoteWrite::basic_auth_fault() const {
-  if (!fields_.has("basic_auth")) return std::nullopt;
-  if (auto fault = several_fault("basic_auth", "username")) return fault;
-  return several_fault("basic_auth", "password");
+TypeFault basic_auth_fault(const BlockFields& fields) {
+  if (!fields.has("basic_auth")) return std::nullopt;
+  if (auto fault = several_fault(fields.block("basic_auth"), "username")) return fault;
+  return several_fault(fields.block("basic_auth"), "password");
 }
 
-TypeFault RemoteWrite::authorization_fault() const {
-  if (!fields_.has("authorization")) return std::nullopt;
-  if (has_bearer())
-    return at("authorization",
-              "more than one of 'authorization', 'bearer_token' and 'bearer_token_file'",
-              "keep one of them");
-  if (auto fault = several_fault("authorization", "credentials")) return fault;
-  const auto block = fields_.block("authorization");
+TypeFault authorization_fault(const BlockFields& fields) {
+  if (!fields.has("authorization")) return std::nullopt;
+  if (has_bearer(fields))
+    return conflict_at(fields.last("authorization"),
+                       "'authorization', 'bearer_token' and 'bearer_token_file'");
+  const auto block = fields.block("authorization");
+  if (auto fault = several_fault(block, "credentials")) return fault;
   if (go_lower_case(go_trimmed(block.text("type"))) == "basic")
     return ValueFault{block.last("type"), "type 'Basic' is not allowed here",
                       "use basic_auth in place of authorization"};
-  if (fields_.has("basic_auth") || fields_.has("oauth2"))
-    return at("authorization", "more than one of 'basic_auth', 'oauth2' and 'authorization'",
-              "keep one of them");
+  if (fields.has("basic_auth") || fields.has("oauth2"))
+    return conflict_at(fields.last("authorization"), "'basic_auth', 'oauth2' and 'authorization'");
   return std::nullopt;
 }
 
-TypeFault RemoteWrite::oauth2_fault() const {
-  if (!fields_.has("oauth2")) return std::nullopt;
-  if (fields_.has("basic_auth"))
-    return at("oauth2", "more than one of 'basic_auth', 'oauth2' and 'authorization'",
-              "keep one of them");
-  const auto block = fields_.block("oauth2");
+TypeFault oauth2_fault(const BlockFields& fields) {
+  if (!fields.has("oauth2")) return std::nullopt;
+  if (fields.has("basic_auth"))
+    return conflict_at(fields.last("oauth2"), "'basic_auth', 'oauth2' and 'authorization'");
+  const auto block = fields.block("oauth2");
   for (const std::string_view name : {"client_id", "token_url"})
     if (block.text(name).empty())
-      return at("oauth2", "expected '" + std::string(name) + "' in 'oauth2'");
-  if (block.text("grant_type") != jwt_bearer) return several_fault("oauth2", "client_secret");
-  if (auto fault = several_fault("oauth2", "client_certificate_key")) return fault;
-  constexpr std::array<std::string_view, 4> algorithms = {"", "RS256", "RS384", "RS512"};
-  const auto algorithm = block.text("signature_algorithm");
-  if (std::find(algorithms.begin(), algorithms.end(), algorithm) != algorithms.end())
+      return ValueFault{block.node(), "expected " + in_quotes(name) + " in 'oauth2'"};
+  if (block.text("grant_type") != jwt_bearer) return several_fault(block, "client_secret");
+  if (auto fault = several_fault(block, "client_certificate_key")) return fault;
+  if (is_one_of(block.text("signature_algorithm"), {"", "RS256", "RS384", "RS512"}))
     return std::nullopt;
   return unexpected(block.last("signature_algorithm"),
                     "a signature algorithm (RS256, RS384 or RS512)", "");
 }
 
 // A bearer token becomes an authorization.
-TypeFault RemoteWrite::method_fault() const {
+TypeFault method_fault(const BlockFields& fields) {
   constexpr std::array<std::string_view, 6> methods = {"basic_auth", "authorization", "oauth2",
                                                        "sigv4",      "azuread",       "google_iam"};
-  bool found = has_bearer();
+  bool found = has_bearer(fields);
   for (const auto method : methods) {
-    if (!fields_.has(method)) continue;
+    if (!fields.has(method)) continue;
     if (found)
-      return at(method,
-                "more than one of 'basic_auth', 'authorization', 'oauth2', 'sigv4', 'azuread' "
-                "and 'google_iam'",
-                "keep one of them");
+      return conflict_at(fields.last(method),
+                         "'basic_auth', 'authorization', 'oauth2', 'sigv4', 'azuread' "
+                         "and 'google_iam'");
     found = true;
   }
   return std::nullopt;
 }
 
-TypeFault RemoteWrite::proxy_fault(GoNode node, const BlockFields& fields) {
+TypeFault proxy_fault(const BlockFields& fields) {
   const bool has_url = fields.has("proxy_url");
   const bool has_address = has_url && !is_empty_url(fields.text("proxy_url"));
   const bool from_environment = fields.flag("proxy_from_environment");
   const bool has_exceptions = !fields.text("no_proxy").empty();
   if (!fields.keys("proxy_connect_header").empty() && !from_environment && !has_address)
-    return ValueFault{
-        node, "'proxy_connect_header' requires 'proxy_url' or 'proxy_from_environment'", ""};
+    return ValueFault{fields.node(),
+                      "'proxy_connect_header' requires 'proxy_url' or 'proxy_from_environment'"};
   if (from_environment && (has_address || has_exceptions)) {
     const auto* const other = has_address ? "proxy_url" : "no_proxy";
     return ValueFault{
@@ -229,28 +181,36 @@ TypeFault RemoteWrite::proxy_fault(GoNode node, const BlockFields& fields) {
         "remove one of them"};
   }
   if (!has_url && has_exceptions)
-    return ValueFault{fields.last("no_proxy"), "'no_proxy' requires 'proxy_url'", ""};
+    return ValueFault{fields.last("no_proxy"), "'no_proxy' requires 'proxy_url'"};
   return std::nullopt;
 }
 
 }  // namespace
 
 TypeFault check_remote_write(GoNode node, TenantRegexes&) {
-  return RemoteWrite(node).fault();
+  const BlockFields fields(node);
+  if (!fields.has("url"))
+    return ValueFault{fields.place_of("url"), "remote_write requires 'url'",
+                      "for example url: https://mimir.example/api/v1/push"};
+  for (const auto check :
+       {relabel_fault, headers_fault, message_type_fault, bearer_fault, basic_auth_fault,
+        authorization_fault, oauth2_fault, proxy_fault, http_headers_fault})
+    if (auto fault = check(fields)) return fault;
+  return method_fault(fields);
 }
 
-TypeFault check_remote_write_with_oauth2_secret(GoNode node, TenantRegexes&) {
-  if (auto fault = RemoteWrite(node).fault()) return fault;
+TypeFault check_remote_write_with_oauth2_secret(GoNode node, TenantRegexes& regexes) {
+  if (auto fault = check_remote_write(node, regexes)) return fault;
   const BlockFields fields(node);
   if (!fields.has("oauth2") ||
       fields.block("oauth2").given({"client_secret", "client_secret_file"}) > 0)
     return std::nullopt;
   return ValueFault{fields.last("oauth2"),
-                    "expected 'client_secret' or 'client_secret_file' in 'oauth2'", ""};
+                    "expected 'client_secret' or 'client_secret_file' in 'oauth2'"};
 }
 
 TypeFault check_oauth2(GoNode node, TenantRegexes&) {
-  return RemoteWrite::proxy_fault(node, BlockFields(node));
+  return proxy_fault(BlockFields(node));
 }
 
 }  // namespace tempo_admission::tempo::own_types

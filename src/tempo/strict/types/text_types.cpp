@@ -1,7 +1,7 @@
 // Types that are decoded as a Go string and then parsed.
-#include <algorithm>
 #include <array>
 #include <cstddef>
+#include <span>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -15,6 +15,7 @@
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::tempo::own_types {
@@ -23,38 +24,44 @@ namespace {
 using yaml::GoNode;
 using yaml::NodeKind;
 
-// A closed set of words. Without a near one the hint is empty: the message lists them all.
-struct Choices {
-  std::string_view kind;  // "a log level"
-  std::string_view list;  // "debug, info, warn or error"
-  std::span<const std::string_view> all;
-};
-
-// "warning" for "warn", "err" for "error".
-std::string_view with_same_start(const Choices& choices, std::string_view text) {
-  constexpr std::size_t telling = 3;
-  if (text.size() < telling) return {};
-  for (const auto word : choices.all)
-    if (word.starts_with(text) || (word.size() >= telling && text.starts_with(word))) return word;
-  return {};
+// "a mapping", "a list", "another string", or the quoted scalar if it is a plain value.
+std::string found_words(GoNode node) {
+  if (node.kind() == NodeKind::mapping) return "a mapping";
+  if (node.kind() == NodeKind::sequence) return "a list";
+  if (node.as_string().empty()) return "an empty value";
+  return is_plain_value(node.as_string()) ? quoted_excerpt(node.as_string()) : "another string";
 }
 
-TypeFault not_one_of(const Choices& choices, GoNode node) {
+using Choices = std::span<const std::string_view>;
+
+// "a log level (debug, info, warn or error)"
+std::string with_choices(std::string_view kind, Choices choices) {
+  return std::string(kind) + " (" + joined(choices.first(choices.size() - 1)) + " or " +
+         std::string(choices.back()) + ")";
+}
+
+// Empty without a near word: the message lists them all.
+std::string choice_hint(Choices choices, std::string_view written) {
+  const auto text = lower_case(go_trimmed(written));
+  for (const auto word : choices)
+    if (lower_case(word) == text) return "write " + std::string(word);
+  if (const auto near = nearest_name(written, choices))
+    return "did you mean " + quoted_excerpt(*near) + "?";
+  // "warning" for "warn", "err" for "error".
+  constexpr std::size_t telling = 3;
+  if (text.size() < telling) return "";
+  for (const auto word : choices)
+    if (word.starts_with(text) || (word.size() >= telling && text.starts_with(word)))
+      return "did you mean " + quoted_excerpt(word) + "?";
+  return "";
+}
+
+TypeFault not_one_of(std::string_view kind, Choices choices, GoNode node) {
   constexpr std::size_t longest_typo = 64;  // bytes
-  const auto wanted = std::string(choices.kind) + " (" + std::string(choices.list) + ")";
+  const auto wanted = with_choices(kind, choices);
   if (node.as_string().size() > longest_typo) return unexpected(node, wanted, "");
-  std::string hint;
-  const auto text = lower_case(go_trimmed(node.as_string()));
-  const auto* const same = std::find_if(choices.all.data(), choices.all.data() + choices.all.size(),
-                                        [&](auto word) { return lower_case(word) == text; });
-  if (same != choices.all.data() + choices.all.size())
-    hint = "write " + std::string(*same);
-  else if (const auto near = nearest_name(node.as_string(), choices.all))
-    hint = "did you mean " + quoted_excerpt(*near) + "?";
-  else if (const auto start = with_same_start(choices, text); !start.empty())
-    hint = "did you mean " + quoted_excerpt(start) + "?";
   // A field that takes nothing but these words holds no secret.
-  auto fault = unexpected(node, wanted, std::move(hint));
+  auto fault = unexpected(node, wanted, choice_hint(choices, node.as_string()));
   if (!looks_like_secret(node.as_string()))
     fault->message = "expected " + wanted + ", found " + quoted_excerpt(node.as_string());
   return fault;
@@ -97,13 +104,6 @@ std::string strict_rfc3339(std::string_view text) {
 
 }  // namespace
 
-std::string found_words(GoNode node) {
-  if (node.kind() == NodeKind::mapping) return "a mapping";
-  if (node.kind() == NodeKind::sequence) return "a list";
-  if (node.as_string().empty()) return "an empty value";
-  return is_plain_value(node.as_string()) ? quoted_excerpt(node.as_string()) : "another string";
-}
-
 TypeFault unexpected(GoNode node, std::string_view wanted, std::string hint) {
   return ValueFault{node, "expected " + std::string(wanted) + ", found " + found_words(node),
                     std::move(hint)};
@@ -134,53 +134,37 @@ TypeFault read_byte_size(GoNode node, TenantRegexes&) {
 TypeFault read_encoding(GoNode node, TenantRegexes&) {
   static constexpr std::array<std::string_view, 9> names = {
       "none", "gzip", "lz4-64k", "lz4-256k", "lz4-1M", "lz4", "snappy", "zstd", "s2"};
-  static constexpr Choices choices{
-      "an encoding", "none, gzip, lz4-64k, lz4-256k, lz4-1M, lz4, snappy, zstd or s2", names};
   if (auto fault = refused_unless_scalar(node, "an encoding such as zstd")) return fault;
-  const bool known = std::any_of(names.begin(), names.end(), [&](std::string_view name) {
-    return go_equal_fold(node.as_string(), name);
-  });
-  return known ? std::nullopt : not_one_of(choices, node);
+  for (const auto name : names)
+    if (go_equal_fold(node.as_string(), name)) return std::nullopt;
+  return not_one_of("an encoding", names, node);
 }
 
 TypeFault read_log_level(GoNode node, TenantRegexes&) {
   static constexpr std::array<std::string_view, 4> names = {"debug", "info", "warn", "error"};
-  static constexpr Choices choices{"a log level", "debug, info, warn or error", names};
   if (auto fault = refused_unless_scalar(node, "a log level such as info")) return fault;
-  const bool known = std::find(names.begin(), names.end(), node.as_string()) != names.end();
-  return known ? std::nullopt : not_one_of(choices, node);
+  return is_one_of(node.as_string(), names) ? std::nullopt : not_one_of("a log level", names, node);
 }
 
 TypeFault read_tls_version(GoNode node, TenantRegexes&) {
   static constexpr std::array<std::string_view, 4> names = {"TLS10", "TLS11", "TLS12", "TLS13"};
-  static constexpr Choices choices{"a TLS version", "TLS10, TLS11, TLS12 or TLS13", names};
   if (auto fault = refused_unless_scalar(node, "a TLS version such as TLS12")) return fault;
-  const bool known = std::find(names.begin(), names.end(), node.as_string()) != names.end();
-  if (known) return std::nullopt;
+  const auto text = node.as_string();
+  if (is_one_of(text, names)) return std::nullopt;
   // "1.2", "VersionTLS12".
-  for (const auto name : names) {
-    const auto text = node.as_string();
-    const std::array spellings = {"1." + std::string(name.substr(4)),
-                                  "Version" + std::string(name)};
-    if (std::find(spellings.begin(), spellings.end(), text) != spellings.end())
-      return unexpected(node, "a TLS version (TLS10, TLS11, TLS12 or TLS13)",
-                        "write " + std::string(name));
-  }
-  return not_one_of(choices, node);
+  for (const auto name : names)
+    if (text == "1." + std::string(name.substr(4)) || text == "Version" + std::string(name))
+      return unexpected(node, with_choices("a TLS version", names), "write " + std::string(name));
+  return not_one_of("a TLS version", names, node);
 }
 
 TypeFault read_relabel_action(GoNode node, TenantRegexes&) {
   static constexpr std::array<std::string_view, 11> names = {
       "replace",  "keep",      "drop",      "keepequal", "dropequal", "hashmod",
       "labelmap", "labeldrop", "labelkeep", "lowercase", "uppercase"};
-  static constexpr Choices choices{"a relabel action",
-                                   "replace, keep, drop, keepequal, dropequal, hashmod, labelmap, "
-                                   "labeldrop, labelkeep, lowercase or uppercase",
-                                   names};
   if (auto fault = refused_unless_scalar(node, "a relabel action such as keep")) return fault;
-  const auto action = go_lower_case(node.as_string());
-  const bool known = std::find(names.begin(), names.end(), action) != names.end();
-  return known ? std::nullopt : not_one_of(choices, node);
+  if (is_one_of(go_lower_case(node.as_string()), names)) return std::nullopt;
+  return not_one_of("a relabel action", names, node);
 }
 
 TypeFault read_relabel_regex(GoNode node, TenantRegexes& regexes) {

@@ -20,7 +20,7 @@ namespace tempo_admission::tempo {
 struct ValueFault {
   yaml::GoNode node;    // the value itself, or the part of it that is refused
   std::string message;  // says what is accepted
-  std::string hint;     // may be empty
+  std::string hint{};   // may be empty
 };
 
 // `node` is not keeps_old_value(): go-yaml v2 would not ask the type.
