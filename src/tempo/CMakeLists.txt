@@ -24,7 +24,6 @@ add_room(tempo
     config/running/running_rule.cpp
     config/running/storage.cpp
     config/running/variables.cpp
-    config/start/start_caches.cpp
     config/start/start_endpoints.cpp
     config/start/start_lists.cpp
     config/start/start_names.cpp

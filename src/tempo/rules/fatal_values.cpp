@@ -25,25 +25,6 @@ constexpr std::int64_t affordable_bytes = std::int64_t{8} << 30;
 constexpr std::int64_t affordable_queue = affordable_bytes / 8;
 constexpr std::int64_t affordable_workers = affordable_bytes / 2048;
 
-bool is_negative(std::int64_t value) {
-  return value < 0;
-}
-bool is_no_queue(std::int64_t value) {
-  return value < 0 || value > longest_channel;
-}
-bool is_unaffordable_queue(std::int64_t value) {
-  return value >= affordable_queue && !is_no_queue(value);
-}
-bool is_too_many_workers(std::int64_t value) {
-  return value > max_workers;
-}
-bool is_unaffordable_crowd(std::int64_t value) {
-  return value >= affordable_workers && !is_too_many_workers(value);
-}
-bool is_no_window(std::int64_t value) {
-  return value > 0 && value < second;
-}
-
 struct FatalValue {
   std::string_view path;
   bool (*is_fatal)(std::int64_t value);
@@ -51,31 +32,38 @@ struct FatalValue {
   std::string_view hint;
 };
 
+// Of the rows of one field, the first that applies counts.
 constexpr std::array fatal_values = {
     // modules/generator/registry/job.go: time.NewTicker(interval)
-    FatalValue{"metrics_generator.collection_interval", is_negative,
+    FatalValue{"metrics_generator.collection_interval",
+               [](std::int64_t interval) { return interval < 0; },
                "makes the metrics-generator panic: non-positive interval for NewTicker",
                "write 15s to 5m, or remove the line to use Tempo's default"},
     // modules/distributor/queue/queue.go, New(): make(chan T, size)
-    FatalValue{"metrics_generator.forwarder.queue_size", is_no_queue,
+    FatalValue{"metrics_generator.forwarder.queue_size",
+               [](std::int64_t size) { return size < 0 || size > longest_channel; },
                "crashes distributors within a minute, and every push of this tenant fails "
                "(makechan: size out of range)",
                "write a number such as 100, or remove the line to use Tempo's default"},
-    FatalValue{"metrics_generator.forwarder.queue_size", is_unaffordable_queue,
+    FatalValue{"metrics_generator.forwarder.queue_size",
+               [](std::int64_t size) { return size >= affordable_queue; },
                "makes distributors allocate 8 GiB or more at once for this tenant and end (out of "
                "memory)",
                "write a number such as 100, or remove the line to use Tempo's default"},
     // modules/distributor/queue/queue.go, StartWorkers(): wg.Add(1) for each worker
-    FatalValue{"metrics_generator.forwarder.workers", is_too_many_workers,
+    FatalValue{"metrics_generator.forwarder.workers",
+               [](std::int64_t workers) { return workers > max_workers; },
                "crashes distributors: they start goroutines until they run out of memory or panic "
                "(negative WaitGroup counter)",
                "write a number such as 2, or remove the line to use Tempo's default"},
-    FatalValue{"metrics_generator.forwarder.workers", is_unaffordable_crowd,
+    FatalValue{"metrics_generator.forwarder.workers",
+               [](std::int64_t workers) { return workers >= affordable_workers; },
                "makes distributors start goroutines with 8 GiB of stacks or more and end (out of "
                "memory)",
                "write a number such as 2, or remove the line to use Tempo's default"},
     // tempodb/blockselector, windowForTime(): t.Unix() / int64(window / time.Second)
-    FatalValue{"compaction.compaction_window", is_no_window,
+    FatalValue{"compaction.compaction_window",
+               [](std::int64_t window) { return window > 0 && window < second; },
                "makes compaction of this tenant's blocks panic (integer divide by zero)",
                "write 1s or more, for example 1h, or remove the line to use Tempo's default"},
 };

@@ -262,41 +262,15 @@ void check_target_flags(StartReport& report) {
       });
 }
 
-struct ClientAuth {
-  std::string_view path;
-  std::string_view cert_text;
-  std::string_view cert_file;
-  std::string_view key_file;
-  std::string_view key_text;
-  StartCondition only_if;
-};
-
-constexpr auto client_auth_rows = std::to_array<ClientAuth>({
-    {"server.http_tls_config.client_auth_type", "server.http_tls_config.cert",
-     "server.http_tls_config.cert_file", "server.http_tls_config.key_file",
-     "server.http_tls_config.key", &StartScene::always},
-    {"server.grpc_tls_config.client_auth_type", "server.grpc_tls_config.cert",
-     "server.grpc_tls_config.cert_file", "server.grpc_tls_config.key_file",
-     "server.grpc_tls_config.key", &StartScene::always},
-    {"internal_server.http_tls_config.client_auth_type", "internal_server.http_tls_config.cert",
-     "internal_server.http_tls_config.cert_file", "internal_server.http_tls_config.key_file",
-     "internal_server.http_tls_config.key", &StartScene::has_internal_server},
-    {"internal_server.grpc_tls_config.client_auth_type", "internal_server.grpc_tls_config.cert",
-     "internal_server.grpc_tls_config.cert_file", "internal_server.grpc_tls_config.key_file",
-     "internal_server.grpc_tls_config.key", &StartScene::has_internal_server},
-});
-
 // A server without a certificate and its key does not use TLS, and reads nothing of it.
-void check_client_auth(const ClientAuth& row, StartReport& report) {
+void check_client_auth(const std::string& tls, StartReport& report) {
   const auto& reading = report.reading();
-  if (!(report.scene().*row.only_if)()) return;
-  const bool has_cert =
-      !reading.text(row.cert_text).empty() || !reading.text(row.cert_file).empty();
-  const bool has_key =
-      !reading.text(row.key_file).empty() || reading.values().at(row.key_text).from == From::file;
-  if (!has_cert || !has_key) return;
-  check_row({row.path, module::server, "client authentication", client_auths, Form::optional},
-            report);
+  if (reading.text(tls + ".cert").empty() && reading.text(tls + ".cert_file").empty()) return;
+  if (reading.text(tls + ".key_file").empty() &&
+      reading.values().at(tls + ".key").from != From::file)
+    return;
+  const auto path = tls + ".client_auth_type";
+  check_row({path, module::server, "client authentication", client_auths, Form::optional}, report);
 }
 
 }  // namespace
@@ -307,7 +281,11 @@ void check_start_names(StartReport& report) {
   else
     check_target_flags(report);
   for (const auto& row : name_rows) check_row(row, report);
-  for (const auto& row : client_auth_rows) check_client_auth(row, report);
+  check_client_auth("server.http_tls_config", report);
+  check_client_auth("server.grpc_tls_config", report);
+  if (!report.scene().has_internal_server()) return;
+  check_client_auth("internal_server.http_tls_config", report);
+  check_client_auth("internal_server.grpc_tls_config", report);
 }
 
 bool is_known_name(std::string_view path, std::string_view text) {

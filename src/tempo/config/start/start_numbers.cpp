@@ -1,6 +1,5 @@
 // Numbers and durations that end Tempo while it starts. The bounds are those of its sources and of
 // the libraries it starts with.
-#include <limits>
 #include <optional>
 #include <string>
 #include <variant>
@@ -139,39 +138,14 @@ constexpr std::int64_t last_port = 65'535;
 // gRPC adds a random tenth, and panics if a tenth is not a whole nanosecond.
 constexpr std::int64_t min_age = 10;
 
-struct Range {
-  std::int64_t least = std::numeric_limits<std::int64_t>::min();
-  std::int64_t most = std::numeric_limits<std::int64_t>::max();
-};
-
-// Of `not_zero`, and of `connection_age` but for 0, see is_out_of().
-Range range_of(Bound bound) {
-  switch (bound) {
-    case Bound::ticker:
-    case Bound::above_zero:
-      return {.least = 1};
-    case Bound::pausing_ticker:
-    case Bound::not_negative:
-      return {.least = 0};
-    case Bound::shards:
-      return {2, max_shards};
-    case Bound::port:
-      return {0, last_port};
-    case Bound::channel:
-      return {0, longest_channel};
-    case Bound::connection_age:
-      return {.least = min_age};
-    case Bound::not_zero:
-      break;
-  }
-  return {};
-}
-
 bool is_out_of(Bound bound, std::int64_t value) {
+  if (bound == Bound::ticker || bound == Bound::above_zero) return value <= 0;
   if (bound == Bound::not_zero) return value == 0;
-  if (bound == Bound::connection_age && value == 0) return false;
-  const auto range = range_of(bound);
-  return value < range.least || value > range.most;
+  if (bound == Bound::connection_age) return value != 0 && value < min_age;
+  if (bound == Bound::shards) return value < 2 || value > max_shards;
+  if (value < 0) return true;
+  if (bound == Bound::port) return value > last_port;
+  return bound == Bound::channel && value > longest_channel;
 }
 
 std::string requirement(Bound bound, bool is_duration) {
@@ -267,7 +241,7 @@ void check_row(const NumberRow& row, StartReport& report) {
   const auto number = number_in(value);
   if (!number || !is_out_of(row.bound, number->value)) return;
   const auto& code = is_ticker(row.bound) ? code::config_interval : code::config_out_of_range;
-  const auto name = row.path.substr(row.path.rfind('.') + 1);
+  const auto name = last_of(row.path);
   const auto versions =
       is_ticker(row.bound) && number->value < 0 ? VersionSet::all() : row.versions;
   report.add_for(

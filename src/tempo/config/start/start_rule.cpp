@@ -64,7 +64,6 @@ void check_config_start(const ConfigReading& reading) {
   if (reading.settings().is_newer) return;
   check_start_names(found);
   check_start_lists(found);
-  check_start_caches(found);
 }
 
 }  // namespace tempo_admission::tempo

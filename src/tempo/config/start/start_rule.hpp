@@ -54,7 +54,6 @@ void check_start_numbers(StartReport& report);
 void check_start_names(StartReport& report);
 void check_start_pairs(StartReport& report);
 void check_start_lists(StartReport& report);
-void check_start_caches(StartReport& report);
 void check_start_overrides(StartReport& report);
 void check_start_endpoints(StartReport& report);
 
