@@ -41,11 +41,7 @@ Takes takes_of(FieldType type) {
 }
 
 FieldNode node_of(const FieldSpec& spec, Version version) {
-  FieldNode node{.name = std::string(spec.name),
-                 .takes = takes_of(spec.type),
-                 .default_value = {},
-                 .children = {},
-                 .old_forms = {}};
+  FieldNode node{.name = std::string(spec.name), .takes = takes_of(spec.type)};
   for (const FieldSpec& child : spec.children)
     if (child.known_to(version)) node.children.push_back(node_of(child, version));
   return node;
@@ -67,9 +63,7 @@ void add_fields(const Fields& fields, Version version, FieldNode& block) {
     const GoType& type = config_fields().type_of(*row);
     FieldNode node{.name = std::string(row->name),
                    .takes = takes_of(type),
-                   .default_value = std::string(row->default_value),
-                   .children = {},
-                   .old_forms = {}};
+                   .default_value = std::string(row->default_value)};
     add_fields(Fields::of(*row), version, node);
     // In angle brackets: what no file can name.
     if (row->name == legacy_overrides)

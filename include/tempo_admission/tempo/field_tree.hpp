@@ -17,9 +17,9 @@ struct FieldNode {
 
   std::string name;  // empty: the tree itself
   Takes takes = Takes::anything;
-  std::string default_value;         // as YAML; empty if there is none
-  std::vector<FieldNode> children;   // of a block; of the items of a list
-  std::vector<FieldNode> old_forms;  // of a block that may also be written in other ways
+  std::string default_value = {};         // as YAML; empty if there is none
+  std::vector<FieldNode> children = {};   // of a block; of the items of a list
+  std::vector<FieldNode> old_forms = {};  // of a block that may also be written in other ways
 };
 
 // The limits of one tenant, with the flat format in `old_forms` where the version has it.

@@ -145,12 +145,13 @@ class OpaqueReader {
   std::uint64_t digest_ = 0;
 };
 
-FieldValue opaque_value(GoNode node, std::uint64_t digest) {
+// A value that is compared, and never shown.
+FieldValue hidden_value(decltype(FieldValue::value) held, Position position) {
   FieldValue value;
-  value.value = digest;
+  value.value = std::move(held);
   value.secret = true;
   value.text = redacted;
-  value.position = position_of(node);
+  value.position = position;
   return value;
 }
 
@@ -302,15 +303,6 @@ bool is_from_env(GoNode node, const ConfigSettings& settings) {
   return false;
 }
 
-FieldValue text_of_reference(GoNode node) {
-  FieldValue value;
-  value.value = std::string(node.as_string());
-  value.secret = true;
-  value.text = redacted;
-  value.position = position_of(node);
-  return value;
-}
-
 std::size_t text_bytes(GoNode node) {
   return node.kind() == NodeKind::scalar ? node.as_string().size() : 0;
 }
@@ -325,7 +317,9 @@ void add_fields(const std::vector<Stored>& stored, const ConfigSettings& setting
     const GoType& type = config_fields().type_of(row);
     auto path = path_of(names);
     const GoNode node = found->second;
-    auto value = has_env_reference(node) ? text_of_reference(node) : typed_value(type, node);
+    auto value = has_env_reference(node)
+                     ? hidden_value(std::string(node.as_string()), position_of(node))
+                     : typed_value(type, node);
     if (value) {
       if (!effort.spend(steps_of(text_bytes(node) * for_compared_byte), reading_values)) return;
       redact(row, type, path, node, *value);
@@ -333,7 +327,7 @@ void add_fields(const std::vector<Stored>& stored, const ConfigSettings& setting
         contents.credentials.push_back({path, position_of(node)});
     } else {
       OpaqueReader reader_of_value(path, effort, contents.credentials);
-      value = opaque_value(node, reader_of_value.digest_of(node));
+      value = hidden_value(reader_of_value.digest_of(node), position_of(node));
     }
     value->has_placeholder = is_from_env(node, settings);
     if (path == forwarders_path && !effort.is_spent()) add_forwarders(node, contents);
@@ -364,12 +358,8 @@ std::uint64_t digest_of_text(std::string_view text) {
 }
 
 Field open_field(std::string path, Position position, std::uint64_t digest) {
-  Field field{std::move(path), {}};
-  field.value.value = digest;
-  field.value.secret = true;
-  field.value.text = redacted;
+  Field field{std::move(path), hidden_value(digest, position)};
   field.value.has_placeholder = true;
-  field.value.position = position;
   return field;
 }
 

@@ -11,9 +11,9 @@ struct ForeignField {
   std::string_view name;
   std::string_view product;  // "Loki", "Mimir", "Loki and Mimir"
   // The Tempo field of the same meaning; empty if none.
-  std::string_view counterpart;
+  std::string_view counterpart = {};
   // What its value is: the other product may count something else.
-  std::string_view unit;
+  std::string_view unit = {};
 };
 
 // A setting of the whole Tempo.

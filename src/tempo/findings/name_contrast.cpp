@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <utility>
 
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -93,6 +94,11 @@ std::vector<std::string> words_of(std::string_view name) {
     words.back() += to_lower(c);
   }
   return words;
+}
+
+bool differs_by_last_letter(std::string_view a, std::string_view b) {
+  if (a.size() < b.size()) std::swap(a, b);
+  return a.size() == b.size() + 1 && a.starts_with(b);
 }
 
 std::optional<std::string> contrast_hint(std::string_view written, std::string_view field) {

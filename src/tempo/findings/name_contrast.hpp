@@ -12,6 +12,9 @@ namespace tempo_admission::tempo {
 // long for any field has none.
 [[nodiscard]] std::vector<std::string> words_of(std::string_view name);
 
+// One is the other with a letter more at its end.
+[[nodiscard]] bool differs_by_last_letter(std::string_view a, std::string_view b);
+
 // The hint for a key that differs from the nearest field in unit or meaning ("max_mbytes",
 // "min_bytes"); such a key must not be renamed. nullopt if it may be a misspelling.
 [[nodiscard]] std::optional<std::string> contrast_hint(std::string_view written,

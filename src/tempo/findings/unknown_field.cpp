@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <utility>
 #include <vector>
 
 #include "tempo/findings/messages.hpp"
@@ -15,11 +14,6 @@ namespace {
 constexpr std::size_t max_names_shown = 12;
 
 // "forwarder" for "forwarders": a typo, even if another section has a field with that name.
-bool differs_by_last_letter(std::string_view a, std::string_view b) {
-  if (a.size() < b.size()) std::swap(a, b);
-  return a.size() == b.size() + 1 && a.starts_with(b);
-}
-
 bool is_slip(const UnknownKey& key) {
   const auto& section = key.own_section();
   return std::any_of(section.children.begin(), section.children.end(), [&](const FieldSpec& child) {
@@ -34,19 +28,14 @@ std::string place_beside(const UnknownKey& key, std::string_view section) {
   return section.empty() ? " directly in the tenant" : " in " + quoted_excerpt(section);
 }
 
-void collect_names(const FieldSpec& section, Version version,
-                   std::vector<std::string_view>& names) {
-  for (const auto& child : section.children)
-    if (child.known_to(version)) names.push_back(child.name);
-}
-
 std::string hint_without_near_field(const UnknownKey& key) {
   if (key.is_in_tenant() && is_scoped_tenant(key.entry.value))
     return "there is a level too many: one of " + quoted_excerpt(key.name()) +
            " and the line above it is the tenant; remove the other line, and indent the "
            "rest one level less";
   std::vector<std::string_view> names;
-  collect_names(key.own_section(), key.version, names);
+  for (const auto& child : key.own_section().children)
+    if (child.known_to(key.version)) names.push_back(child.name);
   return names.size() <= max_names_shown ? "supported fields: " + joined(names) : "";
 }
 

@@ -1,12 +1,11 @@
 #include <algorithm>
 #include <array>
-#include <cctype>
-#include <charconv>
 #include <limits>
 #include <optional>
 #include <utility>
 
 #include "tempo/findings/messages.hpp"
+#include "tempo/findings/name_contrast.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/go_duration.hpp"
@@ -17,10 +16,6 @@ namespace {
 
 using yaml::GoNode;
 using yaml::NodeKind;
-
-bool is_integer(FieldType type) {
-  return type == FieldType::int_ || type == FieldType::uint32 || type == FieldType::uint64;
-}
 
 std::string_view wanted_item(FieldType type) {
   if (type == FieldType::floats) return "a number";
@@ -166,18 +161,10 @@ std::string list_of(FieldType type, GoNode found) {
 
 // processor: {service_graphs: ...} and processors: [service-graphs] differ by a letter and by type.
 const FieldSpec* sibling_that_takes(const FieldSpec& spec, GoNode found) {
-  const auto& schema = Schema::compiled_in();
-  const auto dot = spec.path.rfind('.');
-  const auto* parent =
-      dot == std::string_view::npos ? &schema.scoped() : schema.find(spec.path.substr(0, dot));
+  const auto* parent = Schema::compiled_in().find(parent_of(spec.path));
   if (parent == nullptr) return nullptr;
-  for (const auto& child : parent->children) {
-    const auto& [shorter, longer] =
-        std::minmax(child.name, spec.name, [](auto a, auto b) { return a.size() < b.size(); });
-    if (longer.size() == shorter.size() + 1 && longer.starts_with(shorter) &&
-        takes_kind_of(child, found))
-      return &child;
-  }
+  for (const auto& child : parent->children)
+    if (differs_by_last_letter(child.name, spec.name) && takes_kind_of(child, found)) return &child;
   return nullptr;
 }
 

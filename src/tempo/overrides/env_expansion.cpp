@@ -1,7 +1,5 @@
 #include "tempo/overrides/env_expansion.hpp"
 
-#include <algorithm>
-#include <array>
 #include <optional>
 #include <utility>
 
@@ -161,10 +159,6 @@ EnvExpansion expand_env(yaml::GoDocument& document, std::string_view text, Effor
     return expander.expand(string, role);
   });
   return expander.take();
-}
-
-void report_env(const EnvExpansion& expansion, Report& report) {
-  for (const auto& problem : expansion.problems) report_env_problem(problem, report);
 }
 
 }  // namespace tempo_admission::tempo

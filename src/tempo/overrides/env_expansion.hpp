@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "tempo/env/env_findings.hpp"
-#include "tempo/findings/report.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 
@@ -24,8 +23,5 @@ struct EnvExpansion {
 // the document was read from.
 [[nodiscard]] EnvExpansion expand_env(yaml::GoDocument& document, std::string_view text,
                                       Effort& effort);
-
-// Adds the problems to a report.
-void report_env(const EnvExpansion& expansion, Report& report);
 
 }  // namespace tempo_admission::tempo

@@ -27,8 +27,10 @@ using yaml::GoDocument;
 using yaml::GoNode;
 using yaml::GoOutcome;
 
-// Paths start at the tenant, without "overrides.".
-void adopt_yaml_faults(const GoDocument& document, Report& report) {
+// What is known before any field is decoded. Paths start at the tenant, without "overrides.".
+Report report_of_reading(const GoDocument& document, const EnvExpansion& expansion,
+                         std::size_t max_diagnostics) {
+  Report report(max_diagnostics);
   constexpr std::string_view prefix = "overrides.";
   for (auto diagnostic : document.diagnostics()) {
     if (diagnostic.path.starts_with(prefix)) diagnostic.path.erase(0, prefix.size());
@@ -36,14 +38,7 @@ void adopt_yaml_faults(const GoDocument& document, Report& report) {
       diagnostic.code = code::overrides_duplicate_key.code;
     report.add(std::move(diagnostic));
   }
-}
-
-// What is known before any field is decoded.
-Report report_of_reading(const GoDocument& document, const EnvExpansion& expansion,
-                         std::size_t max_diagnostics) {
-  Report report(max_diagnostics);
-  adopt_yaml_faults(document, report);
-  report_env(expansion, report);
+  for (const auto& problem : expansion.problems) report_env_problem(problem, report);
   return report;
 }
 

@@ -1,7 +1,9 @@
 // Writes a tenant's fields as YAML in the scoped format.
+#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -38,53 +40,38 @@ std::string value_text(const FieldSpec& spec, const FieldValue& value) {
   return value.text;
 }
 
-// Writes "key: value" lines, and a "key:" line for each section that a path enters.
-class ScopedFormWriter {
- public:
-  void write(const FieldSpec& spec, const Field& field) {
-    auto sections = names_in_path(spec.path);
-    auto last = sections.back();
-    sections.pop_back();
-    std::string key(last);
-    if (is_map(spec.type) && field.path.size() > spec.path.size()) {
-      sections.push_back(last);
-      key = quoted_if_needed(std::string_view(field.path).substr(spec.path.size() + 1));
-    }
-    enter(sections);
-    line(sections.size(), key + ": " + value_text(spec, field.value));
-  }
+using Sections = std::vector<std::string_view>;
 
-  std::string text = "";
-
-  void line(std::size_t depth, const std::string& content) {
-    text += std::string(2 * (depth + 1), ' ') + content + "\n";
-  }
-
- private:
-  void enter(const std::vector<std::string_view>& sections) {
-    std::size_t shared = 0;
-    while (shared < sections.size() && shared < open_.size() && sections[shared] == open_[shared])
-      ++shared;
-    for (std::size_t i = shared; i < sections.size(); ++i) line(i, std::string(sections[i]) + ":");
-    open_ = sections;
-  }
-
-  std::vector<std::string_view> open_;
-};
+// A "key: value" line, after a "key:" line for each section that is not `open` yet.
+std::string lines_of(const FieldSpec& spec, const Field& field, Sections& open) {
+  auto sections = names_in_path(spec.path);
+  const bool is_entry = field.path.size() > spec.path.size();  // of a map
+  const auto key = is_entry ? quoted_if_needed(field.path.substr(spec.path.size() + 1))
+                            : std::string(sections.back());
+  if (!is_entry) sections.pop_back();
+  const auto indent = [](std::size_t depth) { return std::string(2 * (depth + 1), ' '); };
+  const auto shared = std::ranges::mismatch(sections, open).in1 - sections.begin();
+  std::string text;
+  for (auto depth = static_cast<std::size_t>(shared); depth < sections.size(); ++depth)
+    text += indent(depth) + std::string(sections[depth]) + ":\n";
+  open = std::move(sections);
+  return text + indent(open.size()) + key + ": " + value_text(spec, field.value) + "\n";
+}
 
 }  // namespace
 
 std::string scoped_form(const Tenant& tenant) {
-  ScopedFormWriter writer;
+  std::string text;
+  Sections open;
   for (const auto& field : tenant.fields) {
     const auto* spec = spec_of(field.path);
     const auto* keys = std::get_if<std::vector<std::string>>(&field.value.value);
     // A map with entries is written through its entries.
     const bool map = spec != nullptr && is_map(spec->type) && keys != nullptr && !keys->empty();
-    if (spec != nullptr && !map) writer.write(*spec, field);
+    if (spec != nullptr && !map) text += lines_of(*spec, field, open);
   }
   const auto key = quoted_if_needed(tenant.name) + ":";
-  return writer.text.empty() ? key + " {}\n" : key + "\n" + writer.text;
+  return text.empty() ? key + " {}\n" : key + "\n" + text;
 }
 
 }  // namespace tempo_admission::tempo

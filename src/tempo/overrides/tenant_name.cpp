@@ -25,17 +25,6 @@ void check_rewriting(yaml::GoNode key, Report& report, const Path& path) {
   });
 }
 
-constexpr std::size_t max_keys = 100;  // that are looked at, to bound the work
-
-// True if the test holds for each key of a mapping that is not empty.
-template <class Test>
-bool all_keys(yaml::GoNode block, Test&& test) {
-  if (block.kind() != yaml::NodeKind::mapping || block.size() == 0) return false;
-  for (std::size_t i = 0; i < std::min(block.size(), max_keys); ++i)
-    if (!test(block.entry(i))) return false;
-  return true;
-}
-
 void check_id(yaml::GoNode key, yaml::GoNode block, Report& report, const Path& path) {
   const auto name = path.name;
   const auto fault = check_tenant_id(name);
@@ -90,10 +79,14 @@ void check_level(yaml::GoNode key, yaml::GoNode block, Report& report, const Pat
 }  // namespace
 
 bool holds_tenants(yaml::GoNode block) {
-  const auto& schema = Schema::compiled_in();
-  return all_keys(block, [&](const yaml::GoEntry& entry) {
-    return !schema.has_name(entry.key.as_string()) && is_scoped_tenant(entry.value);
-  });
+  constexpr std::size_t max_keys = 100;  // that are looked at, to bound the work
+  if (block.kind() != yaml::NodeKind::mapping || block.size() == 0) return false;
+  for (std::size_t i = 0; i < std::min(block.size(), max_keys); ++i) {
+    const auto entry = block.entry(i);
+    if (Schema::compiled_in().has_name(entry.key.as_string()) || !is_scoped_tenant(entry.value))
+      return false;
+  }
+  return true;
 }
 
 void check_tenant_name(yaml::GoNode key, yaml::GoNode block, Report& report, const Path& path) {

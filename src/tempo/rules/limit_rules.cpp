@@ -126,12 +126,9 @@ void check_cut(const Reading& reading) {
 
 void check_number(const FieldSpec& spec, const Reading& reading) {
   if (check_fatal_value(spec.path, reading)) return;
-  const auto type = spec.type;
-  const bool whole =
-      type == FieldType::int_ || type == FieldType::uint32 || type == FieldType::uint64;
-  if (!whole && type != FieldType::go_duration) return;
+  if (!is_integer(spec.type) && spec.type != FieldType::go_duration) return;
   if (is_negative(reading.value)) warn_of_negative(reading);
-  if (type == FieldType::go_duration)
+  if (spec.type == FieldType::go_duration)
     check_bare_duration(reading);
   else if (reading.node.as_string() != reading.value.text)
     check_cut(reading);

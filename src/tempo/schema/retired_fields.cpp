@@ -6,18 +6,16 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// Source: CHANGELOG.md of grafana/tempo.
-constexpr std::array retired = {
-    RetiredField{"ingestion_max_batch_size", "spans", "", "0.5", "ingestion.burst_size_bytes",
-                 "#445"},
-    RetiredField{"ingestion_burst_size", "spans", "0.5", "0.7", "ingestion.burst_size_bytes",
-                 "#630"},
-    RetiredField{"ingestion_rate_limit", "spans", "", "0.7", "ingestion.rate_limit_bytes", "#630"},
-    RetiredField{"max_spans_per_trace", "spans", "", "0.7", "global.max_bytes_per_trace", "#612"},
-    RetiredField{"max_search_bytes_per_trace", "bytes", "", "2.1", "", "#2159"},
-    RetiredField{"search_tags_allow_list", "", "", "2.1", "", "#2159"},
-    RetiredField{"search_tags_deny_list", "", "", "2.1", "", "#2159"},
-};
+// Source: CHANGELOG.md of grafana/tempo, with the pull request that removed each.
+constexpr auto retired = std::to_array<RetiredField>({
+    {"ingestion_max_batch_size", "spans", "0.5", "ingestion.burst_size_bytes"},  // #445
+    {"ingestion_burst_size", "spans", "0.7", "ingestion.burst_size_bytes"},      // #630
+    {"ingestion_rate_limit", "spans", "0.7", "ingestion.rate_limit_bytes"},      // #630
+    {"max_spans_per_trace", "spans", "0.7", "global.max_bytes_per_trace"},       // #612
+    {"max_search_bytes_per_trace", "bytes", "2.1", ""},                          // #2159
+    {"search_tags_allow_list", "", "2.1", ""},                                   // #2159
+    {"search_tags_deny_list", "", "2.1", ""},                                    // #2159
+});
 
 }  // namespace
 
@@ -26,9 +24,7 @@ std::span<const RetiredField> retired_fields() {
 }
 
 const RetiredField* find_retired_field(std::string_view name) {
-  const auto* const found =
-      std::find_if(retired.begin(), retired.end(),
-                   [&](const RetiredField& field) { return field.name == name; });
+  const auto* const found = std::ranges::find(retired, name, &RetiredField::name);
   return found == retired.end() ? nullptr : found;
 }
 

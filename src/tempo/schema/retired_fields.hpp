@@ -10,10 +10,8 @@ namespace tempo_admission::tempo {
 struct RetiredField {
   std::string_view name;       // flat, as all names were then
   std::string_view unit;       // what the value counted; empty: not a number
-  std::string_view since;      // the first release with it; empty if the changelog does not say
   std::string_view removed;    // the first release without it
   std::string_view successor;  // the scoped path of the field that replaced it; empty: none
-  std::string_view source;     // the pull request of grafana/tempo that removed it
 };
 
 // Points to static data.

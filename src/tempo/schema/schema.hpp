@@ -40,6 +40,10 @@ enum class FieldType : std::uint8_t {
   return type == FieldType::flags || type == FieldType::texts || type == FieldType::secrets;
 }
 
+[[nodiscard]] constexpr bool is_integer(FieldType type) {
+  return type == FieldType::int_ || type == FieldType::uint32 || type == FieldType::uint64;
+}
+
 // One field. Views point into the table.
 struct FieldSpec {
   std::string_view name;         // the last part of its path in its format

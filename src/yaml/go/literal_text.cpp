@@ -1,5 +1,6 @@
 #include "yaml/go/literal_text.hpp"
 
+#include <utility>
 #include <vector>
 
 #include "tempo_admission/catalog/findings.hpp"
@@ -43,57 +44,6 @@ bool is_trouble(LiteralTrouble trouble, bool is_hint_wrong) {
          (trouble == LiteralTrouble::by_position && is_hint_wrong);
 }
 
-// Walks a tree in the layout in which v3 writes it.
-class LiteralWalk {
- public:
-  Diagnostics run(const GoNode& root) {
-    open_.push_back({root, 0});
-    while (!open_.empty()) {
-      const Collection collection = open_.back();
-      open_.pop_back();
-      if (collection.node.kind() == NodeKind::sequence) {
-        visit_list(collection);
-      } else {
-        visit_mapping(collection);
-      }
-    }
-    return std::move(faults_);
-  }
-
- private:
-  struct Collection {
-    GoNode node;
-    std::uint32_t column = 0;
-  };
-
-  void visit_list(const Collection& list) {
-    for (std::size_t i = 0; i < list.node.size(); ++i) {
-      visit(list.node.item(i), column_in_list(list.column), list.column);
-    }
-  }
-
-  void visit_mapping(const Collection& mapping) {
-    const std::uint32_t column = column_in_mapping(mapping.column);
-    for (std::size_t i = 0; i < mapping.node.size(); ++i) {
-      const GoEntry entry = mapping.node.entry(i);
-      visit(entry.key, column, mapping.column);
-      visit(entry.value, column, mapping.column);
-    }
-  }
-
-  // v2 counts the hint from the enclosing block.
-  void visit(const GoNode& node, std::uint32_t column, std::uint32_t block) {
-    if (node.kind() != NodeKind::scalar) {
-      open_.push_back({node, column});
-    } else if (is_trouble(literal_trouble(node.text()), column != block + hint)) {
-      faults_.push_back(indented_literal_fault(node.source().written_at()));
-    }
-  }
-
-  std::vector<Collection> open_;
-  Diagnostics faults_;
-};
-
 }  // namespace
 
 LiteralTrouble literal_trouble(std::string_view text) {
@@ -105,8 +55,28 @@ LiteralTrouble literal_trouble(std::string_view text) {
   return has_narrow_line(text) ? LiteralTrouble::by_position : LiteralTrouble::none;
 }
 
+// Walks the tree in the layout in which v3 writes it.
 Diagnostics indented_literals(const GoNode& root) {
-  return LiteralWalk().run(root);
+  Diagnostics faults;
+  std::vector<std::pair<GoNode, std::uint32_t>> open = {{root, 0}};  // each with its column
+  while (!open.empty()) {
+    const auto [collection, block] = open.back();
+    open.pop_back();
+    const bool is_list = collection.kind() == NodeKind::sequence;
+    const auto column = is_list ? column_in_list(block) : column_in_mapping(block);
+    const bool is_hint_wrong = column != block + hint;  // v2 counts it from the enclosing block
+    const auto visit = [&](const GoNode& node) {
+      if (node.kind() != NodeKind::scalar)
+        open.emplace_back(node, column);
+      else if (is_trouble(literal_trouble(node.text()), is_hint_wrong))
+        faults.push_back(indented_literal_fault(node.source().written_at()));
+    };
+    for (std::size_t i = 0; i < collection.size(); ++i) {
+      if (!is_list) visit(collection.entry(i).key);
+      visit(is_list ? collection.item(i) : collection.entry(i).value);
+    }
+  }
+  return faults;
 }
 
 Diagnostic indented_literal_fault(Position position) {
