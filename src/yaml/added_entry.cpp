@@ -1,11 +1,10 @@
-#include "tempo_admission/yaml/added_entry.hpp"
+#include "tempo_admission/yaml/nested_entries.hpp"
 
 #include <algorithm>
 #include <cstdint>
 #include <string>
 
 #include "tempo_admission/base/utf8.hpp"
-#include "tempo_admission/yaml/nested_entries.hpp"
 
 namespace tempo_admission::yaml {
 namespace {

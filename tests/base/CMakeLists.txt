@@ -15,4 +15,4 @@ add_room_test(base
     diagnostic_test.cpp
     utf8_test.cpp
     words_test.cpp
-    go_flag_test.cpp)
+    tempo_container_test.cpp)

@@ -1,4 +1,4 @@
-#include "tempo_admission/yaml/added_entry.hpp"
+#include "tempo_admission/yaml/nested_entries.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
-// Moves entries of block mappings into others, with their comments and as they are written. Knows
-// nothing of what they mean.
+// Adds entries to mappings in the style that those have, and moves entries of block mappings into
+// others, with their comments and as they are written. Knows nothing of what they mean.
 #pragma once
 
 #include <cstdint>
@@ -50,5 +50,11 @@ struct Move {
 // would be there twice, or if keys on the way share their line with others.
 [[nodiscard]] std::vector<Edit> move_entry(const LineIndex& lines, const BlockLines& blocks,
                                            Position key, const Move& move);
+
+// The edits that make `entry` ("name: value", valid in braces too) the first one below the key at
+// this position. The key must have no colon, and its value must be a mapping or null. Empty if
+// the value has an anchor or a tag, or is an alias.
+[[nodiscard]] std::vector<Edit> add_entry(const LineIndex& lines, const BlockLines& blocks,
+                                          Position key, std::string_view entry);
 
 }  // namespace tempo_admission::yaml

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "tempo/config/decoded_config.hpp"
+#include "tempo/findings/meant_field.hpp"
 #include "tempo/findings/report.hpp"
 #include "tempo_admission/tempo/settings.hpp"
 
@@ -11,5 +12,9 @@ namespace tempo_admission::tempo {
 
 void report_faults(const std::vector<ConfigFault>& faults, const ConfigSettings& settings,
                    Report& report);
+
+// What became of an unknown field, where it belongs, or which one was meant. A thorough search
+// costs about 1e6 instructions.
+[[nodiscard]] Message unknown_key_words(const ConfigFault& fault, Version version, Search search);
 
 }  // namespace tempo_admission::tempo

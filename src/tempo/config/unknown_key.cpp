@@ -1,4 +1,6 @@
-#include "tempo/config/unknown_key.hpp"
+// Explains a key that a version of Tempo does not know in tempo.yaml. Knows nothing of codes or
+// positions.
+#include "tempo/config/config_findings.hpp"
 
 #include <algorithm>
 #include <optional>

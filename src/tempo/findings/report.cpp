@@ -7,8 +7,8 @@
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/secret.hpp"
-#include "tempo_admission/yaml/added_entry.hpp"
 #include "tempo_admission/yaml/block_lines.hpp"
+#include "tempo_admission/yaml/nested_entries.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

@@ -1,4 +1,4 @@
-// What is checked of an overrides file besides its fields.
+// The steps of judging an overrides file: its tenants, their names and format, its documents.
 #pragma once
 
 #include <string_view>
@@ -11,6 +11,12 @@
 #include "tempo_admission/yaml/go_document.hpp"
 
 namespace tempo_admission::tempo {
+
+// Has each tenant decoded, and checks it as a whole: its format, and what it lacks. Sets `tenants`,
+// `hides_tenants` and `is_complete` of the judgement. `root` is a mapping; the settings must have
+// an effort. Tenant::block extends to the end of the file.
+void read_tenants(yaml::GoNode root, const OverridesSettings& settings, Report& report,
+                  OverridesJudgement& judgement);
 
 // Reports what is wrong with the name at `key` of this block; `path` is the tenant's.
 void check_tenant_name(yaml::GoNode key, yaml::GoNode block, Report& report, const Path& path);

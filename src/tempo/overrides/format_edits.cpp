@@ -7,7 +7,6 @@
 
 #include "tempo/findings/messages.hpp"
 #include "tempo/findings/scoped_edit.hpp"
-#include "tempo/overrides/tenant_reader.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/catalog/findings.hpp"

@@ -12,7 +12,6 @@
 #include "tempo/findings/version_search.hpp"
 #include "tempo/overrides/env_expansion.hpp"
 #include "tempo/overrides/file_checks.hpp"
-#include "tempo/overrides/tenant_reader.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/schema/schema.hpp"
 #include "tempo_admission/base/blanks.hpp"

@@ -1,5 +1,4 @@
-#include "tempo/overrides/tenant_reader.hpp"
-
+// Has each tenant of a file decoded, and checks it as a whole: its format, and what it lacks.
 #include <algorithm>
 #include <array>
 #include <string>

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "tempo/findings/messages.hpp"
-#include "tempo/rules/validators.hpp"
+#include "tempo/rules/rule.hpp"
 #include "tempo/schema/entry_cursor.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo_admission/base/nearest_name.hpp"

@@ -4,12 +4,15 @@
 #include <cstddef>
 #include <cstdint>
 #include <span>
+#include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "tempo/findings/path.hpp"
 #include "tempo/findings/report.hpp"
 #include "tempo/schema/schema.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/field.hpp"
 #include "tempo_admission/tempo/settings.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
@@ -36,6 +39,21 @@ struct Reading {
     return report.versions().stops(settings.version, versions);
   }
 };
+
+// For what newer versions of Tempo refuse and older ones load unchecked. Reports `refused` if this
+// version is `since` or newer, else the warning overrides/unchecked-value.
+template <class MakeWords>
+void refuse_since(Version since, const FindingInfo& refused, const Reading& reading,
+                  Position position, const Path& path, MakeWords&& make_message) {
+  if (reading.is_stopped_in(VersionSet::since(since)))
+    return reading.report.add(refused, position, path, std::forward<MakeWords>(make_message));
+  reading.report.add(code::overrides_unchecked_value, position, path, [&] {
+    Message words = make_message();
+    words.message += "; Tempo " + std::string(to_string(reading.settings.version)) +
+                     " loads it unchecked, but " + std::string(to_string(since)) + " refuses it";
+    return words;
+  });
+}
 
 // Go's durations are nanoseconds.
 inline constexpr std::int64_t second = 1'000'000'000;

@@ -6,7 +6,6 @@
 
 #include "tempo/findings/messages.hpp"
 #include "tempo/rules/rule.hpp"
-#include "tempo/rules/validators.hpp"
 #include "tempo/schema/entry_cursor.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/values/values.hpp"

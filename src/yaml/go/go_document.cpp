@@ -11,7 +11,6 @@
 #include "yaml/go/decoder.hpp"
 #include "yaml/go/literal_text.hpp"
 #include "yaml/go/resolve.hpp"
-#include "yaml/go/string_rewriting.hpp"
 #include "yaml/reading/fault.hpp"
 #include "yaml/reading/read_stream.hpp"
 
@@ -314,11 +313,6 @@ const Document& GoDocument::document() const {
 }
 bool GoDocument::more_documents() const {
   return tree_->document.more_documents();
-}
-
-void GoDocument::rewrite_strings(std::string_view characters, const Rewriter& rewriter) {
-  tree_->has_keys_as_written = false;
-  if (tree_->has_root) StringRewriting(*tree_, characters, rewriter).run(root());
 }
 
 GoNode GoDocument::root() const {

@@ -1,4 +1,4 @@
-#include "tempo/config/unknown_key.hpp"
+#include "tempo/config/config_findings.hpp"
 
 #include <gtest/gtest.h>
 

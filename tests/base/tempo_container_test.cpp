@@ -1,4 +1,4 @@
-#include "tempo_admission/base/go_flag.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 
 #include <gtest/gtest.h>
 
