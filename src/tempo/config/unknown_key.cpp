@@ -146,7 +146,7 @@ Message words_in(const FieldSpec& section, const ConfigFault& fault, Version ver
                  Search search) {
   const yaml::GoEntry entry{fault.node, fault.value, false};
   const UnknownKey key{section, fault.mapping, entry, version, format, search};
-  return UnknownField(key).words();
+  return explain_unknown(key).words();
 }
 
 // Old names of limits in the flat form: what is near to them may do the opposite.

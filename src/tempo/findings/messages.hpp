@@ -3,15 +3,14 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "tempo/findings/foreign_fields.hpp"
 #include "tempo/findings/meant_field.hpp"
 #include "tempo/findings/quoting.hpp"
 #include "tempo/findings/report.hpp"
-#include "tempo/schema/retired_fields.hpp"
 #include "tempo/schema/schema.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/version.hpp"
@@ -38,48 +37,20 @@ enum class Part : std::uint8_t { whole, item };  // the value itself, or an item
 [[nodiscard]] std::optional<yaml::ScalarFix> nearest_fix(
     std::string_view name, const std::vector<std::string_view>& candidates);
 
-// Explains an unknown key: what it is, and which field was probably meant. Borrows the key: use it
-// at once.
-class UnknownField {
- public:
-  explicit UnknownField(const UnknownKey& key);
-
-  [[nodiscard]] const FindingInfo& code() const;
-  // Those that have a field of this name here.
-  [[nodiscard]] VersionSet versions() const {
-    return other_version_ == nullptr ? VersionSet() : other_version_->versions;
-  }
-  // With a fix where a new name is all that the key needs.
-  [[nodiscard]] Message words() const;
-
- private:
-  [[nodiscard]] Message version_message() const;
-  [[nodiscard]] Message retired_message() const;
-  [[nodiscard]] Message config_message() const;
-  [[nodiscard]] Message misplaced_message() const;
-  [[nodiscard]] std::string places_of_elsewhere() const;
-  [[nodiscard]] std::string hint_to_move(const FieldSpec& field) const;
-  [[nodiscard]] Message foreign_message() const;
-  [[nodiscard]] Message unknown_message() const;
-  [[nodiscard]] bool can_be_renamed(const FieldSpec& meant) const;
-  [[nodiscard]] std::optional<yaml::Move> move_to(const FieldSpec& field) const;
-
-  const UnknownKey& key_;
-  const FieldSpec* other_version_ = nullptr;  // the same field in another version
-  const RetiredField* retired_ = nullptr;     // the name of a field that is gone
-  const ConfigSetting* setting_ = nullptr;    // of tempo.yaml
-  std::vector<const FieldSpec*> elsewhere_;   // the fields that have this name in other places
-  const ForeignField* foreign_ = nullptr;     // of Loki or Mimir
+// What an unknown key is, and which field was probably meant.
+struct UnknownField {
+  const FindingInfo& code;
+  // Costly, so it is called only for a finding that is listed. With a fix where a new name is all
+  // that the key needs.
+  std::function<Message()> words;
+  VersionSet versions = {};  // that have a field of this name here
 };
+
+// The result borrows the key: use it at once.
+[[nodiscard]] UnknownField explain_unknown(const UnknownKey& key);
 
 // What to do with an entry that belongs in another section, so that several can follow it:
 // "move it into 'ingestion' as 'rate_limit_bytes'". `path` is that of its new place.
 [[nodiscard]] std::string move_hint(std::string_view name, std::string_view path);
-
-// "in 'ingestion'", "in a tenant".
-[[nodiscard]] std::string place_of(const FieldSpec& section);
-
-// "removed in 3.0", "since 2.10".
-[[nodiscard]] std::string version_note(const FieldSpec& spec, Version version);
 
 }  // namespace tempo_admission::tempo

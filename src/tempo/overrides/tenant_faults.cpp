@@ -42,13 +42,13 @@ void TenantFaults::refuse_name(const FieldSpec& section, Format format, const Fa
   const auto search = unknown_names_ < max_searches ? Search::thorough : Search::quick;
   const yaml::GoEntry entry{fault.node, fault.value};
   const UnknownKey unknown_key{section, fault.mapping, entry, settings_.version, format, search};
-  const UnknownField unknown(unknown_key);
+  const auto unknown = explain_unknown(unknown_key);
   ++unknown_names_;
-  report_.versions().note_field(settings_.version, unknown.versions());
-  const FindingInfo* info = &unknown.code();
+  report_.versions().note_field(settings_.version, unknown.versions);
+  const FindingInfo* info = &unknown.code;
   if (settings_.is_newer && info != &code::overrides_field_of_other_version)
     info = &code::overrides_newer_field;
-  if (settings_.is_older && unknown.versions().empty()) info = &code::overrides_older_field;
+  if (settings_.is_older && unknown.versions.empty()) info = &code::overrides_older_field;
   report_.add(*info, position_of(entry.key), path, [&] {
     const auto cost = search == Search::quick ? for_quick_search : for_thorough_search;
     return effort.spend(steps_of(cost), doing) ? unknown.words() : Message{"unknown field", {}};
