@@ -19,9 +19,9 @@ using yaml::GoNode;
 using yaml::NodeKind;
 
 constexpr std::array<std::string_view, 3> match_names = {"include", "include_any", "exclude"};
-constexpr std::array<std::string_view, 6> kinds = {"SPAN_KIND_UNSPECIFIED", "SPAN_KIND_INTERNAL",
-                                                   "SPAN_KIND_SERVER",      "SPAN_KIND_CLIENT",
-                                                   "SPAN_KIND_PRODUCER",    "SPAN_KIND_CONSUMER"};
+constexpr std::array<std::string_view, 6> span_kinds = {
+    "SPAN_KIND_UNSPECIFIED", "SPAN_KIND_INTERNAL", "SPAN_KIND_SERVER",
+    "SPAN_KIND_CLIENT",      "SPAN_KIND_PRODUCER", "SPAN_KIND_CONSUMER"};
 constexpr std::array<std::string_view, 3> span_statuses = {"STATUS_CODE_UNSET", "STATUS_CODE_OK",
                                                            "STATUS_CODE_ERROR"};
 
@@ -37,7 +37,7 @@ enum class MatchType : unsigned char { strict, regex };
 
 // Of `kind` or `status`.
 std::span<const std::string_view> values_of_intrinsic(std::string_view name) {
-  if (name == "kind") return kinds;
+  if (name == "kind") return span_kinds;
   return span_statuses;
 }
 
@@ -151,7 +151,7 @@ class PolicyCheck {
 
   void check_intrinsic_value(std::string_view name, GoNode value, const Path& path) const {
     const auto text = text_of(value);
-    if (name.ends_with("kind") && !is_one_of(text, kinds))
+    if (name.ends_with("kind") && !is_one_of(text, span_kinds))
       warn(value, path, quoted_excerpt(text) + " is not a span kind",
            "write a kind such as SPAN_KIND_SERVER");
     if (name.ends_with("status") && !is_one_of(text, span_statuses))

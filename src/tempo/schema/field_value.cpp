@@ -163,7 +163,7 @@ void append_escaped(std::string& text, const CodePoint& point, std::string_view 
 
 std::string flow_at(GoNode node, std::size_t depth);
 
-std::string joined(GoNode node, std::size_t depth) {
+std::string flow_members(GoNode node, std::size_t depth) {
   const bool mapping = node.kind() == NodeKind::mapping;
   std::string text;
   for (std::size_t i = 0; i < node.size(); ++i) {
@@ -181,8 +181,8 @@ std::string flow_at(GoNode node, std::size_t depth) {
     return resolved ? std::string(text) : quoted_if_needed(text);
   }
   if (depth == 0) return "...";
-  return node.kind() == NodeKind::mapping ? "{" + joined(node, depth - 1) + "}"
-                                          : "[" + joined(node, depth - 1) + "]";
+  return node.kind() == NodeKind::mapping ? "{" + flow_members(node, depth - 1) + "}"
+                                          : "[" + flow_members(node, depth - 1) + "]";
 }
 
 std::string block_text(const FieldSpec& spec, GoNode node);
