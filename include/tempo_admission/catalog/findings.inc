@@ -280,23 +280,23 @@ FINDING(declared_secret_in_clear, "declared/secret-in-clear", error,
         "a plaintext credential, in the declaration or in another key of its ConfigMap")
 
 FINDING(values_ignored_key, "values/ignored-key", warning,
-        "`check --values`: a key that this version of the chart does not read",
+        "Helm values: a key that this version of the chart does not read",
         .otherwise = "error if it is meant to hold tenants", .check_only = true)
 FINDING(values_one_string, "values/one-string", warning,
-        "`check --values`: tenants as one string, which only old charts render as a file",
+        "Helm values: tenants as one string, which only old charts render as a file",
         .check_only = true)
 FINDING(values_second_document, "values/second-document", warning,
-        "`check --values`: values in several documents, of which Helm 3 reads only the first",
+        "Helm values: values in several documents, of which Helm 3 reads only the first",
         .check_only = true)
 FINDING(values_changed_key, "values/changed-key", warning,
-        "`check --values`: a key that Helm changes because YAML does not read it as a string",
+        "Helm values: a key that Helm changes because YAML does not read it as a string",
         .check_only = true)
 FINDING(values_changed_value, "values/changed-value", warning,
-        "`check --values`: a value that Helm changes", .check_only = true)
+        "Helm values: a value that Helm changes", .check_only = true)
 FINDING(values_lost_value, "values/lost-value", warning,
-        "`check --values`: a value that Helm drops because of a duplicate key", .check_only = true)
+        "Helm values: a value that Helm drops because of a duplicate key", .check_only = true)
 FINDING(values_not_rendered, "values/not-rendered", error,
-        "`check --values`: a value that Helm cannot render", .check_only = true)
+        "Helm values: a value that Helm cannot render", .check_only = true)
 
 FINDING(annotation_bad_value, "annotation/bad-value", warning,
         "a value that is ignored or rejected by whatever reads the annotation")
