@@ -12,8 +12,6 @@
 #include <sstream>
 
 #include "app/flag_values.hpp"
-#include "app/manual/completion.hpp"
-#include "app/manual/man_page.hpp"
 #include "app/output.hpp"
 #include "app/provision/provision_flags.hpp"
 #include "app/scan/scan_flags.hpp"
@@ -64,19 +62,18 @@ void add_serve(CLI::App& sub, std::optional<Command>& chosen) {
 }
 
 void add_input_kinds(CLI::App& sub, CheckCommand& check) {
-  const auto overrides = sub.add_flag_callback(
-      "--overrides", [&check] { check.options.input = InputKind::overrides; },
+  const auto overrides = add_switch(
+      sub, "--overrides", [&check] { check.options.input = InputKind::overrides; },
       "Each FILE is a per-tenant overrides file");
-  const auto values = sub.add_flag_callback(
-      "--values", [&check] { check.options.input = InputKind::helm_values; },
+  const auto values = add_switch(
+      sub, "--values", [&check] { check.options.input = InputKind::helm_values; },
       "The FILEs are Helm values, merged in their order, or objects that hold values for Argo CD, "
       "Flux or k3s");
-  const auto config = sub.add_flag_callback(
-      "--config", [&check] { check.options.input = InputKind::config; },
+  const auto config = add_switch(
+      sub, "--config", [&check] { check.options.input = InputKind::config; },
       "Each FILE is a tempo.yaml, Tempo's own configuration");
-  overrides->envname(environment_twin("--overrides"))->excludes(values)->excludes(config);
-  values->envname(environment_twin("--values"))->excludes(config);
-  config->envname(environment_twin("--config"));
+  overrides->excludes(values)->excludes(config);
+  values->excludes(config);
 }
 
 // What Tempo's own command line says, which the file does not show.
@@ -96,33 +93,15 @@ void add_tempo_flags(CLI::App& sub, CheckCommand& check) {
       ->type_name("NAME");
 }
 
-void add_all_config_maps(CLI::App& sub, PolicyChoice& policy) {
-  sub.add_flag_callback(
-         "--all-configmaps", [&policy] { policy.judges_all_config_maps = true; },
-         "Judge each ConfigMap that has the key of a rule, whatever its labels")
-      ->envname(environment_twin("--all-configmaps"));
-}
-
-void add_endpoints(CLI::App& sub, CheckCommand& check) {
-  sub.add_flag_callback(
-         "--endpoints", [&check] { check.lists_endpoints = true; },
-         "Print which ports of the Services serve metrics, and who scrapes them, instead of "
-         "findings")
-      ->envname(environment_twin("--endpoints"));
-}
-
 void add_fix(CLI::App& sub, CheckCommand& check) {
-  const auto fix = sub.add_flag_callback(
-      "--fix", [&check] { check.fix = FixMode::write; },
+  const auto fix = add_switch(
+      sub, "--fix", [&check] { check.fix = FixMode::write; },
       "Fix what can be fixed in the FILEs, and report what is left; standard input is printed with "
       "its changes");
-  fix->envname(environment_twin("--fix"))
-      ->excludes(sub.get_option("--endpoints"))
-      ->excludes(sub.get_option("--upgrade"));
-  sub.add_flag_callback(
-         "--diff", [&check] { check.fix = FixMode::diff; },
-         "With --fix: print the changes and write nothing")
-      ->envname(environment_twin("--diff"))
+  fix->excludes(sub.get_option("--endpoints"))->excludes(sub.get_option("--upgrade"));
+  add_switch(
+      sub, "--diff", [&check] { check.fix = FixMode::diff; },
+      "With --fix: print the changes and write nothing")
       ->needs(fix);
 }
 
@@ -142,15 +121,13 @@ std::string is_known_version(const std::string& text) {
 // The files are judged for the new version. What runs now is --tempo-version, else what labels and
 // images say, else the version before.
 void add_upgrade(CLI::App& sub, CheckCommand& check) {
-  sub.add_option_function<std::string>(
-         "--upgrade",
-         [&check](const std::string& text) {
-           check.plans_upgrade = true;
-           check.upgrade_to = tempo::parse_version(text).value();
-         },
-         "Print what an upgrade to this version of Tempo breaks and changes, and what --fix can do")
-      ->envname(environment_twin("--upgrade"))
-      ->type_name("VERSION")
+  add_parsed(
+      sub, "--upgrade", "VERSION",
+      [&check](const std::string& text) {
+        check.plans_upgrade = true;
+        check.upgrade_to = tempo::parse_version(text).value();
+      },
+      "Print what an upgrade to this version of Tempo breaks and changes, and what --fix can do")
       ->check(is_known_version)
       ->excludes(sub.get_option("--endpoints"));
 }
@@ -215,12 +192,17 @@ void add_check(CLI::App& sub, std::optional<Command>& chosen) {
   add_phase(sub, check->options.phase,
             "Run only this phase; default: mutate, then validate the result");
   add_now(sub, check->now);
-  add_all_config_maps(sub, check->policy);
+  add_switch(
+      sub, "--all-configmaps", [check] { check->policy.judges_all_config_maps = true; },
+      "Judge each ConfigMap that has the key of a rule, whatever its labels");
   begin_group(sub, "Other tasks");
   add_text(sub, "--explain", check->explain,
            "Print what a finding means, with examples, and stop; all: the list of all codes")
       ->type_name("CODE|all");
-  add_endpoints(sub, *check);
+  add_switch(
+      sub, "--endpoints", [check] { check->lists_endpoints = true; },
+      "Print which ports of the Services serve metrics, and who scrapes them, instead of "
+      "findings");
   add_upgrade(sub, *check);
   add_fix(sub, *check);
   begin_group(sub, "Report");
@@ -263,14 +245,13 @@ void add_policy_webhooks(CLI::App& policy, std::optional<Command>& chosen) {
       ->type_name("NAME");
   add_text(sub, "--ca-bundle", webhooks->ca_bundle, "CA certificates of the webhook, PEM")
       ->type_name("FILE");
-  const auto open = sub.add_flag_callback(
-      "--fail-open", [webhooks] { webhooks->no_answer = NoAnswer::fail_open; },
+  const auto open = add_switch(
+      sub, "--fail-open", [webhooks] { webhooks->no_answer = NoAnswer::fail_open; },
       "Allow objects if the webhook does not answer (the default)");
-  const auto closed = sub.add_flag_callback(
-      "--fail-closed", [webhooks] { webhooks->no_answer = NoAnswer::fail_closed; },
+  const auto closed = add_switch(
+      sub, "--fail-closed", [webhooks] { webhooks->no_answer = NoAnswer::fail_closed; },
       "Refuse tenant ConfigMaps if the webhook does not answer; Services always pass");
-  open->envname(environment_twin("--fail-open"))->excludes(closed);
-  closed->envname(environment_twin("--fail-closed"));
+  open->excludes(closed);
   add_webhook_output(sub, webhooks->output);
 }
 
@@ -322,15 +303,12 @@ void add_schema(CLI::App& sub, std::optional<Command>& chosen) {
     const auto schema = std::make_shared<SchemaCommand>();
     schema->file = row.file;
     CLI::App& command = add_command(sub, row.name, row.summary, schema, chosen);
-    command
-        .add_option_function<std::string>(
-            "--tempo-version",
-            [schema](const std::string& text) {
-              schema->version = tempo::parse_version(text)->version;
-            },
-            "The version of Tempo that reads the file; default: the newest known one")
-        ->envname(environment_twin("--tempo-version"))
-        ->type_name("VERSION")
+    add_parsed(
+        command, "--tempo-version", "VERSION",
+        [schema](const std::string& text) {
+          schema->version = tempo::parse_version(text)->version;
+        },
+        "The version of Tempo that reads the file; default: the newest known one")
         ->check(is_version);
   }
 }

@@ -88,9 +88,7 @@ CLI::Option* add_scaled(NumberFlags to, const std::string& flag, Scale scale,
                             spelled(nearest, scale.units));
     store(nearest);
   };
-  return to.app.add_option_function<std::string>(flag, parse, help + " (" + bounds + ")")
-      ->envname(environment_twin(flag))
-      ->type_name(scale.type_name)
+  return add_parsed(to.app, flag, scale.type_name, parse, help + " (" + bounds + ")")
       ->default_str(spelled(standard, scale.units));
 }
 
@@ -101,18 +99,8 @@ void add_tempo_version(CLI::App& app, PolicyChoice& choice) {
     choice.tempo_version = *version;
     choice.tempo_version_text = text;
   };
-  app.add_option_function<std::string>(
-         "--tempo-version", parse,
-         "Tempo version to check files for, regardless of rule, label and default")
-      ->envname(environment_twin("--tempo-version"))
-      ->type_name("VERSION");
-}
-
-std::optional<std::uint16_t> parse_port(std::string_view text) {
-  std::uint16_t port = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
-  if (error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
-  return port;
+  add_parsed(app, "--tempo-version", "VERSION", parse,
+             "Tempo version to check files for, regardless of rule, label and default");
 }
 
 }  // namespace
@@ -128,6 +116,19 @@ std::string environment_twin(const std::string& flag) {
 CLI::Option* add_text(CLI::App& app, const std::string& flag, std::string& value,
                       const std::string& help) {
   return app.add_option(flag, value, help)->envname(environment_twin(flag));
+}
+
+CLI::Option* add_switch(CLI::App& app, const std::string& flag, std::function<void()> turn_on,
+                        const std::string& help) {
+  return app.add_flag_callback(flag, std::move(turn_on), help)->envname(environment_twin(flag));
+}
+
+CLI::Option* add_parsed(CLI::App& app, const std::string& flag, const std::string& type_name,
+                        const std::function<void(const std::string&)>& parse,
+                        const std::string& help) {
+  return app.add_option_function<std::string>(flag, parse, help)
+      ->envname(environment_twin(flag))
+      ->type_name(type_name);
 }
 
 CLI::Option* NumberFlags::duration(const std::string& flag, std::chrono::milliseconds& value,
@@ -193,12 +194,8 @@ CLI::Option* add_chart(CLI::App& app, helm::ChartVersion& chart) {
           "--chart", "unknown chart '" + chart.name +
                          "'; write tempo-distributed@2.26.2, tempo@2.2.4 or tempo-tenants");
   };
-  return app
-      .add_option_function<std::string>(
-          "--chart", parse,
-          "With --values: the chart that the values are for, where no file says which")
-      ->envname(environment_twin("--chart"))
-      ->type_name("NAME[@VERSION]");
+  return add_parsed(app, "--chart", "NAME[@VERSION]", parse,
+                    "With --values: the chart that the values are for, where no file says which");
 }
 
 CLI::Option* add_now(CLI::App& app, GivenTime& now) {
@@ -209,11 +206,8 @@ CLI::Option* add_now(CLI::App& app, GivenTime& now) {
       throw CLI::ValidationError("--now", "'" + text + "' is not a valid time; write it like " +
                                               "YYYY-MM-DD or YYYY-MM-DDThh:mm:ssZ");
   };
-  return app
-      .add_option_function<std::string>(
-          "--now", parse, "Judge as at this time: tokens and suppressions expire; default: now")
-      ->envname(environment_twin("--now"))
-      ->type_name("TIME");
+  return add_parsed(app, "--now", "TIME", parse,
+                    "Judge as at this time: tokens and suppressions expire; default: now");
 }
 
 std::string is_not_negative(const std::string& text) {
@@ -269,24 +263,23 @@ void add_cluster_flags(CLI::App& app, client::ClusterAccess& access) {
       ->type_name("FILE");
   add_text(app, "--kube-ca-file", access.ca_file, "CA certificates of the API server, PEM")
       ->type_name("FILE");
-  app.add_flag_callback(
-         "--allow-plain-http", [&access] { access.plain_http = client::PlainHttp::allowed; },
-         "Allow http:// URLs, such as that of kubectl proxy; tokens are then not encrypted")
-      ->envname(environment_twin("--allow-plain-http"));
+  add_switch(
+      app, "--allow-plain-http", [&access] { access.plain_http = client::PlainHttp::allowed; },
+      "Allow http:// URLs, such as that of kubectl proxy; tokens are then not encrypted");
 }
 
 Result<server::Address> parse_listen_address(std::string_view text) {
   const auto colon = text.rfind(':');
   const auto port =
-      colon == std::string_view::npos ? std::nullopt : parse_port(text.substr(colon + 1));
-  std::string_view host = port ? text.substr(0, colon) : "";
+      colon == text.npos ? std::nullopt : parse_scaled(text.substr(colon + 1), count_units);
+  std::string_view host = text.substr(0, colon);
   if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
   const bool is_any = host.empty();
   const auto without_zone = host.substr(0, host.find('%'));
-  if (!port || !(is_any || is_ipv4(host) || is_ipv6(without_zone)))
+  if (!port || *port > UINT16_MAX || !(is_any || is_ipv4(host) || is_ipv6(without_zone)))
     return failure("'" + std::string(text) +
                    "' must be ADDRESS:PORT, like 0.0.0.0:8443 or [::]:8443");
-  return server::Address{is_any ? "::" : std::string(host), *port};
+  return server::Address{is_any ? "::" : std::string(host), static_cast<std::uint16_t>(*port)};
 }
 
 }  // namespace tempo_admission::app

@@ -16,6 +16,7 @@
 
 #include "app/command.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/server/options.hpp"
 
@@ -27,23 +28,25 @@ namespace tempo_admission::app {
 CLI::Option* add_text(CLI::App& app, const std::string& flag, std::string& value,
                       const std::string& help);
 
+// A flag without a value.
+CLI::Option* add_switch(CLI::App& app, const std::string& flag, std::function<void()> turn_on,
+                        const std::string& help);
+// A flag whose value `parse` reads and stores; it throws CLI::ValidationError.
+CLI::Option* add_parsed(CLI::App& app, const std::string& flag, const std::string& type_name,
+                        const std::function<void(const std::string&)>& parse,
+                        const std::string& help);
+
 // A flag that takes one of these words.
 template <class T>
 CLI::Option* add_choice(CLI::App& app, const std::string& flag,
                         const std::vector<std::pair<std::string, T>>& choices,
                         std::function<void(T)> store, const std::string& help) {
   std::vector<std::string> names;
-  std::string all;
-  for (const auto& choice : choices) {
-    names.push_back(choice.first);
-    all += (all.empty() ? "" : "|") + choice.first;
-  }
+  for (const auto& choice : choices) names.push_back(choice.first);
   const auto pick = [=](const std::string& name) {
     store(std::ranges::find(choices, name, &std::pair<std::string, T>::first)->second);
   };
-  return app.add_option_function<std::string>(flag, pick, help)
-      ->envname(environment_twin(flag))
-      ->type_name(all)
+  return add_parsed(app, flag, joined(names, "|"), pick, help)
       ->check(CLI::IsMember(names).description(""));
 }
 

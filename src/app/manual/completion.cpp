@@ -1,4 +1,4 @@
-#include "app/manual/completion.hpp"
+#include "app/manual/help.hpp"
 
 #include <string_view>
 #include <vector>

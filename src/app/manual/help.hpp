@@ -1,4 +1,5 @@
-// The layout of --help. Knows nothing of which commands and flags exist.
+// What the command line says about itself: --help, the manual page and completion. Knows nothing
+// of which commands and flags exist.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -15,5 +16,13 @@ namespace tempo_admission::app {
 inline void begin_group(CLI::App& command, const std::string& heading) {
   command.option_defaults()->group(heading);
 }
+
+// The manual page: roff with the macros of man(7), for section 1.
+[[nodiscard]] std::string man_page(const CLI::App& program);
+
+// Scripts that complete a command line, and run without the program. That for zsh is the one for
+// bash, through its bashcompinit.
+[[nodiscard]] std::string bash_completion(const CLI::App& program, bool for_zsh);
+[[nodiscard]] std::string fish_completion(const CLI::App& program);
 
 }  // namespace tempo_admission::app

@@ -1,4 +1,4 @@
-#include "app/manual/man_page.hpp"
+#include "app/manual/help.hpp"
 
 #include <string_view>
 #include <utility>

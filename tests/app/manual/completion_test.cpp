@@ -1,4 +1,4 @@
-#include "app/manual/completion.hpp"
+#include "app/manual/help.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
