@@ -2,6 +2,7 @@
 
 #include <prometheus/text_serializer.h>
 
+#include <deque>
 #include <utility>
 
 #include "app/input_file.hpp"
@@ -10,9 +11,28 @@
 #include "tempo_admission/policy/suppression.hpp"
 
 namespace tempo_admission::app {
-namespace {
 
-using Families = std::vector<prometheus::MetricFamily>;
+// The families of one scrape, in the order in which they are begun. References to them stay valid.
+class MetricsPage {
+ public:
+  auto& counter(const char* name, const char* help) {
+    return families_.emplace_back(counter_family(name, help));
+  }
+  auto& gauge(const char* name, const char* help) {
+    return families_.emplace_back(gauge_family(name, help));
+  }
+  auto& histogram(const char* name, const char* help) {
+    return families_.emplace_back(histogram_family(name, help));
+  }
+  [[nodiscard]] std::string text() const {
+    return prometheus::TextSerializer().Serialize({families_.begin(), families_.end()});
+  }
+
+ private:
+  std::deque<prometheus::MetricFamily> families_;
+};
+
+namespace {
 
 constexpr std::array<std::string_view, RequestLabels::kind_count> kind_names{"Service", "ConfigMap",
                                                                              "other"};
@@ -25,25 +45,25 @@ std::string_view phase_name(std::size_t phase) {
   return to_string(static_cast<kube::Phase>(phase));
 }
 
-void add_single(Families& families, prometheus::MetricFamily family, double value) {
-  add(family, {}, value);
-  families.push_back(std::move(family));
-}
-
 double number(std::uint64_t count) {
   return static_cast<double>(count);
 }
 
-void collect_connections(Families& families, const server::Counters& counters) {
-  add_single(families,
-             gauge_family("tempo_admission_connections_open", "Connections to the webhook port"),
-             number(counters.open_connections));
-  add_single(families,
-             gauge_family("tempo_admission_in_flight_bytes",
-                          "Bytes of request bodies in flight; limited by --max-in-flight-bytes"),
-             number(counters.in_flight_bytes));
-  auto connections = counter_family("tempo_admission_connections_total",
-                                    "Connections to the webhook port, by result");
+// What a rule would have done is watched for its first hit, which increase() does not see unless
+// the series was there before, at 0.
+bool counts_from_zero(policy::Mode mode, Outcome outcome) {
+  return (mode == policy::Mode::audit || mode == policy::Mode::warn) &&
+         (outcome == Outcome::would_patch || outcome == Outcome::would_deny);
+}
+
+void collect_connections(MetricsPage& page, const server::Counters& counters) {
+  add(page.gauge("tempo_admission_connections_open", "Connections to the webhook port"), {},
+      number(counters.open_connections));
+  add(page.gauge("tempo_admission_in_flight_bytes",
+                 "Bytes of request bodies in flight; limited by --max-in-flight-bytes"),
+      {}, number(counters.in_flight_bytes));
+  auto& connections = page.counter("tempo_admission_connections_total",
+                                   "Connections to the webhook port, by result");
   const std::pair<std::string_view, std::uint64_t> results[] = {
       {"accepted", counters.accepted_connections},
       {"refused", counters.refused_connections},
@@ -54,25 +74,22 @@ void collect_connections(Families& families, const server::Counters& counters) {
   for (const auto& [result, count] : results) {
     add(connections, {{"result", result}}, number(count));
   }
-  families.push_back(std::move(connections));
 }
 
-void collect_refusals(Families& families, const server::Counters& counters) {
-  auto errors = counter_family("tempo_admission_http_errors_total",
-                               "Error responses of the HTTP server, by status");
+void collect_refusals(MetricsPage& page, const server::Counters& counters) {
+  auto& errors = page.counter("tempo_admission_http_errors_total",
+                              "Error responses of the HTTP server, by status");
   for (std::size_t index = 0; index < server::refusal_statuses.size(); ++index) {
     add(errors, {{"status", std::to_string(server::refusal_statuses[index])}},
         number(counters.refused_requests[index]));
   }
-  families.push_back(std::move(errors));
 
-  auto timeouts = counter_family("tempo_admission_timeouts_total",
-                                 "Connections closed because a phase timed out");
+  auto& timeouts = page.counter("tempo_admission_timeouts_total",
+                                "Connections closed because a phase timed out");
   for (std::size_t index = 0; index < server::timeout_phase_names.size(); ++index) {
     add(timeouts, {{"phase", server::timeout_phase_names[index]}},
         number(counters.timeouts[index]));
   }
-  families.push_back(std::move(timeouts));
 }
 
 }  // namespace
@@ -91,17 +108,6 @@ std::shared_ptr<RuleTable> Metrics::use_policy(std::size_t worker, const policy:
   policy_ = policy;
   return table;
 }
-
-namespace {
-
-// What a rule would have done is watched for its first hit, which increase() does not see unless
-// the series was there before, at 0.
-bool counts_from_zero(policy::Mode mode, Outcome outcome) {
-  return (mode == policy::Mode::audit || mode == policy::Mode::warn) &&
-         (outcome == Outcome::would_patch || outcome == Outcome::would_deny);
-}
-
-}  // namespace
 
 void Metrics::add_to(RuleSums& sums, const WorkerRules& rules) {
   for (std::size_t rule = 0; rule < rules.names.size(); ++rule) {
@@ -152,31 +158,28 @@ void Metrics::set_sources(std::function<server::Counters()> server,
   dropped_log_lines_ = std::move(dropped_log_lines);
 }
 
-Families Metrics::Collect() const {
-  const std::lock_guard lock(mutex_);
-  Families families;
-  auto build = gauge_family("tempo_admission_build_info", "Always 1; the version is a label");
-  add(build, {{"version", program_version}}, 1);
-  families.push_back(std::move(build));
-  collect_requests(families);
-  collect_tempo_verdicts(families);
-  collect_suppressions(families);
-  collect_rules(families);
-  collect_durations(families);
-  collect_reloads(families);
-  collect_webhooks(families);
-  collect_certificate(families);
-  collect_server(families);
-  return families;
-}
-
 std::string Metrics::expose() const {
-  return prometheus::TextSerializer().Serialize(Collect());
+  MetricsPage page;
+  add(page.gauge("tempo_admission_build_info", "Always 1; the version is a label"),
+      {{"version", program_version}}, 1);
+  {
+    const std::lock_guard lock(mutex_);
+    collect_requests(page);
+    collect_tempo_verdicts(page);
+    collect_suppressions(page);
+    collect_rules(page);
+    collect_durations(page);
+    collect_reloads(page);
+    collect_webhooks(page);
+    collect_certificate(page);
+    collect_server(page);
+  }
+  return page.text();
 }
 
-void Metrics::collect_requests(Families& families) const {
-  auto requests =
-      counter_family("tempo_admission_requests_total", "AdmissionReviews answered, by outcome");
+void Metrics::collect_requests(MetricsPage& page) const {
+  auto& requests =
+      page.counter("tempo_admission_requests_total", "AdmissionReviews answered, by outcome");
   for (std::size_t index = 0; index < RequestLabels::combinations; ++index) {
     std::uint64_t count = 0;
     for (const auto& worker : workers_) count += worker->requests[index].value();
@@ -190,7 +193,6 @@ void Metrics::collect_requests(Families& families) const {
          {"dry_run", labels.dry_run ? "true" : "false"}},
         static_cast<double>(count));
   }
-  families.push_back(std::move(requests));
 
   std::uint64_t malformed = 0;
   std::uint64_t failed = 0;
@@ -198,26 +200,22 @@ void Metrics::collect_requests(Families& families) const {
     malformed += worker->malformed.value();
     failed += worker->failed.value();
   }
-  add_single(
-      families,
-      counter_family("tempo_admission_malformed_requests_total",
-                     "Requests rejected with 400 because the body is not an AdmissionReview"),
-      static_cast<double>(malformed));
-  add_single(
-      families,
-      counter_family("tempo_admission_internal_errors_total",
-                     "Requests answered with 500 because of an internal error; never allowed"),
-      static_cast<double>(failed));
+  add(page.counter("tempo_admission_malformed_requests_total",
+                   "Requests rejected with 400 because the body is not an AdmissionReview"),
+      {}, static_cast<double>(malformed));
+  add(page.counter("tempo_admission_internal_errors_total",
+                   "Requests answered with 500 because of an internal error; never allowed"),
+      {}, static_cast<double>(failed));
 }
 
-void Metrics::collect_tempo_verdicts(Families& families) const {
+void Metrics::collect_tempo_verdicts(MetricsPage& page) const {
   const auto word = [](std::optional<bool> answer) -> std::string_view {
     if (!answer) return "unknown";
     return *answer ? "true" : "false";
   };
-  auto verdicts =
-      counter_family("tempo_admission_tempo_verdicts_total",
-                     "Objects with files of Tempo, by whether it loads them and keeps running");
+  auto& verdicts =
+      page.counter("tempo_admission_tempo_verdicts_total",
+                   "Objects with files of Tempo, by whether it loads them and keeps running");
   for (std::size_t index = 0; index < TempoVerdictLabels::combinations; ++index) {
     std::uint64_t count = 0;
     for (const auto& worker : workers_) count += worker->tempo_verdicts[index].value();
@@ -230,37 +228,34 @@ void Metrics::collect_tempo_verdicts(Families& families) const {
          {"runs", word(labels.runs)}},
         static_cast<double>(count));
   }
-  families.push_back(std::move(verdicts));
 }
 
-void Metrics::collect_suppressions(Families& families) const {
-  auto findings = counter_family("tempo_admission_suppressed_findings_total",
-                                 "Findings that the policy has turned off");
+void Metrics::collect_suppressions(MetricsPage& page) const {
+  auto& findings = page.counter("tempo_admission_suppressed_findings_total",
+                                "Findings that the policy has turned off");
   for (std::size_t phase = 0; phase < phase_count; ++phase) {
     std::uint64_t count = 0;
     for (const auto& worker : workers_) count += worker->suppressed[phase].value();
     add(findings, {{"phase", phase_name(phase)}}, number(count));
   }
-  families.push_back(std::move(findings));
   const std::size_t expired =
       policy_ ? policy::expired_suppressions(*policy_, now_in_seconds()).size() : 0;
-  add_single(families,
-             gauge_family("tempo_admission_suppressions_expired",
-                          "Suppressions of the policy in use that no longer hold"),
-             static_cast<double>(expired));
+  add(page.gauge("tempo_admission_suppressions_expired",
+                 "Suppressions of the policy in use that no longer hold"),
+      {}, static_cast<double>(expired));
 }
 
-void Metrics::collect_rules(Families& families) const {
+void Metrics::collect_rules(MetricsPage& page) const {
   RuleSums sums = retired_;
   for (const WorkerRules& rules : rules_) {
     if (rules.table) add_to(sums, rules);
   }
-  auto decisions = counter_family("tempo_admission_rule_decisions_total",
-                                  "Objects selected by a rule, by outcome");
-  auto would_patch = counter_family("tempo_admission_would_patch_total",
-                                    "Objects that a rule in audit or warn would have patched");
-  auto would_deny = counter_family("tempo_admission_would_deny_total",
-                                   "Objects that a rule in audit or warn would have denied");
+  auto& decisions = page.counter("tempo_admission_rule_decisions_total",
+                                 "Objects selected by a rule, by outcome");
+  auto& would_patch = page.counter("tempo_admission_would_patch_total",
+                                   "Objects that a rule in audit or warn would have patched");
+  auto& would_deny = page.counter("tempo_admission_would_deny_total",
+                                  "Objects that a rule in audit or warn would have denied");
   for (const auto& [key, count] : sums) {
     const auto& [rule, mode, phase, outcome] = key;
     const auto value = static_cast<double>(count);
@@ -275,16 +270,13 @@ void Metrics::collect_rules(Families& families) const {
     add(word == Outcome::would_patch ? would_patch : would_deny,
         {{"rule", rule}, {"mode", to_string(mode)}, {"phase", phase_name(phase)}}, value);
   }
-  families.push_back(std::move(decisions));
-  families.push_back(std::move(would_patch));
-  families.push_back(std::move(would_deny));
 }
 
-void Metrics::collect_durations(Families& families) const {
-  auto stages = histogram_family("tempo_admission_stage_duration_seconds",
-                                 "Time to decode, decide and encode one AdmissionReview");
-  auto totals = histogram_family("tempo_admission_request_duration_seconds",
-                                 "Time for one AdmissionReview, without reading and writing it");
+void Metrics::collect_durations(MetricsPage& page) const {
+  auto& stages = page.histogram("tempo_admission_stage_duration_seconds",
+                                "Time to decode, decide and encode one AdmissionReview");
+  auto& totals = page.histogram("tempo_admission_request_duration_seconds",
+                                "Time for one AdmissionReview, without reading and writing it");
   constexpr std::array<std::pair<std::string_view, Histogram StageHistograms::*>, 3> parts{
       {{"decode", &StageHistograms::decode},
        {"decide", &StageHistograms::decide},
@@ -300,21 +292,18 @@ void Metrics::collect_durations(Families& families) const {
     }
     add(totals, {{"phase", phase_name(phase)}}, of_all_workers(&StageHistograms::total));
   }
-  families.push_back(std::move(stages));
-  families.push_back(std::move(totals));
 }
 
-void Metrics::collect_reloads(Families& families) const {
-  auto reloads =
-      counter_family("tempo_admission_reloads_total",
-                     "Loads of the policy and certificate, including the first at start");
-  auto successful =
-      gauge_family("tempo_admission_last_reload_successful",
-                   "1 if the last load succeeded, 0 if the previous version is still in use");
-  auto timestamp = gauge_family("tempo_admission_last_reload_success_timestamp_seconds",
-                                "Time of the last successful load");
-  auto config = gauge_family("tempo_admission_config_info",
-                             "Always 1; the label is a hash of the loaded content");
+void Metrics::collect_reloads(MetricsPage& page) const {
+  auto& reloads = page.counter("tempo_admission_reloads_total",
+                               "Loads of the policy and certificate, including the first at start");
+  auto& successful =
+      page.gauge("tempo_admission_last_reload_successful",
+                 "1 if the last load succeeded, 0 if the previous version is still in use");
+  auto& timestamp = page.gauge("tempo_admission_last_reload_success_timestamp_seconds",
+                               "Time of the last successful load");
+  auto& config = page.gauge("tempo_admission_config_info",
+                            "Always 1; the label is a hash of the loaded content");
   for (std::size_t what = 0; what < reloads_.size(); ++what) {
     const Reload& reload = reloads_[what];
     const std::string_view name = reloadable_names[what];
@@ -324,42 +313,33 @@ void Metrics::collect_reloads(Families& families) const {
     add(timestamp, {{"what", name}}, reload.last_success);
     add(config, {{"what", name}, {"hash", reload.fingerprint}}, 1);
   }
-  families.push_back(std::move(reloads));
-  families.push_back(std::move(successful));
-  families.push_back(std::move(timestamp));
-  families.push_back(std::move(config));
 }
 
-void Metrics::collect_webhooks(Families& families) const {
-  auto rules = gauge_family("tempo_admission_rules_beyond_webhooks",
-                            "Rules that judge objects which no registered webhook sends");
-  auto reloads = counter_family("tempo_admission_reloads_beyond_webhooks_total",
-                                "Loads of a policy that needs more than is registered");
-  add(rules, {}, static_cast<double>(rules_beyond_webhooks_));
-  add(reloads, {}, static_cast<double>(reloads_beyond_webhooks_));
-  families.push_back(std::move(rules));
-  families.push_back(std::move(reloads));
+void Metrics::collect_webhooks(MetricsPage& page) const {
+  add(page.gauge("tempo_admission_rules_beyond_webhooks",
+                 "Rules that judge objects which no registered webhook sends"),
+      {}, number(rules_beyond_webhooks_));
+  add(page.counter("tempo_admission_reloads_beyond_webhooks_total",
+                   "Loads of a policy that needs more than is registered"),
+      {}, number(reloads_beyond_webhooks_));
 }
 
-void Metrics::collect_certificate(Families& families) const {
-  add_single(families,
-             gauge_family("tempo_admission_certificate_not_before_timestamp_seconds",
-                          "Start of the serving certificate's validity"),
-             seconds_since_epoch(not_before_));
-  add_single(families,
-             gauge_family("tempo_admission_certificate_not_after_timestamp_seconds",
-                          "End of the serving certificate's validity; not ready after it"),
-             seconds_since_epoch(not_after_));
+void Metrics::collect_certificate(MetricsPage& page) const {
+  add(page.gauge("tempo_admission_certificate_not_before_timestamp_seconds",
+                 "Start of the serving certificate's validity"),
+      {}, seconds_since_epoch(not_before_));
+  add(page.gauge("tempo_admission_certificate_not_after_timestamp_seconds",
+                 "End of the serving certificate's validity; not ready after it"),
+      {}, seconds_since_epoch(not_after_));
 }
 
-void Metrics::collect_server(Families& families) const {
+void Metrics::collect_server(MetricsPage& page) const {
   const server::Counters counters = server_counters_ ? server_counters_() : server::Counters{};
-  collect_connections(families, counters);
-  collect_refusals(families, counters);
-  add_single(families,
-             counter_family("tempo_admission_log_lines_dropped_total",
-                            "Log lines dropped because the log could not be written fast enough"),
-             number(dropped_log_lines_ ? dropped_log_lines_() : 0));
+  collect_connections(page, counters);
+  collect_refusals(page, counters);
+  add(page.counter("tempo_admission_log_lines_dropped_total",
+                   "Log lines dropped because the log could not be written fast enough"),
+      {}, number(dropped_log_lines_ ? dropped_log_lines_() : 0));
 }
 
 }  // namespace tempo_admission::app

@@ -1,9 +1,6 @@
 // Everything on GET /metrics. docs/metrics.md lists it; a test compares the two.
 #pragma once
 
-#include <prometheus/collectable.h>
-#include <prometheus/metric_family.h>
-
 #include <array>
 #include <chrono>
 #include <cstddef>
@@ -27,8 +24,10 @@ namespace tempo_admission::app {
 enum class Reloadable : std::uint8_t { policy, certificate };
 inline constexpr std::array<std::string_view, 2> reloadable_names{"policy", "certificate"};
 
+class MetricsPage;
+
 // Owns the counters of all workers. Members may be called from any thread, except set_sources().
-class Metrics final : public prometheus::Collectable {
+class Metrics {
  public:
   explicit Metrics(std::size_t workers);
 
@@ -50,7 +49,6 @@ class Metrics final : public prometheus::Collectable {
   void set_sources(std::function<server::Counters()> server,
                    std::function<std::uint64_t()> dropped_log_lines);
 
-  [[nodiscard]] std::vector<prometheus::MetricFamily> Collect() const override;
   [[nodiscard]] std::string expose() const;
 
  private:
@@ -69,15 +67,15 @@ class Metrics final : public prometheus::Collectable {
   };
 
   static void add_to(RuleSums& sums, const WorkerRules& rules);
-  void collect_requests(std::vector<prometheus::MetricFamily>& families) const;
-  void collect_tempo_verdicts(std::vector<prometheus::MetricFamily>& families) const;
-  void collect_suppressions(std::vector<prometheus::MetricFamily>& families) const;
-  void collect_rules(std::vector<prometheus::MetricFamily>& families) const;
-  void collect_durations(std::vector<prometheus::MetricFamily>& families) const;
-  void collect_reloads(std::vector<prometheus::MetricFamily>& families) const;
-  void collect_webhooks(std::vector<prometheus::MetricFamily>& families) const;
-  void collect_certificate(std::vector<prometheus::MetricFamily>& families) const;
-  void collect_server(std::vector<prometheus::MetricFamily>& families) const;
+  void collect_requests(MetricsPage& page) const;
+  void collect_tempo_verdicts(MetricsPage& page) const;
+  void collect_suppressions(MetricsPage& page) const;
+  void collect_rules(MetricsPage& page) const;
+  void collect_durations(MetricsPage& page) const;
+  void collect_reloads(MetricsPage& page) const;
+  void collect_webhooks(MetricsPage& page) const;
+  void collect_certificate(MetricsPage& page) const;
+  void collect_server(MetricsPage& page) const;
 
   std::vector<std::unique_ptr<WorkerMetrics>> workers_;
   mutable std::mutex mutex_;  // guards everything below; never locked while deciding
