@@ -4,6 +4,7 @@
 #include "app/output.hpp"
 #include "app/policy_source.hpp"
 #include "app/webhooks/configuration.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/policy/suppression.hpp"
 
 namespace tempo_admission::app {
@@ -50,8 +51,7 @@ int run(const PolicyValidateCommand& command) {
   for (const std::string& warning : compiled->warnings) print_line("warning: " + warning);
   for (const std::string& line : policy::expired_suppressions(compiled->policy, now_in_seconds()))
     print_line("warning: " + line);
-  const std::size_t rules = compiled->policy.rules().size();
-  print_line(text->name + ": valid, " + std::to_string(rules) + (rules == 1 ? " rule" : " rules"));
+  print_line(text->name + ": valid, " + counted(compiled->policy.rules().size(), "rule"));
   for (const auto& rule : compiled->policy.rules()) {
     print_line("  " + std::string(rule.section) + '/' + rule.name + ": " +
                std::string(to_string(rule.mode)));

@@ -1,5 +1,6 @@
 #include "app/policy_source.hpp"
 
+#include <algorithm>
 #include <filesystem>
 #include <utility>
 
@@ -24,11 +25,8 @@ Result<PolicyText> read_preset(const std::string& source) {
 
 // A fromFile name must not leave the directory.
 bool stays_below(const std::filesystem::path& name) {
-  if (name.empty() || name.is_absolute()) return false;
-  for (const auto& part : name) {
-    if (part == "..") return false;
-  }
-  return true;
+  return !name.empty() && !name.is_absolute() &&
+         std::find(name.begin(), name.end(), "..") == name.end();
 }
 
 Result<std::string> read_value(const std::string& directory, std::string_view name) {

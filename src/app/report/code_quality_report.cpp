@@ -27,7 +27,7 @@ std::string identity(const CheckResult& result, const ReportedFinding& reported)
 const char* severity_of(const ReportedFinding& reported) {
   const Diagnostic& what = reported.finding.what;
   if (what.severity == Severity::warning) return "minor";
-  return what.tempo_rejects || what.tempo_fatal != Fatal::never ? "critical" : "major";
+  return what.stops_tempo() ? "critical" : "major";
 }
 
 std::string description_of(const ReportedFinding& reported) {

@@ -3,6 +3,7 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
+#include "app/report/json_parts.hpp"
 #include "app/report/markdown_text.hpp"
 #include "app/report/report.hpp"
 #include "tempo_admission/base/clean_text.hpp"
@@ -74,8 +75,7 @@ std::string as_json(const std::vector<Endpoint>& endpoints) {
                     {"scheme", text_or_null(endpoint.scheme)},
                     {"scrapedBy", endpoint.scraped_by},
                     {"reason", text_or_null(endpoint.reason)}});
-  const OrderedJson whole{{"endpoints", std::move(list)}};
-  return escape_deceptive(whole.dump(2, ' ', false, OrderedJson::error_handler_t::replace)) + '\n';
+  return json_part({{"endpoints", std::move(list)}}, 0) + '\n';
 }
 
 }  // namespace

@@ -36,11 +36,6 @@ void add_values(Fingerprint& fingerprint, const std::string& directory) {
   }
 }
 
-Result<std::string> read_pem(const std::string& file, FileKind kind) {
-  // One byte more than the server accepts, so that the server reports the error.
-  return read_input(file, server::pem_limit_bytes + 1, kind);
-}
-
 }  // namespace
 
 Result<PolicyContent> read_policy_content(const PolicyChoice& choice, FileKind kind) {
@@ -62,7 +57,8 @@ Result<CertificateContent> read_certificate_content(const ServeCommand& command,
   Fingerprint fingerprint;
   for (const auto& [file, text] : parts) {
     if (file.empty()) continue;
-    auto read = read_pem(file, kind);
+    // One byte more than the server accepts, so that the server reports the error.
+    auto read = read_input(file, server::pem_limit_bytes + 1, kind);
     if (!read) return tl::unexpected(read.error());
     text = *std::move(read);
     fingerprint.add(text);

@@ -56,12 +56,12 @@ class Log::Writer {
       : logger_(std::move(logger)), thread_([this] { run(); }) {}
 
   ~Writer() {
-    begin_closing();
+    wake_for(closing_);
     thread_.join();
   }
 
   bool close_within(std::chrono::milliseconds time) {
-    begin_closing();
+    wake_for(closing_);
     std::unique_lock lock(mutex_);
     return end_.wait_for(lock, time, [this] { return ended_; });
   }
@@ -73,22 +73,14 @@ class Log::Writer {
   class Channel;
 
   void run();
-  void write_until_closed();
   void write_all();
   void write(std::string_view lines);
 
-  void begin_closing() {
+  // `reason` is waiting_ or closing_.
+  void wake_for(bool& reason) {
     {
       const std::lock_guard lock(mutex_);
-      closing_ = true;
-    }
-    wake_.notify_one();
-  }
-
-  void lines_are_waiting() {
-    {
-      const std::lock_guard lock(mutex_);
-      waiting_ = true;
+      reason = true;
     }
     wake_.notify_one();
   }
@@ -120,7 +112,7 @@ class Log::Writer::Channel final : public LogChannel {
       first = lines_.empty();
       lines_ += lines;
     }
-    if (first) writer_.lines_are_waiting();
+    if (first) writer_.wake_for(writer_.waiting_);
   }
 
   // Swaps, so that both strings keep their memory.
@@ -145,24 +137,17 @@ std::shared_ptr<LogChannel> Log::Writer::new_channel() {
 
 void Log::Writer::run() {
   leave_signals_to_main_thread();
-  write_until_closed();
-  const std::lock_guard lock(mutex_);
-  ended_ = true;
-  end_.notify_all();
-}
-
-void Log::Writer::write_until_closed() {
   std::unique_lock lock(mutex_);
-  for (;;) {
+  for (bool is_last_time = false; !is_last_time; lock.lock()) {
     wake_.wait(lock, [this] { return waiting_ || closing_; });
     wake_.wait_for(lock, gathering_time, [this] { return closing_; });
-    const bool last_time = closing_;
+    is_last_time = closing_;
     waiting_ = false;
     lock.unlock();
     write_all();
-    if (last_time) return;
-    lock.lock();
   }
+  ended_ = true;
+  end_.notify_all();
 }
 
 void Log::Writer::write_all() {

@@ -29,11 +29,7 @@ inline constexpr std::array<std::string_view, 6> outcome_names{
 
 // Of the whole request: the most severe outcome that happened, else the most severe one that audit
 // or warn held back.
-[[nodiscard]] Outcome outcome_of(const policy::Decision& decision);
-// Of one rule alone, in this phase: only mutating requests can be patched.
-[[nodiscard]] Outcome outcome_of(const policy::RuleHit& hit, kube::Phase phase);
-
-inline Outcome outcome_of(const policy::Decision& decision) {
+[[nodiscard]] inline Outcome outcome_of(const policy::Decision& decision) {
   if (decision.rules.empty()) return Outcome::unselected;
   if (!decision.allowed) return Outcome::denied;
   if (!decision.patch.empty()) return Outcome::patched;
@@ -43,7 +39,8 @@ inline Outcome outcome_of(const policy::Decision& decision) {
   return decision.would_patch.empty() ? Outcome::allowed : Outcome::would_patch;
 }
 
-inline Outcome outcome_of(const policy::RuleHit& hit, kube::Phase phase) {
+// Of one rule alone, in this phase: only mutating requests can be patched.
+[[nodiscard]] inline Outcome outcome_of(const policy::RuleHit& hit, kube::Phase phase) {
   const bool enforced = hit.mode == policy::Mode::enforce;
   if (hit.would_deny) return enforced ? Outcome::denied : Outcome::would_deny;
   if (!hit.would_patch || phase != kube::Phase::mutate) return Outcome::allowed;

@@ -10,10 +10,11 @@
 namespace tempo_admission::app {
 namespace {
 
-// A read error counts as content, so that it is reported only once.
+// Notes the content in `seen`. A read error counts as content, so that it is reported only once.
 template <class Content>
-std::string fingerprint_of(const Result<Content>& content) {
-  return content ? content->fingerprint : content.error().message;
+bool is_new(const Result<Content>& content, std::optional<std::string>& seen) {
+  const std::string& fingerprint = content ? content->fingerprint : content.error().message;
+  return std::exchange(seen, fingerprint) != fingerprint;
 }
 
 }  // namespace
@@ -29,8 +30,11 @@ Reloader::Reloader(const ServeCommand& command, Parts parts, policy::Policy poli
 }
 
 void Reloader::reload_if_changed() {
-  reload_policy_if_changed();
-  reload_certificate_if_changed();
+  const auto policy = read_policy_content(command_.policy, FileKind::regular);
+  if (is_new(policy, policy_seen_)) report(Reloadable::policy, try_policy(policy), *policy_seen_);
+  const auto certificate = read_certificate_content(command_, FileKind::regular);
+  if (is_new(certificate, certificate_seen_))
+    report(Reloadable::certificate, try_certificate(certificate), *certificate_seen_);
   parts_.registration.compare_if_changed(policy_);
   report_expired_suppressions();
 }
@@ -45,20 +49,6 @@ void Reloader::force_reload() {
   policy_seen_.reset();
   certificate_seen_.reset();
   reload_if_changed();
-}
-
-void Reloader::reload_policy_if_changed() {
-  const auto content = read_policy_content(command_.policy, FileKind::regular);
-  const std::string fingerprint = fingerprint_of(content);
-  if (std::exchange(policy_seen_, fingerprint) == fingerprint) return;
-  report(Reloadable::policy, try_policy(content), fingerprint);
-}
-
-void Reloader::reload_certificate_if_changed() {
-  const auto content = read_certificate_content(command_, FileKind::regular);
-  const std::string fingerprint = fingerprint_of(content);
-  if (std::exchange(certificate_seen_, fingerprint) == fingerprint) return;
-  report(Reloadable::certificate, try_certificate(content), fingerprint);
 }
 
 Result<void> Reloader::try_policy(const Result<PolicyContent>& content) {

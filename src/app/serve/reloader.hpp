@@ -37,8 +37,6 @@ class Reloader {
   void force_reload();
 
  private:
-  void reload_policy_if_changed();
-  void reload_certificate_if_changed();
   [[nodiscard]] Result<void> try_policy(const Result<PolicyContent>& content);
   [[nodiscard]] Result<void> try_certificate(const Result<CertificateContent>& content);
   // Each one once for a policy.

@@ -3,6 +3,7 @@
 #include <sys/eventfd.h>
 #include <unistd.h>
 
+#include <array>
 #include <cstdint>
 #include <exception>
 #include <string>
@@ -12,17 +13,8 @@
 namespace tempo_admission::app {
 namespace {
 
-LogLevel level_of(server::Event::Level level) {
-  switch (level) {
-    case server::Event::Level::info:
-      return LogLevel::info;
-    case server::Event::Level::warning:
-      return LogLevel::warn;
-    case server::Event::Level::error:
-      break;
-  }
-  return LogLevel::error;
-}
+// By server::Event::Level.
+constexpr std::array event_levels{LogLevel::info, LogLevel::warn, LogLevel::error};
 
 std::string line_of(const server::Event& event, LogLevel level) {
   TextBuffer text;
@@ -44,7 +36,7 @@ ServerEvents::~ServerEvents() {
 }
 
 void ServerEvents::on_event(const server::Event& event) noexcept {
-  const LogLevel level = level_of(event.level);
+  const LogLevel level = event_levels[static_cast<std::size_t>(event.level)];
   if (!log_.wants(level)) return;
   try {
     log_.append(line_of(event, level));

@@ -15,9 +15,7 @@ using OrderedJson = nlohmann::ordered_json;
 bool is_reserved(std::string_view text) {
   constexpr std::array<std::string_view, 9> words{"true", "false", "null", "yes", "no",
                                                   "on",   "off",   "y",    "n"};
-  return std::ranges::any_of(words, [&](std::string_view word) {
-    return std::ranges::equal(word, text, [](char a, char b) { return a == (b | 0x20); });
-  });
+  return std::ranges::find(words, lower_case(text)) != words.end();
 }
 
 bool is_plain(std::string_view text) {
