@@ -80,7 +80,7 @@ Task<void> HealthServer::run() {
     if (is_lack_of_descriptors(error) && !open_.empty())
       close_oldest();
     else if (error)
-      co_await pause();
+      co_await sleep_on(pause_, back_off_time);
     else
       net::co_spawn(acceptor_.get_executor(), serve(std::move(socket)), net::detached);
   }
@@ -90,12 +90,6 @@ void HealthServer::close() {
   ErrorCode ignored;
   acceptor_.close(ignored);
   pause_.cancel();
-}
-
-Task<void> HealthServer::pause() {
-  pause_.expires_after(back_off_time);
-  ErrorCode ignored;
-  co_await pause_.async_wait(net::redirect_error(use_task, ignored));
 }
 
 // Silent connections cannot block the kubelet's next probe: neither at the limit nor when there are

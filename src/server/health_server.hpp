@@ -23,7 +23,6 @@ class HealthServer {
 
  private:
   Task<void> serve(Socket socket);
-  Task<void> pause();
   std::uint64_t take_place(Socket& socket);
   void close_oldest();
 

@@ -33,10 +33,6 @@ bool is_lack_of_resources(int error) {
   return error == EMFILE || error == ENFILE || error == ENOBUFS || error == ENOMEM;
 }
 
-}  // namespace
-
-namespace {
-
 void open_and_listen(Acceptor& acceptor, const Tcp::endpoint& endpoint, ErrorCode& error) {
   acceptor.open(endpoint.protocol(), error);
   if (!error) acceptor.set_option(Acceptor::reuse_address(true), error);
@@ -90,7 +86,7 @@ Task<void> Listener::run() {
     if (error) co_return;
     Outcome outcome = Outcome::taken;
     for (int i = 0; i < accepts_at_once && outcome == Outcome::taken; ++i) outcome = accept_one();
-    if (outcome == Outcome::out_of_resources) co_await back_off();
+    if (outcome == Outcome::out_of_resources) co_await sleep_on(pause_, back_off_time);
   }
 }
 
@@ -140,12 +136,6 @@ void Listener::admit(Descriptor descriptor, Family family, std::string peer) {
         return left->connections() < right->connections();
       });
   (*least)->adopt({std::move(descriptor), family, ConnectionSlot(slots_, std::move(peer))});
-}
-
-Task<void> Listener::back_off() {
-  pause_.expires_after(back_off_time);
-  ErrorCode ignored;
-  co_await pause_.async_wait(net::redirect_error(use_task, ignored));
 }
 
 }  // namespace tempo_admission::server

@@ -41,7 +41,6 @@ class Listener {
 
   [[nodiscard]] Outcome accept_one();
   void admit(Descriptor descriptor, Family family, std::string peer);
-  Task<void> back_off();
 
   Acceptor acceptor_;
   Timer pause_;

@@ -47,6 +47,13 @@ enum class Direction : unsigned char { read, write };
   return status == IoStatus::wants_write ? Direction::write : Direction::read;
 }
 
+// Returns after this time, or when the timer is cancelled.
+inline Task<void> sleep_on(Timer& timer, std::chrono::milliseconds time) {
+  timer.expires_after(time);
+  ErrorCode ignored;
+  co_await timer.async_wait(net::redirect_error(use_task, ignored));
+}
+
 // How long a server waits that cannot accept: long enough for descriptors to come back, short
 // enough for a client not to notice.
 inline constexpr std::chrono::milliseconds back_off_time{50};

@@ -63,18 +63,21 @@ Result<std::vector<ContextHandle>> make_contexts(const TlsIdentity& identity, st
   return contexts;
 }
 
-}  // namespace
-
 // The control thread runs the listener, the health port and the drain; workers run the rest.
-class Server::Parts {
+class ThreadedServer final : public Server {
  public:
-  Parts(const Options& options, EventSink& events)
+  ThreadedServer(const Options& options, EventSink& events)
       : limits_(within_descriptor_limit(options.limits)),
         budget_(limits_.in_flight_bytes),
         slots_(limits_.connections, limits_.connections_per_peer),
         events_(events),
         work_(context_.get_executor()),
         timer_(context_) {}
+
+  ~ThreadedServer() override {
+    stop();
+    join();
+  }
 
   Result<void> bind(const Options& options, Probes& probes) {
     auto acceptor = listen_on(context_, options.listen);
@@ -92,36 +95,67 @@ class Server::Parts {
                                                 std::move(context), budget_, events_));
   }
 
-  void start() {
+  void start_threads() {
     running_workers_ = workers_.size();
     for (const auto& worker : workers_)
       worker->start([this] { net::post(context_, [this] { on_worker_ended(); }); });
     net::co_spawn(context_, listener_->run(), net::detached);
     net::co_spawn(context_, health_->run(), net::detached);
-    thread_ = std::thread(&Parts::run, this);
+    thread_ = std::thread(&ThreadedServer::run, this);
   }
 
-  void begin_drain() {
+  void begin_drain() override {
     net::post(context_, [this] {
       if (!std::exchange(is_draining_, true)) net::co_spawn(context_, drain(), net::detached);
     });
   }
 
-  void stop() {
+  void stop() override {
     net::post(context_, [this] { end_workers(); });
   }
 
-  void join() {
+  void join() override {
     const std::lock_guard lock(join_mutex_);
     if (thread_.joinable()) thread_.join();
     for (const auto& worker : workers_) worker->join();
   }
 
-  std::vector<std::unique_ptr<Worker>>& workers() { return workers_; }
-  [[nodiscard]] const Listener& listener() const { return *listener_; }
-  [[nodiscard]] const HealthServer& health() const { return *health_; }
-  [[nodiscard]] const BodyBudget& budget() const { return budget_; }
-  [[nodiscard]] const ConnectionSlots& slots() const { return slots_; }
+  [[nodiscard]] std::uint16_t port() const override { return listener_->port(); }
+  [[nodiscard]] std::uint16_t health_port() const override { return health_->port(); }
+  [[nodiscard]] std::size_t workers() const override { return workers_.size(); }
+
+  Result<void> use(const TlsIdentity& identity) override {
+    auto contexts = make_contexts(identity, workers_.size());
+    if (!contexts) return tl::unexpected(contexts.error());
+    for (std::size_t i = 0; i < contexts->size(); ++i) workers_[i]->use(std::move((*contexts)[i]));
+    return {};
+  }
+
+  void visit_applications(std::function<void(std::size_t, Application&)> visit) override {
+    for (const auto& worker : workers_) worker->visit(visit);
+  }
+
+  [[nodiscard]] Counters counters() const override {
+    Counters sum;
+    const ListenerCounters& listener = listener_->counters();
+    sum.open_connections = slots_.taken();
+    sum.in_flight_bytes = budget_.used_bytes();
+    sum.accepted_connections = listener.accepted_connections.value();
+    sum.refused_connections = listener.refused_connections.value();
+    sum.refused_peer_connections = listener.refused_peer_connections.value();
+    sum.accept_failures = listener.accept_failures.value();
+    for (const auto& worker : workers_) {
+      const WorkerCounters& one = worker->counters();
+      sum.failed_handshakes += one.failed_handshakes.value();
+      sum.lost_connections += one.lost_connections.value();
+      sum.requests += one.requests.value();
+      for (std::size_t i = 0; i < one.refused_requests.size(); ++i)
+        sum.refused_requests[i] += one.refused_requests[i].value();
+      for (std::size_t i = 0; i < one.timeouts.size(); ++i)
+        sum.timeouts[i] += one.timeouts[i].value();
+    }
+    return sum;
+  }
 
  private:
   void run() {
@@ -133,18 +167,11 @@ class Server::Parts {
   Task<void> drain() {
     for (const auto& worker : workers_) worker->drain();
     events_.on_event({Event::Level::info, "draining", "", "", 0});
-    co_await sleep(limits_.drain_delay);
+    if (!is_ending_) co_await sleep_on(timer_, limits_.drain_delay);
     listener_->close();
     for (const auto& worker : workers_) worker->finish();
-    if (running_workers_ > 0) co_await sleep(limits_.drain_timeout);
+    if (!is_ending_) co_await sleep_on(timer_, limits_.drain_timeout);
     end_workers();
-  }
-
-  Task<void> sleep(std::chrono::milliseconds time) {
-    if (is_ending_) co_return;
-    timer_.expires_after(time);
-    ErrorCode ignored;
-    co_await timer_.async_wait(net::redirect_error(use_task, ignored));
   }
 
   void end_workers() {
@@ -181,78 +208,20 @@ class Server::Parts {
   std::thread thread_;
 };
 
+}  // namespace
+
 Result<std::unique_ptr<Server>> Server::start(const Options& options, const TlsIdentity& identity,
                                               const ApplicationFactory& factory, Probes& probes,
                                               EventSink& events) {
-  auto parts = std::make_unique<Parts>(options, events);
-  if (const auto bound = parts->bind(options, probes); !bound) return tl::unexpected(bound.error());
+  auto server = std::make_unique<ThreadedServer>(options, events);
+  if (const auto bound = server->bind(options, probes); !bound)
+    return tl::unexpected(bound.error());
   auto contexts = make_contexts(identity, std::max<std::size_t>(options.workers, 1));
   if (!contexts) return tl::unexpected(contexts.error());
   for (std::size_t i = 0; i < contexts->size(); ++i)
-    parts->add_worker(factory(i), std::move((*contexts)[i]));
-  parts->start();
-  return std::unique_ptr<Server>(new Server(std::move(parts)));
-}
-
-Server::Server(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) {}
-
-Server::~Server() {
-  stop();
-  join();
-}
-
-std::uint16_t Server::port() const {
-  return parts_->listener().port();
-}
-std::uint16_t Server::health_port() const {
-  return parts_->health().port();
-}
-std::size_t Server::workers() const {
-  return parts_->workers().size();
-}
-
-Result<void> Server::use(const TlsIdentity& identity) {
-  auto contexts = make_contexts(identity, workers());
-  if (!contexts) return tl::unexpected(contexts.error());
-  for (std::size_t i = 0; i < contexts->size(); ++i)
-    parts_->workers()[i]->use(std::move((*contexts)[i]));
-  return {};
-}
-
-void Server::visit_applications(std::function<void(std::size_t, Application&)> visit) {
-  for (const auto& worker : parts_->workers()) worker->visit(visit);
-}
-
-void Server::begin_drain() {
-  parts_->begin_drain();
-}
-void Server::stop() {
-  parts_->stop();
-}
-void Server::join() {
-  parts_->join();
-}
-
-Counters Server::counters() const {
-  Counters sum;
-  const ListenerCounters& listener = parts_->listener().counters();
-  sum.open_connections = parts_->slots().taken();
-  sum.in_flight_bytes = parts_->budget().used_bytes();
-  sum.accepted_connections = listener.accepted_connections.value();
-  sum.refused_connections = listener.refused_connections.value();
-  sum.refused_peer_connections = listener.refused_peer_connections.value();
-  sum.accept_failures = listener.accept_failures.value();
-  for (const auto& worker : parts_->workers()) {
-    const WorkerCounters& one = worker->counters();
-    sum.failed_handshakes += one.failed_handshakes.value();
-    sum.lost_connections += one.lost_connections.value();
-    sum.requests += one.requests.value();
-    for (std::size_t i = 0; i < one.refused_requests.size(); ++i)
-      sum.refused_requests[i] += one.refused_requests[i].value();
-    for (std::size_t i = 0; i < one.timeouts.size(); ++i)
-      sum.timeouts[i] += one.timeouts[i].value();
-  }
-  return sum;
+    server->add_worker(factory(i), std::move((*contexts)[i]));
+  server->start_threads();
+  return server;
 }
 
 }  // namespace tempo_admission::server

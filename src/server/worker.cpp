@@ -24,8 +24,7 @@ std::string text_of(const std::exception_ptr& fault) {
   }
 }
 
-}  // namespace
-
+// How often deadlines are checked: a quarter of the shortest timeout, 1 to 250 ms.
 std::chrono::milliseconds tick_of(const Limits& limits) {
   using std::chrono::milliseconds;
   const auto shortest = std::min({limits.handshake_timeout, limits.header_timeout,
@@ -33,6 +32,8 @@ std::chrono::milliseconds tick_of(const Limits& limits) {
                                   limits.linger_timeout, limits.drain_timeout});
   return std::clamp(shortest / 4, milliseconds{1}, milliseconds{250});
 }
+
+}  // namespace
 
 // Only the worker's thread uses the reactor's descriptors, so Asio need not lock them.
 Worker::Worker(std::size_t index, const Limits& limits, std::unique_ptr<Application> application,
@@ -133,9 +134,7 @@ void Worker::close_all() {
 Task<void> Worker::watch_clock() {
   const auto tick = tick_of(state_.limits);
   while (!is_ending_) {
-    tick_.expires_after(tick);
-    ErrorCode ignored;
-    co_await tick_.async_wait(net::redirect_error(use_task, ignored));
+    co_await sleep_on(tick_, tick);
     refresh_clock();
     for (TimedConnection& connection : state_.connections) connection.expire_if_due(state_.now);
     end_if_idle();

@@ -69,9 +69,6 @@ class Worker {
   std::thread thread_;
 };
 
-// How often deadlines are checked: a quarter of the shortest timeout, 1 to 250 ms.
-[[nodiscard]] std::chrono::milliseconds tick_of(const Limits& limits);
-
 // Signals belong to the program, so the server's threads block them all. Call first on each new
 // thread.
 inline void block_signals() {

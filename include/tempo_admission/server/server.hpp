@@ -32,36 +32,29 @@ class Server {
                                                              const TlsIdentity& identity,
                                                              const ApplicationFactory& factory,
                                                              Probes& probes, EventSink& events);
-  ~Server();  // stop() and join()
-  Server(const Server&) = delete;
-  Server& operator=(const Server&) = delete;
+  virtual ~Server() = default;  // stop() and join()
 
-  [[nodiscard]] std::uint16_t port() const;  // the bound port
-  [[nodiscard]] std::uint16_t health_port() const;
-  [[nodiscard]] std::size_t workers() const;
+  [[nodiscard]] virtual std::uint16_t port() const = 0;  // the bound port
+  [[nodiscard]] virtual std::uint16_t health_port() const = 0;
+  [[nodiscard]] virtual std::size_t workers() const = 0;
 
   // New handshakes use `identity` as soon as their worker has received it; open connections stay
   // open. On error nothing has changed.
-  [[nodiscard]] Result<void> use(const TlsIdentity& identity);
+  [[nodiscard]] virtual Result<void> use(const TlsIdentity& identity) = 0;
   // Runs a copy of `visit` once on each worker's thread, in the order of the calls, and returns
   // without waiting. Several workers may run it at the same time. Used to swap the policy.
-  void visit_applications(std::function<void(std::size_t worker, Application&)> visit);
+  virtual void visit_applications(std::function<void(std::size_t worker, Application&)> visit) = 0;
 
   // Starts a drain and returns; further calls do nothing. Every answer then has Connection: close.
   // The server accepts for another Limits::drain_delay, gives running requests
   // Limits::drain_timeout to finish, closes idle connections last, and stops.
-  void begin_drain();
+  virtual void begin_drain() = 0;
   // Closes all connections and both ports without waiting for requests; returns at once.
-  void stop();
+  virtual void stop() = 0;
   // Blocks until all threads have ended.
-  void join();
+  virtual void join() = 0;
 
-  [[nodiscard]] Counters counters() const;  // from any thread
-
- private:
-  class Parts;
-  explicit Server(std::unique_ptr<Parts> parts);
-  std::unique_ptr<Parts> parts_;
+  [[nodiscard]] virtual Counters counters() const = 0;  // from any thread
 };
 
 }  // namespace tempo_admission::server

@@ -32,17 +32,18 @@ class TlsIdentity {
   // expired certificate is accepted, because the old one would be no better: check not_after().
   [[nodiscard]] static Result<TlsIdentity> from_pem(const TlsPem& pem);
 
-  [[nodiscard]] std::chrono::system_clock::time_point not_before() const;
-  [[nodiscard]] std::chrono::system_clock::time_point not_after() const;
-  [[nodiscard]] const std::vector<std::string>& dns_names() const;  // subject alternative names
-  [[nodiscard]] bool asks_for_client_certificate() const;
-
-  struct Parts;  // private to the room
-  explicit TlsIdentity(std::shared_ptr<const Parts> parts) : parts_(std::move(parts)) {}
-  [[nodiscard]] const Parts& parts() const { return *parts_; }
+  [[nodiscard]] std::chrono::system_clock::time_point not_before() const { return not_before_; }
+  [[nodiscard]] std::chrono::system_clock::time_point not_after() const { return not_after_; }
+  [[nodiscard]] bool asks_for_client_certificate() const { return !pem_->client_ca.empty(); }
+  // Each worker decodes a copy of its own, so that they share nothing.
+  [[nodiscard]] const TlsPem& pem() const { return *pem_; }
 
  private:
-  std::shared_ptr<const Parts> parts_;
+  explicit TlsIdentity(const TlsPem& pem) : pem_(std::make_shared<const TlsPem>(pem)) {}
+
+  std::shared_ptr<const TlsPem> pem_;
+  std::chrono::system_clock::time_point not_before_;
+  std::chrono::system_clock::time_point not_after_;
 };
 
 }  // namespace tempo_admission::server

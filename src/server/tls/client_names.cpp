@@ -33,15 +33,8 @@ bool has_common_name_in(const Names& names, const X509* certificate) {
 }
 
 bool has_dns_name_in(const Names& names, const X509* certificate) {
-  auto* list = static_cast<GENERAL_NAMES*>(
-      X509_get_ext_d2i(certificate, NID_subject_alt_name, nullptr, nullptr));
-  bool found = false;
-  for (int i = 0; i < sk_GENERAL_NAME_num(list) && !found; ++i) {
-    const GENERAL_NAME* name = sk_GENERAL_NAME_value(list, i);
-    found = name->type == GEN_DNS && contains(names, name->d.dNSName);
-  }
-  GENERAL_NAMES_free(list);
-  return found;
+  const Names own = alternative_names(certificate).dns;
+  return std::ranges::find_first_of(own, names) != own.end();
 }
 
 int verify_name(int chain_is_good, X509_STORE_CTX* store_context) {

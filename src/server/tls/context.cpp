@@ -82,7 +82,7 @@ Result<void> set_client_ca(SSL_CTX* context, const TlsPem& pem) {
 }  // namespace
 
 Result<ContextHandle> make_tls_context(const TlsIdentity& identity) {
-  const TlsPem& pem = identity.parts().pem;
+  const TlsPem& pem = identity.pem();
   ContextHandle context(SSL_CTX_new(TLS_server_method()));
   if (context == nullptr || !set_profile(context.get()))
     return tl::unexpected(context_error("TLS profile"));

@@ -59,14 +59,12 @@ using VerificationHandle = std::unique_ptr<X509_STORE_CTX, FreedBy<&X509_STORE_C
 [[nodiscard]] Result<void> require_client_names(SSL_CTX* context,
                                                 const std::vector<std::string>& names);
 
-// The content of a TlsIdentity: PEM strings, so that each worker decodes a copy of its own and
-// shares nothing.
-struct TlsIdentity::Parts {
-  TlsPem pem;
-  std::chrono::system_clock::time_point not_before;
-  std::chrono::system_clock::time_point not_after;
-  std::vector<std::string> dns_names;
+// What subjectAltName has.
+struct AlternativeNames {
+  std::vector<std::string> dns;
+  bool has_address = false;
 };
+[[nodiscard]] AlternativeNames alternative_names(const X509* certificate);
 
 // The TLS profile: TLS 1.2 (ECDHE with AEAD) and 1.3; no resumption, renegotiation, compression or
 // early data, so that every connection is checked in full; ALPN http/1.1 or none. The caller owns

@@ -20,9 +20,8 @@ std::string fault_of(const TlsPem& pem) {
   return identity ? "" : identity.error().message;
 }
 
-TEST(TlsIdentity, KnowsNamesAndTimesOfItsCertificate) {
+TEST(TlsIdentity, KnowsTheTimesOfItsCertificate) {
   CertificateRequest request;
-  request.dns_names = {"webhook.tempo.svc", "localhost"};
   request.ends_in_seconds = 7200;
   const KeyPair pair = make_certificate(request);
   TlsPem pem;
@@ -30,7 +29,6 @@ TEST(TlsIdentity, KnowsNamesAndTimesOfItsCertificate) {
   pem.key = pair.key;
   const auto identity = TlsIdentity::from_pem(pem);
   ASSERT_TRUE(identity);
-  EXPECT_EQ(identity->dns_names(), request.dns_names);
   EXPECT_GT(identity->not_after(), std::chrono::system_clock::now() + std::chrono::minutes(119));
   EXPECT_LT(identity->not_before(), std::chrono::system_clock::now());
   EXPECT_FALSE(identity->asks_for_client_certificate());
