@@ -31,7 +31,6 @@ add_room(policy
     judge/config_map.cpp
     judge/declared_tenants.cpp
     judge/either_reading.cpp
-    judge/new_owner.cpp
     judge/not_judged.cpp
     judge/overrides.cpp
     judge/readings.cpp

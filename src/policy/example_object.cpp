@@ -9,7 +9,6 @@
 namespace tempo_admission::policy {
 namespace {
 
-constexpr const char* chart_label = "helm.sh/chart";
 constexpr const char* any_value = "x";
 
 // A string that the first glob matches; empty if there is no glob.
@@ -52,7 +51,7 @@ std::map<std::string, std::string> labels_for(const ObjectFilter& filter) {
       labels.try_emplace(requirement.key, any_value);
     }
   }
-  if (filter.chart) labels[chart_label] = chart_in(*filter.chart);
+  if (filter.chart) labels[std::string(helm_chart_label)] = chart_in(*filter.chart);
   return labels;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "policy/answer/finding_text.hpp"
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -13,10 +14,6 @@ constexpr std::size_t max_line_bytes = 500;
 constexpr std::size_t max_field_bytes = 300;
 
 using Denying = std::vector<const Finding*>;
-
-bool is_about_who(const Finding& finding) {
-  return finding.what.cause == Cause::caller;
-}
 
 // metav1.CauseType.
 std::string cause_reason(Cause cause) {
@@ -52,15 +49,10 @@ std::string name_of(const kube::AdmissionRequest& request) {
   return std::string(request.name);
 }
 
-std::string object_text(const kube::AdmissionRequest& request) {
-  return std::string(request.kind.kind) + " " + std::string(request.namespace_name) + "/" +
-         name_of(request);
-}
-
 std::string headline(std::size_t errors, const Decision& decision,
                      const kube::AdmissionRequest& request) {
-  std::string text =
-      std::to_string(errors) + (errors == 1 ? " error in " : " errors in ") + object_text(request);
+  std::string text = counted(errors, "error") + " in " + std::string(request.kind.kind) + " " +
+                     std::string(request.namespace_name) + "/" + name_of(request);
   if (decision.tempo_version_from == "unknown")
     text += " (read as every Tempo that may run)";
   else if (decision.tempo_version)
@@ -107,7 +99,7 @@ std::string without_deleting_phrases(std::string text) {
 // and create it again. Only where nothing is stored is it safe to send.
 std::uint16_t code_of(const Denying& denying, const kube::AdmissionRequest& request) {
   const bool is_about_content =
-      std::none_of(denying.begin(), denying.end(), [](const auto* f) { return is_about_who(*f); });
+      std::ranges::none_of(denying, [](const auto* f) { return f->what.cause == Cause::caller; });
   return is_about_content && request.operation == kube::Operation::create ? 422 : 403;
 }
 

@@ -8,7 +8,6 @@
 #include "policy/judge/config_map_text.hpp"
 #include "policy/judge/versions_under_rule.hpp"
 #include "policy/tenants/field_limits.hpp"
-#include "policy/tenants/limits_cost.hpp"
 #include "policy/tenants/tenant_changes.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -82,8 +81,8 @@ class ConfigJudge {
     versions_ = choose_versions(config_map_, findings_, decision_);
     bool is_changed = false;
     for (const auto& key : config_map_.rule.keys) {
-      text_ = config_map_.judges_new() ? find(after_, key) : nullptr;
-      old_ = config_map_.was_selected ? find(before_, key) : nullptr;
+      text_ = config_map_.judges_new() ? after_.plain_text(key) : nullptr;
+      old_ = config_map_.was_selected ? before_.plain_text(key) : nullptr;
       is_same_text_ = text_ && old_ && old_->is_same(*text_);
       if (text_) judge_text();
       if (!is_same_text_) record_change();
@@ -94,14 +93,6 @@ class ConfigJudge {
   }
 
  private:
-  // Tempo does not unpack its own configuration, so there is no twin.
-  static const ConfigMapText* find(Readings& readings, const std::string& key) {
-    const auto& texts = readings.texts(key);
-    const auto found = std::find_if(texts.begin(), texts.end(),
-                                    [&](const ConfigMapText& text) { return text.key == key; });
-    return found == texts.end() ? nullptr : &*found;
-  }
-
   void judge_text() {
     if (text_->fault) {
       verdict_.add(std::nullopt, std::nullopt);
@@ -128,10 +119,7 @@ class ConfigJudge {
   }
 
   void note(const Diagnostic& what, bool is_old) {
-    if (is_old && config_map_.rule.ratchet)
-      findings_.note_old(text_->key, what);
-    else
-      findings_.note(text_->key, what);
+    findings_.note_old_if(is_old && config_map_.rule.ratchet, text_->key, what);
   }
 
   // What stops Tempo is old only while the text is; anything else while what it is about is.

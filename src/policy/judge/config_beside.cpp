@@ -27,14 +27,6 @@ bool selects_config(const TextRule& rule, const kube::Object& object,
           lacks_only_the_name_label(rule.filter, object, config_map.request));
 }
 
-// Tempo does not unpack its own configuration.
-const ConfigMapText* find_config(Readings& readings, const std::string& key) {
-  const auto& texts = readings.texts(key);
-  const auto found =
-      std::find_if(texts.begin(), texts.end(), [&](const auto& text) { return text.key == key; });
-  return found == texts.end() ? nullptr : &*found;
-}
-
 // The files of an object that rules take for a tempo.yaml.
 Texts configs_in(const ConfigMapUnderRule& config_map, const kube::Object& object,
                  Readings& readings) {
@@ -42,7 +34,7 @@ Texts configs_in(const ConfigMapUnderRule& config_map, const kube::Object& objec
   for (const auto& rule : config_map.model.texts) {
     if (!selects_config(rule, object, config_map)) continue;
     for (const auto& key : rule.keys)
-      if (const auto* text = find_config(readings, key)) found.push_back(text);
+      if (const auto* text = readings.plain_text(key)) found.push_back(text);
   }
   return found;
 }
@@ -177,8 +169,8 @@ std::optional<TenantsFile> read_instead(const ConfigMapUnderRule& config_map,
                                         const std::string& config) {
   Readings& after = config_map.readings.after;
   Readings& before = config_map.readings.before;
-  const auto* text = find_config(after, config);
-  const auto* old = find_config(before, config);
+  const auto* text = after.plain_text(config);
+  const auto* old = before.plain_text(config);
   if (!text || (old && old->is_same(*text) && versions.now.is_same(versions.before)))
     return std::nullopt;
   auto now = tenants_file(text, after, versions.now);
@@ -190,7 +182,7 @@ std::optional<TenantsFile> read_instead(const ConfigMapUnderRule& config_map,
 bool enables_legacy(const ConfigMapUnderRule& config_map, Readings& readings,
                     const ChosenVersion& version) {
   return std::ranges::any_of(config_keys(config_map), [&](const std::string& key) {
-    const auto* file = find_config(readings, key);
+    const auto* file = readings.plain_text(key);
     if (!file || file->text().find("enable_legacy_overrides") == std::string_view::npos)
       return false;
     if (is_other_file(config_map.rule, tenants_file(file, readings, version))) return false;
@@ -274,7 +266,7 @@ bool names_key(const ConfigMapUnderRule& config_map, const ChosenVersion& versio
   Readings& after = config_map.readings.after;
   const auto configs = config_keys(config_map);
   return std::any_of(configs.begin(), configs.end(), [&](const std::string& config) {
-    return tenants_file(find_config(after, config), after, version) ==
+    return tenants_file(after.plain_text(config), after, version) ==
            TenantsFile{.is = TenantsFile::Is::named, .name = key};
   });
 }

@@ -5,13 +5,12 @@
 #include <iterator>
 #include <map>
 #include <numeric>
+#include <set>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "policy/judge/config_map_text.hpp"
-#include "policy/judge/either_reading.hpp"
-#include "policy/judge/new_owner.hpp"
 #include "policy/judge/text_kinds.hpp"
 #include "policy/judge/unlabelled.hpp"
 #include "policy/tenants/change_control.hpp"
@@ -99,9 +98,41 @@ bool becomes_immutable(const kube::AdmissionRequest& request) {
          !is_immutable(request.old_object);
 }
 
-// A new owner is judged as the deletion that it can cause.
+kube::JsonValue owners_of(const kube::Object& object) {
+  return object.metadata()["ownerReferences"];
+}
+
+// What the garbage collector looks an owner up by: if one of these changes, it finds another
+// object, or none. The version of the group is not among them.
+using OwnerIdentity = std::array<std::string_view, 4>;
+
+OwnerIdentity identity_of(kube::JsonValue owner) {
+  const auto version = owner["apiVersion"].string_or_empty();
+  const auto slash = version.find('/');
+  return {slash == version.npos ? "" : version.substr(0, slash), owner["kind"].string_or_empty(),
+          owner["name"].string_or_empty(), owner["uid"].string_or_empty()};
+}
+
+// True if the new object has an owner that the stored one did not have.
+bool gains_owner(const kube::AdmissionRequest& request) {
+  if (request.operation != kube::Operation::update) return false;
+  const auto owners = owners_of(request.object);
+  if (!owners.is(kube::JsonType::array)) return false;
+  std::set<OwnerIdentity> stored;
+  for (const auto& [index, owner] : owners_of(request.old_object))
+    stored.insert(identity_of(owner));
+  for (const auto& [index, owner] : owners)
+    if (!stored.contains(identity_of(owner))) return true;
+  return false;
+}
+
+// A new owner is judged as the deletion that it can cause, as the same caller would send it. When
+// the owner is gone, the garbage collector deletes the ConfigMap, and then nobody can be asked who
+// wanted that.
 void judge_new_owner(const ConfigMapUnderRule& config_map, Decision& decision) {
-  const auto request = deletion_by_owner(config_map.request);
+  auto request = config_map.request;
+  request.operation = kube::Operation::remove;
+  request.object = {};
   const ConfigMapUnderRule deleted{.model = config_map.model,
                                    .rule = config_map.rule,
                                    .request = request,
@@ -138,11 +169,8 @@ bool keeps_its_files(const ConfigMapUnderRule& config_map) {
 void note_spent_effort(const ConfigMapUnderRule& config_map, TenantFindings& findings) {
   const Effort& effort = config_map.readings.after.effort();
   if (!effort.is_spent() || findings.covers_spent_effort()) return;
-  const auto& key = config_map.rule.keys.front();
-  if (config_map.rule.ratchet && keeps_its_files(config_map))
-    findings.note_old(key, yaml::too_costly(effort, {}));
-  else
-    findings.note(key, yaml::too_costly(effort, {}));
+  const bool is_old = config_map.rule.ratchet && keeps_its_files(config_map);
+  findings.note_old_if(is_old, config_map.rule.keys.front(), yaml::too_costly(effort, {}));
 }
 
 using VerdictsByKind = std::array<TempoVerdict, text_kinds.size()>;

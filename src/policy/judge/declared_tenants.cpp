@@ -70,13 +70,6 @@ class DeclaredJudge {
   }
 
  private:
-  void note(const std::string& key, const Diagnostic& what, bool is_old) {
-    if (is_old)
-      findings_.note_old(key, what);
-    else
-      findings_.note(key, what);
-  }
-
   // Another backend has other errors. An object that gains the annotation keeps its backend.
   [[nodiscard]] bool are_errors_old() const {
     const auto before = config_map_.readings.before.backend();
@@ -85,7 +78,7 @@ class DeclaredJudge {
   }
 
   void note_content(const std::string& key, const Diagnostic& what) {
-    note(key, what, are_errors_old());
+    findings_.note_old_if(are_errors_old(), key, what);
   }
 
   void judge_content(const tempo::DeclaredTenantsJudgement& judgement) {
@@ -138,7 +131,7 @@ class DeclaredJudge {
       const auto old = stored.find(key);
       const bool is_old = old != stored.end() && old->second == written;
       for (const auto& what : config_map_.readings.after.secrets(key, written, is_base64))
-        note(std::string(key), what, is_old);
+        findings_.note_old_if(is_old, std::string(key), what);
     }
   }
 

@@ -1,4 +1,6 @@
-#include "policy/judge/either_reading.hpp"
+// One decision for a Tempo that may run with or without -config.expand-env (`expandEnv: auto`).
+// Knows nothing of how each reading was judged.
+#include "policy/judge/review.hpp"
 
 #include <algorithm>
 #include <iterator>

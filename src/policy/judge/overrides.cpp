@@ -15,7 +15,6 @@
 #include "policy/model/model.hpp"
 #include "policy/tenants/change_control.hpp"
 #include "policy/tenants/field_limits.hpp"
-#include "policy/tenants/limits_cost.hpp"
 #include "policy/tenants/ratchet.hpp"
 #include "policy/tenants/tenant_names.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -149,8 +148,7 @@ class OverridesJudge {
     const auto answer = text.fault->tempo_rejects ? std::optional(false) : std::nullopt;
     verdict_.add(answer, answer);
     verdict_.loaded_by = {};
-    if (is_same_text && config_map_.rule.ratchet) return findings_.note_old(text.key, *text.fault);
-    findings_.note(text.key, *text.fault);
+    findings_.note_old_if(is_same_text && config_map_.rule.ratchet, text.key, *text.fault);
   }
 
   // Under a rule that protects something, every new file pays for being compared, even the first
@@ -169,10 +167,7 @@ class OverridesJudge {
                     const Ratchet& ratchet) {
     const auto note = [&](const Diagnostic& what, const tempo::Tenant* tenant) {
       const auto name = tenant ? std::string_view(tenant->name) : std::string_view();
-      if (ratchet.is_old(what, tenant))
-        findings_.note_old(text.key, what, name);
-      else
-        findings_.note(text.key, what, name);
+      findings_.note_old_if(ratchet.is_old(what, tenant), text.key, what, name);
     };
     findings_.reserve(judgement.diagnostics.size());
     for (const auto& what : judgement.diagnostics) note(what, judgement.tenant_of(what.tenant));
@@ -184,10 +179,7 @@ class OverridesJudge {
       for (const auto& what : check_hidden_tenants(config_map_.rule)) note(what, nullptr);
     for (const auto& [what, was_there] :
          check_beside_config(config_map_, versions_, text.key, judgement.tenants))
-      if (was_there)
-        note(what, nullptr);
-      else
-        findings_.note(text.key, what);
+      findings_.note_old_if(was_there && ratchet.is_old(what, nullptr), text.key, what);
     const auto names = names_of(judgement.tenants);
     if (!can_afford_checks(names, judgement))
       return note(yaml::too_costly(after_.effort(), {}), nullptr);

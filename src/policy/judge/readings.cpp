@@ -53,6 +53,12 @@ const std::vector<ConfigMapText>& Readings::texts(const std::string& key) {
   return known->second;
 }
 
+const ConfigMapText* Readings::plain_text(const std::string& key) {
+  const auto& forms = texts(key);
+  const auto found = std::ranges::find(forms, key, &ConfigMapText::key);
+  return found == forms.end() ? nullptr : &*found;
+}
+
 const std::vector<ConfigMapText>& Readings::other_texts(const std::vector<std::string>& keys) {
   const auto [known, is_new] = other_texts_.try_emplace(keys);
   if (!is_new) return known->second;

@@ -58,6 +58,8 @@ class Readings {
   [[nodiscard]] bool depends_on_variables() const { return depends_on_variables_; }
   // The values of `key` and of `key`.gz; see find_texts().
   [[nodiscard]] const std::vector<ConfigMapText>& texts(const std::string& key);
+  // The value of `key` alone, for a tempo.yaml, which Tempo does not unpack; null if there is none.
+  [[nodiscard]] const ConfigMapText* plain_text(const std::string& key);
   // The values under other keys than these; see find_other_texts().
   [[nodiscard]] const std::vector<ConfigMapText>& other_texts(const std::vector<std::string>& keys);
   // `text` is one that texts() or other_texts() returned. An unreadable one has no tenants and

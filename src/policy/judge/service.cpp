@@ -83,9 +83,7 @@ class ServiceJudge {
   bool is_malformed_throughout() {
     const bool no_labels = service().labels().state() == kube::StringMap::State::malformed;
     if (service().has_metadata() && !no_labels) return false;
-    const auto rule = std::max_element(
-        model_.services.begin(), model_.services.end(),
-        [](const ServiceRule& a, const ServiceRule& b) { return a.mode < b.mode; });
+    const auto rule = std::ranges::max_element(model_.services, {}, &ServiceRule::mode);
     if (rule == model_.services.end() || rule->mode == Mode::off) return true;
     note_malformed(&*rule, no_labels ? "metadata.labels is not a map of strings"
                                      : "the Service has no metadata");

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::policy {
@@ -32,12 +33,10 @@ Diagnostic unreadable_label(std::string_view value, const ChosenVersion& chosen)
 
 Diagnostic not_allowed(const TempoSettings& settings, std::string_view value,
                        const ChosenVersion& chosen) {
-  std::string list;
-  for (const auto& release : settings.releases) list += (list.empty() ? "" : ", ") + release;
-  return diagnostic(
-      code::tempo_version_not_allowed, {},
-      label_text(value) + ", which does not run here (" + list + "): " + judged_as(chosen),
-      "write the version of the Tempo that reads this ConfigMap");
+  return diagnostic(code::tempo_version_not_allowed, {},
+                    label_text(value) + ", which does not run here (" + joined(settings.releases) +
+                        "): " + judged_as(chosen),
+                    "write the version of the Tempo that reads this ConfigMap");
 }
 
 // `source` says where the version is from: "the label ... is "2.3.0"".

@@ -20,10 +20,7 @@ VersionsUnderRule choose_versions(const ConfigMapUnderRule& config_map, TenantFi
   if (!doubt || !config_map.is_selected) return versions;
   const bool is_old = config_map.was_selected && rule.ratchet && versions.before.doubt &&
                       versions.before.doubt->message == doubt->message;
-  if (is_old && doubt->severity == Severity::error)
-    findings.note_old(rule.keys.front(), *doubt);
-  else
-    findings.note(rule.keys.front(), *doubt);
+  findings.note_old_if(is_old && doubt->severity == Severity::error, rule.keys.front(), *doubt);
   return versions;
 }
 

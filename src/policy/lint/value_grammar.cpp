@@ -73,10 +73,6 @@ bool is_not_meant_true(std::string_view value, std::string_view /*unused*/) {
          !is_caseless_word(without_blanks_around(value), "true|yes|on|1|y|t|enabled");
 }
 
-bool is_go_bool(std::string_view value, std::string_view /*unused*/) {
-  return is_word(value, "1|t|T|TRUE|true|True|0|f|F|FALSE|false|False");
-}
-
 bool is_digits(std::string_view value, std::string_view /*unused*/) {
   return has_only(value, is_digit);
 }

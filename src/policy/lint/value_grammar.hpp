@@ -29,7 +29,6 @@ namespace grammar {
 [[nodiscard]] bool is_word(std::string_view value, std::string_view words);
 [[nodiscard]] bool is_caseless_word(std::string_view value, std::string_view words);
 [[nodiscard]] bool is_not_meant_true(std::string_view value, std::string_view unused);
-[[nodiscard]] bool is_go_bool(std::string_view value, std::string_view unused);
 [[nodiscard]] bool is_digits(std::string_view value, std::string_view unused);
 [[nodiscard]] bool is_number(std::string_view value, std::string_view range);
 [[nodiscard]] bool is_at_most_32(std::string_view value, std::string_view unused);
@@ -64,7 +63,8 @@ constexpr Grammar padded(Grammar grammar) {
 // Only "true" switches it on: "True", "yes" and the like do nothing.
 inline constexpr Grammar only_true{is_not_meant_true, {}, "\"true\", in lower case"};
 // What Go's strconv.ParseBool accepts.
-inline constexpr Grammar go_bool{is_go_bool, {}, "\"true\" or \"false\""};
+inline constexpr Grammar go_bool{is_word, "1|t|T|TRUE|true|True|0|f|F|FALSE|false|False",
+                                 "\"true\" or \"false\""};
 inline constexpr Grammar digits{is_digits, {}, "a number"};
 inline constexpr Grammar short_name{is_at_most_32, {}, "at most 32 characters"};
 inline constexpr Grammar networks{are_networks, {}, "networks such as 10.0.0.0/8"};

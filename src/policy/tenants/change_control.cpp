@@ -120,38 +120,9 @@ bool changes_too_much(const MaximumChange& most, const FieldsPair& pair) {
   return !is_unchanged && !(std::abs(*after - *before) * 100 <= allowed);
 }
 
-class FieldChanges {
- public:
-  explicit FieldChanges(const ChangeRules& rules) : rules_(rules) {}
-
-  void check(const FieldsPair& pair) {
-    for (const auto& path : rules_.immutable)
-      if (immutable_ <= max_findings && differ(pair, path)) {
-        ++immutable_;
-        faults_.push_back(
-            change_fault(code::tenants_immutable_field, pair, path, "must not change"));
-      }
-    for (const auto& most : rules_.maximum)
-      if (too_large_ <= max_findings && is_meant(most, pair) && changes_too_much(most, pair)) {
-        ++too_large_;
-        faults_.push_back(
-            change_fault(code::tenants_change_too_large, pair, most.path,
-                         "may change by at most " + std::to_string(most.percent) + " % at a time"));
-      }
-  }
-
-  Diagnostics take() { return std::move(faults_); }
-
- private:
-  static bool is_meant(const MaximumChange& most, const FieldsPair& pair) {
-    return most.tenants.empty() || matches_any(most.tenants, pair.tenant.name);
-  }
-
-  const ChangeRules& rules_;
-  Diagnostics faults_;
-  std::size_t immutable_ = 0;
-  std::size_t too_large_ = 0;
-};
+bool is_meant(const MaximumChange& most, const tempo::Tenant& tenant) {
+  return most.tenants.empty() || matches_any(most.tenants, tenant.name);
+}
 
 // As the policy spells them; empty if nothing is protected.
 std::string protections_of(const ChangeRules& rules) {
@@ -174,11 +145,9 @@ void check_hidden(const ChangeRules& rules, const tempo::Tenant& tenant, Diagnos
   if (!rules.immutable.empty())
     faults.push_back(hidden_fault(code::tenants_immutable_field, tenant, rules.immutable.front()));
   const TenantFields fields(tenant);
-  for (const auto& most : rules.maximum) {
-    const bool is_meant = most.tenants.empty() || matches_any(most.tenants, tenant.name);
-    if (is_meant && number_of(fields.find(most.path)))
+  for (const auto& most : rules.maximum)
+    if (is_meant(most, tenant) && number_of(fields.find(most.path)))
       return faults.push_back(hidden_fault(code::tenants_change_too_large, tenant, most.path));
-  }
 }
 
 // We must not block the deletion of a namespace. The review does not carry the namespace; who
@@ -202,12 +171,30 @@ bool may_leave(const TextRule& rule, const std::optional<std::vector<std::string
 }
 
 // Returns one more finding of each code than is kept, and no more; so do the next two.
-Diagnostics check_field_changes(const ChangeRules& rules, const std::vector<TenantPair>& pairs) {
-  if (rules.immutable.empty() && rules.maximum.empty()) return {};
-  FieldChanges changes(rules);
-  for (const auto& pair : pairs)
-    if (pair.before && pair.after) changes.check(FieldsPair(pair));
-  return changes.take();
+Diagnostics check_field_changes(const TextRule& rule, const std::vector<TenantPair>& pairs) {
+  if (!protects_fields(rule)) return {};
+  Diagnostics faults;
+  std::size_t immutable = 0;
+  std::size_t too_large = 0;
+  for (const auto& tenants : pairs) {
+    if (!tenants.before || !tenants.after) continue;
+    const FieldsPair pair(tenants);
+    for (const auto& path : rule.changes.immutable)
+      if (immutable <= max_findings && differ(pair, path)) {
+        ++immutable;
+        faults.push_back(
+            change_fault(code::tenants_immutable_field, pair, path, "must not change"));
+      }
+    for (const auto& most : rule.changes.maximum)
+      if (too_large <= max_findings && is_meant(most, pair.tenant) &&
+          changes_too_much(most, pair)) {
+        ++too_large;
+        faults.push_back(
+            change_fault(code::tenants_change_too_large, pair, most.path,
+                         "may change by at most " + std::to_string(most.percent) + " % at a time"));
+      }
+  }
+  return faults;
 }
 
 // A tenant that is no longer visible may come from the environment, with other values.
@@ -295,9 +282,9 @@ void check_changes(const TextRule& rule, const FileDiff& diff,
   if (diff.unread == FileDiff::Unread::removed) note(check_unread_removal(rule, request));
   if (diff.unread == FileDiff::Unread::replaced)
     findings.note_always(diff.key, check_unread_change(rule, request));
-  note(check_field_changes(rule.changes, diff.pairs));
+  note(check_field_changes(rule, diff.pairs));
   if (diff.hides_tenants) note(check_hidden_changes(rule.changes, diff.pairs));
-  note(check_field_changes(rule.changes, diff.moved));
+  note(check_field_changes(rule, diff.moved));
   if (diff.removed.empty()) return;
   if (diff.removes_all) note(check_deletion(rule, diff.removed, request, announced));
   if (request.operation == kube::Operation::update)

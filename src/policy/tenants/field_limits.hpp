@@ -36,4 +36,8 @@ using LimitReport = std::function<bool(Diagnostic)>;
 bool check_limits(const std::vector<Limit>& limits, const tempo::Tenant& tenant,
                   const LimitReport& report);
 
+// What check_limits() takes for all of these tenants, without its findings.
+[[nodiscard]] std::uint64_t steps_for_limits(const std::vector<Limit>& limits,
+                                             const std::vector<tempo::Tenant>& tenants);
+
 }  // namespace tempo_admission::policy

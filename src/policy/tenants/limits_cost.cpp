@@ -1,4 +1,5 @@
-#include "policy/tenants/limits_cost.hpp"
+// The price of checking `limits`, to be paid before the work. Knows nothing of the verdict.
+#include "policy/tenants/field_limits.hpp"
 
 #include <cstddef>
 #include <string>

@@ -40,9 +40,8 @@ bool is_at_or_above(std::string_view key, std::string_view path) {
 
 bool is_same_path(std::string_view a, std::string_view b) {
   if (a.size() != b.size()) return false;
-  return a == b || (tempo::is_header_path(a) && tempo::is_header_path(b) &&
-                    std::equal(a.begin(), a.end(), b.begin(),
-                               [](char x, char y) { return to_lower(x) == to_lower(y); }));
+  return a == b ||
+         (tempo::is_header_path(a) && tempo::is_header_path(b) && equals_ignoring_case(a, b));
 }
 
 bool is_same_value(const tempo::Field& a, const tempo::Field& b) {
@@ -66,8 +65,7 @@ TenantFields::TenantFields(const tempo::Tenant& tenant)
     if (tempo::is_header_path(key)) key = header_keys_.emplace_back(lower_case(key));
     by_path_.push_back({key, &field});
   }
-  std::stable_sort(by_path_.begin(), by_path_.end(),
-                   [](const Entry& a, const Entry& b) { return a.key < b.key; });
+  std::ranges::stable_sort(by_path_, {}, &Entry::key);
 }
 
 const tempo::Field* TenantFields::find(std::string_view path) const {
@@ -84,9 +82,7 @@ const tempo::Field* TenantFields::find(std::string_view path) const {
 
 std::vector<TenantFields::Entry>::const_iterator TenantFields::first_from(
     std::string_view key) const {
-  return std::lower_bound(
-      by_path_.begin(), by_path_.end(), key,
-      [](const Entry& entry, std::string_view wanted) { return entry.key < wanted; });
+  return std::ranges::lower_bound(by_path_, key, {}, &Entry::key);
 }
 
 std::vector<const tempo::Field*> TenantFields::at_or_below(std::string_view path) const {

@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "policy/model/model.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/fixing.hpp"
 
@@ -163,9 +164,7 @@ void TenantFindings::end_list() {
   const auto listed = findings_.size();
   kept_ = {};  // the cap must not hide the finding about the cap
   keep(key, diagnostic(code::tenants_more_findings, {},
-                       is_cut_ ? "and more findings"
-                               : "and " + std::to_string(more_) +
-                                     (more_ == 1 ? " more finding" : " more findings"),
+                       is_cut_ ? "and more findings" : "and " + counted(more_, "more finding"),
                        "fix these first"));
   if (findings_.size() > listed)
     findings_.back().omitted = Omitted{more_errors_, more_ - more_errors_, is_cut_};

@@ -42,6 +42,12 @@ class TenantFindings {
   void note_always(const std::string& key, Diagnostics faults);
   // A finding that existed before this change: reported as a warning.
   void note_old(const std::string& key, Diagnostic what, std::string_view tenant = {});
+  // note_old() if the finding is old, else note().
+  void note_old_if(bool is_old, const std::string& key, const Diagnostic& what,
+                   std::string_view tenant = {}) {
+    if (is_old) return note_old(key, what, tenant);
+    note(key, what, tenant);
+  }
   // Says that the file is for a Tempo that is not known here: further findings have no edits.
   void withhold_edits() { withholds_edits_ = true; }
   // True if no further error would be kept: the verdict is known, and looking for more of them only

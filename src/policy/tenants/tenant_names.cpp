@@ -38,48 +38,35 @@ bool fits_charset(NameCharset charset, std::string_view name) {
   return name.find_first_not_of(charset_of(charset).characters) == name.npos;
 }
 
-class NameCheck {
- public:
-  NameCheck(const TenantNameRules& rules, const TenantName& tenant, Diagnostics& out)
-      : rules_(rules), tenant_(tenant), out_(out) {}
-
-  void run() {
-    const auto name = tenant_.name;
-    if (!fits_charset(rules_.charset, name))
-      note(code::tenants_name_charset,
-           "may only contain " + std::string(charset_of(rules_.charset).words));
-    if (name.size() < rules_.min_length)
-      note(code::tenants_name_length,
-           "is shorter than " + std::to_string(rules_.min_length) + " characters");
-    if (rules_.max_length && name.size() > *rules_.max_length)
-      note(code::tenants_name_length,
-           "is longer than " + std::to_string(*rules_.max_length) + " characters");
-    if (rules_.pattern &&
-        !re2::RE2::FullMatch(re2::StringPiece(name.data(), name.size()), *rules_.pattern))
-      note(code::tenants_name_pattern, "does not match " + rules_.pattern->pattern());
-    if (std::find(rules_.reserved.begin(), rules_.reserved.end(), name) != rules_.reserved.end())
-      note(code::tenants_name_reserved, "is reserved");
-    if (!rules_.allow.empty() && !matches_any(rules_.allow, name))
-      note(code::tenants_name_not_allowed, "is not on the list of allowed tenants");
-    if (matches_any(rules_.deny, name))
-      note(code::tenants_name_denied, "is on the list of denied tenants");
-  }
-
- private:
-  void note(const FindingInfo& info, const std::string& what) {
-    const std::string name(tenant_.name);
-    out_.push_back(tenant_fault(info, "the tenant name " + what, name, tenant_.position));
-  }
-
-  const TenantNameRules& rules_;
-  const TenantName& tenant_;
-  Diagnostics& out_;
-};
+void check_name(const TenantNameRules& rules, const TenantName& tenant, Diagnostics& out) {
+  const auto name = tenant.name;
+  const auto note = [&](const FindingInfo& info, const std::string& what) {
+    out.push_back(
+        tenant_fault(info, "the tenant name " + what, std::string(name), tenant.position));
+  };
+  if (!fits_charset(rules.charset, name))
+    note(code::tenants_name_charset,
+         "may only contain " + std::string(charset_of(rules.charset).words));
+  if (name.size() < rules.min_length)
+    note(code::tenants_name_length,
+         "is shorter than " + std::to_string(rules.min_length) + " characters");
+  if (rules.max_length && name.size() > *rules.max_length)
+    note(code::tenants_name_length,
+         "is longer than " + std::to_string(*rules.max_length) + " characters");
+  if (rules.pattern &&
+      !re2::RE2::FullMatch(re2::StringPiece(name.data(), name.size()), *rules.pattern))
+    note(code::tenants_name_pattern, "does not match " + rules.pattern->pattern());
+  if (std::find(rules.reserved.begin(), rules.reserved.end(), name) != rules.reserved.end())
+    note(code::tenants_name_reserved, "is reserved");
+  if (!rules.allow.empty() && !matches_any(rules.allow, name))
+    note(code::tenants_name_not_allowed, "is not on the list of allowed tenants");
+  if (matches_any(rules.deny, name))
+    note(code::tenants_name_denied, "is on the list of denied tenants");
+}
 
 void check_wildcard(const TextRule& rule, const std::vector<TenantName>& tenants,
                     Diagnostics& out) {
-  const auto found = std::find_if(tenants.begin(), tenants.end(),
-                                  [](const TenantName& tenant) { return tenant.name == wildcard; });
+  const auto found = std::ranges::find(tenants, wildcard, &TenantName::name);
   const bool is_there = found != tenants.end();
   if (is_there && rule.names.wildcard == WildcardTenant::forbidden)
     out.push_back(tenant_fault(code::tenants_wildcard_forbidden,
@@ -106,7 +93,7 @@ void check_names(const TextRule& rule, const std::vector<TenantName>& tenants,
   if (rule.format == TextFormat::overrides) check_wildcard(rule, tenants, found);
   if (!pass(no_tenant)) return;
   for (std::size_t i = 0; i < tenants.size(); ++i) {
-    if (tenants[i].name != wildcard) NameCheck(rule.names, tenants[i], found).run();
+    if (tenants[i].name != wildcard) check_name(rule.names, tenants[i], found);
     if (!pass(static_cast<std::uint32_t>(i))) return;
   }
   if (rule.max_tenants && tenants.size() > *rule.max_tenants) {

@@ -2,12 +2,13 @@
 
 #include <algorithm>
 
+#include "policy/judge/config_map_text.hpp"
+#include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::policy {
 namespace {
 
-constexpr std::string_view gzip_suffix = ".gz";
 constexpr std::size_t max_expression = 16U << 10;
 
 // On DELETE `object` is null, on CREATE `oldObject` is.
@@ -37,19 +38,15 @@ std::string is_of_charts(const std::string& object, const std::vector<kube::Char
 
 std::string without_spaces(std::string_view text) {
   std::string rest(text);
-  std::erase_if(rest, [](char c) { return c == ' ' || c == '\n' || c == '\r' || c == '\t'; });
+  std::erase_if(rest, is_blank_or_break);
   return rest;
 }
 
 }  // namespace
 
 DataKeys data_keys_for(const std::vector<std::string>& keys) {
-  DataKeys all;
-  for (const auto& key : keys) {
-    all.insert(key);
-    all.insert(key + std::string(gzip_suffix));
-  }
-  return all;
+  const auto all = with_twins(keys);
+  return {all.begin(), all.end()};
 }
 
 std::optional<std::string> key_condition(const DataKeys& keys) {

@@ -1,4 +1,4 @@
-#include "policy/tenants/limits_cost.hpp"
+#include "policy/tenants/field_limits.hpp"
 
 #include <gtest/gtest.h>
 
