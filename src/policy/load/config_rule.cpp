@@ -27,11 +27,7 @@ TextRule read_config_rule(const Location& location, const InheritedMode& inherit
       report);
   TextRule rule;
   rule.format = TextFormat::config;
-  auto head = read_head(section, inherited);
-  rule.name = std::move(head.name);
-  rule.reason = std::move(head.reason);
-  rule.mode = head.mode;
-  rule.filter = read_filter(section, {kube::Operation::create, kube::Operation::update});
+  read_rule(section, inherited, {kube::Operation::create, kube::Operation::update}, rule);
   rule.keys = read_keys(section);
   if (const auto p = section.find("tempoVersion")) rule.tempo_version = read_version(*p, report);
   if (const auto p = section.find("limits")) rule.limits = read_limits(*p, fields, report);

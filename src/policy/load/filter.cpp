@@ -115,6 +115,28 @@ bool is_rule_name(std::string_view name) {
          letters.find(name.front()) != letters.npos && letters.find(name.back()) != letters.npos;
 }
 
+ObjectFilter read_filter(const Section& rule,
+                         std::initializer_list<kube::Operation> default_operations) {
+  ObjectFilter filter;
+  LoadReport& report = rule.report();
+  if (const auto location = rule.require("selector"))
+    filter.selector = read_selector(*location, report);
+  ask_for_tempo_last(filter);
+  if (const auto location = rule.find("namespaces"))
+    filter.namespaces = read_strings(*location, report, glob_fault);
+  if (const auto location = rule.find("names"))
+    filter.names = read_strings(*location, report, glob_fault);
+  if (const auto location = rule.find("chart")) filter.chart = read_chart(*location, report);
+  if (const auto location = rule.find("skipWhenLabel"))
+    filter.skip_when_label = read_value_globs(*location, kube::check_label_key, report);
+  if (const auto location = rule.find("operations"))
+    read_operations(*location, report, filter);
+  else
+    for (const auto operation : default_operations)
+      filter.operations.set(static_cast<std::size_t>(operation));
+  return filter;
+}
+
 }  // namespace
 
 std::string glob_fault(std::string_view glob) {
@@ -145,43 +167,22 @@ std::optional<Mode> read_mode(const Location& location, LoadReport& report) {
   return word ? std::optional(static_cast<Mode>(*word)) : std::nullopt;
 }
 
-RuleHead read_head(const Section& rule, const InheritedMode& inherited) {
-  RuleHead head;
-  LoadReport& report = rule.report();
-  if (const auto location = rule.require("name")) {
-    head.name = read_string(*location, report).value_or("");
-    if (!head.name.empty() && !is_rule_name(head.name))
+void read_rule(const Section& section, const InheritedMode& inherited,
+               std::initializer_list<kube::Operation> default_operations, Rule& rule) {
+  LoadReport& report = section.report();
+  if (const auto location = section.require("name")) {
+    rule.name = read_string(*location, report).value_or("");
+    if (!rule.name.empty() && !is_rule_name(rule.name))
       report.error(*location, code::policy_bad_value,
                    "must be at most 63 of a-z 0-9 - _ . with a letter or digit at both ends");
   }
-  if (const auto location = rule.find("reason"))
-    head.reason = read_string(*location, report).value_or("");
+  if (const auto location = section.find("reason"))
+    rule.reason = read_string(*location, report).value_or("");
   Mode mode = inherited.mode;
-  if (const auto location = rule.find("mode")) mode = read_mode(*location, report).value_or(mode);
-  head.mode = under_ceiling(mode, inherited.ceiling);
-  return head;
-}
-
-ObjectFilter read_filter(const Section& rule,
-                         std::initializer_list<kube::Operation> default_operations) {
-  ObjectFilter filter;
-  LoadReport& report = rule.report();
-  if (const auto location = rule.require("selector"))
-    filter.selector = read_selector(*location, report);
-  ask_for_tempo_last(filter);
-  if (const auto location = rule.find("namespaces"))
-    filter.namespaces = read_strings(*location, report, glob_fault);
-  if (const auto location = rule.find("names"))
-    filter.names = read_strings(*location, report, glob_fault);
-  if (const auto location = rule.find("chart")) filter.chart = read_chart(*location, report);
-  if (const auto location = rule.find("skipWhenLabel"))
-    filter.skip_when_label = read_value_globs(*location, kube::check_label_key, report);
-  if (const auto location = rule.find("operations"))
-    read_operations(*location, report, filter);
-  else
-    for (const auto operation : default_operations)
-      filter.operations.set(static_cast<std::size_t>(operation));
-  return filter;
+  if (const auto location = section.find("mode"))
+    mode = read_mode(*location, report).value_or(mode);
+  rule.mode = under_ceiling(mode, inherited.ceiling);
+  rule.filter = read_filter(section, default_operations);
 }
 
 }  // namespace tempo_admission::policy

@@ -1,4 +1,4 @@
-// Reads the part of a rule that says which objects it selects.
+// Reads what every rule has: its name and mode, and which objects it selects.
 #pragma once
 
 #include <initializer_list>
@@ -19,16 +19,9 @@ struct InheritedMode {
   Mode ceiling = Mode::enforce;
 };
 
-// The keys that every rule has.
-struct RuleHead {
-  std::string name;
-  std::string reason;
-  Mode mode = Mode::off;
-};
-
-[[nodiscard]] RuleHead read_head(const Section& rule, const InheritedMode& inherited);
-[[nodiscard]] ObjectFilter read_filter(const Section& rule,
-                                       std::initializer_list<kube::Operation> default_operations);
+// Reads the keys that every rule has.
+void read_rule(const Section& section, const InheritedMode& inherited,
+               std::initializer_list<kube::Operation> default_operations, Rule& rule);
 // Reads a mapping of labels or annotations to a glob, or a list of them; `check` is for the keys.
 [[nodiscard]] std::vector<LabelGlobs> read_value_globs(const Location& location,
                                                        Result<void> (*check)(std::string_view),

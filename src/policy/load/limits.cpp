@@ -90,20 +90,6 @@ void read_bounds(const Section& section, const LimitedFields& fields, Limit& lim
         limit.allowed.push_back(std::move(*value));
 }
 
-enum class PathOf : std::uint8_t { field, field_or_section };
-
-std::optional<std::string> read_path(const Location& location, const LimitedFields& fields,
-                                     PathOf what, LoadReport& report) {
-  auto path = read_string(location, report);
-  if (!path || fields.is_field(*path)) return path;
-  if (what == PathOf::field_or_section && fields.is_section(*path)) return path;
-  report.error(
-      location, code::policy_unknown_field, "unknown field '" + *path + "'" + fields.nearest(*path),
-      "write a " + std::string(fields.of_tenants ? "scoped path without the tenant" : "path") +
-          ", for example " + std::string(fields.example));
-  return std::nullopt;
-}
-
 void check_tenants(const Section& section, const LimitedFields& fields) {
   if (fields.of_tenants) return;
   for (const auto* key : {"tenants", "except"})
@@ -175,12 +161,16 @@ const LimitedFields tenant_fields{.is_field = tempo::is_known_field,
                                   .read = tempo::read_field_text,
                                   .example = "ingestion.rate_limit_bytes"};
 
-std::optional<std::string> read_field_path(const Location& location, LoadReport& report) {
-  return read_path(location, tenant_fields, PathOf::field, report);
-}
-
-std::optional<std::string> read_block_path(const Location& location, LoadReport& report) {
-  return read_path(location, tenant_fields, PathOf::field_or_section, report);
+std::optional<std::string> read_path(const Location& location, const LimitedFields& fields,
+                                     PathOf what, LoadReport& report) {
+  auto path = read_string(location, report);
+  if (!path || fields.is_field(*path)) return path;
+  if (what == PathOf::field_or_section && fields.is_section(*path)) return path;
+  report.error(
+      location, code::policy_unknown_field, "unknown field '" + *path + "'" + fields.nearest(*path),
+      "write a " + std::string(fields.of_tenants ? "scoped path without the tenant" : "path") +
+          ", for example " + std::string(fields.example));
+  return std::nullopt;
 }
 
 std::vector<Limit> read_limits(const Location& location, const LimitedFields& fields,

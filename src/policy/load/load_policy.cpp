@@ -170,7 +170,6 @@ class Loader {
     read_texts("configs", read_config_rule);
     if (const auto p = file_.find("recognize")) read_recognize(*p, *model_, report_);
     if (options_.judges_all_config_maps) select_all_config_maps();
-    check_unique_names();
     if (report_.error_count() > 0) return tl::unexpected(report_.take_errors());
     warn_of_conflicts(*model_, service_locations_, report_);
     warn_of_exempt_garbage_collector(file_, *model_, report_);
@@ -215,14 +214,16 @@ class Loader {
         report_.error(location, code::policy_missing_key,
                       "the rule must have annotations, or the policy commonAnnotations",
                       "write annotations: {} for a rule that adds none and only checks them");
+      add_name(model_->services.back(), location, "services");
     }
   }
 
+  // `section` must be a literal.
   template <class ReadRule>
-  void read_texts(std::string_view section, const ReadRule& read_rule) {
+  void read_texts(std::string_view section, const ReadRule& read_one) {
     for (const auto& location : rule_locations(section)) {
-      model_->texts.push_back(read_rule(location, inherited_, report_));
-      text_locations_.push_back({location, section});
+      model_->texts.push_back(read_one(location, inherited_, report_));
+      add_name(model_->texts.back(), location, section);
     }
   }
 
@@ -235,18 +236,11 @@ class Loader {
     }
   }
 
-  void check_unique_names() {
-    std::set<std::string_view> seen;
-    const auto add = [&](const auto& rule, const Location& location, std::string_view section) {
-      if (!rule.name.empty() && !seen.insert(rule.name).second)
-        report_.error(location, code::policy_duplicate_rule,
-                      "duplicate rule name '" + rule.name + "'");
-      model_->rule_names.push_back({rule.name, rule.mode, section});
-    };
-    for (std::size_t i = 0; i < model_->services.size(); ++i)
-      add(model_->services[i], service_locations_[i], "services");
-    for (std::size_t i = 0; i < model_->texts.size(); ++i)
-      add(model_->texts[i], text_locations_[i].location, text_locations_[i].section);
+  void add_name(const Rule& rule, const Location& location, std::string_view section) {
+    if (!rule.name.empty() && !names_.insert(rule.name).second)
+      report_.error(location, code::policy_duplicate_rule,
+                    "duplicate rule name '" + rule.name + "'");
+    model_->rule_names.push_back({rule.name, rule.mode, section});
   }
 
   const LoadOptions& options_;
@@ -255,11 +249,7 @@ class Loader {
   InheritedMode inherited_;
   std::shared_ptr<Model> model_ = std::make_shared<Model>();
   std::vector<Location> service_locations_;
-  struct TextLocation {
-    Location location;
-    std::string_view section;  // a literal
-  };
-  std::vector<TextLocation> text_locations_;
+  std::set<std::string> names_;
 };
 
 // Diagnostics get the positions of the user's file.
@@ -289,8 +279,7 @@ Result<std::string, Diagnostics> extended_text(const yaml::Node& name) {
 
 Diagnostics in_file_order(Diagnostics all, const Diagnostics& more) {
   all.insert(all.end(), more.begin(), more.end());
-  std::stable_sort(all.begin(), all.end(),
-                   [](const auto& a, const auto& b) { return a.position < b.position; });
+  std::ranges::stable_sort(all, {}, &Diagnostic::position);
   return all;
 }
 

@@ -60,9 +60,7 @@ void LoadReport::warning(const Location& location, const FindingInfo& info, std:
 }
 
 Diagnostics LoadReport::take_errors() {
-  std::stable_sort(errors_.begin(), errors_.end(), [](const Diagnostic& a, const Diagnostic& b) {
-    return a.position < b.position;
-  });
+  std::ranges::stable_sort(errors_, {}, &Diagnostic::position);
   return std::move(errors_);
 }
 

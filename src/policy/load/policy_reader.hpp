@@ -53,7 +53,6 @@ class Section {
   [[nodiscard]] std::optional<Location> find(std::string_view key) const;
   // As find(), but reports an error if the key is missing.
   [[nodiscard]] std::optional<Location> require(std::string_view key) const;
-  [[nodiscard]] const Location& location() const { return location_; }
   [[nodiscard]] LoadReport& report() const { return report_; }
 
  private:

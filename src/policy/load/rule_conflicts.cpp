@@ -11,8 +11,7 @@ namespace {
 bool ports_exclude(const ServiceRule& outer, const ServiceRule& inner) {
   return !inner.ports.empty() &&
          std::all_of(inner.ports.begin(), inner.ports.end(), [&](const std::string& port) {
-           return std::find(outer.without_ports.begin(), outer.without_ports.end(), port) !=
-                  outer.without_ports.end();
+           return std::ranges::count(outer.without_ports, port) > 0;
          });
 }
 
@@ -29,8 +28,7 @@ std::optional<std::string_view> literal_of(const AnnotationRule& annotation) {
 void warn_of_pair(const ServiceRule& first, const ServiceRule& second, const Location& location,
                   LoadReport& report) {
   for (const auto& later : second.annotations) {
-    const auto earlier = std::find_if(first.annotations.begin(), first.annotations.end(),
-                                      [&](const auto& a) { return a.key == later.key; });
+    const auto earlier = std::ranges::find(first.annotations, later.key, &AnnotationRule::key);
     if (earlier == first.annotations.end()) continue;
     const auto value = literal_of(later);
     const auto winner = literal_of(*earlier);

@@ -31,13 +31,11 @@ extern const LimitedFields tenant_fields;
 [[nodiscard]] std::vector<Limit> read_limits(const Location& location, const LimitedFields& fields,
                                              LoadReport& report);
 [[nodiscard]] TenantNameRules read_tenant_id_rules(const Location& location, LoadReport& report);
-// Reads a path of `limits` or `changes`; it must name a field of some known Tempo version.
-[[nodiscard]] std::optional<std::string> read_field_path(const Location& location,
-                                                         LoadReport& report);
-
-// The same, or the path of a section.
-[[nodiscard]] std::optional<std::string> read_block_path(const Location& location,
-                                                         LoadReport& report);
+// Reads a path of `limits` or `changes`; some known Tempo version must have it.
+enum class PathOf : std::uint8_t { field, field_or_section };
+[[nodiscard]] std::optional<std::string> read_path(const Location& location,
+                                                   const LimitedFields& fields, PathOf what,
+                                                   LoadReport& report);
 
 // Reads one entry of `services`, and the annotations common to all of them.
 [[nodiscard]] ServiceRule read_service_rule(const Location& location,

@@ -77,11 +77,7 @@ ServiceRule read_service_rule(const Location& location, const InheritedMode& inh
        "skipWhenLabel", "skipWhenAnnotation", "ports", "withoutPorts", "required", "annotations"},
       report);
   ServiceRule rule;
-  auto head = read_head(section, inherited);
-  rule.name = std::move(head.name);
-  rule.reason = std::move(head.reason);
-  rule.mode = head.mode;
-  rule.filter = read_filter(section, {kube::Operation::create, kube::Operation::update});
+  read_rule(section, inherited, {kube::Operation::create, kube::Operation::update}, rule);
   if (rule.filter.operations.test(static_cast<std::size_t>(kube::Operation::remove)))
     report.error(*section.find("operations"), code::policy_bad_value,
                  "must be CREATE or UPDATE: annotations cannot be added to a deleted Service");

@@ -24,7 +24,7 @@ MaximumChange read_maximum_change(const Location& location, LoadReport& report) 
   const Section section(location, {"path", "percent", "tenants"}, report);
   MaximumChange change;
   if (const auto p = section.require("path"))
-    change.path = read_field_path(*p, report).value_or("");
+    change.path = read_path(*p, tenant_fields, PathOf::field, report).value_or("");
   if (const auto p = section.require("percent"))
     change.percent = read_integer(*p, 0, max_percent, report).value_or(0);
   if (const auto p = section.find("tenants")) change.tenants = read_strings(*p, report, glob_fault);
@@ -36,7 +36,8 @@ ChangeRules read_changes(const Location& location, LoadReport& report) {
   ChangeRules changes;
   if (const auto p = section.find("immutable"))
     for (const auto& item : read_list(*p, report))
-      if (auto path = read_block_path(item, report)) changes.immutable.push_back(std::move(*path));
+      if (auto path = read_path(item, tenant_fields, PathOf::field_or_section, report))
+        changes.immutable.push_back(std::move(*path));
   if (const auto p = section.find("maxChange"))
     for (const auto& item : read_list(*p, report))
       changes.maximum.push_back(read_maximum_change(item, report));
@@ -165,12 +166,8 @@ TextRule read_tenant_rule(const Location& location, const InheritedMode& inherit
                                    "ratchet",       "declared"},
                         report);
   TextRule rule;
-  auto head = read_head(section, inherited);
-  rule.name = std::move(head.name);
-  rule.reason = std::move(head.reason);
-  rule.mode = head.mode;
-  rule.filter = read_filter(
-      section, {kube::Operation::create, kube::Operation::update, kube::Operation::remove});
+  read_rule(section, inherited,
+            {kube::Operation::create, kube::Operation::update, kube::Operation::remove}, rule);
   rule.keys = read_keys(section);
   if (const auto p = section.require("format"))
     if (const auto word = read_choice(*p, {"overrides", "tenants"}, report))

@@ -12,6 +12,7 @@
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/chart_range.hpp"
 #include "tempo_admission/kube/label_selector.hpp"
+#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::policy {
 
@@ -46,6 +47,14 @@ struct ObjectFilter {
   // The last requirement of `selector` is that the name label is tempo, or one of other values.
   bool asks_for_tempo = false;
   std::vector<kube::ChartRange> tempo_charts;  // their objects meet that requirement, too
+};
+
+// What every rule has.
+struct Rule {
+  std::string name;
+  std::string reason;
+  Mode mode = Mode::off;  // under the ceiling
+  ObjectFilter filter;
 };
 
 // Returns the first requirement of the selector that neither the labels nor the chart meet, or

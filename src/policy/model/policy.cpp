@@ -14,13 +14,8 @@ const std::vector<Policy::RuleName>& Policy::rules() const {
   return model_->rule_names;
 }
 
-namespace {
-
-constexpr std::array<std::string_view, 4> names = {"off", "audit", "warn", "enforce"};
-
-}  // namespace
-
 std::string_view to_string(Mode mode) {
+  static constexpr std::array<std::string_view, 4> names = {"off", "audit", "warn", "enforce"};
   return names[static_cast<std::size_t>(mode)];
 }
 

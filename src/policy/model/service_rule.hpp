@@ -7,7 +7,6 @@
 
 #include "policy/model/object_filter.hpp"
 #include "policy/model/value_template.hpp"
-#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::policy {
 
@@ -22,11 +21,7 @@ struct AnnotationRule {
   std::variant<ValueTemplate, InjectedValue> value;
 };
 
-struct ServiceRule {
-  std::string name;
-  std::string reason;
-  Mode mode = Mode::off;  // under the ceiling
-  ObjectFilter filter;
+struct ServiceRule : Rule {
   std::vector<std::string> ports;  // the Service has a port of one of these names; empty: any
   std::vector<std::string> without_ports;  // and none of these
   // A Service with one of these annotations gets none of the rule's own.

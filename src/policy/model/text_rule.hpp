@@ -13,7 +13,6 @@
 #include <vector>
 
 #include "policy/model/object_filter.hpp"
-#include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
@@ -79,11 +78,7 @@ struct ChangeRules {
       removal_annotation;  // on the new object, listing removed tenants; empty: not required
 };
 
-struct TextRule {
-  std::string name;
-  std::string reason;
-  Mode mode = Mode::off;  // under the ceiling
-  ObjectFilter filter;
+struct TextRule : Rule {
   std::vector<std::string> keys;
   TextFormat format = TextFormat::overrides;
   std::optional<tempo::ParsedVersion> tempo_version;
