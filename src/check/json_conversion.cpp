@@ -22,14 +22,6 @@ tl::unexpected<Diagnostic> fault_at(Position position, std::string message) {
   return tl::unexpected(diagnostic(code::manifest_not_json, position, std::move(message)));
 }
 
-std::string too_deep(yaml::ConversionLimits limits) {
-  return "nested more than " + std::to_string(limits.max_depth) + " levels deep";
-}
-
-std::string too_many(yaml::ConversionLimits limits) {
-  return "more than " + std::to_string(limits.max_values) + " values, with aliases expanded";
-}
-
 Json json_of(yaml::Scalar&& scalar) {
   if (auto* text = std::get_if<std::string>(&scalar)) return std::move(*text);
   return std::visit(
@@ -87,62 +79,38 @@ yaml::Scalar scalar_of(const Json& json) {
   return yaml::Null{};
 }
 
-// Counts brackets and commas outside of strings, whether or not the text is valid JSON.
-class JsonScan {
- public:
-  explicit JsonScan(yaml::ConversionLimits limits) : limits_(limits) {}
-
-  // Returns the offset at which a limit is exceeded; nullopt if none is.
-  std::optional<std::size_t> run(std::string_view text) {
-    for (std::size_t at = 0; at < text.size(); ++at) {
-      if (in_string_) {
-        take_in_string(text[at]);
-      } else if (!take(text[at])) {
-        return at;
-      }
-    }
-    return std::nullopt;
-  }
-
-  [[nodiscard]] std::string why() const {
-    return depth_ > limits_.max_depth + 1 ? too_deep(limits_) : too_many(limits_);
-  }
-
- private:
-  void take_in_string(char c) {
-    if (escaped_) {
-      escaped_ = false;
-    } else if (c == '\\') {
-      escaped_ = true;
-    } else if (c == '"') {
-      in_string_ = false;
-    }
-  }
-
-  // A container at depth 0 may hold max_depth more.
-  bool take(char c) {
-    if (c == '"') in_string_ = true;
-    if (c == '{' || c == '[') ++depth_;
-    if ((c == '}' || c == ']') && depth_ > 0) --depth_;
-    if (c == ',' || c == ':' || c == '{' || c == '[') ++values_;
-    return depth_ <= limits_.max_depth + 1 && values_ <= limits_.max_values;
-  }
-
-  yaml::ConversionLimits limits_;
-  std::size_t depth_ = 0;
-  std::size_t values_ = 0;
-  bool in_string_ = false;
-  bool escaped_ = false;
-};
-
 Position position_of(std::string_view text, std::size_t offset) {
   const std::string_view before = text.substr(0, offset);
   const auto line_start = before.rfind('\n') + 1;  // 0 on the first line
-  Position position{1, 1};
-  position.line += static_cast<std::uint32_t>(std::ranges::count(before, '\n'));
-  for (auto rest = before.substr(line_start); !rest.empty(); ++position.column)
-    rest.remove_prefix(first_code_point(rest).length);
-  return position;
+  return {1 + static_cast<std::uint32_t>(std::ranges::count(before, '\n')),
+          1 + code_points_in(before.substr(line_start))};
+}
+
+// The offset of the quote that closes the string; beyond the text if none does.
+std::size_t end_of_json_string(std::string_view text, std::size_t quote) {
+  std::size_t at = quote + 1;
+  while (at < text.size() && text[at] != '"') at += text[at] == '\\' ? 2 : 1;
+  return at;
+}
+
+// Counts brackets and commas outside of strings, whether or not the text is valid JSON.
+Result<void, Diagnostic> check_json_limits(std::string_view text, yaml::ConversionLimits limits) {
+  std::size_t depth = 0;
+  std::size_t values = 0;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const char c = text[at];
+    if (c == '"') at = end_of_json_string(text, at);
+    if (c == '{' || c == '[') ++depth;
+    if ((c == '}' || c == ']') && depth > 0) --depth;
+    if (std::string_view(",:{[").find(c) != std::string_view::npos) ++values;
+    if (depth > limits.max_depth + 1)  // a container at depth 0 may hold max_depth more
+      return fault_at(position_of(text, at),
+                      "nested more than " + std::to_string(limits.max_depth) + " levels deep");
+    if (values > limits.max_values)
+      return fault_at(position_of(text, at), "more than " + std::to_string(limits.max_values) +
+                                                 " values, with aliases expanded");
+  }
+  return {};
 }
 
 }  // namespace
@@ -189,8 +157,8 @@ Result<nlohmann::json, Diagnostic> to_json(const yaml::Node& node, yaml::Convers
 
 Result<nlohmann::json, Diagnostic> parse_json(std::string_view text,
                                               yaml::ConversionLimits limits) {
-  JsonScan scan(limits);
-  if (const auto offset = scan.run(text)) return fault_at(position_of(text, *offset), scan.why());
+  if (auto checked = check_json_limits(text, limits); !checked)
+    return tl::unexpected(checked.error());
   Json parsed = Json::parse(text, nullptr, false);
   if (parsed.is_discarded()) return fault_at({}, "not valid JSON");
   return parsed;

@@ -211,19 +211,9 @@ std::string_view to_string(Phase phase) {
 }
 
 std::string_view to_string(Operation operation) {
-  switch (operation) {
-    case Operation::create:
-      return "CREATE";
-    case Operation::update:
-      return "UPDATE";
-    case Operation::remove:
-      return "DELETE";
-    case Operation::connect:
-      return "CONNECT";
-    case Operation::unknown:
-      return "UNKNOWN";
-  }
-  return {};
+  static constexpr Names<operation_count> names = {"CREATE", "UPDATE", "DELETE", "CONNECT",
+                                                   "UNKNOWN"};
+  return names[static_cast<std::size_t>(operation)];
 }
 
 Result<AdmissionRequest> decode_review(const JsonValue& body) {

@@ -15,9 +15,7 @@ constexpr std::string_view last_applied_key = "kubectl.kubernetes.io/last-applie
 }  // namespace
 
 Result<void> check_annotation_key(std::string_view key) {
-  std::string lowered(key);
-  std::transform(lowered.begin(), lowered.end(), lowered.begin(), to_lower);
-  return check_qualified_name(lowered);
+  return check_qualified_name(lower_case(key));
 }
 
 std::vector<PatchOp> add_missing(const StringMap& present, Annotations wanted) {

@@ -30,16 +30,6 @@ constexpr std::array<std::pair<unsigned, std::string_view>, 15> reasons = {
      {503, "ServiceUnavailable"},
      {504, "Timeout"}}};
 
-enum class Newline : bool { replaced, kept };
-
-void append_cleaned(std::string& out, std::string_view text, CodePoint point, Newline newline) {
-  if (point.value == '\n' && newline == Newline::kept) {
-    out += '\n';
-  } else {
-    append_for_terminal(out, text, point);
-  }
-}
-
 }  // namespace
 
 std::string_view status_reason(unsigned http_code) {
@@ -58,7 +48,7 @@ std::string clean_warning(std::string_view text) {
       return cleaned.append(ellipsis);
     }
     const auto point = first_code_point(text);
-    append_cleaned(cleaned, text, point, Newline::replaced);
+    append_for_terminal(cleaned, text, point);
     if (code_points == warning_code_points - ellipsis.size()) kept_if_cut = cleaned.size();
     text.remove_prefix(point.length);
   }
@@ -71,7 +61,10 @@ std::string clean_text(std::string_view text, std::size_t max_bytes) {
   std::size_t kept_if_cut = 0;
   while (!text.empty()) {
     const auto point = first_code_point(text);
-    append_cleaned(cleaned, text, point, Newline::kept);
+    if (point.value == '\n')
+      cleaned += '\n';
+    else
+      append_for_terminal(cleaned, text, point);
     if (cleaned.size() > max_bytes) {
       cleaned.resize(kept_if_cut);
       return cleaned.append(ellipsis.substr(0, max_bytes));

@@ -21,7 +21,6 @@ class EditedText {
   // Takes all edits or none: false if one overlaps what was taken, or two of them overlap. An edit
   // that was taken is taken once.
   bool add(const std::vector<Edit>& edits);
-  [[nodiscard]] bool has_edits() const { return !changes_.empty(); }
   // The text with its edits. New lines end as the first line does.
   [[nodiscard]] std::string result() const { return marked_result().text; }
   // True if the result, read again, differs from the text only where the edits are.

@@ -2,11 +2,11 @@
 #include "tempo_admission/base/json_writer.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <string_view>
 #include <tuple>
 #include <utility>
 
+#include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/check/json_conversion.hpp"
@@ -25,8 +25,7 @@ std::pair<std::string, std::string> group_and_version(const std::string& api_ver
 
 // As kubectl guesses it without a server (meta.UnsafeGuessKindToResource).
 std::string plural(const std::string& kind) {
-  std::string name;
-  for (const char c : kind) name += static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  const std::string name = lower_case(kind);
   if (name.ends_with('s')) return name + "es";
   if (name.ends_with('y')) return name.substr(0, name.size() - 1) + "ies";
   return name + 's';

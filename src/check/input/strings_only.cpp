@@ -68,44 +68,27 @@ std::optional<Edit> edit_of(const yaml::Entry& entry, const Value& value, const 
   return edit;
 }
 
-class StringMaker {
- public:
-  StringMaker(Value& object, const yaml::Node& node, const LineIndex& lines)
-      : object_(object), node_(node), lines_(lines) {}
-
-  void make(const char* name) { make(object_, node_, name, name); }
-  void make_in_metadata(const char* name) {
-    Value* const metadata = find_member(object_, "metadata");
-    if (metadata == nullptr) return;
-    make(*metadata, find_value(node_, "metadata"), name, std::string("metadata.") + name);
+// Of the map `name` in `parent`, which is `node` in the file.
+void make_strings_in(Value& parent, const yaml::Node& node, const char* name,
+                     const std::string& path, const LineIndex& lines,
+                     std::vector<Diagnostic>& faults) {
+  Value* const map = find_member(parent, name);
+  if (map == nullptr) return;
+  const auto map_node = find_value(node, name);
+  for (yaml::Member& member : map->members) {
+    Value& value = member.value;
+    if (is_string_or_null(value)) continue;
+    const auto entry = find_entry(map_node, member.key);
+    std::string text;
+    if (!is_structured(value))
+      text = entry.value ? std::string(entry.value.text()) : json_text(value);
+    auto fault = fault_of(path + '[' + member.key + ']', member.key, value);
+    if (entry.key) fault.position = entry.key.written_at();
+    if (auto edit = edit_of(entry, value, lines)) fault.edits.push_back(*std::move(edit));
+    faults.push_back(std::move(fault));
+    value = {.scalar = std::move(text), .members = {}};
   }
-  std::vector<Diagnostic> take() { return std::move(faults_); }
-
- private:
-  void make(Value& parent, const yaml::Node& node, const char* name, const std::string& path) {
-    Value* const map = find_member(parent, name);
-    if (map == nullptr) return;
-    const auto map_node = find_value(node, name);
-    for (yaml::Member& member : map->members) {
-      Value& value = member.value;
-      if (is_string_or_null(value)) continue;
-      const auto entry = find_entry(map_node, member.key);
-      std::string text;
-      if (!is_structured(value))
-        text = entry.value ? std::string(entry.value.text()) : json_text(value);
-      auto fault = fault_of(path + '[' + member.key + ']', member.key, value);
-      if (entry.key) fault.position = entry.key.written_at();
-      if (auto edit = edit_of(entry, value, lines_)) fault.edits.push_back(*std::move(edit));
-      faults_.push_back(std::move(fault));
-      value = {.scalar = std::move(text), .members = {}};
-    }
-  }
-
-  Value& object_;
-  const yaml::Node& node_;
-  const LineIndex& lines_;
-  std::vector<Diagnostic> faults_;
-};
+}
 
 }  // namespace
 
@@ -113,12 +96,14 @@ std::vector<Diagnostic> make_strings(Value& object, const yaml::Node& node,
                                      const LineIndex& lines) {
   const std::string kind = text_of(object, "kind");
   if (kind != "ConfigMap" && kind != "Secret" && kind != "Service") return {};
-  StringMaker maker(object, node, lines);
-  maker.make_in_metadata("labels");
-  maker.make_in_metadata("annotations");
-  if (kind == "ConfigMap") maker.make("data");
-  if (kind == "Secret") maker.make("stringData");
-  return maker.take();
+  std::vector<Diagnostic> faults;
+  if (Value* const metadata = find_member(object, "metadata"))
+    for (const char* const name : {"labels", "annotations"})
+      make_strings_in(*metadata, find_value(node, "metadata"), name,
+                      std::string("metadata.") + name, lines, faults);
+  const char* const data = kind == "Secret" ? "stringData" : "data";
+  if (kind != "Service") make_strings_in(object, node, data, data, lines, faults);
+  return faults;
 }
 
 }  // namespace tempo_admission::check

@@ -8,7 +8,6 @@ namespace {
 TEST(EditedText, IsTheSameTextWithoutEdits) {
   const std::string text = "a\r\n\nb\0c";
   const EditedText edited(text);
-  EXPECT_FALSE(edited.has_edits());
   EXPECT_EQ(edited.result(), text);
 }
 
