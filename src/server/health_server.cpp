@@ -29,20 +29,14 @@ struct Page {
 Page page_of(const HealthRequest& request, Probes& probes) {
   const std::string_view target(request.target().data(), request.target().size());
   const std::string_view path = target.substr(0, target.find('?'));
-  const auto ok_or_unavailable = [](bool is_ok) {
-    return is_ok ? http::status::ok : http::status::service_unavailable;
-  };
   if (path != "/livez" && path != "/readyz" && path != "/metrics")
     return {http::status::not_found, "not found\n"};
   if (request.method() != http::verb::get && request.method() != http::verb::head)
     return {http::status::method_not_allowed, "only GET is allowed\n"};
   if (path == "/metrics") return {http::status::ok, probes.metrics()};
-  if (path == "/livez") {
-    const bool is_live = probes.live();
-    return {ok_or_unavailable(is_live), is_live ? "ok\n" : "not live\n"};
-  }
-  const std::string reason = probes.why_not_ready();
-  return {ok_or_unavailable(reason.empty()), reason.empty() ? "ok\n" : reason + "\n"};
+  const std::string reason = path == "/livez" ? "" : probes.why_not_ready();
+  if (reason.empty()) return {http::status::ok, "ok\n"};
+  return {http::status::service_unavailable, reason + "\n"};
 }
 
 bool is_lack_of_descriptors(const ErrorCode& error) {

@@ -21,7 +21,6 @@ class WatchedProbes final : public Probes {
                 std::chrono::milliseconds max_absence)
       : probes_(probes), workers_(workers), max_absence_(max_absence) {}
 
-  [[nodiscard]] bool live() const override { return probes_.live(); }
   [[nodiscard]] std::string metrics() override { return probes_.metrics(); }
   [[nodiscard]] std::string why_not_ready() const override {
     const auto latest = Clock::now() - max_absence_;

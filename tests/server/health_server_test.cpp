@@ -37,11 +37,6 @@ TEST_F(HealthServerTest, Case127SaysWhyItIsNotReadyAndStaysLive) {
   EXPECT_TRUE(get("/livez").starts_with("HTTP/1.1 200 OK"));
 }
 
-TEST_F(HealthServerTest, SaysThatItIsNotLive) {
-  running.probes.is_live = false;
-  EXPECT_TRUE(get("/livez").starts_with("HTTP/1.1 503 "));
-}
-
 TEST_F(HealthServerTest, ShowsMetricsAsPrometheusText) {
   const std::string answer = get("/metrics?name=x");
   EXPECT_TRUE(answer.starts_with("HTTP/1.1 200 OK"));

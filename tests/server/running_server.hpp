@@ -76,11 +76,9 @@ class RecordingEvents final : public EventSink {
 
 class TestProbes final : public Probes {
  public:
-  bool live() const override { return is_live; }
   std::string why_not_ready() const override { return is_ready ? "" : "policy not loaded"; }
   std::string metrics() override { return "tempo_admission_up 1\n"; }
 
-  std::atomic<bool> is_live{true};
   std::atomic<bool> is_ready{true};
 };
 

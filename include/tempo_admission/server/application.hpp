@@ -56,10 +56,8 @@ class Application {
 class Probes {
  public:
   virtual ~Probes() = default;
-  [[nodiscard]] virtual bool live() const { return true; }  // GET /livez: 200 or 503
-  [[nodiscard]] virtual std::string why_not_ready()
-      const = 0;                                    // GET /readyz: empty is 200, else 503
-  [[nodiscard]] virtual std::string metrics() = 0;  // GET /metrics: Prometheus text
+  [[nodiscard]] virtual std::string why_not_ready() const = 0;  // GET /readyz: 503 unless empty
+  [[nodiscard]] virtual std::string metrics() = 0;              // GET /metrics: Prometheus text
 };
 
 }  // namespace tempo_admission::server
