@@ -119,8 +119,7 @@ void Worker::stop() {
 void Worker::end_if_idle() {
   if (!is_finishing_ || is_ending_) return;
   const auto& all = state_.connections;
-  if (std::all_of(all.begin(), all.end(), [](const auto& each) { return each.is_idle(); }))
-    close_all();
+  if (std::ranges::all_of(all, [](const auto& each) { return each.is_idle(); })) close_all();
 }
 
 void Worker::close_all() {

@@ -59,7 +59,7 @@ Diagnostic warning_of(const FindingInfo& info, std::string message, const tempo:
 // True if a reference may bring the field: one in place of a key or of a block around it.
 bool may_be_set(const ReadConfig& config, std::string_view path) {
   const auto& open = config.as_tenant.placeholders;
-  return std::any_of(open.begin(), open.end(), [&](const tempo::Field& block) {
+  return std::ranges::any_of(open, [&](const tempo::Field& block) {
     return block.path.empty() || is_at_or_below(path, block.path);
   });
 }
@@ -75,10 +75,9 @@ bool is_on(const ReadConfig& config, std::string_view path) {
 
 void check_multitenancy(const BothFiles& files, Diagnostics& found) {
   if (is_on(files.config, "multitenancy_enabled") || is_on(files.config, "auth_enabled")) return;
-  const auto first =
-      std::find_if(files.tenants.begin(), files.tenants.end(), [](const tempo::Tenant& tenant) {
-        return tenant.name != only_tenant && tenant.name != wildcard_tenant;
-      });
+  const auto first = std::ranges::find_if(files.tenants, [](const tempo::Tenant& tenant) {
+    return tenant.name != only_tenant && tenant.name != wildcard_tenant;
+  });
   if (first == files.tenants.end()) return;
   found.push_back(warning_of(code::configmap_single_tenant,
                              "multitenancy is off in tempo.yaml: every span belongs to the tenant "
@@ -178,8 +177,7 @@ std::vector<std::string_view> set_by_defaults(const ReadConfig& config) {
 // Entries of a map are fields of their own.
 bool sets(const tempo::Tenant& tenant, std::string_view path) {
   const auto is_it = [&](const tempo::Field& field) { return is_at_or_below(field.path, path); };
-  return std::any_of(tenant.fields.begin(), tenant.fields.end(), is_it) ||
-         !tenant.placeholders.empty();
+  return std::ranges::any_of(tenant.fields, is_it) || !tenant.placeholders.empty();
 }
 
 void check_defaults(const std::vector<std::string_view>& set, const tempo::Tenant& tenant,

@@ -39,10 +39,9 @@ Fields open_places_at(const tempo::Tenant& contents, std::string_view path) {
 }
 
 bool are_same(const Fields& old, const Fields& now) {
-  return std::equal(old.begin(), old.end(), now.begin(), now.end(),
-                    [](const auto* a, const auto* b) {
-                      return a->path == b->path && a->value.value == b->value.value;
-                    });
+  return std::ranges::equal(old, now, [](const auto* a, const auto* b) {
+    return a->path == b->path && a->value.value == b->value.value;
+  });
 }
 
 bool is_unchanged(const tempo::Tenant& before, const tempo::Tenant& after, std::string_view path) {
@@ -130,7 +129,7 @@ class ConfigJudge {
     if (what.from_policy && !implies_same(what.path)) return false;
     const auto& stored = before_.config(*old_, versions_.before).diagnostics;
     const bool was_there =
-        what.from_policy || std::any_of(stored.begin(), stored.end(), [&](const Diagnostic& old) {
+        what.from_policy || std::ranges::any_of(stored, [&](const Diagnostic& old) {
           return old.code == what.code && old.path == what.path;
         });
     return was_there && (is_same_text_ || is_unchanged(stored_contents(), contents(), what.path));

@@ -20,8 +20,8 @@ namespace tempo_admission::policy {
 namespace {
 
 bool holds_any_key(const TextRule& rule, const kube::Object& object) {
-  return std::any_of(rule.keys.begin(), rule.keys.end(),
-                     [&](const std::string& key) { return holds_key(object, key); });
+  return std::ranges::any_of(rule.keys,
+                             [&](const std::string& key) { return holds_key(object, key); });
 }
 
 bool is_under(const TextRule& rule, const kube::Object& object,
@@ -49,7 +49,7 @@ bool judges(const TextRule& rule, const kube::AdmissionRequest& request) {
 std::vector<std::size_t> in_order_of_weight(const std::vector<TextRule>& rules) {
   std::vector<std::size_t> order(rules.size());
   std::iota(order.begin(), order.end(), std::size_t{0});
-  std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) {
+  std::ranges::stable_sort(order, [&](std::size_t a, std::size_t b) {
     return rules[a].mode == Mode::enforce && rules[b].mode != Mode::enforce;
   });
   return order;
@@ -80,10 +80,9 @@ void append(std::map<std::size_t, Decision>& by_rule, Decision& decision) {
 // What the update itself is refused for is not repeated.
 void add_unless_known(TenantFindings& findings, std::string_view consequence, Decision& decision) {
   for (auto& finding : findings.take()) {
-    const bool is_known =
-        std::any_of(decision.findings.begin(), decision.findings.end(), [&](const Finding& known) {
-          return known.rule == finding.rule && known.what.code == finding.what.code;
-        });
+    const bool is_known = std::ranges::any_of(decision.findings, [&](const Finding& known) {
+      return known.rule == finding.rule && known.what.code == finding.what.code;
+    });
     if (is_known) continue;
     finding.what.message.insert(0, consequence);
     decision.findings.push_back(std::move(finding));

@@ -29,9 +29,8 @@ Texts texts_of(const std::vector<std::string>& keys, Readings& readings) {
 }
 
 bool same_texts(const Texts& a, const Texts& b) {
-  return std::equal(a.begin(), a.end(), b.begin(), b.end(), [](const auto* x, const auto* y) {
-    return x->key == y->key && x->is_same(*y);
-  });
+  return std::ranges::equal(
+      a, b, [](const auto* x, const auto* y) { return x->key == y->key && x->is_same(*y); });
 }
 
 std::vector<TenantName> names_of(const std::vector<std::string>& tenants) {
@@ -124,8 +123,8 @@ class DeclaredJudge {
       for (const auto& [key, value] : before.entries())
         stored.emplace(key, value.string_or_empty());
     for (const auto& [key, value] : now.entries()) {
-      const bool is_judged = std::any_of(new_texts_.begin(), new_texts_.end(),
-                                         [&](const auto* text) { return text->key == key; });
+      const bool is_judged =
+          std::ranges::any_of(new_texts_, [&](const auto* text) { return text->key == key; });
       if (is_judged) continue;
       const auto written = value.string_or_empty();
       const auto old = stored.find(key);
@@ -171,9 +170,9 @@ class DeclaredJudge {
     const auto way =
         stays ? std::optional(by_labels(config_map_.rule)) : find_elsewhere(removed, is_known);
     if (!way) return;
-    const bool is_readable =
-        is_known && std::none_of(old_texts_.begin(), old_texts_.end(),
-                                 [](const auto* text) { return text->fault.has_value(); });
+    const bool is_readable = is_known && std::ranges::none_of(old_texts_, [](const auto* text) {
+                               return text->fault.has_value();
+                             });
     findings_.note_all(
         config_map_.rule.keys.front(),
         check_leaving(config_map_.rule, *way, is_readable ? std::optional(removed) : std::nullopt,

@@ -38,15 +38,10 @@ class OtherKeys {
 
   [[nodiscard]] bool are_names_known() const {
     Readings& before = config_map_.readings.before;
-    return !before.effort().is_spent() &&
-           std::none_of(lost_.stored.begin(), lost_.stored.end(),
-                        [&](const auto& old) {
-                          const auto& judgement =
-                              before.overrides(old, config_map_.rule, versions_.before);
-                          return !judgement.is_complete || judgement.hides_tenants;
-                        }) &&
-           std::none_of(lost_.names.begin(), lost_.names.end(),
-                        [&](auto name) { return is_from_env(name); });
+    return !before.effort().is_spent() && std::ranges::none_of(lost_.stored, [&](const auto& old) {
+      const auto& judgement = before.overrides(old, config_map_.rule, versions_.before);
+      return !judgement.is_complete || judgement.hides_tenants;
+    }) && std::ranges::none_of(lost_.names, [&](auto name) { return is_from_env(name); });
   }
 
   [[nodiscard]] std::string_view any_tenant() const {
@@ -55,7 +50,7 @@ class OtherKeys {
 
   // What Tempo refused before may be corrected there.
   [[nodiscard]] bool is_stored_file(const ConfigMapText& other) const {
-    return std::any_of(lost_.stored.begin(), lost_.stored.end(), [&](const auto& old) {
+    return std::ranges::any_of(lost_.stored, [&](const auto& old) {
       return old.is_same(other) &&
              config_map_.readings.before.may_hold_tenants(old, config_map_.rule, versions_.before);
     });

@@ -34,8 +34,8 @@ bool read_alike(const TextRule& a, const TextRule& b) {
 std::optional<bool> accepted_by_tempo(const tempo::FileResult& judgement) {
   const bool is_unknown_build =
       judgement.tempo_accepts == false &&
-      std::none_of(judgement.diagnostics.begin(), judgement.diagnostics.end(),
-                   [](const Diagnostic& what) { return what.stops_tempo(); });
+      std::ranges::none_of(judgement.diagnostics,
+                           [](const Diagnostic& what) { return what.stops_tempo(); });
   return is_unknown_build ? std::nullopt : judgement.tempo_accepts;
 }
 
@@ -85,7 +85,7 @@ const tempo::OverridesJudgement& Readings::overrides(const ConfigMapText& text,
                                                      const ChosenVersion& version) {
   const auto& forwarders = forwarders_of(rule);
   auto& entries = overrides_[&text];
-  const auto known = std::find_if(entries.begin(), entries.end(), [&](const auto& entry) {
+  const auto known = std::ranges::find_if(entries, [&](const auto& entry) {
     return entry.version.is_same(version) && *entry.forwarders == forwarders;
   });
   if (known != entries.end()) return known->judgement;
@@ -134,9 +134,8 @@ tempo::ConfigSettings Readings::config_settings(const ConfigMapText& text,
 
 Readings::Config& Readings::config_entry(const ConfigMapText& text, const ChosenVersion& version) {
   auto& entries = configs_[&text];
-  const auto known = std::find_if(entries.begin(), entries.end(), [&](const auto& entry) {
-    return entry.version.is_same_release(version);
-  });
+  const auto known = std::ranges::find_if(
+      entries, [&](const auto& entry) { return entry.version.is_same_release(version); });
   if (known != entries.end()) return *known;
   const bool is_first = entries.empty();
   auto& entry = entries.emplace_back(version, tempo::FileResult{}, std::nullopt);
@@ -168,15 +167,15 @@ const ReadConfig& Readings::config_contents(const ConfigMapText& text,
 
 const tempo::DeclaredTenantsJudgement& Readings::declared(
     const TextRule& rule, std::optional<std::chrono::sys_seconds> now) {
-  const auto known = std::find_if(declared_.begin(), declared_.end(),
-                                  [&](const auto& entry) { return read_alike(*entry.rule, rule); });
+  const auto known = std::ranges::find_if(
+      declared_, [&](const auto& entry) { return read_alike(*entry.rule, rule); });
   if (known != declared_.end()) return known->judgement;
   const auto shares_a_key = [&](const Declared& entry) {
     return std::find_first_of(rule.keys.begin(), rule.keys.end(), entry.rule->keys.begin(),
                               entry.rule->keys.end()) != rule.keys.end();
   };
   // Nodes that are read again, under other settings, are counted once.
-  const auto twin = std::find_if(declared_.begin(), declared_.end(), shares_a_key);
+  const auto twin = std::ranges::find_if(declared_, shares_a_key);
   const bool is_first = twin == declared_.end();
   const auto max_nodes = is_first ? allowance_.limits().max_nodes : twin->max_nodes;
   const auto& entry = declared_.emplace_back(&rule, max_nodes, judge(rule, now, max_nodes));

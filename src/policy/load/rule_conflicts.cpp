@@ -9,10 +9,9 @@ namespace {
 
 // Returns true if `outer` excludes every port that `inner` requires.
 bool ports_exclude(const ServiceRule& outer, const ServiceRule& inner) {
-  return !inner.ports.empty() &&
-         std::all_of(inner.ports.begin(), inner.ports.end(), [&](const std::string& port) {
-           return std::ranges::count(outer.without_ports, port) > 0;
-         });
+  return !inner.ports.empty() && std::ranges::all_of(inner.ports, [&](const std::string& port) {
+    return std::ranges::count(outer.without_ports, port) > 0;
+  });
 }
 
 bool can_meet(const ServiceRule& a, const ServiceRule& b) {
