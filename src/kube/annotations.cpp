@@ -1,6 +1,5 @@
 #include "tempo_admission/kube/annotations.hpp"
 
-#include <algorithm>
 #include <utility>
 
 #include "kube/qualified_name.hpp"

@@ -1,8 +1,6 @@
 // JUnit XML, as CI systems read it: one suite per file, one case per object.
 #include <algorithm>
 #include <map>
-#include <string_view>
-#include <vector>
 
 #include "app/report/report.hpp"
 #include "tempo_admission/base/clean_text.hpp"

@@ -1,6 +1,5 @@
 #include "app/serve/registration_check.hpp"
 
-#include <algorithm>
 #include <set>
 #include <utility>
 

@@ -1,11 +1,8 @@
 #include "app/webhooks/configuration.hpp"
 
 #include <algorithm>
-#include <array>
 #include <nlohmann/json.hpp>
-#include <optional>
 #include <string_view>
-#include <utility>
 
 #include "app/input_file.hpp"
 #include "tempo_admission/check/json_conversion.hpp"

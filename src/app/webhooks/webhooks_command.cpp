@@ -1,7 +1,5 @@
 #include "app/commands.hpp"
 
-#include <string_view>
-
 #include "app/input_file.hpp"
 #include "app/output.hpp"
 #include "app/policy_source.hpp"

@@ -1,9 +1,7 @@
 #include "check/input/strings_only.hpp"
 
-#include <algorithm>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <variant>
 

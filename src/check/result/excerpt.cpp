@@ -1,11 +1,8 @@
 #include "check/result/excerpt.hpp"
 
 #include <algorithm>
-#include <array>
-#include <span>
 #include <string>
 
-#include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 

@@ -1,7 +1,6 @@
 #include "policy/judge/text_judges.hpp"
 
 #include <algorithm>
-#include <iterator>
 #include <optional>
 #include <string_view>
 #include <utility>

@@ -1,7 +1,6 @@
 #include "policy/judge/readings.hpp"
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
 #include "tempo_admission/base/base64.hpp"

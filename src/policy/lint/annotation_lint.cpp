@@ -2,7 +2,6 @@
 
 #include <charconv>
 #include <cstdint>
-#include <optional>
 
 #include "policy/lint/known_annotations.hpp"
 #include "policy/model/value_template.hpp"

@@ -1,7 +1,6 @@
 #include "policy/lint/value_grammar.hpp"
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 #include <cstdint>
 #include <limits>

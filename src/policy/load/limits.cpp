@@ -1,7 +1,5 @@
 #include "policy/load/rule_readers.hpp"
 
-#include <limits>
-
 #include "policy/load/filter.hpp"
 #include "policy/model/limit_value.hpp"
 #include "tempo_admission/catalog/findings.hpp"

@@ -1,6 +1,5 @@
 #include "policy/model/limit_value.hpp"
 
-#include <algorithm>
 #include <optional>
 #include <utility>
 

@@ -1,7 +1,5 @@
 #include "policy/webhooks/key_condition.hpp"
 
-#include <algorithm>
-
 #include "policy/judge/config_map_text.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/words.hpp"
