@@ -16,6 +16,8 @@ add_room(app
     terminal_text.cpp
   COLD
     check_command.cpp
+    child_process.cpp
+    cluster_access.cpp
     command_line.cpp
     report/endpoint_table.cpp
     explain/explain_command.cpp

@@ -79,12 +79,14 @@ struct CheckCommand {
 struct ScanCommand {
   PolicyChoice policy;
   client::ClusterAccess cluster;
-  std::string namespace_name;  // empty: all
+  std::vector<std::string> namespaces;  // none, or an empty name: all
+  bool skips_service_monitors = false;
   ReportFormat format = ReportFormat::text;
   FailOn fail_on = FailOn::error;
   std::optional<Colour> colour;
   std::chrono::milliseconds timeout{300'000};
   std::chrono::milliseconds every{0};  // 0: once
+  std::chrono::milliseconds event_renewal{1'800'000};
   std::string health_listen = "[::]:8080";
   std::vector<std::string> adjusted_flags = {};  // a warning for each value outside its range
 };

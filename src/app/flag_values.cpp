@@ -255,17 +255,21 @@ void add_policy_flags(CLI::App& app, PolicyChoice& choice) {
 }
 
 void add_cluster_flags(CLI::App& app, client::ClusterAccess& access) {
-  add_text(app, "--kube-url", access.url,
-           "URL of the API server; default: the cluster of this pod, with its service account")
+  add_text(app, "--context", access.context,
+           "Context of kubectl; default: the current one, or in a pod its service account")
+      ->type_name("NAME");
+  add_text(app, "--kubeconfig", access.kubeconfig, "Kubeconfig file; default: that of kubectl")
+      ->type_name("FILE");
+  add_text(app, "--kube-url", access.url, "URL of the API server, to connect without kubectl")
       ->type_name("URL");
   add_text(app, "--kube-token-file", access.token_file,
-           "Bearer token for the API server; read again for each request")
+           "Bearer token for the API server; read for each request, or once from a pipe")
       ->type_name("FILE");
   add_text(app, "--kube-ca-file", access.ca_file, "CA certificates of the API server, PEM")
       ->type_name("FILE");
   add_switch(
       app, "--allow-plain-http", [&access] { access.plain_http = client::PlainHttp::allowed; },
-      "Allow http:// URLs, such as that of kubectl proxy; tokens are then not encrypted");
+      "Allow http:// URLs; tokens are then not encrypted");
 }
 
 Result<server::Address> parse_listen_address(std::string_view text) {

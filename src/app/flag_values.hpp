@@ -93,7 +93,7 @@ CLI::Option* add_fail_on(CLI::App& app, FailOn& fail_on);
 // --policy, --mode, --tempo-version, --values-dir: common to all commands that load a policy.
 void add_policy_flags(CLI::App& app, PolicyChoice& choice);
 
-// --kube-url, --kube-token-file, --kube-ca-file, --allow-plain-http: how to reach the API server.
+// --context, --kubeconfig, --kube-* and --allow-plain-http: how to reach the API server.
 void add_cluster_flags(CLI::App& app, client::ClusterAccess& access);
 
 // "0.0.0.0:8443", "[::1]:8443" or ":8443", which is "[::]:8443". The port follows the last colon,

@@ -6,6 +6,7 @@
 #include "client/list_splitter.hpp"
 #include "tempo_admission/base/ip_address.hpp"
 #include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/status.hpp"
 
 namespace tempo_admission::client {
 namespace {
@@ -19,10 +20,7 @@ constexpr int max_expired_tokens = 3;
 Result<ClusterAccess> from_pod(ClusterAccess access) {
   const char* const host = std::getenv("KUBERNETES_SERVICE_HOST");
   const char* const port = std::getenv("KUBERNETES_SERVICE_PORT");
-  if (host == nullptr || port == nullptr)
-    return failure(
-        "not running in a pod; give --kube-url, --kube-token-file and --kube-ca-file "
-        "(a kubeconfig is not read)");
+  if (host == nullptr || port == nullptr) return failure("not running in a pod; give --kube-url");
   access.url = "https://" + (is_ipv6(host) ? '[' + std::string(host) + ']' : host) + ':' + port;
   if (access.token_file.empty()) access.token_file = std::string(service_account) + "token";
   if (access.ca_file.empty()) access.ca_file = std::string(service_account) + "ca.crt";
@@ -54,13 +52,23 @@ tl::unexpected<Failure> for_good(const Error& error) {
 
 }  // namespace
 
+std::string refusal_text(const Response& response) {
+  constexpr std::size_t limit_bytes = 500;
+  // `kubectl proxy` reports its own failures as a 500 in plain text.
+  if (response.status == 500 && response.header("Content-Type").starts_with("text/plain"))
+    return kube::clean_text(response.body.substr(0, response.body.find('\n')), limit_bytes);
+  kube::JsonReader reader;
+  const auto why = reader.read({response.body}).value_or(kube::JsonValue())["message"].string();
+  return status_text(response.status) + (why ? ": " + kube::clean_text(*why, limit_bytes) : "");
+}
+
 ApiServer::ApiServer(HttpClient http, std::string token_file)
     : http_(std::move(http)), token_file_(std::move(token_file)) {}
 
 Result<ApiServer> ApiServer::open(const ClusterAccess& access) {
   const auto found = access.url.empty() ? from_pod(access) : access;
   if (!found) return tl::unexpected(found.error());
-  auto http = HttpClient::open({found->url, found->ca_file, found->plain_http});
+  auto http = HttpClient::open({found->url, found->ca_file, found->plain_http, found->socket_file});
   if (!http) return tl::unexpected(http.error());
   if (!found->token_file.empty())
     if (const auto token = read_token_file(found->token_file); !token)
@@ -78,7 +86,7 @@ Result<Response, Failure> ApiServer::send(Request request, Deadline deadline) {
   return http_.send(request, deadline);
 }
 
-Result<unsigned, Failure> ApiServer::list(std::string_view path, const Visitor& visit,
+Result<Response, Failure> ApiServer::list(std::string_view path, const Visitor& visit,
                                           Deadline deadline) {
   std::string token;
   for (int expired = 0;;) {
@@ -86,16 +94,16 @@ Result<unsigned, Failure> ApiServer::list(std::string_view path, const Visitor& 
     Request request{.target = std::string(path) + std::string(first_page),
                     .receive = [&page](std::string_view bytes) { return page.add(bytes); }};
     if (!token.empty()) request.target += "&continue=" + percent_encoded(token);
-    const auto response = send(std::move(request), deadline);
-    if (!response) return tl::unexpected(response.error());
+    auto response = send(std::move(request), deadline);
+    if (!response) return response;
     if (response->status == status_gone && ++expired <= max_expired_tokens) {
       token = token_after_expiry(response->body);
       continue;
     }
-    if (response->status != 200) return response->status;
+    if (response->status != 200) return response;
     auto next = next_page_token(page.envelope());
     if (!next) return for_good(next.error());
-    if (next->empty()) return response->status;
+    if (next->empty()) return response;
     if (*next == token) return for_good({"the server repeats a page"});
     token = *std::move(next);
   }

@@ -8,6 +8,7 @@
 #include <boost/asio/connect.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/local/stream_protocol.hpp>
 #include <boost/asio/ssl.hpp>
 #include <boost/asio/ssl/impl/src.hpp>  // the server does not use Asio's TLS, so it is compiled here
 #include <boost/asio/write.hpp>
@@ -38,7 +39,8 @@ using Parser = http::response_parser<http::basic_dynamic_body<boost::beast::flat
 constexpr std::uint32_t head_limit_bytes = 64U << 10;
 constexpr std::size_t read_bytes = 64U << 10;
 constexpr unsigned too_many_requests = 429;
-constexpr int max_retries = 5;
+constexpr int max_retries = 10;
+constexpr std::chrono::seconds connect_timeout{30};
 
 // A line break in any part would start a header or a request that the caller did not write.
 bool is_well_formed(const Request& request) {
@@ -81,6 +83,11 @@ std::chrono::seconds retry_after(const Response& response) {
   return std::chrono::seconds(seconds);
 }
 
+bool asks_for_retry(const Request& request, const Response& response) {
+  if (response.status / 100 != 5) return response.status == too_many_requests;
+  return request.method == "GET" && !response.header("Retry-After").empty();
+}
+
 bool is_redirect(unsigned status) {
   return status / 100 == 3 && status != 304;
 }
@@ -90,8 +97,8 @@ bool is_redirect(unsigned status) {
 // Asio has time limits only for asynchronous operations, so each is started and then waited for.
 class HttpClient::Connection {
  public:
-  Connection(Url url, std::chrono::milliseconds idle_timeout)
-      : url_(std::move(url)), idle_timeout_(idle_timeout) {}
+  Connection(Url url, std::string socket_file)
+      : url_(std::move(url)), socket_file_(std::move(socket_file)) {}
 
   Result<void> trust(const std::string& ca_file) {
     ErrorCode error;
@@ -111,12 +118,17 @@ class HttpClient::Connection {
   Result<Response, Failure> exchange(const Request& request, Deadline deadline) {
     if (!is_well_formed(request)) return fail(Cause::permanent, "the request is not valid HTTP");
     deadline_ = deadline;
-    if (is_reusable()) {
-      auto response = write_and_read(request);
-      // The server may have closed the idle connection just now. Only a GET is safe to repeat.
-      if (response || has_answered_ || request.method != "GET") return response;
-    }
-    return connect().and_then([&] { return write_and_read(request); });
+    if (is_reusable()) return write_and_read(request);
+    deadline_ = std::min(deadline, Clock::now() + connect_timeout);
+    const auto connected = connect();
+    deadline_ = deadline;
+    return connected.and_then([&] { return write_and_read(request); });
+  }
+
+  // True if the connection was closed before any answer. Only a GET is safe to repeat then.
+  [[nodiscard]] bool was_dropped(const Request& request, const Failure& failure) const {
+    return failure.cause == Cause::interrupted && !has_answered_ && request.method == "GET" &&
+           Clock::now() < deadline_;
   }
 
  private:
@@ -130,7 +142,7 @@ class HttpClient::Connection {
     std::optional<ErrorCode> result;
     start([&result](ErrorCode error, const auto&...) { result = error; });
     io_.restart();
-    io_.run_until(std::min(deadline_, Clock::now() + idle_timeout_));
+    io_.run_until(deadline_);
     if (result) return *result;
     ErrorCode ignored;
     stream_->next_layer().close(ignored);
@@ -155,6 +167,13 @@ class HttpClient::Connection {
     stream_.emplace(io_, tls_);
     input_.clear();
     ErrorCode error;
+    if (!socket_file_.empty()) {  // reading and writing are the same on both kinds of socket
+      net::local::stream_protocol::socket local(io_);
+      local.connect({socket_file_}, error);
+      if (error) return fail(Cause::permanent, "it does not listen: " + error.message());
+      stream_->next_layer().assign(Tcp::v4(), local.release());
+      return {};
+    }
     const auto addresses =
         Tcp::resolver(io_).resolve(url_.host, url_.port, Tcp::resolver::numeric_service, error);
     if (!error)
@@ -245,7 +264,7 @@ class HttpClient::Connection {
   }
 
   Url url_;
-  std::chrono::milliseconds idle_timeout_;
+  std::string socket_file_;
   Deadline deadline_;
   net::io_context io_{1};
   net::ssl::context tls_{net::ssl::context::tls_client};
@@ -263,9 +282,9 @@ HttpClient::~HttpClient() = default;
 Result<HttpClient> HttpClient::open(const Endpoint& endpoint) {
   const auto url = parse_url(endpoint.url);
   if (!url) return tl::unexpected(url.error());
-  if (!url->uses_tls && endpoint.plain_http == PlainHttp::refused)
+  if (!url->uses_tls && endpoint.plain_http == PlainHttp::refused && endpoint.socket_file.empty())
     return failure(endpoint.url + ": not encrypted; use https://, or give --allow-plain-http");
-  auto connection = std::make_unique<Connection>(*url, endpoint.idle_timeout);
+  auto connection = std::make_unique<Connection>(*url, endpoint.socket_file);
   if (auto trusted = connection->trust(endpoint.ca_file); !trusted)
     return tl::unexpected(trusted.error());
   return HttpClient(std::move(connection));
@@ -274,10 +293,10 @@ Result<HttpClient> HttpClient::open(const Endpoint& endpoint) {
 Result<Response, Failure> HttpClient::send(const Request& request, Deadline deadline) {
   for (int retries = 0;; ++retries) {
     auto response = connection_->exchange(request, deadline);
-    if (!response || response->status != too_many_requests || retries == max_retries)
-      return response;
-    const Deadline next = Clock::now() + retry_after(*response);
-    if (next >= deadline) return response;
+    const bool is_repeated = response ? asks_for_retry(request, *response)
+                                      : connection_->was_dropped(request, response.error());
+    const Deadline next = Clock::now() + retry_after(response ? *response : Response());
+    if (!is_repeated || retries == max_retries || next >= deadline) return response;
     std::this_thread::sleep_until(next);
   }
 }

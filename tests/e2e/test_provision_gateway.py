@@ -9,9 +9,8 @@ import pytest
 import yaml
 from harness.documented import Reader, sections
 from harness.gateway import VALUES, Gateway, with_snippets
-from harness.processes import Process, free_port, wait_until
 from harness.provisioning import CHART, NAME, Run, Tenants, declaration, running_jobs
-from harness.tools import REPOSITORY, tool
+from harness.tools import REPOSITORY
 
 PASSWORDS = "tempo-gateway-htpasswd"
 EXPORT = "/opentelemetry.proto.collector.trace.v1.TraceService/Export"
@@ -249,14 +248,12 @@ def test_the_walk_through_prints_what_it_shows(cluster, folder):
     reader = Reader(cluster, folder / "provisioning-reader", 443)
     (reader.folder / "charts" / "tempo-tenants").symlink_to(CHART)
     (reader.folder / "grafana-community").symlink_to(REPOSITORY / "tests" / "charts")
-    gateway, port, functions, printed = Gateway(reader.folder / "nginx"), free_port(), "", ""
-    proxy = Process([tool("kubectl"), "proxy", f"--port={port}"], reader.folder / "proxy.log", cluster.environment())
-    wait_until(lambda: "Starting" in proxy.output(), "kubectl proxy")
+    gateway, functions, printed = Gateway(reader.folder / "nginx"), "", ""
     # What the kubelet does in a while is done before each request.
     kubelet = (f'curl() {{ kubectl get secret {PASSWORDS} --namespace tracing --output "jsonpath={{.data.\\.htpasswd}}" '
                f'| base64 -d > {gateway.password_file}; command curl --noproxy "*" "$@"; }}\n')
     text = re.sub(r"(?m)^helm repo add .*\n", "", sections("provisioning.md")["Walk-through with the gateway"])
-    text = text.replace("localhost:8080", f"127.0.0.1:{gateway.ports['http']}").replace("localhost:8001", f"127.0.0.1:{port}")
+    text = text.replace("localhost:8080", f"127.0.0.1:{gateway.ports['http']}")
     try:
         with running_jobs(cluster, "tracing", reader.folder / "hook"):
             for is_command, block in re.findall(r"^```(sh)?\n(.*?)^```$", text, re.DOTALL | re.MULTILINE):
@@ -267,7 +264,6 @@ def test_the_walk_through_prints_what_it_shows(cluster, folder):
                     assert printed.endswith(block)
     finally:
         gateway.stop()
-        proxy.stop()
     assert VALUES.items() <= yaml.safe_load(reader.type("helm get values tempo --namespace tracing --output yaml")).items()
     assert NAME in reader.type("kubectl get networkpolicy --namespace tracing")
 

@@ -33,10 +33,12 @@ class Handler(http.server.BaseHTTPRequestHandler):
         fault = api.faults[resource].pop(0) if api.faults.get(resource) else None
         if fault:
             fault(self)
-        elif resource == "servicemonitors" and resource not in api.objects:
+        elif "monitoring.coreos.com" in url.path and "servicemonitors" not in api.objects:
             self.answer(404, {"kind": "Status"})
+        elif resource == "v1":
+            self.answer(200, {"kind": "APIResourceList", "resources": [{"name": "servicemonitors"}]})
         else:
-            self.answer(200, api.page(resource, query))
+            self.answer(200, api.page(resource, query, url.path.partition("/namespaces/")[2].partition("/")[0]))
 
     def do_POST(self):
         api = self.server.api
@@ -93,8 +95,8 @@ class FakeApiServer:
             item = {key: value for key, value in obj.items() if key not in ("kind", "apiVersion")}
             self.objects.setdefault(obj["kind"].lower() + "s", {})[metadata["uid"]] = {**item, "metadata": metadata}
 
-    def page(self, resource, query):
-        items = list(self.objects.get(resource, {}).values())
+    def page(self, resource, query, namespace=""):
+        items = [item for item in self.objects.get(resource, {}).values() if namespace in ("", item["metadata"]["namespace"])]
         start = int(query.get("continue", "from+/=0").removeprefix("from+/="))
         end = start + int(query["limit"])
         return {"metadata": {"continue": f"from+/={end}"} if end < len(items) else {}, "items": items[start:end]}

@@ -1,11 +1,14 @@
 """The HTTPS client, through `scan`: whatever the server does, a list that is not complete is never reported as clean."""
 
 import json
+import os
+import pty
+import subprocess
 import time
 
 import pytest
-from fake_api_server import TOKEN, FakeApiServer, status
-from program import make_certificates, run
+from fake_api_server import TOKEN, FakeApiServer, Scanner, status
+from program import BINARY, clean_environment, make_certificates, run
 
 BODY = "marker-of-a-body"
 
@@ -73,7 +76,9 @@ def test_a_list_survives_an_expired_token(api, offered, pages):
 RECOVERS = {
     "429": [status(429, Retry_After=0)] * 2,
     "429 with a date": [status(429, Retry_After="Fri, 31 Dec 1999 23:59:59 GMT")],
+    "ten times 503 with Retry-After": [status(503, Retry_After=0)] * 10,
     "a kept connection that was closed": [None, raw(b"")],
+    "a new connection that was closed too": [raw(b"")] * 2,
 }
 
 
@@ -96,10 +101,13 @@ OK = b"HTTP/1.1 200 OK\r\n"
 FAILS = {
     "401": ([status(401, BODY)], "401 Unauthorized; the token"),
     "403": ([status(403, BODY)], "403 Forbidden; grant the verb 'list'"),
+    "403 with a reason": ([status(403, {"message": 'User "bob"\x1b may not'})], '403 Forbidden: User "bob"'),
+    "403 without a user": ([status(403, {"message": 'User "system:anonymous" may not'})], "no credentials were sent"),
+    "503 without Retry-After": ([status(503, BODY)], "503 Service Unavailable"),
     "404": ([status(404, BODY)], "404 Not Found"),
     "500 on a later page": ([None, status(500, BODY)], "500 Internal Server Error"),
     "410 again and again": ([status(410)] * 4, "410 Gone"),
-    "429 again and again": ([status(429, Retry_After=0)] * 6, "429 Too Many Requests"),
+    "429 again and again": ([status(429, Retry_After=0)] * 11, "429 Too Many Requests"),
     "429 beyond the deadline": ([status(429, Retry_After=3600)], "429 Too Many Requests"),
     "a login page": ([status(200, f"<html>{BODY}</html>".encode())], "not a complete Kubernetes list"),
     "JSON that is not a list": ([status(200, {"kind": BODY})], "not a complete Kubernetes list"),
@@ -120,12 +128,62 @@ FAILS = {
 def test_a_scan_fails_on(api, faults, message):
     api.faults["configmaps"] = list(faults)
     said = failure(api.scan("--fail-on", "never"))
-    assert "cannot list configmaps: " in said and message in said
+    assert "cannot list configmaps: " in said and message in said and "\x1b" not in said
 
 
 def test_a_slow_answer_ends_at_the_deadline(api):
     api.faults["deployments"] = [endless(OK + b"\r\n", b" ", pause=0.02)]
     assert "timed out" in failure(api.scan("--timeout", "300ms"))
+
+
+def test_a_timeout_on_a_kept_connection_is_named_and_not_repeated(api):
+    api.faults["statefulsets"] = [lambda handler: handler.rfile.read()]  # until the program hangs up
+    said = failure(api.scan("--timeout", "2s"))
+    assert "no complete answer: Connection timed out; raise --timeout" in said
+    assert len(api.asked("statefulsets")) == 1
+
+
+@pytest.mark.parametrize("discovery, code", [
+    (status(404), 0), (status(200, {"kind": "APIResourceList", "resources": [{"name": "prometheusrules"}]}), 0),
+    (status(200, {"kind": "APIResourceList", "resources": [{"name": "servicemonitors"}]}), 2),
+    (status(200, b"<html>"), 2), (status(403), 2)], ids=["no group", "other kinds", "defined", "a login page", "refused"])
+def test_the_right_to_list_service_monitors_is_needed_unless_they_are_not_defined(api, discovery, code):
+    api.faults.update(servicemonitors=[status(403)], v1=[discovery])
+    done = api.scan()
+    assert (done.returncode, b"--skip-service-monitors" in done.stderr) == (code, code == 2)
+
+
+def test_service_monitors_can_be_skipped(api):
+    assert objects_read(api.scan("--skip-service-monitors", "--format=json")) == 250
+    assert api.asked("servicemonitors") == []
+
+
+def test_each_namespace_is_read_once_and_must_have_objects(api):
+    api.store(*({"kind": "ConfigMap", "metadata": {"name": name, "namespace": name}} for name in "abc"))
+    assert objects_read(api.scan("-n", "a", "--namespace=b,a", "--format=json")) == 2
+    assert objects_read(api.scan("--namespace", "", "--format=json")) == 253
+    assert "no objects in the namespace 'd'" in failure(api.scan("-n", "a", "-n", "d"))
+
+
+def test_a_terminal_shows_the_progress_and_is_left_clean(api):
+    api.faults["deployments"] = [lambda handler: (time.sleep(0.6), handler.answer(200, {"items": []}))]
+    screen, terminal = pty.openpty()
+    subprocess.run([BINARY, "scan", *api.flags], stdout=subprocess.DEVNULL, stderr=terminal, env=clean_environment(), check=True)
+    shown = b""
+    while not shown.endswith(b"\x1b[K"):
+        shown += os.read(screen, 9999)
+    assert shown.startswith(b"\rread 1 object") and shown.endswith(b"\rread 250 objects; judging those of Tempo\r\x1b[K")
+    assert api.scan().stderr == b""
+
+
+def test_a_token_from_a_pipe_serves_every_request_of_every_scan(api, tmp_path):
+    assert run("scan", *api.flags[:3], "/dev/stdin", *api.flags[4:], stdin=TOKEN).returncode == 0
+    api.flags[3] = tmp_path / "pipe"
+    os.mkfifo(api.flags[3])
+    with subprocess.Popen(["cp", api.token_file, api.flags[3]]), Scanner(api, tmp_path / "log") as scanner:
+        scanner.again()
+        assert len(scanner.lines("scanned")) == 2
+    assert {request.token for request in api.requests} == {f"Bearer {TOKEN}"}
 
 
 def test_a_redirect_is_not_followed(api):
@@ -171,6 +229,7 @@ def test_in_a_pod_the_environment_names_the_server(api):
     assert objects_read(run("scan", *api.flags[2:], "--format", "json", env=pod)) == 250
 
 
-def test_outside_a_pod_it_asks_for_the_url(monkeypatch):
+def test_outside_a_pod_and_without_kubectl_it_asks_for_the_url(monkeypatch, tmp_path):
     monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
-    assert "give --kube-url" in failure(run("scan"))
+    said = failure(run("scan", env={"PATH": str(tmp_path)}))
+    assert "cannot run kubectl" in said and "give --kube-url" in said

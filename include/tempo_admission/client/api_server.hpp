@@ -17,7 +17,13 @@ struct ClusterAccess {
   std::string token_file;  // with a URL, empty means no token
   std::string ca_file;     // with a URL, empty means the system's CAs
   PlainHttp plain_http = PlainHttp::refused;
+  std::string kubeconfig;  // this and the context are for the caller, which runs kubectl with them
+  std::string context;
+  std::string socket_file;  // of that kubectl; see Endpoint
 };
+
+// Returns the status of an answer, with the cause that the API server or kubectl gives for it.
+[[nodiscard]] std::string refusal_text(const Response& response);
 
 class ApiServer {
  public:
@@ -32,8 +38,8 @@ class ApiServer {
 
   // Visits each object of a collection such as "/api/v1/services" as it arrives, so memory holds
   // one object whatever the size of a page. If a `continue` token expires, an object may be visited
-  // twice. Returns 200 after the last page, or else the status that ended the list.
-  [[nodiscard]] Result<unsigned, Failure> list(std::string_view path, const Visitor& visit,
+  // twice. Returns the 200 of the last page, or else the answer that ended the list.
+  [[nodiscard]] Result<Response, Failure> list(std::string_view path, const Visitor& visit,
                                                Deadline deadline);
 
  private:

@@ -22,8 +22,7 @@ struct Endpoint {
   std::string url;           // https://HOST[:PORT][/PREFIX]
   std::string ca_file = {};  // PEM; empty: the system's CAs
   PlainHttp plain_http = PlainHttp::refused;
-  // The longest wait for a connection, or for the next bytes of an answer.
-  std::chrono::milliseconds idle_timeout{30'000};
+  std::string socket_file = {};  // a Unix socket, in place of the URL's host; may be plain HTTP
 };
 
 struct Header {
@@ -73,9 +72,10 @@ class HttpClient {
   HttpClient& operator=(HttpClient&&) noexcept;
   ~HttpClient();
 
-  // Every status but a redirect is a Response. After a 429, this waits as long as Retry-After says
-  // and sends the request again, at most five times and only within the deadline. Looking up a
-  // host name has the time limits of the system's resolver.
+  // Every status but a redirect is a Response. As client-go does, this sends a request again, at
+  // most ten times and only within the deadline: after a 429, and a GET also after a 5xx with
+  // Retry-After or a connection that was closed without an answer. Connecting may take 30 s, and
+  // looking up a host name has the time limits of the system's resolver.
   [[nodiscard]] Result<Response, Failure> send(const Request& request, Deadline deadline);
 
  private:

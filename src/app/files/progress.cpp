@@ -5,6 +5,7 @@
 #include <string>
 
 #include "app/output.hpp"
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -21,10 +22,16 @@ Progress::Progress(std::size_t files)
 
 void Progress::add(std::size_t files) {
   done_ += files;
-  if (!is_terminal_ || Clock::now() < next_) return;
+  if (is_terminal_ && Clock::now() >= next_) show("");
+}
+
+void Progress::show(const char* next_step) {
+  if (!is_terminal_) return;
   next_ = Clock::now() + interval;
   is_shown_ = true;
-  print_beside("\rchecked " + std::to_string(done_) + " of " + std::to_string(files_) + " files");
+  const std::string of_all = std::to_string(done_) + " of " + counted(files_, "file");
+  print_beside((files_ == 0 ? "\rread " + counted(done_, "object") : "\rchecked " + of_all) +
+               next_step);
 }
 
 void Progress::clear() {

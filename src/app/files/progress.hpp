@@ -6,15 +6,16 @@
 
 namespace tempo_admission::app {
 
-// Shows nothing unless standard error is a terminal, and nothing in the first half second.
+// Shows nothing unless standard error is a terminal, and add() nothing in the first half second.
 class Progress {
  public:
-  explicit Progress(std::size_t files);
+  explicit Progress(std::size_t files);  // 0: objects are counted, and their number is unknown
   Progress(const Progress&) = delete;
   Progress& operator=(const Progress&) = delete;
   ~Progress() { clear(); }
 
   void add(std::size_t files);
+  void show(const char* next_step);  // at once, after the count
   // Makes room for other output.
   void clear();
 

@@ -3,6 +3,7 @@
 #include <random>
 #include <thread>
 
+#include "app/cluster_access.hpp"
 #include "app/commands.hpp"
 #include "app/input_file.hpp"
 #include "app/output.hpp"
@@ -71,7 +72,10 @@ int run_with(const ProvisionCommand& command, const policy::Policy& policy) {
   const client::Deadline deadline = std::chrono::steady_clock::now() + command.timeout;
   auto admin_api = open_admin_api(command, deadline);
   if (!admin_api) return report_failure(admin_api.error());
-  auto cluster = client::ApiServer::open(command.cluster);
+  client::ClusterAccess access = command.cluster;
+  const auto kubectl = prepare_access(
+      access, command.applies ? CurrentContext::refused : CurrentContext::used, command.timeout);
+  auto cluster = kubectl ? client::ApiServer::open(access) : tl::unexpected(kubectl.error());
   if (!cluster) return report_failure(cluster.error());
 
   const provision::World world{

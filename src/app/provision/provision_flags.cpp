@@ -35,7 +35,8 @@ void add_provision(CLI::App& sub, std::optional<Command>& chosen) {
   command->policy.values = ValueFiles::left_out;
   sub.parse_complete_callback([command, &chosen] { chosen = *command; });
   begin_group(sub, "What to read");
-  add_text(sub, "--namespace", command->settings.namespace_name, "Namespace of the ConfigMap")
+  sub.add_option("-n,--namespace", command->settings.namespace_name, "Namespace of the ConfigMap")
+      ->envname(environment_twin("--namespace"))
       ->required()
       ->type_name("NAME");
   add_text(sub, "--config-map", command->settings.config_map, "The ConfigMap with the declaration")
@@ -48,7 +49,8 @@ void add_provision(CLI::App& sub, std::optional<Command>& chosen) {
   add_backend_flags(sub, *command);
   begin_group(sub, "How to run");
   sub.add_flag("--apply", command->applies,
-               "Carry out the plan, and print a JSON line for each action")
+               "Carry out the plan, and print a JSON line for each action; outside a pod, this "
+               "needs --context or --kube-url")
       ->envname(environment_twin("--apply"));
   sub.add_flag("--lenient", command->is_lenient,
                "With --apply: write an Event for each problem, and exit 0 if they only keep "
@@ -62,10 +64,9 @@ void add_provision(CLI::App& sub, std::optional<Command>& chosen) {
       "--timeout", command->timeout, {std::chrono::seconds(1), std::chrono::hours(24)},
       "Deadline of the whole run, which waits for servers that are not ready");
   sub.footer(
-      "Example, which prints the plan while kubectl proxy runs:\n"
-      "  tempo-admission provision --backend gateway --namespace tracing \\\n"
-      "    --config-map tenants-tempo-tenants --kube-url http://127.0.0.1:8001 "
-      "--allow-plain-http\n\n"
+      "Example, which prints the plan for the current context:\n"
+      "  tempo-admission provision --backend gateway -n tracing \\\n"
+      "    --config-map tenants-tempo-tenants\n\n"
       "Exit codes: 0 success, 1 an error in the declaration or a problem with an object, 2 could\n"
       "not run or could not read from a server.");
 }

@@ -1,9 +1,11 @@
 #include "app/scan/cluster_scan.hpp"
 
 #include <chrono>
+#include <set>
 #include <string>
 #include <utility>
 
+#include "app/files/progress.hpp"
 #include "app/input_file.hpp"
 #include "tempo_admission/base/words.hpp"
 
@@ -17,43 +19,75 @@ std::string collection_path(const check::StoredKind& kind, const std::string& na
   return path + std::string(kind.resource);
 }
 
-// Without its definition, a custom resource has no objects.
-bool is_whole_list(const check::StoredKind& kind, unsigned status) {
-  return status == 200 || (status == 404 && kind.group.find('.') != std::string_view::npos);
+// Without its definition, a custom resource has no objects. The API server authorizes before it
+// routes, so after a 403 only discovery, which all users may read, says whether there is one.
+bool is_whole_list(const check::StoredKind& kind, unsigned status, client::ApiServer& api,
+                   client::Deadline deadline) {
+  if (status == 200 || kind.group.find('.') == std::string_view::npos) return status == 200;
+  if (status != 403) return status == 404;
+  const auto group = api.send({.target = "/apis/" + kind.api_version()}, deadline);
+  if (!group || group->status != 200) return group && group->status == 404;
+  return group->body.find("APIResourceList") != std::string::npos &&
+         group->body.find(kind.resource) == std::string::npos;
 }
 
-std::string list_refusal(const check::StoredKind& kind, unsigned status) {
-  std::string text = client::status_text(status);
-  if (status == 401) text += "; the token is missing, expired or of another cluster";
-  if (status == 403)
-    text += "; grant the verb 'list' on them in the API group \"" + std::string(kind.group) + '"';
-  return text;
+std::string list_failure(const check::StoredKind& kind,
+                         const Result<client::Response, client::Failure>& last,
+                         client::Deadline deadline) {
+  std::string text = last ? client::refusal_text(*last) : last.error().message;
+  if (!last) return text + (client::Deadline::clock::now() < deadline ? "" : "; raise --timeout");
+  if (last->status == 401) return text + "; the token is missing, expired or of another cluster";
+  if (last->status != 403) return text;
+  if (text.find("system:anonymous") != std::string::npos)
+    return text + "; no credentials were sent, so give --kube-token-file or a --context";
+  return text + "; grant the verb 'list' on them in the API group " + in_quotes(kind.group, '"') +
+         (kind.kind == "ServiceMonitor" ? ", or give --skip-service-monitors" : "");
+}
+
+// Returns what could not be listed.
+Lines list_all(client::ApiServer& api, const ScanCommand& command, check::StoredObjects& objects,
+               Progress& progress) {
+  const client::Deadline deadline = client::Deadline::clock::now() + command.timeout;
+  std::set<std::string> namespaces(command.namespaces.begin(), command.namespaces.end());
+  if (namespaces.empty() || namespaces.contains("")) namespaces = {""};
+  std::set<std::string> without_objects = namespaces;
+  without_objects.erase("");
+  Lines failures;
+  for (const check::StoredKind& kind : check::stored_kinds) {
+    if (command.skips_service_monitors && kind.kind == "ServiceMonitor") continue;
+    for (const std::string& name : namespaces) {
+      const auto visit = [&](std::string_view json) {
+        without_objects.erase(name);
+        progress.add(1);
+        return objects.add(kind, json);
+      };
+      const auto last = api.list(collection_path(kind, name), visit, deadline);
+      const unsigned status = last ? last->status : 0;
+      if (is_whole_list(kind, status, api, deadline)) continue;
+      failures.push_back("cannot list " + std::string(kind.resource) + ": " +
+                         list_failure(kind, last, deadline));
+      if (status != 403) return failures;  // the other lists would fail alike
+    }
+  }
+  if (!failures.empty()) return failures;
+  // The API server answers with empty lists for a namespace that does not exist.
+  for (const std::string& name : without_objects)
+    failures.push_back("no objects in the namespace " + in_quotes(name) + "; check its name");
+  return failures;
 }
 
 }  // namespace
 
 check::StoredReport scan_cluster(client::ApiServer& api, const ScanCommand& command,
                                  const ReadyPolicy& policy) {
-  const client::Deadline deadline = client::Deadline::clock::now() + command.timeout;
   check::StoredObjects objects(policy.policy, {.ceiling = command.policy.ceiling,
                                                .now = now_in_seconds(),
                                                .tempo = {.version = command.policy.tempo_version},
                                                .file_of_value = policy.file_of_value});
-  Lines failures;
-  for (const check::StoredKind& kind : check::stored_kinds) {
-    const auto status = api.list(
-        collection_path(kind, command.namespace_name),
-        [&](std::string_view json) { return objects.add(kind, json); }, deadline);
-    if (status && is_whole_list(kind, *status)) continue;
-    failures.push_back("cannot list " + std::string(kind.resource) + ": " +
-                       (status ? list_refusal(kind, *status) : status.error().message));
-    if (status.value_or(0) != 403) break;  // the other kinds would fail in the same way
-  }
+  Progress progress(0);
+  const Lines failures = list_all(api, command, objects, progress);
+  progress.show("; judging those of Tempo");
   check::StoredReport stored = std::move(objects).judge();
-  // The API server answers with empty lists for a namespace that does not exist.
-  if (failures.empty() && stored.report.objects == 0 && !command.namespace_name.empty())
-    failures.push_back("no objects in the namespace " + in_quotes(command.namespace_name) +
-                       "; check its name");
   stored.failures.insert(stored.failures.begin(), failures.begin(), failures.end());
   return stored;
 }

@@ -3,15 +3,19 @@
 #include <algorithm>
 #include <cstddef>
 #include <functional>
+#include <thread>
 #include <utility>
 
 #include "app/report/report.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/status.hpp"
 
 namespace tempo_admission::app {
 namespace {
 
 constexpr std::size_t event_message_limit_bytes = 1024;
+constexpr std::chrono::milliseconds event_gap{200};
+constexpr int event_burst = 25;
 
 // Empty without findings. Positions are left out: a finding that moves to another line is not news.
 std::string findings_digest(const check::CheckResult& result) {
@@ -42,9 +46,18 @@ std::string event_message(const check::CheckResult& result) {
   return kube::clean_text(text, event_message_limit_bytes);
 }
 
+// A Service lacks its annotations until the webhook enforces, so that alone is not a Warning.
+bool deserves_warning(const check::CheckResult& result) {
+  return std::ranges::any_of(result.findings, [](const check::ReportedFinding& found) {
+    const Diagnostic& what = found.finding.what;
+    return what.severity == Severity::error ||
+           (what.code != code::service_missing_annotation.code &&
+            what.code != code::service_would_patch.code);
+  });
+}
+
 client::Request event_creation(const check::CheckResult& result,
-                               const check::ObjectReference& object, const std::string& message) {
-  const bool is_warning = !result.findings.empty();
+                               const check::ObjectReference& object, const char* reason) {
   const std::string now = std::string(LogTime().now().substr(0, 19)) + 'Z';
   TextBuffer body;
   JsonWriter json(body);
@@ -54,8 +67,9 @@ client::Request event_creation(const check::CheckResult& result,
       .text("apiVersion", object.api_version)
       .text("kind", result.kind);
   json.text("namespace", result.namespace_name).text("name", result.name).text("uid", object.uid);
-  json.end_object().text("type", is_warning ? "Warning" : "Normal");
-  json.text("reason", is_warning ? "FindingsChanged" : "FindingsResolved").text("message", message);
+  json.end_object().text("type", deserves_warning(result) ? "Warning" : "Normal");
+  json.text("reason", result.findings.empty() ? "FindingsResolved" : reason)
+      .text("message", event_message(result));
   json.begin_object("source").text("component", "tempo-admission-scan").end_object();
   json.text("firstTimestamp", now).text("lastTimestamp", now).number("count", 1).end_object();
   return {
@@ -69,21 +83,34 @@ client::Request event_creation(const check::CheckResult& result,
 
 void FindingEvents::write(const check::StoredReport& complete, client::ApiServer& api,
                           client::Deadline deadline, Log& log) {
+  const client::Deadline now = client::Deadline::clock::now();
   auto before = std::exchange(written_, {});  // objects that are gone are forgotten
+  std::multimap<client::Deadline, const check::CheckResult*> due;
   for (const check::CheckResult& result : complete.report.results) {
-    const check::ObjectReference& object = complete.references.at(result.file);
-    std::string& written = written_[object.uid] = before[object.uid];
-    const std::string digest = findings_digest(result);
-    if (digest == written) continue;
-    const std::string message = event_message(result);
-    log.say(LogLevel::info, "findings changed", result.file + ": " + message);
-    const auto response = api.send(event_creation(result, object, message), deadline);
+    const std::string& uid = complete.references.at(result.file).uid;
+    const auto& [digest, time] = written_[uid] = before[uid];
+    const bool is_news = findings_digest(result) != digest;
+    if (is_news || (deserves_warning(result) && now - time >= renewal_))
+      due.emplace(is_news ? client::Deadline::min() : time, &result);
+  }
+  for (const auto& [time, result] : due) {
+    turn_ = std::max(turn_, client::Deadline::clock::now() - event_burst * event_gap) + event_gap;
+    if (std::max(turn_, client::Deadline::clock::now()) >= deadline)
+      return log.say(LogLevel::warn, "cannot write an Event", "the rest wait for the next scan");
+    std::this_thread::sleep_until(turn_);
+    const check::ObjectReference& object = complete.references.at(result->file);
+    const char* reason = "FindingsRemain";
+    if (time == client::Deadline::min()) {
+      reason = "FindingsChanged";
+      log.say(LogLevel::info, "findings changed", result->file + ": " + event_message(*result));
+    }
+    const auto response = api.send(event_creation(*result, object, reason), deadline);
     if (response && response->is_success())
-      written = digest;
+      written_[object.uid] = {findings_digest(*result), now};
     else
       log.say(LogLevel::warn, "cannot write an Event",
-              result.file + ": " +
-                  (response ? client::status_text(response->status) : response.error().message));
+              result->file + ": " +
+                  (response ? client::refusal_text(*response) : response.error().message));
   }
 }
 

@@ -1,4 +1,4 @@
-// Kubernetes Events about stored objects whose findings have changed.
+// Kubernetes Events about stored objects that have findings.
 #pragma once
 
 #include <map>
@@ -13,14 +13,19 @@ namespace tempo_admission::app {
 // Remembers what it has written only while the process runs.
 class FindingEvents {
  public:
-  // Writes a Warning for each object whose findings differ from those of its last Event, and a
-  // Normal Event if none is left. An Event that cannot be written is tried again with the next
-  // report. `complete` must have all objects.
+  explicit FindingEvents(std::chrono::milliseconds renewal) : renewal_(renewal) {}
+
+  // Writes an Event for each object whose findings differ from those of its last one, and then
+  // renews the Warnings, oldest first. After 25 Events it writes five a second. What cannot be
+  // written before the deadline is tried again with the next report. `complete` has all objects.
   void write(const check::StoredReport& complete, client::ApiServer& api, client::Deadline deadline,
              Log& log);
 
  private:
-  std::map<std::string, std::string> written_;  // a digest of the findings, by the object's uid
+  std::chrono::milliseconds renewal_;
+  // A digest of the findings and the time of the last Event, by the object's uid.
+  std::map<std::string, std::pair<std::string, client::Deadline>> written_;
+  client::Deadline turn_;  // of the last Event, at the limit of the rate
 };
 
 }  // namespace tempo_admission::app

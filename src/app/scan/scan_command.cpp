@@ -6,6 +6,7 @@
 #include <csignal>
 #include <utility>
 
+#include "app/cluster_access.hpp"
 #include "app/flag_values.hpp"
 #include "app/output.hpp"
 #include "app/report/report.hpp"
@@ -94,7 +95,7 @@ int scan_repeatedly(const ScanCommand& command) {
   begin_line(text, LogLevel::info, "scanning").number("healthPort", (*health)->port()).end_line();
   log.append(text.text());
 
-  FindingEvents events;
+  FindingEvents events(command.event_renewal);
   do {
     const auto published = scan_and_publish(command, gauges, events, log);
     if (published) continue;
@@ -106,7 +107,10 @@ int scan_repeatedly(const ScanCommand& command) {
 
 }  // namespace
 
-int run(const ScanCommand& command) {
+int run(const ScanCommand& given) {
+  ScanCommand command = given;
+  const auto kubectl = prepare_access(command.cluster, CurrentContext::used, command.timeout);
+  if (!kubectl) return report_failure(kubectl.error());
   auto setup = set_up_scan(command);
   if (!setup) return report_failure(setup.error());
   print_warnings(command.adjusted_flags);

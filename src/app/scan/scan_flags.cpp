@@ -16,7 +16,14 @@ void add_scan(CLI::App& sub, std::optional<Command>& chosen) {
   const NumberFlags numbers{sub, scan->adjusted_flags};
   begin_group(sub, "What to read");
   add_cluster_flags(sub, scan->cluster);
-  add_text(sub, "--namespace", scan->namespace_name, "Scan only this namespace")->type_name("NAME");
+  sub.add_option("-n,--namespace", scan->namespaces, "Namespace to scan; repeatable; default all")
+      ->envname(environment_twin("--namespace"))
+      ->delimiter(',')
+      ->allow_extra_args(false)
+      ->type_name("NAME");
+  sub.add_flag("--skip-service-monitors", scan->skips_service_monitors,
+               "Do not list ServiceMonitors, and so do not find Services that are scraped twice")
+      ->envname(environment_twin("--skip-service-monitors"));
   numbers.duration("--timeout", scan->timeout, {milliseconds(10), week}, "Time limit for one scan");
   begin_group(sub, "How to judge it");
   add_policy_flags(sub, scan->policy);
@@ -29,13 +36,14 @@ void add_scan(CLI::App& sub, std::optional<Command>& chosen) {
   begin_group(sub, "In the background");
   numbers.duration("--every", scan->every, {milliseconds(0), week},
                    "Keep scanning with this pause, serve gauges and write Events; 0: report once");
+  numbers.duration("--event-renewal", scan->event_renewal, {milliseconds(10), week},
+                   "Write a Warning Event again after this time, because Events expire");
   add_text(sub, "--health-listen", scan->health_listen,
            "Address of /livez, /readyz and /metrics (plain HTTP)")
       ->capture_default_str()
       ->type_name("ADDRESS:PORT");
   sub.footer(
-      "Example, while kubectl proxy runs:\n"
-      "  tempo-admission scan --kube-url http://127.0.0.1:8001 --allow-plain-http\n\n"
+      "Example:\n  tempo-admission scan --context staging -n tracing\n\n"
       "Exit codes: 0 clean, 1 findings, 2 the scan failed or is incomplete.");
 }
 

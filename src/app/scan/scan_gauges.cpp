@@ -3,6 +3,7 @@
 #include <prometheus/text_serializer.h>
 
 #include <cstddef>
+#include <map>
 #include <utility>
 
 #include "app/input_file.hpp"
@@ -18,35 +19,45 @@ prometheus::MetricFamily scan_gauge(const std::string& name, std::string help, a
 }
 
 // Prometheus gives each target a label `namespace`, so that of the object has another name.
-prometheus::MetricFamily findings_by_object(const check::CheckReport& report) {
-  auto family = gauge_family("tempo_admission_scan_findings", "Findings in stored objects");
+std::vector<prometheus::MetricFamily> finding_gauges(const check::CheckReport& report) {
+  std::vector both{gauge_family("tempo_admission_scan_findings", "Findings in stored objects"),
+                   gauge_family("tempo_admission_scan_finding_codes", "Findings of each code")};
   for (const check::CheckResult& result : report.results) {
-    Summary summary;
-    summary += result;
-    for (const auto& [severity, count] :
-         {std::pair("error", summary.errors), std::pair("warning", summary.warnings)}) {
+    // By severity and code; the empty code has the sum.
+    std::map<std::pair<std::string, std::string>, std::size_t> counts;
+    for (const check::ReportedFinding& found : result.findings) {
+      const auto& omitted = found.finding.omitted;  // it counts those beyond the cap
+      const bool is_error = found.finding.what.severity == Severity::error;
+      for (const std::string& code : {std::string(), found.finding.what.code}) {
+        counts[{"error", code}] += omitted ? omitted->errors : (is_error ? 1U : 0U);
+        counts[{"warning", code}] += omitted ? omitted->warnings : (is_error ? 0U : 1U);
+      }
+    }
+    for (const auto& [what, count] : counts) {
       if (count == 0) continue;
-      add(family,
+      add(both[what.second.empty() ? 0 : 1],
           {{"object_namespace", result.namespace_name},
            {"kind", result.kind},
            {"object", result.name},
-           {"severity", severity}},
+           {"severity", what.first}},
           static_cast<double>(count));
+      if (!what.second.empty()) both[1].metric.back().label.push_back({"code", what.second});
     }
   }
-  return family;
+  return both;
 }
 
 }  // namespace
 
 void ScanGauges::show(const check::CheckReport& complete) {
-  std::vector families{
-      findings_by_object(complete),
+  const std::vector totals{
       scan_gauge("judged_objects", "Objects that a rule selects", complete.results.size()),
       scan_gauge("not_judged", "Files and Services that look like Tempo's and were not judged",
                  complete.not_judged.size()),
       scan_gauge("last_complete_timestamp_seconds", "When the last complete scan ended",
                  now_in_seconds().time_since_epoch().count())};
+  auto families = finding_gauges(complete);
+  families.insert(families.end(), totals.begin(), totals.end());
   const std::lock_guard lock(mutex_);
   is_complete_ = true;
   of_last_complete_ = std::move(families);

@@ -1,0 +1,75 @@
+#include "app/cluster_access.hpp"
+
+#include <fcntl.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include <cstdlib>
+#include <filesystem>
+
+#include "app/output.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+using Kubectl = std::unique_ptr<ChildProcess>;
+
+Kubectl start_kubectl(const client::ClusterAccess& access, std::vector<std::string> words) {
+  words.insert(words.begin(), "kubectl");
+  words.insert(words.end(), {"--kubeconfig=" + access.kubeconfig, "--context=" + access.context});
+  return std::make_unique<ChildProcess>(std::move(words));
+}
+
+// A pipe can be read only once, so its token moves to a file in memory.
+Result<Kubectl> keep_piped_token(std::string& file) {
+  if (std::error_code ignored; !std::filesystem::is_other(file, ignored)) return nullptr;
+  const auto token = client::read_token_file(file);
+  if (!token) return tl::unexpected(token.error());
+  const int copy = ::memfd_create("token", MFD_CLOEXEC);
+  if (::write(copy, token->data(), token->size()) < 0) return failure(file + ": cannot keep it");
+  file = "/proc/self/fd/" + std::to_string(copy);
+  return nullptr;
+}
+
+// `kubectl proxy` acts as the user for whoever connects. So it listens in a private directory that
+// is removed at once: only our descriptor then reaches the socket, and no file is left.
+Result<Kubectl> start_proxy(client::ClusterAccess& access, std::chrono::milliseconds limit) {
+  std::error_code error;
+  std::string folder = std::filesystem::temp_directory_path(error) / "tempo-admission-XXXXXX";
+  if (error || ::mkdtemp(folder.data()) == nullptr)
+    return failure("cannot create a directory for kubectl's socket; set TMPDIR to a writable one");
+  const std::string file = folder + "/socket";
+  Kubectl proxy = start_kubectl(
+      access, {"proxy", "--append-server-path", "--accept-hosts=^kubectl$", "-u=" + file});
+  const auto listening = proxy->read(limit, '\n');
+  access.socket_file = "/proc/self/fd/" + std::to_string(::open(file.c_str(), O_PATH | O_CLOEXEC));
+  std::filesystem::remove_all(folder, error);
+  access.url = "http://kubectl";  // the name is for messages, and is never looked up
+  return listening ? Result<Kubectl>(std::move(proxy)) : tl::unexpected(listening.error());
+}
+
+}  // namespace
+
+Result<Kubectl> prepare_access(client::ClusterAccess& access, CurrentContext current,
+                               std::chrono::milliseconds limit) {
+  const bool is_named = !(access.kubeconfig + access.context).empty();
+  if (!is_named && (!(access.url + access.token_file + access.ca_file).empty() ||
+                    std::getenv("KUBERNETES_SERVICE_HOST") != nullptr))
+    return keep_piped_token(access.token_file);
+  if (!(access.url + access.token_file + access.ca_file).empty())
+    return failure("--context and --kubeconfig cannot be combined with the flags --kube-*");
+  if (current == CurrentContext::refused && access.context.empty())
+    return failure("--apply does not write to the current context; give --context or --kube-url");
+  // This asks no server. Without a context or its server, the proxy would use localhost:8080.
+  const char* const output = R"(-o=jsonpath={.current-context}{"\n"}{.clusters[*].cluster.server})";
+  const auto found = start_kubectl(access, {"config", "view", "--minify", output})->read(limit);
+  access.context = found ? found->substr(0, found->rfind('\n')) : "";
+  if (access.context.empty() || found->size() <= access.context.size() + 1)
+    return failure((is_named ? "" : "not running in a pod, and ") +
+                   ("found no context" + (found ? "" : " (" + found.error().message + ')')) +
+                   "; give --kube-url, or a --context that has a server");
+  print_notes({"using the context '" + access.context + '\''});
+  return start_proxy(access, limit);
+}
+
+}  // namespace tempo_admission::app
