@@ -8,6 +8,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 readonly program=${1:?the built program} out=${2:?where to put the packages} root=${3:-}
+readonly kubectl_plugin=kubectl-tempo_admission # kubectl runs it for `kubectl tempo-admission`
 readonly glibc='/(ld-linux[^/]*|lib(c|m|dl|rt|pthread|resolv|util|nss_[a-z]+))\.so\.[0-9]+$'
 SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct)}
 export SOURCE_DATE_EPOCH
@@ -36,6 +37,7 @@ pack_tarball() {
     local tree=$work/tree name
     mkdir -p "$tree/lib" "$tree/licenses"
     install --strip --strip-program="$triplet-strip" -m 755 "$program" "$tree/tempo-admission"
+    ln -s tempo-admission "$tree/$kubectl_plugin"
     bundled_libraries | while read -r library; do
         install -m 644 "$library" "$tree/lib"
         keep_license "$library" "$tree/licenses"
@@ -88,6 +90,7 @@ pack_deb() {
     local tree=$work/deb file=tempo-admission_${version}_$architecture.deb
     mkdir -p "$tree"/{DEBIAN,usr/bin,usr/share/doc/tempo-admission}
     install --strip --strip-program="$triplet-strip" -m 755 "$program" "$tree/usr/bin/tempo-admission"
+    ln -s tempo-admission "$tree/usr/bin/$kubectl_plugin"
     install -m 644 CHANGELOG.md "$tree/usr/share/doc/tempo-admission"
     install -m 755 -d "$tree"/usr/share/{man/man1,bash-completion/completions,zsh/vendor-completions,fish/vendor_completions.d}
     written man | gzip --no-name --best >"$tree/usr/share/man/man1/tempo-admission.1.gz"

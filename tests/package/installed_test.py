@@ -36,6 +36,7 @@ class Installed(unittest.TestCase):
         self.enterContext(mock.patch.object(program, "BINARY", str(binary)))
         for arguments in (["--version"], ["help"], ["help", "check"]):
             self.assertIn("tempo-admission", call(binary, *arguments, cwd=self.folder))
+        self.assertEqual(call(binary, "version"), call(binary.with_name("kubectl-tempo_admission"), "version"))
         checked = program.run("check", "--overrides", "-", stdin=TYPO, cwd=self.folder)
         self.assertEqual(1, checked.returncode)
         self.assertIn(b"did you mean 'rate_limit_bytes'", checked.stdout)
