@@ -21,23 +21,27 @@ std::string_view prefix(const Finding& finding) {
   return finding.what.severity == Severity::error ? "[warn] would be denied: " : "[warn] ";
 }
 
-// Viewers cut warnings: the location gives way to the message, and the message to the code, because
-// people look up the code.
-std::string warning_text(const Finding& finding) {
+// Viewers cut warnings: the location and then the ConfigMap's name give way to the message, and the
+// message to the code, because people look up the code. Helm does not say which object it wrote.
+std::string warning_text(const Finding& finding, std::string_view object_name) {
   const std::string code = finding.key.empty() ? "" : " [" + finding.what.code + "]";
   const auto room = max_line_characters - std::min(code.size(), max_line_characters / 2);
   const std::string start(prefix(finding));
-  auto text = start + location(finding) + finding.what.message;
+  const auto named =
+      finding.key.empty() || object_name.empty() ? start : start + std::string(object_name) + ' ';
+  auto text = named + location(finding) + finding.what.message;
+  if (text.size() > room) text = named + short_location(finding) + finding.what.message;
   if (text.size() > room) text = start + short_location(finding) + finding.what.message;
   return kube::clean_warning(shortened(text, room) + code);
 }
 
-void add(const Finding& finding, std::vector<std::string>& warnings, std::size_t& more) {
+void add(const Finding& finding, std::string_view object_name, std::vector<std::string>& warnings,
+         std::size_t& more) {
   if (warnings.size() == max_warnings) {
     ++more;
     return;
   }
-  auto text = warning_text(finding);
+  auto text = warning_text(finding, object_name);
   // The API server drops duplicates anyway; dropping them here leaves room for others.
   if (std::find(warnings.begin(), warnings.end(), text) != warnings.end()) return;
   warnings.push_back(std::move(text));
@@ -89,9 +93,9 @@ std::vector<std::string> caller_warnings(const std::vector<Finding>& findings,
       if (finding.mode < Mode::warn || denies(finding) || finding.what.severity != severity)
         continue;
       if (finding.missing.empty())
-        add(finding, warnings, more);
+        add(finding, object_name, warnings, more);
       else if (with_line.insert(finding.mode).second)
-        add(all_missing(finding, findings, object_name), warnings, more);
+        add(all_missing(finding, findings, object_name), object_name, warnings, more);
     }
   }
   if (more > 0) warnings.push_back("... and " + std::to_string(more) + " more");

@@ -182,9 +182,8 @@ Diagnostics check_lowered(const TempoSettings& settings, const ChosenVersion& be
   const bool is_lower = after.from != "label" || minor_of(after.version) < minor_of(before.version);
   if (!settings.versions.empty() || before.from != "label" || !is_lower) return {};
   return {diagnostic(code::tempo_version_lowered, {},
-                     "the update changes the file and lowers its label " +
-                         std::string(kube::version_label) + " from Tempo " +
-                         std::string(tempo::to_string(before.version)) + ": " + judged_as(after),
+                     "version label lowered from " + std::string(tempo::to_string(before.version)) +
+                         ": " + judged_as(after),
                      "list the versions that run in tempo.versions of the policy")};
 }
 
