@@ -5,7 +5,7 @@ import re
 
 import pytest
 import yaml
-from program import ROOT, run
+from program import ROOT, run, wait_until
 from reviews import GOOD_TENANT, TYPO, annotations_added, overrides, review, service
 
 EXTENDS = "extends: default\n"
@@ -168,3 +168,15 @@ def test_a_mode_that_no_rule_reaches_is_logged(serve, policy):
     server = serve("--policy", alone, "--mode", "enforce")
     assert server.lines("serving")[0]["extends"] == "none"
     assert server.lines("no rule warns or refuses")
+
+
+def test_the_log_lists_charts_and_limits_at_the_start_and_after_a_change(serve, policy):
+    file = policy(EXTENDS)
+    server = serve("--policy", file)
+    line, = server.lines("serving")
+    assert (line["charts"], line["limits"]) == (["grafana-tempo", "tempo", "tempo-distributed"], [])
+    limit = "limits: [{path: ingestion.rate_limit_bytes, min: 1, max: 50000000}]"
+    assert file == policy(EXTENDS + f"recognize: {{charts: [traces]}}\ntenants: [{{name: overrides, {limit}}}]\n")
+    wait_until(lambda: server.lines("policy in force"), "the policy is reloaded")
+    line = server.lines("policy in force")[-1]
+    assert (line["charts"], line["limits"]) == (["traces"], ["overrides: ingestion.rate_limit_bytes min 1 max 50000000"])

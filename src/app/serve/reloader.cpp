@@ -1,10 +1,12 @@
 #include "app/serve/reloader.hpp"
 
+#include <ranges>
 #include <utility>
 
 #include "app/input_file.hpp"
 #include "app/serve/admission_endpoint.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/policy/in_force.hpp"
 #include "tempo_admission/policy/suppression.hpp"
 
 namespace tempo_admission::app {
@@ -17,7 +19,27 @@ bool is_new(const Result<Content>& content, std::optional<std::string>& seen) {
   return std::exchange(seen, fingerprint) != fingerprint;
 }
 
+// A list that is cut is followed by its length.
+void log_list(JsonWriter& line, const JsonName& name, const JsonName& count, const auto& items) {
+  constexpr std::size_t max_items = 100;
+  line.begin_list(name);
+  for (const std::string& item : items | std::views::take(max_items)) line.item(item);
+  line.end_list();
+  if (items.size() > max_items) line.number(count, items.size());
+}
+
 }  // namespace
+
+void log_in_force(JsonWriter& line, const ReadyPolicy& ready) {
+  Lines rules;
+  for (const auto& rule : ready.policy.rules())
+    rules.push_back(rule.name + '=' + std::string(to_string(rule.mode)));
+  const auto lists = policy::in_force(ready.policy);
+  log_list(line, "rules", "ruleCount", rules);
+  log_list(line, "exemptNamespaces", "exemptNamespaceCount", ready.exempt_namespaces);
+  log_list(line, "charts", "chartCount", lists.charts);
+  log_list(line, "limits", "limitCount", lists.limits);
+}
 
 Reloader::Reloader(const ServeCommand& command, Parts parts, policy::Policy policy,
                    std::string policy_fingerprint, std::string certificate_fingerprint)
@@ -57,6 +79,13 @@ Result<void> Reloader::try_policy(const Result<PolicyContent>& content) {
   if (!compiled) return failure(joined(compiled.error(), "\n"));
   for (const std::string& warning : compiled->warnings) {
     parts_.log.say(LogLevel::warn, "policy warning", warning);
+  }
+  if (parts_.log.wants(LogLevel::info)) {
+    TextBuffer text;
+    JsonWriter line = begin_line(text, LogLevel::info, "policy in force");
+    log_in_force(line, *compiled);
+    line.end_line();
+    parts_.log.append(text.text());
   }
   policy_ = std::move(compiled->policy);
   expired_.clear();

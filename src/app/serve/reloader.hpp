@@ -15,6 +15,9 @@
 
 namespace tempo_admission::app {
 
+// Adds the policy's rules, exempt namespaces, charts and limits to a line of the log.
+void log_in_force(JsonWriter& line, const ReadyPolicy& ready);
+
 // Used on the main thread only. `command` and all parts must outlive it.
 class Reloader {
  public:

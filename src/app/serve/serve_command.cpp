@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <chrono>
 #include <memory>
-#include <ranges>
 #include <thread>
 #include <utility>
 
@@ -69,16 +68,6 @@ void forbid_core_dumps() {
   ::setrlimit(RLIMIT_CORE, &none);
 }
 
-void log_rules(JsonWriter& line, const policy::Policy& policy) {
-  constexpr std::size_t max_items = 100;
-  const auto& rules = policy.rules();
-  line.begin_list("rules");
-  for (std::size_t index = 0; index < std::min(rules.size(), max_items); ++index)
-    line.item(rules[index].name + '=' + std::string(to_string(rules[index].mode)));
-  line.end_list();
-  if (rules.size() > max_items) line.number("ruleCount", rules.size());
-}
-
 // A file that extends nothing has only the rules that it lists, and audits unless it says
 // otherwise.
 void warn_of_idle_mode(Log& log, const PolicyChoice& choice, const ReadyPolicy& ready) {
@@ -88,12 +77,6 @@ void warn_of_idle_mode(Log& log, const PolicyChoice& choice, const ReadyPolicy& 
     return;
   log.say(LogLevel::warn, "no rule warns or refuses",
           "--mode only lowers modes; add `extends: default` or a `mode` to the policy");
-}
-
-void log_exempt_namespaces(JsonWriter& line, const ReadyPolicy& ready) {
-  line.begin_list("exemptNamespaces");
-  for (const auto& name : ready.exempt_namespaces | std::views::take(100)) line.item(name);
-  line.end_list();
 }
 
 // Logs the effective configuration and the bound ports.
@@ -115,8 +98,7 @@ void log_start(Log& log, const ServeCommand& command, const Prepared& prepared,
   line.text("policy", command.policy.source).text("policyHash", prepared.policy_fingerprint);
   line.text("ceiling", command.policy.ceiling ? to_string(*command.policy.ceiling) : "none");
   line.text("extends", prepared.policy.extends.empty() ? "none" : prepared.policy.extends);
-  log_rules(line, prepared.policy.policy);
-  log_exempt_namespaces(line, prepared.policy);
+  log_in_force(line, prepared.policy);
   line.text("certificateHash", prepared.certificate_fingerprint);
   line.boolean("clientCertificates", prepared.identity.asks_for_client_certificate());
   line.number("maxBodyBytes", command.limits.body_bytes);
