@@ -53,7 +53,7 @@ def test_webhooks_are_asked_for_only_if_the_presets_do_not_send_enough(tmp_path,
     if done.returncode:
         assert "`tempo-admission policy webhooks" in done.stderr and "\nextends: default\n" in done.stderr
         return
-    files, = (o["data"] for o in yaml.safe_load_all(done.stdout) if o and o["kind"] == "ConfigMap")
+    files, = (o["data"] for o in yaml.safe_load_all(done.stdout) if o and (o["kind"], o["metadata"]["name"]) == ("ConfigMap", NAME))
     assert yaml.safe_load(files["policy.yaml"]) == yaml.safe_load(policy)
     checked = validate(tmp_path, files["policy.yaml"], done.stdout)
     assert checked.returncode == 0, checked.stdout
@@ -80,6 +80,7 @@ def test_what_is_not_judged_does_not_wait_for_the_pods():
 @pytest.mark.parametrize("policy, why", [
     (overrides(limts=LIMITS), "limts"), ({"tenats": []}, "tenats"), (overrides(limits=[{"path": "a", "mx": 1}]), "mx"),
     ({"tenants": [{"name": "overides"}]}, "inherits no rule 'overides' in tenants: write one of declared-tenants, overrides"),
+    ({"inline": "extends: default\ntenants: ["}, "policy.inline is not a valid policy: error converting YAML to JSON: yaml: line 2"),
     ({**overrides(), "existingConfigMap": "mine"}, "policy.tenants changes the preset")], ids=str)
 def test_a_mistake_fails_the_rendering(policy, why):
     assert why in refusal(*GIVEN, *values(policy))
@@ -97,5 +98,14 @@ def test_the_notes_say_what_a_file_that_stands_alone_leaves_out(tmp_path):
     (tmp_path / "webhooks.yaml").write_bytes(subprocess.check_output([binary(), "policy", "webhooks", "--output", "helm"]))
     said = notes(*values({"inline": text}), "--set", "mode=enforce", "--values", tmp_path / "webhooks.yaml")
     for words in ("It changes and refuses nothing.", "has no `extends`", "services: no rule", "tenants in audit: mine",
-                  "exempt namespaces: a, tempo-admission\n"):
+                  "exempt namespaces: a, tempo-admission\n", "charts that count as Tempo: none\n"):
         assert words in said
+
+
+def test_the_notes_list_the_charts_and_limits_that_are_left():
+    assert "  charts that count as Tempo: tempo, tempo-distributed, grafana-tempo\n  limits: none\n" in notes()
+    limits = [*LIMITS, {"path": "compaction.block_retention", "min": "1h", "tenants": ["a-*"], "reason": "audits"}]
+    assert ("  charts that count as Tempo: traces\n  limits:\n    overrides: ingestion.rate_limit_bytes max 50000000\n"
+            '    overrides: compaction.block_retention min "1h" tenants ["a-*"]\n'
+            ) in notes(*values({"recognize": {"charts": ["traces"]}, **overrides(limits=limits)}))
+    assert "  limits: none\n" in notes(*values(overrides(limits=LIMITS, mode="off")))

@@ -10,6 +10,7 @@ from harness import charts
 from harness.documented import Reader, sections, shell_blocks
 from harness.installation import CONFIGURATIONS, NAME, NAMESPACE, Installation
 from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, SERVES_METRICS, service, tenants
+from harness.policy_check import checking_policies
 from harness.processes import wait_until
 from harness.release import INSTALLED
 from harness.tools import DOCUMENTS
@@ -100,7 +101,9 @@ def wait_until_refused(cluster):
 
 
 def add_a_limit(cluster, reader, installation):
-    assert "tenants in enforce: declared-tenants, overrides" in reader.type(*shell_blocks(CHART_PAGE["Changing the policy"]))
+    with checking_policies(cluster, NAMESPACE, reader.folder / "hook"):
+        notes = reader.type(*shell_blocks(CHART_PAGE["Changing the policy"]))
+    assert "tenants in enforce: declared-tenants, overrides" in notes
     installation.roll_out()
     assert cluster.api.create(tenants("tempo", GOOD_OVERRIDES), dry_run=True).ok
     assert cluster.api.create(tenants("tempo", GOOD_OVERRIDES.replace("1000000", "50000001")), dry_run=True).code == 422
@@ -111,7 +114,8 @@ def use_a_policy_of_ones_own(cluster, reader, installation):
     reader.type(f"helm upgrade {NAME} charts/{NAME} --namespace {NAMESPACE} --reuse-values --set-json policy.tenants=[]")
     reader.type("tempo-admission policy default > policy.yaml")
     reader.edit("policy.yaml", "prometheus.io/path: /metrics", "prometheus.io/path: /other")
-    reader.type(*shell_blocks(CHART_PAGE["A policy of your own"]))
+    with checking_policies(cluster, NAMESPACE, reader.folder / "hook"):
+        reader.type(*shell_blocks(CHART_PAGE["A policy of your own"]))
     installation.roll_out()
     answer = cluster.api.create(service("tempo"), dry_run=True)
     assert answer.annotations == {**SERVES_METRICS, "prometheus.io/path": "/other"}

@@ -42,7 +42,7 @@ extends: {{ .Values.policy.preset }}
 {{- end }}
 
 {{/*
-The policy as far as the chart needs it, as JSON: {extends, recognize, exempt, rules}. The rules are merged as the program
+The policy as far as the chart needs it, as JSON: {extends, recognize, exempt, rules, error}. The rules are merged as the program
 merges them, without those that are off, and have a `section` and a `mode`. The presets differ only in annotations, so
 files/policy.yaml stands for all. The chart cannot read policy.existingConfigMap.
 */}}
@@ -71,7 +71,11 @@ files/policy.yaml stands for all. The chart cannot read policy.existingConfigMap
 {{- end }}
 {{- end }}
 {{- $exempt := dig "exempt" "namespaces" (list "kube-system") $own | concat (dig "exempt" "namespaces" list $preset) | uniq }}
-{{- toJson (dict "extends" $own.extends "recognize" ($own.recognize | default dict) "exempt" $exempt "rules" $rules) }}
+{{- $recognize := $preset.recognize | default dict }}
+{{- range $key, $value := ternary $own.recognize dict (kindIs "map" $own.recognize) }}
+{{- $_ := set $recognize $key $value }}
+{{- end }}
+{{- toJson (dict "extends" $own.extends "recognize" $recognize "exempt" $exempt "rules" $rules "error" $own.Error) }}
 {{- end }}
 
 {{/* The lower of a list of two modes. */}}

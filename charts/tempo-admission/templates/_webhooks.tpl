@@ -16,11 +16,13 @@ them into files/webhooks.yaml, with stand-ins for the Service's name and namespa
 */}}
 {{- define "tempo-admission.webhooksOfPreset" -}}
 {{- $policy := include "tempo-admission.policy" . | fromJson }}
-{{- if or .Values.policy.existingConfigMap (not $policy.extends) }}
+{{- if $policy.error }}
+{{- fail (printf "policy.inline is not a valid policy: %s" $policy.error) }}
+{{- else if or .Values.policy.existingConfigMap (not $policy.extends) }}
 {{- fail (printf "a policy of your own needs the webhooks that send what it judges: %s" (include "tempo-admission.printWebhooks" .)) }}
 {{- end }}
 {{- $ofPreset := (.Files.Get "files/policy.yaml" | fromYaml).recognize.charts }}
-{{- $charts := dig "charts" $ofPreset $policy.recognize }}
+{{- $charts := $policy.recognize.charts }}
 {{- $printed := (.Files.Get "files/webhooks.yaml"
       | replace (sortAlpha $ofPreset | join "|") (uniq $charts | sortAlpha | join "|")
       | replace "service-of-the-release" (include "tempo-admission.fullname" . | quote)

@@ -3,7 +3,6 @@
 {{- end }}
 {{- $ownPolicy := include "tempo-admission.ownPolicy" . }}
 {{- $hasConfig := or $ownPolicy (eq .Values.certificates.source "secret") }}
-{{- $isOpenShift := or (eq .Values.certificates.source "openshift") (.Capabilities.APIVersions.Has "security.openshift.io/v1") }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -38,26 +37,10 @@ spec:
       {{- end }}
       # 10 s of drain delay, at most 20 s for running requests, the rest is margin.
       terminationGracePeriodSeconds: 45
-      securityContext:
-        runAsNonRoot: true
-        {{- if not $isOpenShift }}{{/* There the namespace has users of its own. */}}
-        runAsUser: 65532
-        runAsGroup: 65532
-        fsGroup: 65532
-        {{- end }}
-        seccompProfile: {type: RuntimeDefault}
-      {{- with .Values.imagePullSecrets }}
-      imagePullSecrets:
+      {{- include "tempo-admission.podSettings" . | nindent 6 }}
+      {{- with .Values.affinity }}
+      affinity:
         {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.priorityClassName }}
-      priorityClassName: {{ . | quote }}
-      {{- end }}
-      {{- range $field := list "nodeSelector" "affinity" "tolerations" }}
-      {{- with get $.Values $field }}
-      {{ $field }}:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
       {{- end }}
       {{- $spread := list }}
       {{- $pods := dict "matchLabels" (include "tempo-admission.selectorLabels" . | fromYaml) }}

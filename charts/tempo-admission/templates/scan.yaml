@@ -16,6 +16,8 @@
 {{- with .Values.policy.valuesSecret }}
 {{- $_ := set $volumes "values" (dict "secret" (dict "secretName" . "defaultMode" 0440)) }}
 {{- end }}
+{{- /* With --reuse-values and scan.enabled=true, this default of values.yaml is missing too. */}}
+{{- $resources := dig "resources" (fromYaml "{requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 512Mi}}") .Values.scan }}
 # The scanner has an account of its own, so that the webhook keeps having no permissions.
 apiVersion: v1
 kind: ServiceAccount
@@ -61,20 +63,7 @@ spec:
     spec:
       serviceAccountName: {{ $name | quote }}
       enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        {{- if not (or (eq .Values.certificates.source "openshift") (.Capabilities.APIVersions.Has "security.openshift.io/v1")) }}
-        runAsUser: 65532
-        runAsGroup: 65532
-        fsGroup: 65532
-        {{- end }}
-        seccompProfile: {type: RuntimeDefault}
-      {{- range $field := list "imagePullSecrets" "nodeSelector" "tolerations" }}
-      {{- with get $.Values $field }}
-      {{ $field }}:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- end }}
+      {{- include "tempo-admission.podSettings" . | nindent 6 }}
       containers:
         - name: scan
           image: {{ include "tempo-admission.image" . | quote }}
@@ -100,7 +89,7 @@ spec:
             httpGet: {path: /livez, port: http-metrics}
             timeoutSeconds: 5
             failureThreshold: 6
-          {{- with .Values.scan.resources }}
+          {{- with $resources }}
           resources:
             {{- toYaml . | nindent 12 }}
           {{- end }}

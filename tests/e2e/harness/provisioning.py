@@ -57,7 +57,7 @@ class Run:
 
 
 @contextlib.contextmanager
-def running_jobs(cluster, namespace, folder):
+def running_jobs(cluster, namespace, folder, command=pod_command):
     """Does what the Job controller and a kubelet would, so that Helm's hook ends. Yields the list of runs."""
     path, runs, seen, done = f"/apis/batch/v1/namespaces/{namespace}/jobs", [], set(), threading.Event()
 
@@ -66,7 +66,7 @@ def running_jobs(cluster, namespace, folder):
             for job in cluster.api.request("GET", path).body["items"]:
                 if job["metadata"]["uid"] not in seen and not job["status"]:
                     seen.add(job["metadata"]["uid"])
-                    runs.append(Run(pod_command(cluster, job, folder)).finish())
+                    runs.append(Run(command(cluster, job, folder)).finish())
                     status = _job_status(job["metadata"]["creationTimestamp"], runs[-1].code)
                     cluster.api.request("PUT", f"{path}/{job['metadata']['name']}/status", {**job, "status": status})
 

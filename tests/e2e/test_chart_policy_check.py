@@ -1,0 +1,183 @@
+"""A policy that the program would not load never reaches the pods, and the way back to audit waits for no pod."""
+
+import gzip
+import json
+import secrets
+import shutil
+import subprocess
+
+import pytest
+import yaml
+from harness.installation import NAME
+from harness.policy_check import checking_policies, pod_of_job
+from harness.release import CHART, Release
+from harness.tools import REPOSITORY, binary
+from test_chart import GIVEN, rendered
+
+JOB = f"{NAME}-policy-check"
+HEAD = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: default\n"
+FROM_FILE = HEAD + "commonAnnotations: {example.com/contact: {fromFile: contact}}\n"
+CAUSE = "did you mean 'ingestion.rate_limit_bytes'?"
+TO_AUDIT = ["--set", "mode=audit,failurePolicy=Ignore"]
+TO_ENFORCE = ["--set", "mode=enforce,failurePolicy=Fail"]
+RELEASED_DEFAULTS = {
+    file["release"]: file["text"]
+    for file in map(json.loads, gzip.decompress((REPOSITORY / "tests/functional/released/files.jsonl.gz").read_bytes()).splitlines())
+    if file["path"] == "charts/tempo-admission/values.yaml"}
+
+
+def tenants(path="ingestion.rate_limit_bytes", **bounds):
+    return [{"name": "overrides", "limits": [{"path": path, "max": 50_000_000, **bounds}]}]
+
+
+def policy(**values):
+    return [word for key, value in values.items() for word in ("--set-json", f"policy.{key}={json.dumps(value)}")]
+
+
+MISSPELT = tenants("ingestion.rate_limit_byte")
+GOOD, BAD = policy(tenants=tenants()), policy(tenants=MISSPELT)
+
+
+class CheckedRelease(Release):
+    """Each command leaves the runs of its Job in `runs`."""
+
+    def run(self, verb, *arguments):
+        with checking_policies(self.cluster, self.namespace, self.folder / "hook") as self.runs:
+            return self.cluster.helm(verb, NAME, *arguments, "--namespace", self.namespace, "--timeout=60s", check=False)
+
+    def change(self, *arguments, chart=CHART):
+        return self.run("upgrade", chart, "--install", "--reuse-values", *arguments)
+
+    def passes(self, *arguments, checks, **options):
+        done = self.change(*arguments, **options)
+        assert (done.returncode, len(self.runs)) == (0, checks), done.stderr
+        return done.stdout
+
+    def fails(self, *arguments):
+        """Returns the log of the Job, and makes sure that Helm has written nothing that the pods read."""
+        before = self.what_pods_read()
+        done = self.change(*arguments)
+        assert done.returncode == 1 and JOB in done.stderr, done.stderr
+        assert self.what_pods_read() == before
+        run, = self.runs
+        return run.output
+
+    def what_pods_read(self):
+        return [self.cluster.api.get(kind, self.namespace, NAME).body for kind in ("ConfigMap", "Deployment")]
+
+    def give(self, kind, name, data):
+        given = {"apiVersion": "v1", "kind": kind, "metadata": {"name": name, "namespace": self.namespace}}
+        assert self.cluster.api.create({**given, "stringData" if kind == "Secret" else "data": data}).ok
+
+    def own_webhooks(self):
+        (self.folder / "webhooks.yaml").write_bytes(subprocess.check_output(
+            [binary(), "policy", "webhooks", "--namespace", self.namespace, "--fail-closed", "--output", "helm"]))
+        return ["--values", self.folder / "webhooks.yaml"]
+
+
+@pytest.fixture
+def release(cluster, folder):
+    release = CheckedRelease(cluster, folder / f"check-{secrets.token_hex(2)}")
+    yield release
+    release.stop()
+
+
+def test_a_bad_policy_installs_nothing_and_helm_prints_the_cause(cluster, release, local_certificate):
+    with pod_of_job(cluster, release.namespace, JOB, local_certificate, lambda: release.runs[-1].output):
+        done = release.run("install", CHART, *BAD)
+    assert done.returncode == 1 and CAUSE in done.stderr, done.stderr
+    assert [name for name in release.left_behind() if "sh.helm.release" not in name] == []
+    release.passes(*GOOD, checks=1)
+    assert not cluster.kubectl("get", "jobs", "--namespace", release.namespace, "--output", "name").stdout
+
+
+def test_a_bad_policy_fails_the_upgrade_and_the_pods_keep_the_old_one(release):
+    release.passes(*TO_ENFORCE, *GOOD, checks=1)
+    for bad, cause in ((BAD, CAUSE), (policy(tenants=tenants(min=60_000_000)), "min"), (policy(tenants=tenants(max="50MB")), "50MB"),
+                       (policy(severity={"overrides/no-rate-limt": "error"}), "overrides/no-rate-limit"),
+                       (policy(tenants=[], inline=HEAD + "tenants: [{name: overrides, limits: [5]}]\n"), "policy.yaml:4:")):
+        assert cause in release.fails(*bad)
+    assert "max 50000000" in release.passes(*TO_AUDIT, checks=0)
+
+
+def test_mode_failure_policy_and_rollback_run_no_hook(release):
+    release.passes(checks=0)
+    release.passes(*GOOD, checks=1)
+    release.passes(*TO_ENFORCE, checks=0)
+    assert (release.run("rollback", "2").returncode, release.runs) == (0, [])
+    release.passes(*policy(tenants=[]), checks=0)
+
+
+def test_a_value_turns_the_hook_off_and_a_bad_policy_does_not_bar_the_way_back(release):
+    said = release.passes(*TO_ENFORCE, *BAD, "--set", "policyCheck.enabled=false", checks=0)
+    assert "The policy was not checked: policyCheck.enabled is false." in said
+    release.passes(*TO_AUDIT, "--set", "policyCheck.enabled=true", checks=0)
+
+
+def test_an_existing_config_map_is_checked_when_the_release_is_pointed_at_it(release):
+    release.give("ConfigMap", "good", {"policy.yaml": HEAD})
+    release.give("ConfigMap", "bad", {"policy.yaml": HEAD + yaml.safe_dump({"tenants": MISSPELT})})
+    release.give("ConfigMap", "other-key", {"policy.yml": HEAD})
+    release.passes(*policy(existingConfigMap="good"), *release.own_webhooks(), checks=1)
+    release.passes(*TO_ENFORCE, checks=0)
+    assert CAUSE in release.fails(*policy(existingConfigMap="bad"))
+    assert "policy.yaml" in release.fails(*policy(existingConfigMap="other-key"))
+    assert "not checked: the ConfigMap later does not exist yet" in release.passes(*policy(existingConfigMap="later"), checks=0)
+
+
+def test_values_from_a_secret_are_checked_too(release):
+    release.give("Secret", "good", {"contact": "a"})
+    release.give("Secret", "bad", {"contakt": "a"})
+    release.passes(*policy(inline=FROM_FILE, valuesSecret="good"), checks=1)
+    release.passes(*TO_ENFORCE, checks=0)
+    assert "contact" in release.fails(*policy(valuesSecret="bad"))
+    assert "'contact' is read from a file" in release.fails(*policy(valuesSecret=""))
+
+
+def test_values_that_come_with_the_release_are_not_waited_for(release):
+    def secret(*keys):
+        made = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "own"}, "stringData": dict.fromkeys(keys, "a")}
+        return ["--set-json", f"extraObjects={json.dumps([made])}"]
+
+    assert "checked without the values" in release.passes(*policy(inline=FROM_FILE, valuesSecret="own"), *secret("contact"), checks=1)
+    release.passes(*policy(inline=FROM_FILE.replace("File: contact", "File: team")), *secret("team"), checks=1)
+    assert CAUSE in release.fails(*policy(inline=FROM_FILE + yaml.safe_dump({"tenants": MISSPELT})))
+
+
+@pytest.mark.parametrize("earlier", RELEASED_DEFAULTS)
+def test_with_the_values_of_an_earlier_release_the_hook_runs_and_the_scanner_has_resources(cluster, release, earlier):
+    """With --reuse-values, Helm keeps the defaults of the installed chart."""
+    chart = shutil.copytree(CHART, release.folder / "chart")
+    (chart / "values.yaml").write_text(RELEASED_DEFAULTS[earlier])
+    release.passes(*policy(inline=HEAD), "--no-hooks", chart=chart, checks=0)
+    release.passes("--set", "scan.enabled=true", checks=0)
+    scanner, = cluster.api.get("Deployment", release.namespace, f"{NAME}-scan").body["spec"]["template"]["spec"]["containers"]
+    assert scanner["resources"] == yaml.safe_load((CHART / "values.yaml").read_text())["scan"]["resources"]
+    assert CAUSE in release.fails(*policy(inline="", tenants=MISSPELT))
+
+
+def check_without_a_cluster(*arguments, namespace=NAME):
+    """Returns the objects of the check, as Argo CD renders them."""
+    return [obj for (_, name), obj in rendered(*GIVEN, *arguments, namespace=namespace).items() if name.startswith(JOB)]
+
+
+def test_without_a_cluster_the_job_is_no_hook_and_changes_only_with_what_it_checks():
+    _, job = made = check_without_a_cluster(*GOOD)
+    assert made == check_without_a_cluster(*GOOD, *TO_ENFORCE)
+    for obj in made:
+        assert obj["metadata"]["annotations"]["argocd.argoproj.io/sync-wave"] == "-1"
+        assert not [key for key in obj["metadata"]["annotations"] if "hook" in key]
+    assert "ttlSecondsAfterFinished" not in job["spec"]  # Argo CD would run it again
+    for other in (BAD, [*GOOD, "--set", "image.tag=other"]):  # the pod of a Job is immutable
+        assert check_without_a_cluster(*other)[1]["metadata"]["name"] != job["metadata"]["name"]
+    assert check_without_a_cluster() == check_without_a_cluster(*BAD, "--set", "policyCheck.enabled=false") == []
+
+
+def test_without_a_cluster_the_job_fails_for_a_bad_policy(cluster, folder):
+    namespace = cluster.create_namespace("argo")
+    with checking_policies(cluster, namespace, folder / namespace) as runs:
+        for arguments, condition in ((GOOD, "Complete"), (BAD, "Failed"), (GOOD, "Complete")):
+            _, job = made = check_without_a_cluster(*arguments, namespace=namespace)
+            cluster.kubectl("apply", "-f", "-", stdin=yaml.safe_dump_all(made))
+            cluster.kubectl("wait", f"--for=condition={condition}", f"job/{job['metadata']['name']}", "--namespace", namespace)
+    assert [CAUSE in run.output for run in runs] == [False, True]
