@@ -168,7 +168,7 @@ networkPolicy:
 
 scan:
   # -- Run a [scanner](../../docs/scan.md) of the objects that are stored already. It may list ConfigMaps, Services, workloads
-  # and ServiceMonitors in all namespaces, and create Events
+  # and ServiceMonitors in all namespaces, and create Events; with `namespaceSelector`, it may list Namespaces too
   enabled: false
   # -- Pause between two scans
   every: 5m

@@ -16,6 +16,21 @@
 {{- with .Values.policy.valuesSecret }}
 {{- $_ := set $volumes "values" (dict "secret" (dict "secretName" . "defaultMode" 0440)) }}
 {{- end }}
+{{- /* What the webhook is sent and how it judges. A flag in scan.extraArgs takes the place of the webhook's. */}}
+{{- $asWebhook := dict "--webhook-mode" (.Values.mode | replace "off" "audit") }}
+{{- range $flag, $selector := dict "--namespace-selector" .Values.namespaceSelector "--object-selector" .Values.objectSelector }}
+{{- if or ($selector).matchLabels ($selector).matchExpressions }}
+{{- $_ := set $asWebhook $flag (toJson $selector) }}
+{{- end }}
+{{- end }}
+{{- range .Values.extraArgs }}
+{{- if hasPrefix "--tempo-version=" . }}
+{{- $_ := set $asWebhook "--tempo-version" (trimPrefix "--tempo-version=" .) }}
+{{- end }}
+{{- end }}
+{{- range .Values.scan.extraArgs }}
+{{- $_ := unset $asWebhook (splitList "=" . | first) }}
+{{- end }}
 {{- /* With --reuse-values and scan.enabled=true, this default of values.yaml is missing too. */}}
 {{- $resources := dig "resources" (fromYaml "{requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 512Mi}}") .Values.scan }}
 # The scanner has an account of its own, so that the webhook keeps having no permissions.
@@ -33,6 +48,9 @@ rules:
   - {apiGroups: [apps], resources: [daemonsets, deployments, statefulsets], verbs: [list]}
   - {apiGroups: [monitoring.coreos.com], resources: [servicemonitors], verbs: [list]}
   - {apiGroups: [""], resources: [events], verbs: [create]}
+  {{- if or (hasKey $asWebhook "--namespace-selector") (contains "--namespace-selector=" (toJson .Values.scan.extraArgs)) }}
+  - {apiGroups: [""], resources: [namespaces], verbs: [list]}
+  {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -78,9 +96,17 @@ spec:
             {{- end }}
             - --own-namespace={{ $namespace }}
             - --health-listen=[::]:8080
+            {{- range $flag, $value := $asWebhook }}
+            - {{ printf "%s=%s" $flag $value | quote }}
+            {{- end }}
             {{- with .Values.scan.extraArgs }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
+          {{- range .Values.extraEnv }}
+          {{- if eq .name "TEMPO_ADMISSION_TEMPO_VERSION" }}
+          env: [{{ toJson . }}]
+          {{- end }}
+          {{- end }}
           ports:
             - {name: http-metrics, containerPort: 8080, protocol: TCP}
           readinessProbe:
