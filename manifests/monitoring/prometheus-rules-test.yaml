@@ -233,6 +233,23 @@ tests:
       exp_annotations:
         summary: 'Errors in the stored ConfigMap tempo/runtime: 2. Tempo may not start again.'
         runbook: 'docs/scan.md, "In the background"'
+- name: stored errors with their codes
+  interval: 1m
+  input_series:
+  - series: tempo_admission_scan_findings{object_namespace="tempo", kind="ConfigMap", object="runtime", severity="error"}
+    values: 2x20
+  - series: tempo_admission_scan_finding_codes{object_namespace="tempo", kind="ConfigMap", object="runtime", severity="error", code="overrides/null-tenant"}
+    values: 2x20
+  - series: tempo_admission_scan_finding_codes{object_namespace="tempo", kind="ConfigMap", object="runtime", severity="warning", code="overrides/no-rate-limit"}
+    values: 1x20
+  alert_rule_test:
+  - eval_time: 15m
+    alertname: TempoAdmissionStoredErrors
+    exp_alerts:
+    - exp_labels: {severity: warning, object_namespace: tempo, kind: ConfigMap, object: runtime, code: overrides/null-tenant}
+      exp_annotations:
+        summary: 'Errors in the stored ConfigMap tempo/runtime: 2 of overrides/null-tenant. Tempo may not start again.'
+        runbook: 'docs/scan.md, "In the background"'
 - name: a scanner that fails, one that is gone, and one that was replaced
   interval: 1m
   input_series:

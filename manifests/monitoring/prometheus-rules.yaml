@@ -107,12 +107,16 @@ groups:
     annotations:
       summary: tempo-admission answered 500 because of a bug in it.
       runbook: 'docs/troubleshooting.md, "A call fails"'
+  # One alert for each code. The second gauge serves where the first is dropped, or the scanner is older than these rules.
   - alert: TempoAdmissionStoredErrors
-    expr: max by (object_namespace, kind, object) (tempo_admission_scan_findings{severity="error"}) > 0
+    expr: |
+      max by (object_namespace, kind, object, code) (tempo_admission_scan_finding_codes{severity="error"}) > 0
+      or on (object_namespace, kind, object)
+      max by (object_namespace, kind, object) (tempo_admission_scan_findings{severity="error"}) > 0
     for: 10m
     labels: {severity: warning}
     annotations:
-      summary: 'Errors in the stored {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.object }}: {{ $value }}. Tempo may not start again.'
+      summary: 'Errors in the stored {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.object }}: {{ $value }}{{ with $labels.code }} of {{ . }}{{ end }}. Tempo may not start again.'
       runbook: 'docs/scan.md, "In the background"'
   # The scanner is optional, so its absence counts only for six hours after it was last scraped.
   - alert: TempoAdmissionScanIncomplete
