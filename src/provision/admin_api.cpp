@@ -31,7 +31,7 @@ Json merged_realms(const Json& stored, Json wanted) {
 
 }  // namespace
 
-Result<client::Response, Problem> AdminApi::call(const Subject& subject,
+Result<client::Response, Problem> AdminApi::call(const Resource& subject,
                                                  client::Request request) const {
   if (!request.body.empty()) request.headers.push_back({"Content-Type", "application/json"});
   auto answer = send_(std::move(request));
@@ -44,7 +44,7 @@ Result<client::Response, Problem> AdminApi::call(const Subject& subject,
 }
 
 Result<AdminObjects, Problem> AdminApi::list(AdminKind kind) const {
-  const Subject subject{"list of", kind.path};
+  const Resource subject{"list of", kind.path};
   const auto answer = call(subject, {.target = target_of(kind) + "?include-non-active=true",
                                      .answer_limit_bytes = max_list_bytes});
   if (!answer) return tl::unexpected(answer.error());
@@ -63,7 +63,7 @@ Result<AdminObjects, Problem> AdminApi::list(AdminKind kind) const {
 Result<void, Problem> AdminApi::look_up(AdminKind kind, const std::string& name,
                                         AdminObjects& objects) const {
   if (name.empty() || objects.contains(name)) return {};
-  const Subject subject{kind.name, name};
+  const Resource subject{kind.name, name};
   const auto answer = send_({.target = target_of(kind, name)});
   if (!answer) return tl::unexpected(unanswered(subject, admin_api, answer.error()));
   if (answer->status > 500 || answer->status == 429)
@@ -81,7 +81,7 @@ Result<Json, Problem> AdminApi::create(AdminKind kind, const Json& fields) const
 
 Result<void, Problem> AdminApi::update(AdminKind kind, const std::string& name,
                                        const Json& fields) const {
-  const Subject subject{kind.name, name};
+  const Resource subject{kind.name, name};
   const auto stored = call(subject, {.target = target_of(kind, name)});
   if (!stored) return tl::unexpected(stored.error());
   Json object = json_in(*stored);

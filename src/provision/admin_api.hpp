@@ -26,7 +26,7 @@ class AdminApi {
 
  private:
   // Any status but 2xx is a problem.
-  [[nodiscard]] Result<client::Response, Problem> call(const Subject& subject,
+  [[nodiscard]] Result<client::Response, Problem> call(const Resource& subject,
                                                        client::Request request) const;
 
   const Send& send_;

@@ -79,7 +79,7 @@ class AdminPlanner {
                std::chrono::sys_seconds now)
       : declared_(declared), state_(state), now_(now) {}
 
-  Plan plan(const Grants& grants) && {
+  Changes plan(const Grants& grants) && {
     for (const auto& [name, tenant] : declared_.tenants) plan_tenant(name, tenant);
     for (const auto& [name, policy] : declared_.access_policies) plan_policy(name, policy);
     for (const auto& [name, grant] : grants) plan_token(name, grant);
@@ -209,7 +209,7 @@ class AdminPlanner {
            unsettled_policy(token));
     const std::string user = joined(grant.tenants, "|");
     if (!grant.is_usable() || std::exchange(secret.username, user) == user) return;
-    const Subject stored{token_kind.name, secret.stored_token};
+    const Resource stored{token_kind.name, secret.stored_token};
     plan_.steps.push_back(
         {{{"update", secret.subject(), "username"}},
          WriteSecret{secret},
@@ -238,7 +238,7 @@ class AdminPlanner {
 
   // Until its access policy is as declared, a new token might be able to do more than it should.
   std::string unsettled_policy(const DeclaredObjects::Token& token) const {
-    const std::string policy = Subject{policy_kind.name, token.access_policy}.text();
+    const std::string policy = Resource{policy_kind.name, token.access_policy}.text();
     return unsettled_.contains(policy) ? policy : "";
   }
 
@@ -274,7 +274,7 @@ class AdminPlanner {
     plan_.steps.push_back({{action}, std::move(write), waits_for});
   }
 
-  void report_no_cluster(const Subject& subject) {
+  void report_no_cluster(const Resource& subject) {
     unsettled_.insert(subject.text());
     plan_.problems.push_back({subject,
                               "it names no cluster, and the admin API does not have exactly one",
@@ -294,7 +294,7 @@ class AdminPlanner {
   std::chrono::sys_seconds now_;
   std::set<std::string> unsettled_;  // the subjects that are not yet as declared
   std::set<std::string> accounted_tokens_;
-  Plan plan_;
+  Changes plan_;
 };
 
 }  // namespace
@@ -312,8 +312,8 @@ bool is_issued_with(const std::string& prefix, const std::string& name) {
          name.find_first_not_of("0123456789abcdef", prefix.size()) == name.npos;
 }
 
-Plan plan_admin_api(const DeclaredObjects& declared, const Grants& grants, const AdminState& state,
-                    std::chrono::sys_seconds now) {
+Changes plan_admin_api(const DeclaredObjects& declared, const Grants& grants,
+                       const AdminState& state, std::chrono::sys_seconds now) {
   return AdminPlanner(declared, state, now).plan(grants);
 }
 

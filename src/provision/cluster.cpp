@@ -36,7 +36,7 @@ std::string path_of(const std::string& namespace_name, const char* resource,
          client::percent_encoded(name);
 }
 
-Problem cluster_refusal(const Subject& subject, unsigned status, const char* verbs) {
+Problem cluster_refusal(const Resource& subject, unsigned status, const char* verbs) {
   Problem problem = refused(subject, api_server, status);
   if (status == 401) problem.hint = "check the token of the service account";
   if (status == 403)
@@ -102,12 +102,12 @@ Cluster::Cluster(const Send& send, const Settings& settings)
            crypto::shortened(settings.namespace_name + '.' + settings.config_map, max_label_value)},
           {"tempo-admission.io/backend", name_of(settings.backend)}} {}
 
-Subject Cluster::config_map_subject() const {
+Resource Cluster::config_map_subject() const {
   return {"ConfigMap", settings_.namespace_name + '/' + settings_.config_map};
 }
 
 Result<StoredConfigMap, Problem> Cluster::read_config_map() const {
-  const Subject subject = config_map_subject();
+  const Resource subject = config_map_subject();
   const auto answer =
       send_({.target = path_of(settings_.namespace_name, "configmaps", settings_.config_map)});
   if (!answer) return tl::unexpected(unanswered(subject, api_server, answer.error()));
@@ -127,7 +127,7 @@ Result<StoredConfigMap, Problem> Cluster::read_config_map() const {
 }
 
 Result<Secret, Problem> Cluster::read(Secret secret) const {
-  const Subject subject = secret.subject();
+  const Resource subject = secret.subject();
   const auto answer = send_({.target = path_of(secret.namespace_name, "secrets", secret.name)});
   if (!answer) return tl::unexpected(unanswered(subject, api_server, answer.error()));
   if (answer->status == 404) return secret;
@@ -163,7 +163,7 @@ Result<Secret, Problem> Cluster::write(Secret secret) const {
 
 Result<Json, Problem> Cluster::patch(const Secret& secret, const char* options,
                                      const std::string& type, const Json& body) const {
-  const Subject subject = secret.subject();
+  const Resource subject = secret.subject();
   const auto answer = send_({.method = "PATCH",
                              .target = path_of(secret.namespace_name, "secrets", secret.name) +
                                        "?fieldManager=tempo-admission" + options,

@@ -20,7 +20,7 @@ class Cluster {
  public:
   Cluster(const Send& send, const Settings& settings);
 
-  [[nodiscard]] Subject config_map_subject() const;
+  [[nodiscard]] Resource config_map_subject() const;
   [[nodiscard]] Result<StoredConfigMap, Problem> read_config_map() const;
 
   // An absent Secret is no problem. One without our labels is, so it can never be written.

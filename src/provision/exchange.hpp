@@ -13,7 +13,7 @@
 namespace tempo_admission::provision {
 
 // `server` begins a sentence: "the admin API".
-[[nodiscard]] inline Problem unanswered(const Subject& subject, const std::string& server,
+[[nodiscard]] inline Problem unanswered(const Resource& subject, const std::string& server,
                                         const client::Failure& failure) {
   if (failure.cause == client::Failure::Cause::permanent)
     return {subject, failure.message, "check the URL and the CA of " + server};
@@ -22,7 +22,7 @@ namespace tempo_admission::provision {
           Retry::until_deadline};
 }
 
-[[nodiscard]] inline Problem refused(const Subject& subject, const std::string& server,
+[[nodiscard]] inline Problem refused(const Resource& subject, const std::string& server,
                                      unsigned status) {
   const std::string message = server + " answered " + client::status_text(status);
   if (status == 409 || status == 412)

@@ -46,7 +46,7 @@ class GatewayPlanner {
   GatewayPlanner(const Grants& grants, const Secret& file, std::chrono::sys_seconds now)
       : grants_(grants), file_(file), now_(now), stored_(read_passwords(file)) {}
 
-  Plan plan(const TokenSecrets& secrets) && {
+  Changes plan(const TokenSecrets& secrets) && {
     for (const auto& [token, login] : stored_.logins) keep_or_revoke(token, login);
     for (const auto& [token, secret] : secrets) plan_secret(token, secret);
     plan_file();
@@ -172,19 +172,19 @@ class GatewayPlanner {
   const Passwords stored_;
   Passwords wanted_;
   std::vector<Action> changes_;  // from stored_ to wanted_
-  Plan plan_;
+  Changes plan_;
 };
 
 }  // namespace
 
-Plan plan_gateway(const Grants& grants, const TokenSecrets& secrets, const Secret& file,
-                  std::chrono::sys_seconds now) {
+Changes plan_gateway(const Grants& grants, const TokenSecrets& secrets, const Secret& file,
+                     std::chrono::sys_seconds now) {
   return GatewayPlanner(grants, file, now).plan(secrets);
 }
 
 // The file says what each token may do, and the declaration can only subtract from that.
-Plan plan_gateway_revocations(const tempo::DeclaredObjects& written, Grants grants,
-                              const Secret& file, std::chrono::sys_seconds now) {
+Changes plan_gateway_revocations(const tempo::DeclaredObjects& written, Grants grants,
+                                 const Secret& file, std::chrono::sys_seconds now) {
   if (!file.exists()) return {};
   for (const auto& [token, login] : read_passwords(file).logins) {
     Grant held = grant_in(login.users.back());

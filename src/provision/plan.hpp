@@ -53,10 +53,10 @@ struct Step {
   }
 };
 
-struct Plan {
+struct Changes {
   std::vector<Step> steps = {};
   std::vector<Problem> problems = {};
-  std::vector<Subject> undeclared = {};
+  std::vector<Resource> undeclared = {};
 };
 
 // A server may return anything as a name, and only what looks like one is repeated.
@@ -85,12 +85,12 @@ struct Plan {
 
 // `secrets` has entries for usable grants only, and must have been read before `file`. Without
 // any, the plan takes away all that it should, and issues nothing.
-[[nodiscard]] Plan plan_gateway(const Grants& grants, const TokenSecrets& secrets,
-                                const Secret& file, std::chrono::sys_seconds now);
+[[nodiscard]] Changes plan_gateway(const Grants& grants, const TokenSecrets& secrets,
+                                   const Secret& file, std::chrono::sys_seconds now);
 
 // For a declaration with an error: only what it calls inactive, or what has expired, loses access.
-[[nodiscard]] Plan plan_gateway_revocations(const tempo::DeclaredObjects& written, Grants grants,
-                                            const Secret& file, std::chrono::sys_seconds now);
+[[nodiscard]] Changes plan_gateway_revocations(const tempo::DeclaredObjects& written, Grants grants,
+                                               const Secret& file, std::chrono::sys_seconds now);
 
 struct AdminState {
   std::string owner;  // the declaration's namespace and name
@@ -108,7 +108,7 @@ struct AdminState {
 inline constexpr std::size_t token_suffix_bytes = 6;
 [[nodiscard]] bool is_issued_with(const std::string& prefix, const std::string& name);
 
-[[nodiscard]] Plan plan_admin_api(const tempo::DeclaredObjects& declared, const Grants& grants,
-                                  const AdminState& state, std::chrono::sys_seconds now);
+[[nodiscard]] Changes plan_admin_api(const tempo::DeclaredObjects& declared, const Grants& grants,
+                                     const AdminState& state, std::chrono::sys_seconds now);
 
 }  // namespace tempo_admission::provision

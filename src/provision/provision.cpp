@@ -21,7 +21,7 @@ constexpr int brief_attempts = 4;
 enum class Writes : bool { none, allowed };
 
 Problem why_blocked(const Step& step) {
-  const Subject& subject = step.actions.front().subject;
+  const Resource& subject = step.actions.front().subject;
   if (step.waits_for.empty())
     return {subject, "the deadline has passed", "run again, with a longer --timeout"};
   return {subject, "it waits for " + step.waits_for, "fix that first, and run again"};
@@ -84,7 +84,7 @@ class Run {
 
   // The ConfigMap is read again at the end. Otherwise a run with an old declaration could see what
   // a newer run has made, and revoke it.
-  Result<Plan, Problem> read_plan() {
+  Result<Changes, Problem> read_plan() {
     const auto before = cluster_.read_config_map();
     if (!before) return tl::unexpected(before.error());
     if (before->version != version_) check(*before);
@@ -97,11 +97,11 @@ class Run {
                                   "run again", Retry::until_deadline});
   }
 
-  Result<Plan, Problem> survey() const {
+  Result<Changes, Problem> survey() const {
     const Surveyor surveyor{settings_, cluster_, admin_, world_.now()};
     if (!refusals_.empty()) {
       const auto read = surveyor.revocations(declared_);
-      Plan plan = read ? *read : Plan{.problems = {read.error()}};
+      Changes plan = read ? *read : Changes{.problems = {read.error()}};
       plan.problems.insert(plan.problems.end(), refusals_.begin(), refusals_.end());
       return plan;
     }
@@ -112,14 +112,14 @@ class Run {
 
   void note_refusals(const Result<tempo::DeclaredObjects>& objects) {
     refusals_.clear();
-    const Subject whole = cluster_.config_map_subject();
+    const Resource whole = cluster_.config_map_subject();
     constexpr const char* hint = "until this is fixed, tokens are revoked but not issued";
     if (settings_.only_revokes) return refusals_.push_back({whole, "no policy judges it", hint});
     if (!objects) return refusals_.push_back({whole, objects.error().message, hint});
     if (settings_.backend != Backend::gateway) return;
     for (const auto& [policy, message, advice] : objects->gateway_refusals)
       refusals_.push_back(
-          {policy.empty() ? whole : Subject{"access policy", policy}, message, advice});
+          {policy.empty() ? whole : Resource{"access policy", policy}, message, advice});
   }
 
   void check(const StoredConfigMap& config_map) {

@@ -33,7 +33,7 @@ struct Secret {
   std::string abandoned_token = {};
 
   [[nodiscard]] bool exists() const { return !version.empty(); }
-  [[nodiscard]] Subject subject() const { return {"Secret", namespace_name + '/' + name}; }
+  [[nodiscard]] Resource subject() const { return {"Secret", namespace_name + '/' + name}; }
 };
 
 // The Secret of each token, by the token's name. One that is not ours is a problem.

@@ -45,8 +45,8 @@ Result<AdminState, Problem> read_lists(const tempo::DeclaredObjects& declared,
 }
 
 // An object that cannot be looked up is planned as absent, which never leads to a harmful write.
-Result<Plan, Problem> survey_admin_api(const tempo::DeclaredObjects& declared, const Grants& grants,
-                                       const Surveyor& from) {
+Result<Changes, Problem> survey_admin_api(const tempo::DeclaredObjects& declared,
+                                          const Grants& grants, const Surveyor& from) {
   auto state = read_lists(declared, from.admin);
   if (!state) return tl::unexpected(state.error());
   state->owner = from.settings.namespace_name + '/' + from.settings.config_map;
@@ -69,14 +69,14 @@ Result<Plan, Problem> survey_admin_api(const tempo::DeclaredObjects& declared, c
     if (!secret || secret->stored_token.empty()) look_up(token_kind, token, state->tokens);
     state->secrets.emplace(token, std::move(secret));
   }
-  Plan plan = plan_admin_api(declared, grants, *state, from.now);
+  Changes plan = plan_admin_api(declared, grants, *state, from.now);
   plan.problems.insert(plan.problems.end(), problems.begin(), problems.end());
   return plan;
 }
 
 }  // namespace
 
-Result<Plan, Problem> Surveyor::everything(const tempo::DeclaredObjects& declared) const {
+Result<Changes, Problem> Surveyor::everything(const tempo::DeclaredObjects& declared) const {
   const Grants grants = grants_of(declared, settings.namespace_name, now);
   if (settings.backend == Backend::admin_api) return survey_admin_api(declared, grants, *this);
   TokenSecrets secrets;
@@ -87,13 +87,13 @@ Result<Plan, Problem> Surveyor::everything(const tempo::DeclaredObjects& declare
       [&](const Secret& file) { return plan_gateway(grants, secrets, file, now); });
 }
 
-Result<Plan, Problem> Surveyor::password_file(const tempo::DeclaredObjects& declared) const {
+Result<Changes, Problem> Surveyor::password_file(const tempo::DeclaredObjects& declared) const {
   return read_password_secret(*this).map([&](const Secret& file) {
     return plan_gateway(grants_of(declared, settings.namespace_name, now), {}, file, now);
   });
 }
 
-Result<Plan, Problem> Surveyor::revocations(tempo::DeclaredObjects written) const {
+Result<Changes, Problem> Surveyor::revocations(tempo::DeclaredObjects written) const {
   // No token was issued under an invalid name, and none may reach a file or the log.
   std::erase_if(written.tokens,
                 [](const auto& token) { return shown_name(token.first) != token.first; });
@@ -104,11 +104,11 @@ Result<Plan, Problem> Surveyor::revocations(tempo::DeclaredObjects written) cons
   // The policy may have refused the declaration for naming others' tenants and access policies, so
   // these are left alone, and vouch for no token.
   std::erase_if(grants, [](const auto& grant) { return grant.second.ended.empty(); });
-  if (grants.empty()) return Plan{};
+  if (grants.empty()) return Changes{};
   tempo::DeclaredObjects ended;
   for (const auto& grant : grants) ended.tokens[grant.first] = {};
-  return survey_admin_api(ended, grants, *this).map([](Plan plan) {
-    return Plan{.steps = std::move(plan.steps)};
+  return survey_admin_api(ended, grants, *this).map([](Changes plan) {
+    return Changes{.steps = std::move(plan.steps)};
   });
 }
 

@@ -16,11 +16,12 @@ struct Surveyor {
   std::chrono::sys_seconds now;
 
   // The error is a problem that leaves nothing to plan. A problem with one object is in the plan.
-  [[nodiscard]] Result<Plan, Problem> everything(const tempo::DeclaredObjects& declared) const;
+  [[nodiscard]] Result<Changes, Problem> everything(const tempo::DeclaredObjects& declared) const;
   // Plans the gateway's password file alone, so that no token's Secret can hold up a revocation.
-  [[nodiscard]] Result<Plan, Problem> password_file(const tempo::DeclaredObjects& declared) const;
+  [[nodiscard]] Result<Changes, Problem> password_file(
+      const tempo::DeclaredObjects& declared) const;
   // For a declaration with an error: plans only the end of what is inactive or has expired.
-  [[nodiscard]] Result<Plan, Problem> revocations(tempo::DeclaredObjects written) const;
+  [[nodiscard]] Result<Changes, Problem> revocations(tempo::DeclaredObjects written) const;
 };
 
 }  // namespace tempo_admission::provision

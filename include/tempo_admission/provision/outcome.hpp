@@ -10,7 +10,7 @@
 namespace tempo_admission::provision {
 
 // What a run changes or finds.
-struct Subject {
+struct Resource {
   std::string kind;  // "tenant", "access policy", "token", "Secret", "ConfigMap", "admin API"
   std::string name;
 
@@ -19,7 +19,7 @@ struct Subject {
 
 struct Action {
   std::string verb;  // "create", "update", "deactivate", "issue", "activate", "revoke"
-  Subject subject;
+  Resource subject;
   std::string detail = {};
 };
 
@@ -27,7 +27,7 @@ struct Action {
 enum class Retry : std::uint8_t { never, briefly, until_deadline };
 
 struct Problem {
-  Subject subject;
+  Resource subject;
   std::string message;
   std::string hint = {};
   Retry retry = Retry::never;
@@ -40,7 +40,7 @@ struct Outcome {
   std::string hash;                            // SHA-256 of the declaration; empty if never read
   std::vector<policy::Finding> findings = {};  // of the check
   std::vector<Action> actions = {};            // that are still to do
-  std::vector<Subject> undeclared = {};        // active in the admin API, and left alone
+  std::vector<Resource> undeclared = {};       // active in the admin API, and left alone
   std::vector<Problem> problems = {};          // none after apply(): all reads back as declared
   bool could_read = false;  // if not, the last problem says which server or object was missing
 };

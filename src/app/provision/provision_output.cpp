@@ -13,11 +13,11 @@ namespace {
 
 using provision::Action;
 using provision::Problem;
-using provision::Subject;
+using provision::Resource;
 
 constexpr std::size_t explanation_limit_bytes = 1024;
 
-void write_members(JsonWriter& json, const Subject& subject) {
+void write_members(JsonWriter& json, const Resource& subject) {
   json.text("kind", subject.kind).text("name", subject.name, explanation_limit_bytes);
 }
 
@@ -76,7 +76,7 @@ void print_plan_text(const provision::Outcome& outcome) {
   for (const auto& finding : outcome.findings)
     print_line((finding.what.severity == Severity::error ? "error: " : "warning: ") +
                describe(finding.key, finding.what));
-  for (const Subject& subject : outcome.undeclared)
+  for (const Resource& subject : outcome.undeclared)
     print_line("warning: " + subject.text() + " is active, but not declared");
   for (const Action& action : outcome.actions)
     print_line(action.verb + ' ' + action.subject.text() +
@@ -125,7 +125,7 @@ void log_outcome(const provision::Outcome& outcome) {
   for (const auto& finding : outcome.findings)
     log_item(finding.what.severity == Severity::error ? LogLevel::error : LogLevel::warn, "finding",
              outcome.hash, finding);
-  for (const Subject& subject : outcome.undeclared)
+  for (const Resource& subject : outcome.undeclared)
     log_item(LogLevel::warn, "active, but not declared", outcome.hash, subject);
   for (const Problem& problem : outcome.problems)
     log_item(LogLevel::error, "problem", outcome.hash, problem);
