@@ -217,7 +217,7 @@ std::optional<Diagnostic> refusal_of(const ChartValues& values, Position positio
   return std::nullopt;
 }
 
-// Those that `read` ignores. If today's release is only assumed, it must read them.
+// Reports keys that the target chart ignores; if today's chart is a guess, only keys that it reads.
 void add_ignored_keys(const Installation& installation, const ChartValues& today,
                       const ChartValues& read, const Texts& texts, Diagnostics& found) {
   const bool is_known = installation.label && is_recorded(*installation.label);

@@ -21,7 +21,7 @@ namespace tempo_admission::helm {
 yaml::Member& make_member(yaml::Value& value, std::string_view path,
                           const yaml::Member* cause = nullptr);
 
-// Afterwards nobody has written the value.
+// Clears all source positions.
 void forget_sources(yaml::Value& value);
 
 // What a null does to a member that the lower mapping has. Helm removes those of a chart's own

@@ -17,7 +17,7 @@ struct UpgradeStart {
 };
 
 // `stated` are the image's tag and the label, the better one first. One that was already changed
-// for the new version says nothing, and to a version that the user named they only add the patch.
+// for the new version says nothing. With --tempo-version, they give only the patch.
 [[nodiscard]] UpgradeStart upgrade_start(const CheckOptions& options,
                                          std::initializer_list<std::string_view> stated);
 

@@ -1,4 +1,4 @@
-// A metrics-generator that is set up by half, and makes nothing without a word.
+// Finds a partly configured metrics-generator that silently makes no metrics.
 #include <algorithm>
 #include <array>
 #include <string_view>
