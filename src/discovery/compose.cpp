@@ -2,7 +2,6 @@
 // results with Compose.
 #include "discovery/compose.hpp"
 
-#include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
@@ -162,7 +161,7 @@ class Project {
       extend(*base, file, from, service, depth);
     note_unknown_keys(*written, keys_of_service, documents_, service.gaps);
     for (const Member& member : written->members) {
-      if (is_any_of(member.value.source.tag(), {"!reset", "!override"}))
+      if (is_one_of(member.value.source.tag(), {"!reset", "!override"}))
         service.gaps.push_back(
             unfollowed(documents_.place(member), member.value.source.tag(), Lack::patch));
       merge_key(member, from, service);

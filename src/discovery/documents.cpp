@@ -1,6 +1,5 @@
 #include "tempo_admission/discovery/documents.hpp"
 
-#include <algorithm>
 #include <iterator>
 #include <variant>
 

@@ -3,7 +3,6 @@
 #include <re2/re2.h>
 
 #include <algorithm>
-#include <utility>
 
 #include "discovery/declare.hpp"
 #include "discovery/deployments.hpp"

@@ -34,7 +34,7 @@ bool may_have_commands(std::string_view file) {
 }
 
 bool is_kustomization(std::string_view file) {
-  return is_any_of(name_of(file), {"kustomization.yaml", "kustomization.yml", "Kustomization"});
+  return is_one_of(name_of(file), {"kustomization.yaml", "kustomization.yml", "Kustomization"});
 }
 
 }  // namespace tempo_admission::discovery

@@ -14,7 +14,7 @@ namespace {
 bool has_kind(const std::vector<Value>& documents, Words kinds) {
   return std::ranges::any_of(documents, [&](const Value& document) {
     return std::ranges::any_of(helm::objects_in(document), [&](const Value* object) {
-      return is_any_of(text_at(*object, "kind"), kinds);
+      return is_one_of(text_at(*object, "kind"), kinds);
     });
   });
 }

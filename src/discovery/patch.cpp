@@ -29,7 +29,7 @@ class StrategicMerge {
   bool merge(Value& value, const Value& patch, std::string_view key) {
     const auto directive = text_at(patch, "$patch");
     if (is_null(patch) || directive == "delete") return false;
-    if (!is_any_of(directive, {"", "merge", "replace"})) is_understood = false;
+    if (!is_one_of(directive, {"", "merge", "replace"})) is_understood = false;
     if (directive == "replace" || value.kind != patch.kind)
       value = {.kind = patch.kind, .members = {}};
     const auto merge_key = merge_key_of(kind_, key);

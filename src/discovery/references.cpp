@@ -121,7 +121,7 @@ void ReferenceReader::read() {
   }
   // A copy of one of Tempo's charts. Other charts may have the same name.
   if (text_at(value, "name") == helm::tenants_chart ||
-      is_any_of(text_at(value, "description"),
+      is_one_of(text_at(value, "description"),
                 {"Grafana Tempo Single Binary Mode", "Grafana Tempo in MicroService mode"}))
     add_chart({.tool = Tool::chart,
                .origin = origin_of(value),
@@ -146,7 +146,7 @@ void ReferenceReader::visit(const Value& value, std::string_view within) {
   const std::string no_name;
   for (const Member& member : value.members) {
     // A label may be called `chart`, and the `chart` of a release has one of its own.
-    if (is_any_of(member.key, {"labels", "matchLabels"}) ||
+    if (is_one_of(member.key, {"labels", "matchLabels"}) ||
         (row != nullptr && member.key == "chart"))
       continue;
     const bool is_list = member.value.kind == NodeKind::sequence;

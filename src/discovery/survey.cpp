@@ -1,6 +1,5 @@
 #include "tempo_admission/discovery/survey.hpp"
 
-#include <algorithm>
 #include <map>
 #include <set>
 #include <utility>

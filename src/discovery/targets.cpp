@@ -43,7 +43,7 @@ bool meets(const std::string& selector, const Value* written,
     if (const auto found = added.find(key); found != added.end()) value = found->second;
     std::ranges::replace_if(values, [](char c) { return c == '(' || c == ')' || c == ','; }, ' ');
     const bool has = value && (sign.empty() || is_listed(*value, values));
-    if (has == is_any_of(bang + sign, {"!", "!=", "notin"})) return false;
+    if (has == is_one_of(bang + sign, {"!", "!=", "notin"})) return false;
   }
   return true;
 }
@@ -72,8 +72,8 @@ bool names(const Value& patch, const Object& object) {
   const auto namespace_name = text_at(patch, "metadata.namespace");
   const std::string& now = object.origin.place.namespace_name;
   return text_at(patch, "kind") == object.kind &&
-         is_any_of(text_at(patch, "metadata.name"), {object.name, current_name(object)}) &&
-         (now.empty() || is_any_of(namespace_name, {"", object.first_namespace, now}));
+         is_one_of(text_at(patch, "metadata.name"), {object.name, current_name(object)}) &&
+         (now.empty() || is_one_of(namespace_name, {"", object.first_namespace, now}));
 }
 
 }  // namespace tempo_admission::discovery

@@ -123,7 +123,7 @@ class Transformer {
 
   static bool may_hit_chart(const Value* target, const Value* patch) {
     const auto kind = target ? text_at(*target, "kind") : patch ? text_at(*patch, "kind") : "";
-    const bool is_read = is_any_of(kind, {"", "ConfigMap", "Secret", "Deployment", "StatefulSet"});
+    const bool is_read = is_one_of(kind, {"", "ConfigMap", "Secret", "Deployment", "StatefulSet"});
     return is_read && (patch == nullptr || may_change_tempo(*patch));
   }
 
@@ -234,7 +234,7 @@ void generate(const Value& kustomization, Documents& documents, std::vector<Obje
     const auto base = std::ranges::find_if(objects, [&one = made](const Object& object) {
       const Origin& origin = object.origin;
       return object.kind == one.kind &&
-             is_any_of(one.name, {object.name, origin.prefix + object.name + origin.suffix});
+             is_one_of(one.name, {object.name, origin.prefix + object.name + origin.suffix});
     });
     const bool changes = is_listed(behavior, "merge replace");
     if (!changes || base == objects.end()) {

@@ -1,7 +1,6 @@
 // Looks into texts and YAML values, for all readers of this library. Knows no tool.
 #pragma once
 
-#include <algorithm>
 #include <charconv>
 #include <cstddef>
 #include <optional>
@@ -10,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/text_search.hpp"
 #include "tempo_admission/helm/texts.hpp"
 
@@ -29,10 +29,6 @@ using helm::Words;
 using yaml::Member;
 using yaml::NodeKind;
 using yaml::Value;
-
-[[nodiscard]] inline bool is_any_of(std::string_view word, Words words) {
-  return std::ranges::find(words, word) != words.end();
-}
 
 [[nodiscard]] inline std::optional<std::size_t> index_of(std::string_view text) {
   std::size_t index = 0;

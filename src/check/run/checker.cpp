@@ -1,7 +1,6 @@
 #include "check/run/checker.hpp"
 
 #include <algorithm>
-#include <array>
 #include <iterator>
 #include <map>
 #include <nlohmann/json.hpp>
