@@ -41,8 +41,11 @@ std::string without_values(std::string_view line, std::string_view message) {
   for (LineReader::Token token; reader.next(token);) {
     const auto text = line.substr(token.begin, token.end - token.begin);
     const auto value = without_quotes(text);
-    const bool is_public = tempo::is_plain_value(value) || tempo::is_tempo_word(value) ||
-                           is_reference_without_value(value);
+    // The path of a URL that is a credential has digits or capitals.
+    const bool is_directory = line.substr(0, token.begin + 1).ends_with("path: /") &&
+                              text.find_first_not_of("abcdefghijklmnopqrstuvwxyz/-_.") == text.npos;
+    const bool is_public = is_directory || tempo::is_plain_value(value) ||
+                           tempo::is_tempo_word(value) || is_reference_without_value(value);
     const bool is_shown = token.is_key || is_mark(text) || is_public || is_repeated(value, message);
     if (is_shown && !token.is_continued) continue;
     shown += line.substr(copied, token.begin - copied);

@@ -14,6 +14,7 @@
 #include "tempo/strict/types/type_reader.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::tempo {
 namespace {
@@ -41,6 +42,18 @@ Message wrong_type_words(const ConfigFault& fault) {
 
 void report_unknown_field(const ConfigFault& fault, const ConfigSettings& settings, Search search,
                           Report& report) {
+  // In braces a comma ends a value, so the rest of a credential becomes a key without one.
+  const std::size_t keys = fault.value.is_null() ? fault.mapping.size() : 0;
+  for (std::size_t i = 0; i < keys && i < 64; ++i) {  // no block with a credential has more
+    const auto key = fault.mapping.entry(i).key;
+    const auto at = position_of(fault.node);
+    if (key != fault.node && position_of(key).line == at.line &&
+        is_credential_name(key.as_string()))
+      return report.add(code::config_unknown_field, at, Path{.name = key.as_string()}, [] {
+        return Message{"unknown field beside a credential",
+                       "quote the value: in braces, a comma ends it"};
+      });
+  }
   // A field that some known version has is not one of an unknown release.
   const VersionSet having = fault.fields.versions_with(fault.node.as_string());
   report.versions().note_field(settings.version, having);
