@@ -162,9 +162,15 @@ void ReaderSurvey::add_other_files(Tempo& tempo, const Mounted& config, const Or
     path = config.file.empty() ? config.entry->overrides_path
                                : overrides_path_in(text_of(config.file));
   if (path.empty()) return;
-  if (const Mounted overrides = find_mounted(container, path, origin, *tempo.found.scope))
+  // Not every component mounts the tenants, so the first one that does says whether they are there.
+  const Mounted overrides = find_mounted(container, path, origin, *tempo.found.scope);
+  const auto is_unmounted = [&](const Gap& gap) { return gap.source == path; };
+  const bool is_first =
+      tempo.containers.size() == 1 ||
+      (overrides.source != path && std::erase_if(installation.gaps, is_unmounted) > 0);
+  if (overrides)
     add_file(overrides, Content::overrides, installation);
-  else if (tempo.containers.size() == 1)
+  else if (is_first)
     installation.gaps.push_back(missing_file(container.origin.place, path, overrides));
 }
 
