@@ -8,6 +8,7 @@ add_room(app
     files/replace_file.cpp
     input_file.cpp
     report/report.cpp
+    report/scan_report.cpp
     report/text_report.cpp
     serve/admission_endpoint.cpp
     serve/decision_log.cpp

@@ -59,14 +59,7 @@ std::unique_ptr<ReportWriter> writer_for(const CheckCommand& command, const Inpu
   if (!command.plans_upgrade)
     return writer_of(command.format, command.fail_on, command.is_quiet ? Listed::quiet : listed,
                      command.colour);
-  return whole_writer([&command](const CheckReport& report) {
-    Upgrade upgrade{to_string(*command.options.tempo.upgraded_from),
-                    to_string(command.upgrade_to.version), exact_name(command.upgrade_to.version)};
-    if (const auto given = tempo::release_of(command.policy.tempo_version_text);
-        given != upgrade.from)
-      upgrade.unknown_from = given;
-    return write_upgrade(report, upgrade, command.format);
-  });
+  return upgrade_writer(command);
 }
 
 bool has_only_manifests(const check::Plan& plan) {

@@ -12,6 +12,7 @@
 #include "app/terminal_text.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/json_value.hpp"
@@ -57,38 +58,38 @@ enum class FailOn : std::uint8_t { error, warning, not_judged, never };
 // diff: print the changes, write nothing.
 enum class FixMode : std::uint8_t { none, write, diff };
 
-struct CheckCommand {
+// What `check` and `scan` have in common.
+struct ReportCommand {
   PolicyChoice policy;
   check::CheckOptions options;  // what the policy and the clock say is filled in later
   ReportFormat format = ReportFormat::text;
   FailOn fail_on = FailOn::error;
   std::optional<Colour> colour;  // nullopt: if standard output is a terminal
+  bool plans_upgrade = false;    // print what breaks and changes instead of the report
+  tempo::ParsedVersion upgrade_to;
+  std::vector<std::string> adjusted_flags = {};  // a warning for each value outside its range
+};
+
+struct CheckCommand : ReportCommand {
   bool is_quiet = false;
   GivenTime now;
   FixMode fix = FixMode::none;
-  bool plans_upgrade = false;  // print what breaks and changes instead of the report
-  tempo::ParsedVersion upgrade_to;
   bool lists_endpoints = false;       // print the table of endpoints instead of the report
   std::vector<std::string> files;     // "-": standard input; also directories and patterns
   std::vector<std::string> excluded;  // patterns of files that are left out
   std::size_t jobs = 0;               // threads; 0: one for each processor
   std::string explain;                // a finding's code, or "all"; then no file is read
-  std::vector<std::string> adjusted_flags = {};  // a warning for each value outside its range
 };
 
-struct ScanCommand {
-  PolicyChoice policy;
+struct ScanCommand : ReportCommand {
+  check::InstalledWebhook webhook;
   client::ClusterAccess cluster;
   std::vector<std::string> namespaces;  // none, or an empty name: all
   bool skips_service_monitors = false;
-  ReportFormat format = ReportFormat::text;
-  FailOn fail_on = FailOn::error;
-  std::optional<Colour> colour;
   std::chrono::milliseconds timeout{300'000};
   std::chrono::milliseconds every{0};  // 0: once
   std::chrono::milliseconds event_renewal{1'800'000};
   std::string health_listen = "[::]:8080";
-  std::vector<std::string> adjusted_flags = {};  // a warning for each value outside its range
 };
 
 struct PolicyValidateCommand {

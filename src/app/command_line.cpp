@@ -119,7 +119,7 @@ std::string is_known_version(const std::string& text) {
 
 // The files are judged for the new version. What runs now is --tempo-version, else what labels and
 // images say, else the version before.
-void add_upgrade(CLI::App& sub, CheckCommand& check) {
+void add_upgrade(CLI::App& sub, ReportCommand& check, const std::string& excluded) {
   add_parsed(
       sub, "--upgrade", "VERSION",
       [&check](const std::string& text) {
@@ -128,11 +128,18 @@ void add_upgrade(CLI::App& sub, CheckCommand& check) {
       },
       "Print what an upgrade to this version of Tempo breaks and changes, and what --fix can do")
       ->check(is_known_version)
-      ->excludes(sub.get_option("--endpoints"));
+      ->excludes(sub.get_option(excluded));
 }
 
-void judge_for_upgrade(CheckCommand& check) {
+void require_format_of_page(const std::string& flag, ReportFormat format) {
+  if (format == ReportFormat::sarif || format == ReportFormat::junit ||
+      format == ReportFormat::code_quality)
+    throw CLI::ValidationError(flag, "supports text, json and markdown");
+}
+
+void judge_for_upgrade(ReportCommand& check) {
   if (!check.plans_upgrade) return;
+  require_format_of_page("--upgrade", check.format);
   const auto& now = check.policy.tempo_version;
   auto before = now ? now->version : minor_of(check.upgrade_to.version);
   if (!now && before != tempo::known_versions.front())
@@ -146,14 +153,15 @@ void judge_for_upgrade(CheckCommand& check) {
   check.policy.tempo_version = check.upgrade_to;
 }
 
-void require_format_of_page(const CheckCommand& check) {
-  const bool is_of_report = check.format == ReportFormat::sarif ||
-                            check.format == ReportFormat::junit ||
-                            check.format == ReportFormat::code_quality;
-  const bool is_page = check.lists_endpoints || check.plans_upgrade;
-  if (is_page && is_of_report)
-    throw CLI::ValidationError(check.lists_endpoints ? "--endpoints" : "--upgrade",
-                               "supports text, json and markdown");
+void add_scan(CLI::App& sub, std::optional<Command>& chosen) {
+  const auto scan = std::make_shared<ScanCommand>();
+  sub.parse_complete_callback([scan, &chosen] {
+    judge_for_upgrade(*scan);
+    chosen = *scan;
+  });
+  add_scan_flags(sub, *scan);
+  begin_group(sub, "Other tasks");
+  add_upgrade(sub, *scan, "--every");
 }
 
 void add_check(CLI::App& sub, std::optional<Command>& chosen) {
@@ -165,7 +173,7 @@ void add_check(CLI::App& sub, std::optional<Command>& chosen) {
       ->type_name("");
   sub.parse_complete_callback([check, &chosen] {
     if (check->files.empty() && check->explain.empty()) throw CLI::RequiredError("FILE");
-    require_format_of_page(*check);
+    if (check->lists_endpoints) require_format_of_page("--endpoints", check->format);
     judge_for_upgrade(*check);
     chosen = *check;
   });
@@ -202,7 +210,7 @@ void add_check(CLI::App& sub, std::optional<Command>& chosen) {
       sub, "--endpoints", [check] { check->lists_endpoints = true; },
       "Print which ports of the Services serve metrics, and who scrapes them, instead of "
       "findings");
-  add_upgrade(sub, *check);
+  add_upgrade(sub, *check, "--endpoints");
   add_fix(sub, *check);
   begin_group(sub, "Report");
   add_format(sub, check->format);

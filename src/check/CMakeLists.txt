@@ -17,6 +17,7 @@ add_room(check
     input/strings_only.cpp
     json_conversion.cpp
     line_diff.cpp
+    next_edit.cpp
     plan.cpp
     result.cpp
     result/excerpt.cpp

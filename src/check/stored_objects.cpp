@@ -71,6 +71,16 @@ NotJudgedObject unseen_file(const discovery::Gap& gap) {
   return unseen;
 }
 
+// The file may also be in another source of a projected volume, or have a variable in its path.
+bool is_missing(const discovery::Installation& installation, const discovery::Gap& gap) {
+  for (const discovery::Reader& reader : installation.readers)
+    for (const auto& [path, object, source] : reader.mounts)
+      if (!object.starts_with("ConfigMap/") && gap.path.starts_with(path) &&
+          gap.path.rfind('/') <= path.size())
+        return false;
+  return gap.source.starts_with("ConfigMap/") && gap.path.find('$') == std::string::npos;
+}
+
 bool is_about_missing_annotation(const policy::Finding& finding) {
   return finding.what.code == code::service_missing_annotation.code ||
          finding.what.code == code::service_would_patch.code;
@@ -92,9 +102,8 @@ std::optional<policy::Finding> missing_annotations(std::vector<policy::Finding> 
   });
   all.what.path = "metadata.annotations";
   all.what.message = "missing annotations: " + joined(keys, ", ");
-  all.what.hint = "once the webhook enforces this rule, have them added with:\nkubectl -n " +
-                  std::string(service.namespace_name) + " patch service " +
-                  std::string(service.name) + " --type=json --patch='[]'";
+  all.what.hint = "have them added with:\nkubectl -n " + std::string(service.namespace_name) +
+                  " patch service " + std::string(service.name) + " --type=json --patch='[]'";
   return all;
 }
 
@@ -104,6 +113,7 @@ void place_in_object(ReportedFinding& found, const std::string& file) {
   if (found.in_file) found.excerpt = {};
   found.in_file = found.key_in_file = std::nullopt;
   found.edits_in_file.clear();
+  for (auto& place : found.installations) place = file_of_text(place.substr(0, place.rfind(':')));
   found.file = finding.key.empty() ? file : file + '/' + finding.key;
   if (!finding.key.empty() && finding.what.position.known()) found.in_file = finding.what.position;
 }
@@ -149,8 +159,10 @@ Result<void> StoredObjects::add(const StoredKind& kind, std::string_view json) {
     add_service(item);
   else if (kind.kind == "ServiceMonitor")
     add_monitor(item);
-  else
+  else if (kind.kind != "Namespace")
     add_workload(item);
+  else if (!matches(webhook_.namespaces, item.request.object.labels()))
+    left_out_.emplace(item.request.name);
   return {};
 }
 
@@ -209,8 +221,9 @@ void StoredObjects::add_monitor(const Item& item) {
 
 StoredObjects::Kept& StoredObjects::keep(const Item& item, std::string_view namespace_name) {
   const std::string uid(item.request.object.metadata()["uid"].string_or_empty());
+  const auto release = item.request.object.labels().find("app.kubernetes.io/instance").value_or("");
   return namespaces_[std::string(namespace_name)][item.file()] = {
-             .manifest = item.manifest(), .reference = {item.kind.api_version(), uid}};
+             item.manifest(), {item.kind.api_version(), uid, std::string(release)}, &item.kind};
 }
 
 bool StoredObjects::selects_kept(const kube::LabelSelector& selector, std::string Kept::* labels,
@@ -246,16 +259,37 @@ void StoredObjects::take(CheckRun run, Namespace& objects) {
       });
       result.findings.push_back({.finding = *kept.missing, .in_file = {}, .excerpt = {}});
     }
+    kube::JsonReader reader;
+    if (const auto json = reader.read({kept.manifest}); json && !options_.tempo.upgraded_from)
+      judge_next_edit(stored_request(*kept.kind, kube::Object(*json)), result);
     stored_.references[result.file] = kept.reference;
     stored_.report.results.push_back(std::move(result));
   }
 }
 
+// It is an error of the workload, because there may be no ConfigMap to have it.
+void StoredObjects::note_missing(const discovery::Gap& gap, Namespace& objects) {
+  const NotJudgedObject at = unseen_file(gap);
+  const auto source = gap.source.substr(0, gap.source.rfind('/'));  // "ConfigMap/NAME"
+  const bool exists = objects.contains(at.namespace_name + '/' + lower_case(source));
+  auto& results = stored_.report.results;
+  if (stored_.references.emplace(at.file, objects[at.file].reference).second) {
+    CheckResult& workload = results.emplace_back();
+    std::tie(workload.file, workload.kind, workload.namespace_name, workload.name) =
+        std::tie(at.file, objects[at.file].kind->kind, at.namespace_name, at.name);
+  }
+  const auto why = source + (exists ? " has no key " + in_quotes(at.key) : " does not exist");
+  auto what = diagnostic(code::scan_missing_file, {}, why + ": new pods need " + gap.path,
+                         "create the file, or correct its path");
+  auto& findings = std::ranges::find(results, at.file, &CheckResult::file)->findings;
+  findings.emplace_back().finding = {"scan", policy::Mode::audit, {}, std::move(what)};
+}
+
 void StoredObjects::judge_namespace(Namespace objects) {
   std::map<std::string, std::string> manifests;
   std::vector<discovery::FileFacts> facts;
-  for (auto& [file, kept] : objects) {
-    NamedText text{text_name(file), std::move(kept.manifest)};
+  for (const auto& [file, kept] : objects) {
+    NamedText text{text_name(file), kept.manifest};
     facts.push_back(look_at(text, {}, discovery::Chosen::by_name).value());
     manifests.emplace(std::move(text.file), std::move(text.text));
   }
@@ -274,17 +308,24 @@ void StoredObjects::judge_namespace(Namespace objects) {
                                             one.gaps.empty()});
     for (const discovery::Gap& gap : one.gaps) {
       const NotJudgedObject unseen = unseen_file(gap);
-      not_judged_[unseen.file + '/' + unseen.key] = unseen;
+      if (stored_.failures.empty() && !options_.tempo.upgraded_from && is_missing(one, gap))
+        note_missing(gap, objects);
+      else
+        not_judged_[unseen.file + '/' + unseen.key] = unseen;
     }
   }
   std::vector<NamedText> texts;
   for (auto& [file, text] : manifests) texts.push_back({file, std::move(text)});
   CheckOptions options = options_;
   options.installations = installations;
-  take(check_all(policy_, options, std::move(texts)), objects);
+  options.tempo.is_stored = true;
+  take(options.tempo.upgraded_from ? plan_upgrade(policy_, options, texts)
+                                   : check_all(policy_, options, std::move(texts)),
+       objects);
 }
 
-StoredReport StoredObjects::judge() && {
+StoredReport StoredObjects::judge(std::vector<std::string> failures) && {
+  stored_.failures.insert(stored_.failures.begin(), failures.begin(), failures.end());
   for (auto& [name, objects] : namespaces_) judge_namespace(std::move(objects));
   for (auto& [file, object] : not_judged_) stored_.report.not_judged.push_back(std::move(object));
   return std::move(stored_);

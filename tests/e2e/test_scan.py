@@ -9,10 +9,9 @@ from harness import volumes
 from harness.documented import Reader, sections, shell_blocks
 from harness.installation import NAME
 from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, SERVES_METRICS, service, tempo_labels, tenants
-from harness.processes import Process, free_port, wait_until
+from harness.processes import wait_until
 from harness.release import Release
 from harness.scanner import Scanner, access_flags, scan
-from harness.tools import tool
 
 SCANNER = f"{NAME}-scan"
 MONITORS = {
@@ -122,19 +121,14 @@ def test_the_pod_of_the_chart_serves_gauges_and_writes_events_while_its_token_ro
 
 def test_the_commands_of_the_page_and_of_the_hint_leave_a_clean_scan(cluster, release):
     namespace = cluster.create_namespace("scan")
-    store(cluster, service(namespace, "querier"))
-    reader, port = Reader(cluster, release.folder / "reader", release.port), free_port()
-    _, command = shell_blocks(sections("scan.md")["Once"])[0].splitlines()
-    command = f"{command.replace('8001', str(port))} --namespace {namespace} --fail-on warning"
-    proxy = Process([tool("kubectl"), "proxy", f"--port={port}"], release.folder / "proxy.log", cluster.environment())
-    try:
-        wait_until(lambda: "Starting to serve" in proxy.output(), "kubectl proxy")
-        hint, = re.findall(r"kubectl .*", reader.type(command, exit_codes=(1,)))
-        release.upgrade("--set", "mode=enforce")
-        release.roll_out()
-        release.wait_until_called()
-        reader.type(hint)
-        assert cluster.api.get("Service", namespace, "querier").annotations == SERVES_METRICS
-        assert "0 errors, 0 warnings" in reader.type(command)
-    finally:
-        proxy.kill()
+    store(cluster, service(namespace, "querier"), service(namespace, "ingester"))
+    reader = Reader(cluster, release.folder / "reader", release.port)
+    command = f"{shell_blocks(sections('scan.md')['Once'])[0].strip()} --namespace {namespace} --fail-on warning"
+    hint, = re.findall(r"kubectl -n .*", reader.type(command, exit_codes=(1,)))
+    release.upgrade("--set", "mode=enforce")
+    release.roll_out()
+    release.wait_until_called()
+    reader.type(hint)
+    for name in ("querier", "ingester"):
+        assert cluster.api.get("Service", namespace, name).annotations == SERVES_METRICS
+    assert "0 errors, 0 warnings" in reader.type(command)

@@ -58,6 +58,7 @@ def codes(report):
 @pytest.mark.parametrize("kind", ["Deployment", "StatefulSet", "DaemonSet"])
 def test_a_file_is_judged_as_check_judges_it_for_the_image_that_mounts_it(api, kind):
     objects = [workload({"configMap": {"name": "runtime"}}, kind), overrides(MISSPELT + "# \u2028 \U0001f600\n")]
+    objects[1]["data"]["tempo.yaml"] = "storage: {trace: {backend: local, local: {path: /var/tempo}}}\n"
     api.store(*objects)
     scanned, checked = report_of(api), check_json("-", stdin=json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))[1]
     result, = scanned["results"]

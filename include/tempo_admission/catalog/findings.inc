@@ -432,8 +432,15 @@ FINDING(manifest_open_gateway, "manifest/open-gateway", error,
         .otherwise = "warning if values that were not read may hold the rules", .check_only = true)
 FINDING(manifest_version_differs, "manifest/version-differs", warning,
         "`check`: the image of Tempo is of another version than the label of its ConfigMap")
+FINDING(manifest_webhook_refuses, "manifest/webhook-refuses", error,
+        "`check`: a file that its Tempo loads, and that the webhook refuses", .check_only = true)
 FINDING(manifest_unfinished_fix, "manifest/unfinished-fix", warning,
         "`check`: a setting that `--fix` commented out and left to you", .check_only = true)
+
+FINDING(scan_missing_file, "scan/missing-file", error,
+        "a file that Tempo needs is not in the ConfigMap that it mounts", .check_only = true)
+FINDING(scan_unguarded, "scan/unguarded", warning,
+        "a file of Tempo that the webhook never refuses, whatever it holds", .check_only = true)
 
 FINDING(policy_unknown_key, "policy/unknown-key", error, "an unknown key")
 FINDING(policy_duplicate_key, "policy/duplicate-key", error, "a duplicate key")

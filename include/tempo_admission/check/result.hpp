@@ -104,8 +104,9 @@ struct CheckResult {
   std::vector<SuppressedReport> suppressed = {};  // at most 100 of each rule
   std::size_t suppressed_count = 0;               // all of them
   Written written = Written::object;
-  bool is_preview = false;  // the result is that of a corrected text which was not saved
-  bool is_partial = false;  // there is no verdict, because its installation lacks something
+  bool is_preview = false;    // the result is that of a corrected text which was not saved
+  bool is_partial = false;    // there is no verdict, because its installation lacks something
+  bool is_unguarded = false;  // of a stored object: no rule applies to an edit of it, or of a file
 };
 
 // True if Tempo is known to load the object's files, or a finding says why it does not.

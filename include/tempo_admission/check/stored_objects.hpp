@@ -33,6 +33,7 @@ struct StoredKind {
 
 // Objects must be handed in in this order: earlier kinds say which of the later ones are Tempo's.
 inline constexpr std::array stored_kinds = {
+    StoredKind{"", "Namespace", "namespaces"},  // needed only for the webhook's namespaceSelector
     StoredKind{"apps", "Deployment", "deployments"},
     StoredKind{"apps", "StatefulSet", "statefulsets"},
     StoredKind{"apps", "DaemonSet", "daemonsets"},
@@ -41,9 +42,16 @@ inline constexpr std::array stored_kinds = {
     StoredKind{"monitoring.coreos.com", "ServiceMonitor", "servicemonitors"},
 };
 
+// How the webhook is installed, beside its policy.
+struct InstalledWebhook {
+  kube::LabelSelector namespaces, objects;
+  policy::Mode mode = policy::Mode::audit;  // only hints depend on it
+};
+
 struct ObjectReference {
   std::string api_version;
   std::string uid;
+  std::string release = {};  // the label app.kubernetes.io/instance
 };
 
 // The file of a result is "NAMESPACE/KIND/NAME", and that of a finding in a ConfigMap ends with
@@ -56,16 +64,20 @@ struct StoredReport {
 
 class StoredObjects {
  public:
-  StoredObjects(policy::Policy policy, CheckOptions options)
-      : policy_(std::move(policy)), options_(std::move(options)) {}
+  StoredObjects(const policy::Policy& policy, CheckOptions options, InstalledWebhook webhook)
+      : policy_(with_flags(policy, {.is_stored = true})),
+        of_webhook_(with_flags(policy, options.tempo)),
+        options_(std::move(options)),
+        webhook_(std::move(webhook)) {}
 
   // `json` is an item of a list, which need not say its kind. An object that is handed in twice is
   // judged once. Error: it is not valid JSON.
   [[nodiscard]] Result<void> add(const StoredKind& kind, std::string_view json);
 
-  // Judges what was kept as check_all() does. A Service that lacks annotations also has a finding:
-  // nothing adds them until it is written.
-  [[nodiscard]] StoredReport judge() &&;
+  // Judges what was kept as check_all() or plan_upgrade() does, but an object is denied only if the
+  // webhook would deny an edit. A Service that lacks annotations has a finding: nothing adds them
+  // until it is written. With `failures`, which say what was not listed, no file counts as missing.
+  [[nodiscard]] StoredReport judge(std::vector<std::string> failures) &&;
 
  private:
   struct Item;  // an object that is being added
@@ -73,6 +85,7 @@ class StoredObjects {
   struct Kept {
     std::string manifest;
     ObjectReference reference;
+    const StoredKind* kind = nullptr;             // one of stored_kinds
     std::string service_labels = {};              // as JSON; empty for other kinds
     std::string pod_labels = {};                  // the same of a workload's pods
     std::optional<policy::Finding> missing = {};  // the annotations that a Service lacks
@@ -88,11 +101,16 @@ class StoredObjects {
   [[nodiscard]] bool selects_kept(const kube::LabelSelector& selector, std::string Kept::* labels,
                                   std::string_view namespace_name) const;
   void note_not_judged(const Item& item);
+  void note_missing(const discovery::Gap& gap, Namespace& objects);
+  void judge_next_edit(kube::AdmissionRequest update, CheckResult& result) const;
   void judge_namespace(Namespace objects);
   void take(CheckRun run, Namespace& objects);
 
-  policy::Policy policy_;
+  policy::Policy policy_;      // for what is stored
+  policy::Policy of_webhook_;  // for the next edit
   CheckOptions options_;
+  InstalledWebhook webhook_;
+  std::set<std::string, std::less<>> left_out_;  // namespaces, by the webhook's selector
   kube::JsonReader reader_;
   std::map<std::string, Namespace, std::less<>> namespaces_;
   std::set<std::string> mounted_;  // the files of the objects that Tempo containers mount

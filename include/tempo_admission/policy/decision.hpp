@@ -34,6 +34,7 @@ struct Finding {
   Diagnostic what;        // its position is relative to the key's value
   std::optional<Omitted> omitted = {};  // only in the finding that ends a capped list
   std::string missing = {};  // "key=value", if the finding is that a Service lacks this annotation
+  bool is_of_unlabelled = false;  // no mode would deny the object, because no rule selects it
 };
 
 // A request is denied if and only if one of its findings denies.

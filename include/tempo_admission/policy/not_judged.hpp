@@ -11,8 +11,9 @@
 namespace tempo_admission::policy {
 
 struct NotJudged {
-  std::string key;     // of a ConfigMap; empty for a Service
-  std::string reason;  // "rule 'overrides' needs the label app.kubernetes.io/name: tempo"
+  std::string key;          // of a ConfigMap; empty for a Service
+  std::string reason;       // "rule 'overrides' needs the label app.kubernetes.io/name: tempo"
+  std::string labels = {};  // of unguarded(): those that it lacks, as " KEY=VALUE" each
 };
 
 // The keys of a ConfigMap or Secret that are called as Tempo's files are or hold tenants, and a
@@ -20,6 +21,10 @@ struct NotJudged {
 // thread-safe. Empty for what is judged, and for other kinds.
 [[nodiscard]] std::vector<NotJudged> not_judged(const Policy& policy,
                                                 const kube::AdmissionRequest& request);
+
+// Why no rule selects this key of a ConfigMap for the request's operation; no reason if one does.
+[[nodiscard]] NotJudged unguarded(const Policy& policy, const kube::AdmissionRequest& request,
+                                  const std::string& key);
 
 // The keys of a ConfigMap that decide() judges; empty for other kinds.
 [[nodiscard]] std::vector<std::string> judged_keys(const Policy& policy,

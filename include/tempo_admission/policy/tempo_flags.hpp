@@ -34,6 +34,7 @@ struct TempoFlags {
   // The key of the object that Tempo reads as each kind of file. The rules for that kind judge it,
   // whatever their selectors and keys are.
   std::map<TextFormat, std::string> mounted = {};
+  bool is_stored = false;  // the next write is an update, so the rules for updates judge it, too
 
   friend bool operator==(const TempoFlags&, const TempoFlags&) = default;
 };

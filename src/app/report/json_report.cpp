@@ -82,20 +82,23 @@ OrderedJson to_json(const CheckResult& result) {
   for (const ReportedFinding& finding : result.findings)
     findings.push_back(to_json(result, finding));
   const bool judged_overrides = !result.tempo_version.empty();
-  return {{"file", result.file},
-          {"line", result.line},
-          {"kind", result.kind},
-          {"namespace", result.namespace_name},
-          {"name", result.name},
-          {"allowed", result.allowed},
-          {"patch", OrderedJson::parse(kube::encode_patch(result.patch))},
-          {"tempoAccepts", answer_or_null(result.tempo_accepts)},
-          {"tempoRuns", answer_or_null(result.tempo_runs)},
-          {"tempoVersion", judged_overrides ? OrderedJson(result.tempo_version) : OrderedJson()},
-          {"tempoVersionFrom",
-           judged_overrides ? OrderedJson(result.tempo_version_from) : OrderedJson()},
-          {"tempoLoadedBy", versions_that_load(result)},
-          {"findings", std::move(findings)}};
+  OrderedJson json{
+      {"file", result.file},
+      {"line", result.line},
+      {"kind", result.kind},
+      {"namespace", result.namespace_name},
+      {"name", result.name},
+      {"allowed", result.allowed},
+      {"patch", OrderedJson::parse(kube::encode_patch(result.patch))},
+      {"tempoAccepts", answer_or_null(result.tempo_accepts)},
+      {"tempoRuns", answer_or_null(result.tempo_runs)},
+      {"tempoVersion", judged_overrides ? OrderedJson(result.tempo_version) : OrderedJson()},
+      {"tempoVersionFrom",
+       judged_overrides ? OrderedJson(result.tempo_version_from) : OrderedJson()},
+      {"tempoLoadedBy", versions_that_load(result)},
+      {"findings", std::move(findings)}};
+  if (result.is_unguarded) json["unguarded"] = true;
+  return json;
 }
 
 OrderedJson to_json(const NotJudgedObject& object) {

@@ -90,6 +90,17 @@ std::unique_ptr<ReportWriter> whole_writer(std::function<std::string(const Check
   return std::make_unique<WholeWriter>(std::move(write));
 }
 
+std::unique_ptr<ReportWriter> upgrade_writer(const ReportCommand& command) {
+  return whole_writer([&command](const CheckReport& report) {
+    Upgrade upgrade{to_string(*command.options.tempo.upgraded_from),
+                    to_string(command.upgrade_to.version), exact_name(command.upgrade_to.version)};
+    if (const auto given = tempo::release_of(command.policy.tempo_version_text);
+        given != upgrade.from)
+      upgrade.unknown_from = given;
+    return write_upgrade(report, upgrade, command.format);
+  });
+}
+
 std::unique_ptr<ReportWriter> writer_of(ReportFormat format, FailOn fail_on, Listed listed,
                                         std::optional<Colour> colour) {
   switch (format) {

@@ -106,6 +106,12 @@ struct Upgrade {
 [[nodiscard]] std::string write_upgrade(const CheckReport& report, const Upgrade& upgrade,
                                         ReportFormat format);
 
+// The same for the flags of a command, which must outlive it.
+[[nodiscard]] std::unique_ptr<ReportWriter> upgrade_writer(const ReportCommand& command);
+
+// The whole output of one scan.
+[[nodiscard]] std::string write_scan(check::StoredReport scan, const ScanCommand& command);
+
 // The table of endpoints as Markdown, JSON or text; other formats are written as text.
 [[nodiscard]] std::string write_endpoints(const std::vector<Endpoint>& endpoints,
                                           ReportFormat format);

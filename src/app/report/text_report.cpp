@@ -167,6 +167,8 @@ void put_result(TerminalText& text, const CheckResult& result) {
              result.allowed ? Style::yellow : Style::red);
   else if (!result.allowed)
     text.put("denied", Style::red).put(tempo_verdict(result));
+  else if (result.is_unguarded)
+    text.put("unguarded", Style::yellow).put(keys_of(result) + tempo_verdict(result));
   else
     text.put(result.patch.empty() ? "allowed" : "patched", Style::green)
         .put(keys_of(result) + tempo_verdict(result));
@@ -186,10 +188,10 @@ std::string summary_text(const Summary& summary) {
   const bool is_of_cluster = summary.files == 0 && summary.objects > 0;
   return (is_of_cluster ? "" : counted(summary.files, "file") + ", ") +
          counted(summary.objects, "object") + ", " + std::to_string(summary.selected) +
-         " selected by a rule: " + std::to_string(summary.allowed) + " allowed (" +
-         std::to_string(summary.patched) + " patched), " + std::to_string(summary.denied) +
-         " denied; " + (summary.is_cut ? "at least " : "") + counted(summary.errors, "error") +
-         ", " + counted(summary.warnings, "warning") +
+         " selected by a rule: " + std::to_string(summary.allowed) + " allowed" +
+         (is_of_cluster ? ", " : " (" + std::to_string(summary.patched) + " patched), ") +
+         std::to_string(summary.denied) + " denied; " + (summary.is_cut ? "at least " : "") +
+         counted(summary.errors, "error") + ", " + counted(summary.warnings, "warning") +
          (summary.suppressed == 0 ? "" : ", " + std::to_string(summary.suppressed) + " suppressed");
 }
 

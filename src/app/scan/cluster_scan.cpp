@@ -7,6 +7,7 @@
 
 #include "app/files/progress.hpp"
 #include "app/input_file.hpp"
+#include "app/report/report.hpp"
 #include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::app {
@@ -44,6 +45,14 @@ std::string list_failure(const check::StoredKind& kind,
          (kind.kind == "ServiceMonitor" ? ", or give --skip-service-monitors" : "");
 }
 
+std::set<std::string> namespaces_for(const check::StoredKind& kind, const ScanCommand& command,
+                                     std::set<std::string> given) {
+  if (kind.kind == "ServiceMonitor" && command.skips_service_monitors) return {};
+  if (kind.kind != "Namespace") return given;
+  if (command.webhook.namespaces.requirements.empty()) return {};
+  return {""};
+}
+
 // Returns what could not be listed.
 Lines list_all(client::ApiServer& api, const ScanCommand& command, check::StoredObjects& objects,
                Progress& progress) {
@@ -54,8 +63,7 @@ Lines list_all(client::ApiServer& api, const ScanCommand& command, check::Stored
   without_objects.erase("");
   Lines failures;
   for (const check::StoredKind& kind : check::stored_kinds) {
-    if (command.skips_service_monitors && kind.kind == "ServiceMonitor") continue;
-    for (const std::string& name : namespaces) {
+    for (const std::string& name : namespaces_for(kind, command, namespaces)) {
       const auto visit = [&](std::string_view json) {
         without_objects.erase(name);
         progress.add(1);
@@ -80,15 +88,17 @@ Lines list_all(client::ApiServer& api, const ScanCommand& command, check::Stored
 
 check::StoredReport scan_cluster(client::ApiServer& api, const ScanCommand& command,
                                  const ReadyPolicy& policy) {
-  check::StoredObjects objects(policy.policy, {.ceiling = command.policy.ceiling,
-                                               .now = now_in_seconds(),
-                                               .tempo = {.version = command.policy.tempo_version},
-                                               .file_of_value = policy.file_of_value});
+  check::CheckOptions options = command.options;
+  options.ceiling = command.policy.ceiling;
+  options.now = now_in_seconds();
+  options.tempo.version = command.policy.tempo_version;
+  options.file_of_value = policy.file_of_value;
+  check::StoredObjects objects(policy.policy, std::move(options), command.webhook);
   Progress progress(0);
-  const Lines failures = list_all(api, command, objects, progress);
+  Lines failures = list_all(api, command, objects, progress);
   progress.show("; judging those of Tempo");
-  check::StoredReport stored = std::move(objects).judge();
-  stored.failures.insert(stored.failures.begin(), failures.begin(), failures.end());
+  check::StoredReport stored = std::move(objects).judge(std::move(failures));
+  redact_urls(stored.report);
   return stored;
 }
 

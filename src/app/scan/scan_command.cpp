@@ -39,12 +39,10 @@ int scan_once(const ScanCommand& command, ScanSetup& setup) {
   check::StoredReport scan = scan_cluster(setup.api, command, setup.policy);
   const Summary summary = summarize(scan.report);
   // The report of an incomplete scan must not be one that says "0 errors".
-  if (scan.failures.empty() || summary.errors > 0) {
-    const auto writer =
-        writer_of(command.format, command.fail_on, Listed::with_findings, command.colour);
-    print_document(writer->add(std::move(scan.report)));
-    print_document(writer->end());
-  }
+  if (scan.failures.empty() || summary.errors > 0) print_document(write_scan(scan, command));
+  const bool is_empty_plan = command.plans_upgrade && summary.tempo_verdicts == 0;
+  if (scan.failures.empty() && is_empty_plan && command.fail_on != FailOn::never)
+    return exit_findings;
   if (scan.failures.empty()) return exit_code(summary, command.fail_on);
   scan.failures.emplace_back("the scan is incomplete");
   return report_failure(scan.failures);

@@ -2,12 +2,11 @@
 #pragma once
 
 #include <CLI/CLI.hpp>
-#include <optional>
 
 #include "app/command.hpp"
 
 namespace tempo_admission::app {
 
-void add_scan(CLI::App& sub, std::optional<Command>& chosen);
+void add_scan_flags(CLI::App& sub, ScanCommand& scan);
 
 }  // namespace tempo_admission::app

@@ -43,6 +43,7 @@ struct Subject {
   policy::TempoFlags reader = {};  // of the Tempo that reads it, where no container is known
   std::span<const discovery::Gap> gaps = {};  // of that Tempo
   bool is_bare_file = false;                  // the object only stands for the file
+  std::string version_label = {};  // that the chart will add, if the image decides in its place
 };
 
 // Error: why the file cannot be judged.

@@ -76,13 +76,6 @@ bool is_labelled_tempo(const kube::Object& object) {
   return object.labels().find("app.kubernetes.io/name") == "tempo";
 }
 
-// Grafana's file for the data source Tempo is often called tempo.yaml, too.
-bool holds_data_source(const kube::AdmissionRequest& request) {
-  const auto data = request.object.data();
-  const auto text = data.find("tempo.yaml").value_or(data.find("tempo.yml").value_or(""));
-  return has_line_that_starts(text, "datasources:") && !is_labelled_tempo(request.object);
-}
-
 bool has_encrypted_value(const kube::JsonValue& value) {
   if (value.string_or_empty().starts_with(encrypted_value)) return true;
   for (const auto& [key, member] : value)
@@ -294,7 +287,6 @@ Result<void> Checker::judge_phases(const Subject& subject, const LineIndex& file
 
 void Checker::judge(kube::Phase phase, const kube::AdmissionRequest& request,
                     const Subject& subject, const LineIndex& file, Checked& checked) {
-  if (holds_data_source(request)) return;
   const auto readings = readings_of(request, subject);
   const policy::Policy& selecting = policy_with(readings.front().flags);
   if (phase == options_.phase.value_or(kube::Phase::mutate)) {
@@ -309,8 +301,12 @@ void Checker::judge(kube::Phase phase, const kube::AdmissionRequest& request,
       }
     }
   }
-  if (readings.front().installations.empty())
-    return judge_for(readings.front(), phase, request, subject, file, checked.result);
+  if (readings.front().installations.empty()) {
+    judge_for(readings.front(), phase, request, subject, file, checked.result);
+    if (checked.result && !subject.version_label.empty())
+      judge_as_webhook(readings.front(), request, subject, file, *checked.result);
+    return;
+  }
   std::vector<Judgement> judgements;
   for (const Reading& reading : readings) {
     std::optional<CheckResult> result;
@@ -321,7 +317,33 @@ void Checker::judge(kube::Phase phase, const kube::AdmissionRequest& request,
   }
   if (judgements.empty()) return;
   checked.result = as_one_result(std::move(judgements));
+  judge_as_webhook(readings.front(), request, subject, file, *checked.result);
   if (std::ranges::any_of(readings, &Reading::is_secret)) hide_values(*checked.result);
+}
+
+// The webhook sees neither image nor flags, so it may refuse what this Tempo loads.
+void Checker::judge_as_webhook(Reading blind, const kube::AdmissionRequest& request,
+                               const Subject& subject, const LineIndex& file, CheckResult& result) {
+  if (!result.allowed || subject.is_bare_file || options_.tempo.upgraded_from) return;
+  blind.flags = options_.tempo;
+  blind.flags.image_tag = subject.version_label;
+  if (blind.flags.is_stored) blind.gaps = {};  // nothing changes the text before the webhook has it
+  std::optional<CheckResult> seen(std::in_place);
+  judge_for(blind, kube::Phase::validate, request, subject, file, seen);
+  for (ReportedFinding& found : seen->findings) {
+    if (!result.allowed || !policy::denies(found.finding)) continue;
+    Diagnostic& what = found.finding.what;
+    const auto hint =
+        seen->tempo_version == result.tempo_version
+            ? "it sees neither image nor flags; set tempoVersion and tempo.expandEnv in its policy"
+            : "it does not see the image; set tempoVersion: \"" + result.tempo_version +
+                  "\" in its rule '" + found.finding.rule + "', or use the chart for this Tempo";
+    what = diagnostic(code::manifest_webhook_refuses, what.position,
+                      "the webhook would refuse this: " + what.message, hint, what.path);
+    found.edits_in_file.clear();
+    result.findings.push_back(std::move(found));
+    result.allowed = false;
+  }
 }
 
 void Checker::judge_for(const Reading& reading, kube::Phase phase,

@@ -150,6 +150,8 @@ Result<CheckResult> ValuesCheck::check_as(const policy::ExampleObject& example,
     subject.refusals.push_back(*std::move(error));
   }
   if (tempo::parse_version(file.tempo.image_tag)) subject.reader.image_tag = file.tempo.image_tag;
+  if (!file.chart.empty() && !subject.reader.image_tag.empty())
+    subject.version_label = file.tempo.of_chart;
   if (file.tempo.expands_env) subject.reader.expand_env = true;
   subject.reader.likely_expand_env = file.tempo.expands_env;
   auto checked = checker_.check(subject, lines_);

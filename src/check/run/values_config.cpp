@@ -194,11 +194,11 @@ Diagnostics chart_findings(const TenantFile& file, const CheckResult& result) {
   const std::string& tag = file.tempo.image_tag;
   if (result.tempo_version_from == "image" && !file.chart.empty() && !file.tempo.of_chart.empty() &&
       tempo::release_of(tag) != tempo::release_of(file.tempo.of_chart))
-    found.push_back(
-        diagnostic(code::manifest_version_differs, file.tempo.tag_position,
-                   "the image is Tempo " + tag + ", but the chart labels its objects with " +
-                       file.tempo.of_chart,
-                   "use a chart that is made for this Tempo: the webhook goes by the label"));
+    found.push_back(diagnostic(code::manifest_version_differs, file.tempo.tag_position,
+                               "the image is Tempo " + tag +
+                                   ", but the chart labels its objects with " + file.tempo.of_chart,
+                               "the webhook goes by the label; set tempoVersion in its rule, or "
+                               "use the chart for this Tempo"));
   return found;
 }
 

@@ -18,7 +18,8 @@ constexpr std::size_t max_command_bytes = 256;
 
 std::string_view prefix(const Finding& finding) {
   if (finding.mode != Mode::warn) return "";
-  return finding.what.severity == Severity::error ? "[warn] would be denied: " : "[warn] ";
+  if (finding.what.severity != Severity::error) return "[warn] ";
+  return finding.is_of_unlabelled ? "[warn] unguarded error: " : "[warn] would be denied: ";
 }
 
 // Viewers cut warnings: the location and then the ConfigMap's name give way to the message, and the

@@ -20,8 +20,9 @@ namespace tempo_admission::policy {
 namespace {
 
 bool holds_any_key(const TextRule& rule, const kube::Object& object) {
-  return std::ranges::any_of(rule.keys,
-                             [&](const std::string& key) { return holds_key(object, key); });
+  return std::ranges::any_of(rule.keys, [&](const std::string& key) {
+    return holds_key(object, key) && !holds_data_source(object, key);
+  });
 }
 
 bool is_under(const TextRule& rule, const kube::Object& object,
@@ -232,6 +233,7 @@ void judge_unlabelled(const Review& review, ReviewReadings& readings, VerdictsBy
     const Mode mode = under_ceiling(rule.mode, Mode::warn);
     part.rules.front().mode = mode;
     for (auto& finding : part.findings) finding.mode = mode;
+    for (auto& finding : part.findings) finding.is_of_unlabelled = true;
     for (auto& suppressed : part.suppressed) suppressed.finding.mode = mode;
   }
 }

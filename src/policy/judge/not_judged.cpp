@@ -123,7 +123,8 @@ std::vector<NotJudged> keys_not_judged(const Model& model, const kube::Admission
       const auto name = without_gz(key);
       const bool is_file =
           is_known_key(model, name) || (is_tempos && holds_tenants(key, value.string_or_empty()));
-      if (!is_file) continue;
+      if (!is_file || holds_data_source(request.object, key)) continue;
+      if (!is_tempos && is_foreign_file(value.string_or_empty(), "overrides:")) continue;
       if (auto why = why_not(model, name, request))
         found.push_back({std::string(key), *std::move(why)});
     }
@@ -173,12 +174,32 @@ std::vector<NotJudged> not_judged(const Policy& policy, const kube::AdmissionReq
   return found;
 }
 
+NotJudged unguarded(const Policy& policy, const kube::AdmissionRequest& request,
+                    const std::string& key) {
+  NotJudged found{key, "no rule covers this key"};
+  for (const auto& rule : policy.model().texts) {
+    if (std::ranges::count(rule.keys, without_gz(key)) == 0) continue;
+    const auto reason = obstacle(rule.filter, rule.mode, request);
+    // A tempo.yaml gets its warnings without labels, too.
+    if (reason.empty() || (rule.mode == Mode::warn && rule.format == TextFormat::config)) return {};
+    if (!found.labels.empty()) continue;
+    found.reason = named(rule.name) + ' ' + reason;
+    for (const auto& wanted : rule.filter.selector.requirements)
+      if (reason.starts_with("needs") && wanted.op == kube::SelectorOperator::in &&
+          !matches({{wanted}}, request.object.labels()))
+        found.labels += ' ' + wanted.key + '=' + wanted.values.front();
+  }
+  return found;
+}
+
 std::vector<std::string> judged_keys(const Policy& policy, const kube::AdmissionRequest& request) {
   std::vector<std::string> keys;
   if (!holds_files(request)) return keys;
   for (const auto& map : {request.object.data(), request.object.binary_data()})
     for (const auto& [key, value] : map.entries())
-      if (!why_not(policy.model(), without_gz(key), request)) keys.emplace_back(key);
+      if (!why_not(policy.model(), without_gz(key), request) &&
+          !holds_data_source(request.object, key))
+        keys.emplace_back(key);
   return keys;
 }
 

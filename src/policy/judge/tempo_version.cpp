@@ -137,11 +137,11 @@ ChosenVersion by_image(const TempoSettings& settings, std::optional<std::string_
   if (labelled.doubt && labelled.doubt->severity == Severity::error)
     chosen.doubt = not_allowed(settings, *label, chosen);
   else if (labelled.from == "label")
-    chosen.doubt = diagnostic(
-        code::manifest_version_differs, {},
-        "the image is Tempo " + settings.image_tag + ", but " + label_text(*label) + ": " +
-            judged_as(chosen),
-        "use a chart that is made for this Tempo, or correct the label: the webhook goes by it");
+    chosen.doubt = diagnostic(code::manifest_version_differs, {},
+                              "the image is Tempo " + settings.image_tag + ", but " +
+                                  label_text(*label) + ": " + judged_as(chosen),
+                              "the webhook goes by the label; set tempoVersion in its rule, or use "
+                              "the chart for this Tempo");
   else
     chosen.doubt = unreadable_label(*label, chosen);
   return chosen;

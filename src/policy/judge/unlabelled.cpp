@@ -38,6 +38,19 @@ bool is_of_other_product(const kube::Object& object) {
          names_other_product(labels.find(name_label).value_or(""));
 }
 
+// The webhook does not charge for this, so only the start of the file is read.
+bool is_foreign_file(std::string_view text, std::string_view block) {
+  text = text.substr(0, 2048);
+  const bool has_block =
+      text.starts_with(block) || text.find('\n' + std::string(block)) != text.npos;
+  return has_block && tempo::recognize(text).kind == FileKind::other;
+}
+
+bool holds_data_source(const kube::Object& object, std::string_view key) {
+  return key.starts_with("tempo.y") && object.labels().find(name_label) != "tempo" &&
+         is_foreign_file(object.data().find(key).value_or(""), "datasources:");
+}
+
 bool takes_unlabelled(const Model& model, const TextRule& rule) {
   return model.recognizes_unlabelled && rule.filter.asks_for_tempo &&
          (rule.format == TextFormat::overrides || rule.format == TextFormat::config);

@@ -10,6 +10,10 @@ namespace tempo_admission::policy {
 // True for the labels of products with files and Services like Tempo's, of this program, and of
 // the caches in Tempo's charts.
 [[nodiscard]] bool is_of_other_product(const kube::Object& object);
+// True if the text has this top-level key, and its keys say that it is not Tempo's.
+[[nodiscard]] bool is_foreign_file(std::string_view text, std::string_view block);
+// Grafana's file for the data source Tempo is often called tempo.yaml, too.
+[[nodiscard]] bool holds_data_source(const kube::Object& object, std::string_view key);
 
 // True if `recognize.unlabelled` applies to the rule: it judges a file that Tempo reads, and
 // selects objects by Tempo's name label.

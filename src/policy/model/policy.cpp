@@ -52,7 +52,13 @@ Policy with_flags(const Policy& policy, const TempoFlags& flags) {
     model.text_steps = std::max(model.text_steps, yaml::ample_steps(model.text_limits.max_bytes));
     for (TextRule& rule : model.texts) rule.declared.max_diagnostics = flags.max_findings;
   }
+  const auto widen = [&](ObjectFilter& filter) {
+    if (flags.is_stored && covers(filter, kube::Operation::update))
+      filter.operations.set(static_cast<std::size_t>(kube::Operation::create));
+  };
+  for (ServiceRule& rule : model.services) widen(rule.filter);
   for (TextRule& rule : model.texts) {
+    widen(rule.filter);
     const auto mounted = flags.mounted.find(rule.format);
     if (mounted == flags.mounted.end()) continue;
     rule.filter.selector = {};

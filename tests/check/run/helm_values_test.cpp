@@ -135,7 +135,10 @@ TEST(HelmValues, AreDeniedIfTheirImageRefusesThem) {
 
 TEST(HelmValues, AreJudgedForTheirImageWhateverTheLabel) {
   const auto judged = check_release("3.3.0", flat_tenant + ", tempo: {image: {tag: 2.10.1}}");
-  EXPECT_TRUE(judged.report.results.at(0).allowed);
+  const CheckResult& result = judged.report.results.at(0);
+  EXPECT_EQ(result.tempo_accepts, true);
+  EXPECT_FALSE(result.allowed);  // the webhook goes by the label
+  EXPECT_EQ(result.findings.back().finding.what.code, "manifest/webhook-refuses");
 }
 
 TEST(HelmValues, MayHaveVariablesIfTheirTempoExpandsThem) {
