@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "tempo_admission/discovery/nearest.hpp"
+
 namespace tempo_admission::check {
 namespace {
 
@@ -71,6 +73,11 @@ std::vector<Reading> Readings::of(const std::string& file, const std::string& ob
                                   const std::string& namespace_name, Reading otherwise) const {
   const auto found = readings_.find({file, object, namespace_name});
   auto all = found == readings_.end() ? std::vector{std::move(otherwise)} : found->second;
+  // The result names the version of the first, which is the one nearest to the file.
+  std::ranges::stable_sort(all, std::greater(), [&](const Reading& one) {
+    return one.installations.empty() ? 0
+                                     : discovery::closeness(one.installations[0]->place.file, file);
+  });
   for (Reading& reading : all) {
     policy::TempoFlags& flags = reading.flags;
     if (given_.expand_env) flags.expand_env = given_.expand_env;
