@@ -4,16 +4,14 @@
 #include <utility>
 #include <vector>
 
-#include "tempo_admission/base/words.hpp"
+#include "discovery/trees.hpp"
 
 namespace tempo_admission::discovery {
 
 std::string shortest_path(std::string_view path) {
   const std::string root = path.starts_with('/') ? "/" : "";
   std::vector<std::string_view> names;
-  while (!path.empty()) {
-    const auto name = path.substr(0, path.find('/'));
-    path.remove_prefix(std::min(name.size() + 1, path.size()));
+  for (const std::string_view name : split(path, '/')) {
     if (name == ".." && !names.empty() && names.back() != "..")
       names.pop_back();
     else if (!name.empty() && name != ".")

@@ -13,7 +13,7 @@
 #include "discovery/variables.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/base64.hpp"
-#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/discovery/examine.hpp"
 
 namespace tempo_admission::discovery {

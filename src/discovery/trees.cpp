@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/yaml/scalar.hpp"
 
 namespace tempo_admission::discovery {
 
@@ -32,12 +33,7 @@ std::optional<std::string> without_surrogates(std::string_view json) {
 }
 
 std::string yaml_string(std::string_view text) {
-  std::string written = "\"";
-  for (const char c : text) {
-    if (c == '"' || c == '\\' || c == '\n') written += '\\';
-    written += c == '\n' ? 'n' : c;
-  }
-  return written + '"';
+  return '"' + yaml::go_double_quoted(text) + '"';
 }
 
 std::string text_or(const Value& value, std::string_view path, std::string otherwise) {

@@ -32,9 +32,8 @@ using yaml::Value;
 
 [[nodiscard]] inline std::optional<std::size_t> index_of(std::string_view text) {
   std::size_t index = 0;
-  const char* const end = text.data() + text.size();
-  const auto [at, error] = std::from_chars(text.data(), end, index);
-  return error == std::errc() && at == end ? std::optional(index) : std::nullopt;
+  const auto [at, error] = std::from_chars(text.begin(), text.end(), index);
+  return error == std::errc() && at == text.end() ? std::optional(index) : std::nullopt;
 }
 
 // Whether a list that is written with a blank between its words has this one.
