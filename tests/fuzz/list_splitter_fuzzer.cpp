@@ -62,6 +62,7 @@ void check(std::string_view text) {
 }  // namespace
 }  // namespace tempo_admission::client
 
+// NOLINTNEXTLINE(readability-identifier-naming): libFuzzer calls it by this name.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   // The parser of the comparison recurses, so the depth is bounded by the size.
   constexpr std::size_t limit_bytes = 2000;

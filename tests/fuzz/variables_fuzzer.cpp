@@ -46,6 +46,7 @@ void check(const std::string& text) {
 }  // namespace
 }  // namespace tempo_admission::discovery
 
+// NOLINTNEXTLINE(readability-identifier-naming): libFuzzer calls it by this name.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   tempo_admission::discovery::check(std::string(data, data + size));
   return 0;
