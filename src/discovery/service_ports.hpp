@@ -1,5 +1,4 @@
-// Which ports of a container the Services of its scope send clients to. Knows nothing of Tempo's
-// files.
+// Which ports of a container the Services of its scope send clients to. Knows no files.
 #pragma once
 
 #include <map>
@@ -18,8 +17,7 @@ class ServicePorts {
 
   [[nodiscard]] std::vector<ExposedPort> of(const Container& container, const Scope& scope) const;
 
-  // Whether another file outside of kustomize defines the same workload, and is closer to the
-  // place.
+  // Whether a file outside of kustomize that is closer to the place defines the same workload.
   [[nodiscard]] bool has_nearer_twin(const Container& container, const Place& place) const;
 
  private:

@@ -8,7 +8,6 @@
 #include <string>
 
 #include "discovery/trees.hpp"
-#include "tempo_admission/base/blanks.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

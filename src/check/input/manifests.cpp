@@ -169,10 +169,6 @@ void keep_very_bytes(std::vector<Subject>& subjects, const std::string& text) {
 
 }  // namespace
 
-bool has_line_that_starts(std::string_view text, std::string_view start) {
-  return text.starts_with(start) || text.find('\n' + std::string(start)) != std::string_view::npos;
-}
-
 bool is_template(const Diagnostic& fault, const LineIndex& lines) {
   const auto line = fault.position.line;
   return fault.position.known() && line <= lines.line_count() &&

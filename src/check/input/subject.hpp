@@ -66,9 +66,6 @@ enum class Strays : bool { refused, skipped };
 // True if read_manifests() failed where another program would have filled in a value first.
 [[nodiscard]] bool is_template(const Diagnostic& fault, const LineIndex& lines);
 
-// True if a line of the text starts with `start`: finds top-level keys without parsing.
-[[nodiscard]] bool has_line_that_starts(std::string_view text, std::string_view start);
-
 // How SOPS writes a value that it encrypted, and the checksum that it keeps in each file.
 inline constexpr std::string_view encrypted_value = "ENC[AES256_GCM,";
 [[nodiscard]] inline bool is_encrypted(std::string_view text) {

@@ -59,13 +59,22 @@ std::string without_values(std::string_view line, std::string_view message) {
 
 Shown Excerpts::shown(std::uint32_t line) {
   if (line < first_line_) return Shown::nothing;
-  while (shown_.size() <= line - first_line_) {
-    const auto number = first_line_ + static_cast<std::uint32_t>(shown_.size());
+  // No value goes on past "---", so the documents before it are skipped: a file may have thousands.
+  auto start = line;
+  const auto is_read = [&] { return start >= start_ && start - start_ < shown_.size(); };
+  while (start > first_line_ && !is_read() && lines_.line(start) != "---") --start;
+  if (!is_read()) {
+    start_ = start;
+    shown_.clear();
+    reader_ = ShownLines();
+  }
+  while (shown_.size() <= line - start_) {
     const bool is_text = reader_.is_in_quotes();
-    const auto shown = reader_.next(lines_.line(number));
+    const auto shown =
+        reader_.next(lines_.line(start_ + static_cast<std::uint32_t>(shown_.size())));
     shown_.push_back(is_text ? Shown::nothing : shown);
   }
-  return shown_[line - first_line_];
+  return shown_[line - start_];
 }
 
 Excerpt Excerpts::of(std::uint32_t line, const policy::Finding& finding) {

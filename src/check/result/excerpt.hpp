@@ -30,6 +30,7 @@ class Excerpts {
   const LineIndex& lines_;
   std::uint32_t first_line_;
   ShownLines reader_;
+  std::uint32_t start_ = 0;   // the first line that the reader has read
   std::vector<Shown> shown_;  // of the lines that were read
   std::uint32_t line_ = 0;    // the last one that was asked for
   std::string_view text_;     // of this line

@@ -173,7 +173,8 @@ void check_own_files(const char* name, FileCheck check, const CheckOptions& opti
   leave_encrypted(options, name, texts, judged.report);
   for (NamedText& one : texts) {
     // Manifests and Tempo's own files often have the same names, and each key would be a finding.
-    if (has_line_that_starts(one.text, "apiVersion:") && has_line_that_starts(one.text, "kind:"))
+    const std::string lines = '\n' + one.text;
+    if (lines.find("\napiVersion:") != lines.npos && lines.find("\nkind:") != lines.npos)
       judged.failures.push_back(one.file + ": is a Kubernetes manifest; leave out --" + name);
     else
       check_file(check, options, without_subjects(std::move(one)), checker, judged);
