@@ -56,7 +56,7 @@ void check(std::string_view text) {
   list["items"].clear();
   expect(Json::parse(pieces.envelope, nullptr, false) == list, "the envelope is all the rest");
   fuzz::reached(items.size());
-  fuzz::planted_bug(items.size() > 3 && pieces.items.back().find("\\\"") != std::string::npos);
+  fuzz::planted_bug(items.size() > 1 && pieces.items.back().find("]}") == std::string::npos);
 }
 
 }  // namespace
