@@ -228,6 +228,12 @@ FINDING(config_broken_ring, "config/broken-ring", warning,
         "pods that do not find each other, or too few ingesters: traces are refused")
 FINDING(config_unexpanded_env, "config/unexpanded-env", warning,
         "`${NAME}` in a tempo.yaml that a container reads without `-config.expand-env`")
+FINDING(config_scheduler_retention, "config/scheduler-retention", warning,
+        "a retention that is set for the scheduler, although the workers delete the blocks")
+FINDING(config_udp_without_tenant, "config/udp-without-tenant", warning,
+        "a UDP receiver with multitenancy: its spans name no tenant and are dropped")
+FINDING(config_kafka_partitions, "config/kafka-partitions", warning,
+        "live-stores, block-builders and Kafka's partitions whose numbers do not fit together")
 
 FINDING(declared_wrong_type, "declared/wrong-type", error, "a value of the wrong type")
 FINDING(declared_unknown_field, "declared/unknown-field", error, "an unknown field")
@@ -436,6 +442,19 @@ FINDING(manifest_webhook_refuses, "manifest/webhook-refuses", error,
         "`check`: a file that its Tempo loads, and that the webhook refuses", .check_only = true)
 FINDING(manifest_unfinished_fix, "manifest/unfinished-fix", warning,
         "`check`: a setting that `--fix` commented out and left to you", .check_only = true)
+FINDING(manifest_unknown_flag, "manifest/unknown-flag", fatal_start,
+        "`check`: a flag that the container's Tempo lacks", .check_only = true)
+FINDING(manifest_read_only_path, "manifest/read-only-path", fatal_start,
+        "`check`: a path that Tempo writes, and that no writable volume covers",
+        .otherwise = "warning if Tempo may start without writing there", .check_only = true)
+FINDING(manifest_client_port, "manifest/client-port", warning,
+        "`check`: a client that names a port on which this Tempo is not reached", .check_only = true)
+FINDING(manifest_client_without_tenant, "manifest/client-without-tenant", warning,
+        "`check`: a client that sends no tenant to a Tempo with multitenancy", .check_only = true)
+FINDING(manifest_unlabelled_ring, "manifest/unlabelled-ring", warning,
+        "`check`: two gossip rings without a cluster label, which can merge", .check_only = true)
+FINDING(manifest_not_headless, "manifest/not-headless", warning,
+        "`check`: a Service with a cluster IP where Tempo must find each pod", .check_only = true)
 
 FINDING(scan_missing_file, "scan/missing-file", error,
         "a file that Tempo needs is not in the ConfigMap that it mounts", .check_only = true)
