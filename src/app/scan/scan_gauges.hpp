@@ -1,12 +1,9 @@
 // What the health port of `scan --every` answers.
 #pragma once
 
-#include <prometheus/metric_family.h>
-
 #include <mutex>
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "app/report/report.hpp"
 #include "tempo_admission/server/application.hpp"
@@ -27,7 +24,7 @@ class ScanGauges final : public server::Probes {
  private:
   mutable std::mutex mutex_;
   std::optional<bool> is_complete_;  // nullopt until the first scan has ended
-  std::vector<prometheus::MetricFamily> of_last_complete_;
+  std::string of_last_complete_;
 };
 
 }  // namespace tempo_admission::app

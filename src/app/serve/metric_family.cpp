@@ -1,67 +1,49 @@
 #include "app/serve/metric_family.hpp"
 
+#include <prometheus/text_serializer.h>
+
 #include <limits>
 
 namespace tempo_admission::app {
-namespace {
 
-prometheus::MetricFamily family_of(std::string name, std::string help,
-                                   prometheus::MetricType type) {
-  prometheus::MetricFamily family;
-  family.name = std::move(name);
-  family.help = std::move(help);
-  family.type = type;
-  return family;
+using prometheus::MetricFamily;
+using prometheus::MetricType;
+
+MetricFamily& MetricsPage::counter(const char* name, const char* help) {
+  return families_.emplace_back(MetricFamily{name, help, MetricType::Counter, {}});
 }
 
-prometheus::ClientMetric metric_with(Labels labels) {
-  prometheus::ClientMetric metric;
-  for (const auto& [name, value] : labels) {
-    metric.label.push_back({std::string(name), std::string(value)});
-  }
-  return metric;
+MetricFamily& MetricsPage::gauge(const char* name, const char* help) {
+  return families_.emplace_back(MetricFamily{name, help, MetricType::Gauge, {}});
 }
 
-}  // namespace
-
-prometheus::MetricFamily counter_family(std::string name, std::string help) {
-  return family_of(std::move(name), std::move(help), prometheus::MetricType::Counter);
+MetricFamily& MetricsPage::histogram(const char* name, const char* help) {
+  return families_.emplace_back(MetricFamily{name, help, MetricType::Histogram, {}});
 }
 
-prometheus::MetricFamily gauge_family(std::string name, std::string help) {
-  return family_of(std::move(name), std::move(help), prometheus::MetricType::Gauge);
+std::string MetricsPage::text() const {
+  return prometheus::TextSerializer().Serialize({families_.begin(), families_.end()});
 }
 
-prometheus::MetricFamily histogram_family(std::string name, std::string help) {
-  return family_of(std::move(name), std::move(help), prometheus::MetricType::Histogram);
+prometheus::ClientMetric& add_sample(MetricFamily& family, const Labels& labels) {
+  prometheus::ClientMetric& sample = family.metric.emplace_back();
+  for (const auto& [name, value] : labels)
+    sample.label.push_back({std::string(name), std::string(value)});
+  return sample;
 }
 
-void add(prometheus::MetricFamily& family, Labels labels, double value) {
-  prometheus::ClientMetric metric = metric_with(labels);
-  if (family.type == prometheus::MetricType::Counter) {
-    metric.counter.value = value;
-  } else {
-    metric.gauge.value = value;
-  }
-  family.metric.push_back(std::move(metric));
-}
-
-void add(prometheus::MetricFamily& family, Labels labels,
-         const std::vector<const Histogram*>& histograms) {
-  prometheus::ClientMetric metric = metric_with(labels);
-  std::uint64_t cumulative = 0;
+void add_sum(MetricFamily& family, const Labels& labels,
+             const std::vector<const Histogram*>& histograms) {
+  auto& sum = add_sample(family, labels).histogram;
   for (std::size_t bucket = 0; bucket <= Histogram::bounds.size(); ++bucket) {
-    for (const Histogram* histogram : histograms) cumulative += histogram->in_bucket(bucket);
+    for (const Histogram* histogram : histograms) sum.sample_count += histogram->in_bucket(bucket);
     const double bound = bucket < Histogram::bounds.size()
                              ? static_cast<double>(Histogram::bounds[bucket]) / 1e6
                              : std::numeric_limits<double>::infinity();
-    metric.histogram.bucket.push_back({cumulative, bound});
+    sum.bucket.push_back({sum.sample_count, bound});
   }
-  metric.histogram.sample_count = cumulative;
-  for (const Histogram* histogram : histograms) {
-    metric.histogram.sample_sum += static_cast<double>(histogram->sum().count()) / 1e9;
-  }
-  family.metric.push_back(std::move(metric));
+  for (const Histogram* histogram : histograms)
+    sum.sample_sum += static_cast<double>(histogram->sum().count()) / 1e9;
 }
 
 }  // namespace tempo_admission::app

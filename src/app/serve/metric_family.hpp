@@ -1,28 +1,39 @@
-// Helpers that build metric families. Knows nothing of which metrics exist.
+// Builds a page of metrics in Prometheus's text format. Knows nothing of which metrics exist.
 #pragma once
 
 #include <prometheus/metric_family.h>
 
-#include <initializer_list>
+#include <deque>
 #include <string>
-#include <string_view>
-#include <utility>
 #include <vector>
 
 #include "app/serve/worker_metrics.hpp"
 
 namespace tempo_admission::app {
 
-using Labels = std::initializer_list<std::pair<std::string_view, std::string_view>>;
+// The families of one scrape, in the order in which they are begun. References to them stay valid.
+class MetricsPage {
+ public:
+  prometheus::MetricFamily& counter(const char* name, const char* help);
+  prometheus::MetricFamily& gauge(const char* name, const char* help);
+  prometheus::MetricFamily& histogram(const char* name, const char* help);
+  [[nodiscard]] std::string text() const;
 
-[[nodiscard]] prometheus::MetricFamily counter_family(std::string name, std::string help);
-[[nodiscard]] prometheus::MetricFamily gauge_family(std::string name, std::string help);
-[[nodiscard]] prometheus::MetricFamily histogram_family(std::string name, std::string help);
+ private:
+  std::deque<prometheus::MetricFamily> families_;
+};
 
-// Adds a sample to a counter or gauge family.
-void add(prometheus::MetricFamily& family, Labels labels, double value);
+// Adds an empty sample to the family.
+prometheus::ClientMetric& add_sample(prometheus::MetricFamily& family, const Labels& labels);
+
+// Adds a number to a family of counters or gauges; the family's type says which member is printed.
+void add(prometheus::MetricFamily& family, const Labels& labels, auto number) {
+  prometheus::ClientMetric& sample = add_sample(family, labels);
+  sample.counter.value = sample.gauge.value = static_cast<double>(number);
+}
+
 // Adds the sum of several workers' histograms.
-void add(prometheus::MetricFamily& family, Labels labels,
-         const std::vector<const Histogram*>& histograms);
+void add_sum(prometheus::MetricFamily& family, const Labels& labels,
+             const std::vector<const Histogram*>& histograms);
 
 }  // namespace tempo_admission::app

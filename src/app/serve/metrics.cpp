@@ -1,8 +1,5 @@
 #include "app/serve/metrics.hpp"
 
-#include <prometheus/text_serializer.h>
-
-#include <deque>
 #include <utility>
 
 #include "app/input_file.hpp"
@@ -12,41 +9,70 @@
 
 namespace tempo_admission::app {
 
-// The families of one scrape, in the order in which they are begun. References to them stay valid.
-class MetricsPage {
- public:
-  auto& counter(const char* name, const char* help) {
-    return families_.emplace_back(counter_family(name, help));
-  }
-  auto& gauge(const char* name, const char* help) {
-    return families_.emplace_back(gauge_family(name, help));
-  }
-  auto& histogram(const char* name, const char* help) {
-    return families_.emplace_back(histogram_family(name, help));
-  }
-  [[nodiscard]] std::string text() const {
-    return prometheus::TextSerializer().Serialize({families_.begin(), families_.end()});
-  }
-
- private:
-  std::deque<prometheus::MetricFamily> families_;
-};
-
 namespace {
 
-constexpr std::array<std::string_view, RequestLabels::kind_count> kind_names{"Service", "ConfigMap",
-                                                                             "other"};
+using Workers = std::vector<std::unique_ptr<WorkerMetrics>>;
 
 double seconds_since_epoch(std::chrono::system_clock::time_point time) {
   return std::chrono::duration<double>(time.time_since_epoch()).count();
 }
 
-std::string_view phase_name(std::size_t phase) {
-  return to_string(static_cast<kube::Phase>(phase));
+// `counter_of` picks a counter from a worker's metrics.
+std::uint64_t sum_of(const Workers& workers, const auto& counter_of) {
+  std::uint64_t sum = 0;
+  for (const auto& worker : workers) sum += std::invoke(counter_of, *worker).value();
+  return sum;
 }
 
-double number(std::uint64_t count) {
-  return static_cast<double>(count);
+// Adds the combinations that have occurred.
+template <class Counters>
+void add_counted(prometheus::MetricFamily& family, const Workers& workers,
+                 Counters WorkerMetrics::* counters) {
+  for (std::size_t index = 0; index < Counters::size; ++index) {
+    const auto cell = [&](const auto& worker) -> auto& { return (worker.*counters).cells[index]; };
+    if (const auto sum = sum_of(workers, cell)) add(family, Counters::labels_of(index), sum);
+  }
+}
+
+void collect_requests(MetricsPage& page, const Workers& workers) {
+  add_counted(
+      page.counter("tempo_admission_requests_total", "AdmissionReviews answered, by outcome"),
+      workers, &WorkerMetrics::requests);
+  add(page.counter("tempo_admission_malformed_requests_total",
+                   "Requests rejected with 400 because the body is not an AdmissionReview"),
+      {}, sum_of(workers, &WorkerMetrics::malformed));
+  add(page.counter("tempo_admission_internal_errors_total",
+                   "Requests answered with 500 because of an internal error; never allowed"),
+      {}, sum_of(workers, &WorkerMetrics::failed));
+  add_counted(
+      page.counter("tempo_admission_tempo_verdicts_total",
+                   "Objects with files of Tempo, by whether it loads them and keeps running"),
+      workers, &WorkerMetrics::tempo_verdicts);
+  auto& suppressed = page.counter("tempo_admission_suppressed_findings_total",
+                                  "Findings that the policy has turned off");
+  for (std::size_t phase = 0; phase < phase_count; ++phase) {
+    add(suppressed, {{"phase", phase_label.text(phase)}},
+        sum_of(workers, [&](const auto& worker) -> auto& { return worker.suppressed[phase]; }));
+  }
+}
+
+void collect_durations(MetricsPage& page, const Workers& workers) {
+  auto& stages = page.histogram("tempo_admission_stage_duration_seconds",
+                                "Time to decode, decide and encode one AdmissionReview");
+  auto& totals = page.histogram("tempo_admission_request_duration_seconds",
+                                "Time for one AdmissionReview, without reading and writing it");
+  for (std::size_t phase = 0; phase < phase_count; ++phase) {
+    const auto of_all_workers = [&](std::size_t stage) {
+      std::vector<const Histogram*> histograms;
+      for (const auto& worker : workers) histograms.push_back(&worker->stages[phase][stage]);
+      return histograms;
+    };
+    std::size_t stage = 0;
+    for (const auto* name : {"decode", "decide", "encode"})
+      add_sum(stages, {{"phase", phase_label.text(phase)}, {"stage", name}},
+              of_all_workers(stage++));
+    add_sum(totals, {{"phase", phase_label.text(phase)}}, of_all_workers(stage));
+  }
 }
 
 // What a rule would have done is watched for its first hit, which increase() does not see unless
@@ -56,12 +82,12 @@ bool counts_from_zero(policy::Mode mode, Outcome outcome) {
          (outcome == Outcome::would_patch || outcome == Outcome::would_deny);
 }
 
-void collect_connections(MetricsPage& page, const server::Counters& counters) {
+void collect_server(MetricsPage& page, const server::Counters& counters) {
   add(page.gauge("tempo_admission_connections_open", "Connections to the webhook port"), {},
-      number(counters.open_connections));
+      counters.open_connections);
   add(page.gauge("tempo_admission_in_flight_bytes",
                  "Bytes of request bodies in flight; limited by --max-in-flight-bytes"),
-      {}, number(counters.in_flight_bytes));
+      {}, counters.in_flight_bytes);
   auto& connections = page.counter("tempo_admission_connections_total",
                                    "Connections to the webhook port, by result");
   const std::pair<std::string_view, std::uint64_t> results[] = {
@@ -71,24 +97,19 @@ void collect_connections(MetricsPage& page, const server::Counters& counters) {
       {"accept_failed", counters.accept_failures},
       {"handshake_failed", counters.failed_handshakes},
       {"lost", counters.lost_connections}};
-  for (const auto& [result, count] : results) {
-    add(connections, {{"result", result}}, number(count));
-  }
-}
+  for (const auto& [result, count] : results) add(connections, {{"result", result}}, count);
 
-void collect_refusals(MetricsPage& page, const server::Counters& counters) {
   auto& errors = page.counter("tempo_admission_http_errors_total",
                               "Error responses of the HTTP server, by status");
   for (std::size_t index = 0; index < server::refusal_statuses.size(); ++index) {
     add(errors, {{"status", std::to_string(server::refusal_statuses[index])}},
-        number(counters.refused_requests[index]));
+        counters.refused_requests[index]);
   }
 
   auto& timeouts = page.counter("tempo_admission_timeouts_total",
                                 "Connections closed because a phase timed out");
   for (std::size_t index = 0; index < server::timeout_phase_names.size(); ++index) {
-    add(timeouts, {{"phase", server::timeout_phase_names[index]}},
-        number(counters.timeouts[index]));
+    add(timeouts, {{"phase", server::timeout_phase_names[index]}}, counters.timeouts[index]);
   }
 }
 
@@ -162,87 +183,17 @@ std::string Metrics::expose() const {
   MetricsPage page;
   add(page.gauge("tempo_admission_build_info", "Always 1; the version is a label"),
       {{"version", program_version}}, 1);
-  {
-    const std::lock_guard lock(mutex_);
-    collect_requests(page);
-    collect_tempo_verdicts(page);
-    collect_suppressions(page);
-    collect_rules(page);
-    collect_durations(page);
-    collect_reloads(page);
-    collect_webhooks(page);
-    collect_certificate(page);
-    collect_server(page);
-  }
+  collect_requests(page, workers_);
+  collect_durations(page, workers_);
+  const std::lock_guard lock(mutex_);
+  collect_rules(page);
+  collect_reloads(page);
+  collect_what_is_loaded(page);
+  collect_server(page, server_counters_ ? server_counters_() : server::Counters{});
+  add(page.counter("tempo_admission_log_lines_dropped_total",
+                   "Log lines dropped because the log could not be written fast enough"),
+      {}, dropped_log_lines_ ? dropped_log_lines_() : 0);
   return page.text();
-}
-
-void Metrics::collect_requests(MetricsPage& page) const {
-  auto& requests =
-      page.counter("tempo_admission_requests_total", "AdmissionReviews answered, by outcome");
-  for (std::size_t index = 0; index < RequestLabels::combinations; ++index) {
-    std::uint64_t count = 0;
-    for (const auto& worker : workers_) count += worker->requests[index].value();
-    if (count == 0) continue;
-    const RequestLabels labels = RequestLabels::from_index(index);
-    add(requests,
-        {{"phase", to_string(labels.phase)},
-         {"kind", kind_names[static_cast<std::size_t>(labels.kind)]},
-         {"operation", to_string(labels.operation)},
-         {"outcome", to_string(labels.outcome)},
-         {"dry_run", labels.dry_run ? "true" : "false"}},
-        static_cast<double>(count));
-  }
-
-  std::uint64_t malformed = 0;
-  std::uint64_t failed = 0;
-  for (const auto& worker : workers_) {
-    malformed += worker->malformed.value();
-    failed += worker->failed.value();
-  }
-  add(page.counter("tempo_admission_malformed_requests_total",
-                   "Requests rejected with 400 because the body is not an AdmissionReview"),
-      {}, static_cast<double>(malformed));
-  add(page.counter("tempo_admission_internal_errors_total",
-                   "Requests answered with 500 because of an internal error; never allowed"),
-      {}, static_cast<double>(failed));
-}
-
-void Metrics::collect_tempo_verdicts(MetricsPage& page) const {
-  const auto word = [](std::optional<bool> answer) -> std::string_view {
-    if (!answer) return "unknown";
-    return *answer ? "true" : "false";
-  };
-  auto& verdicts =
-      page.counter("tempo_admission_tempo_verdicts_total",
-                   "Objects with files of Tempo, by whether it loads them and keeps running");
-  for (std::size_t index = 0; index < TempoVerdictLabels::combinations; ++index) {
-    std::uint64_t count = 0;
-    for (const auto& worker : workers_) count += worker->tempo_verdicts[index].value();
-    if (count == 0) continue;
-    const auto labels = TempoVerdictLabels::from_index(index);
-    add(verdicts,
-        {{"phase", to_string(labels.phase)},
-         {"file", to_string(labels.file)},
-         {"accepts", word(labels.accepts)},
-         {"runs", word(labels.runs)}},
-        static_cast<double>(count));
-  }
-}
-
-void Metrics::collect_suppressions(MetricsPage& page) const {
-  auto& findings = page.counter("tempo_admission_suppressed_findings_total",
-                                "Findings that the policy has turned off");
-  for (std::size_t phase = 0; phase < phase_count; ++phase) {
-    std::uint64_t count = 0;
-    for (const auto& worker : workers_) count += worker->suppressed[phase].value();
-    add(findings, {{"phase", phase_name(phase)}}, number(count));
-  }
-  const std::size_t expired =
-      policy_ ? policy::expired_suppressions(*policy_, now_in_seconds()).size() : 0;
-  add(page.gauge("tempo_admission_suppressions_expired",
-                 "Suppressions of the policy in use that no longer hold"),
-      {}, static_cast<double>(expired));
 }
 
 void Metrics::collect_rules(MetricsPage& page) const {
@@ -258,39 +209,12 @@ void Metrics::collect_rules(MetricsPage& page) const {
                                   "Objects that a rule in audit or warn would have denied");
   for (const auto& [key, count] : sums) {
     const auto& [rule, mode, phase, outcome] = key;
-    const auto value = static_cast<double>(count);
     const auto word = static_cast<Outcome>(outcome);
-    add(decisions,
-        {{"rule", rule},
-         {"mode", to_string(mode)},
-         {"phase", phase_name(phase)},
-         {"outcome", to_string(word)}},
-        value);
-    if (word != Outcome::would_patch && word != Outcome::would_deny) continue;
-    add(word == Outcome::would_patch ? would_patch : would_deny,
-        {{"rule", rule}, {"mode", to_string(mode)}, {"phase", phase_name(phase)}}, value);
-  }
-}
-
-void Metrics::collect_durations(MetricsPage& page) const {
-  auto& stages = page.histogram("tempo_admission_stage_duration_seconds",
-                                "Time to decode, decide and encode one AdmissionReview");
-  auto& totals = page.histogram("tempo_admission_request_duration_seconds",
-                                "Time for one AdmissionReview, without reading and writing it");
-  constexpr std::array<std::pair<std::string_view, Histogram StageHistograms::*>, 3> parts{
-      {{"decode", &StageHistograms::decode},
-       {"decide", &StageHistograms::decide},
-       {"encode", &StageHistograms::encode}}};
-  for (std::size_t phase = 0; phase < phase_count; ++phase) {
-    const auto of_all_workers = [&](Histogram StageHistograms::* part) {
-      std::vector<const Histogram*> histograms;
-      for (const auto& worker : workers_) histograms.push_back(&(worker->stages[phase].*part));
-      return histograms;
-    };
-    for (const auto& [name, part] : parts) {
-      add(stages, {{"phase", phase_name(phase)}, {"stage", name}}, of_all_workers(part));
-    }
-    add(totals, {{"phase", phase_name(phase)}}, of_all_workers(&StageHistograms::total));
+    Labels labels{{"rule", rule}, {"mode", to_string(mode)}, {"phase", phase_label.text(phase)}};
+    if (word == Outcome::would_patch) add(would_patch, labels, count);
+    if (word == Outcome::would_deny) add(would_deny, labels, count);
+    labels.emplace_back("outcome", to_string(word));
+    add(decisions, labels, count);
   }
 }
 
@@ -307,39 +231,30 @@ void Metrics::collect_reloads(MetricsPage& page) const {
   for (std::size_t what = 0; what < reloads_.size(); ++what) {
     const Reload& reload = reloads_[what];
     const std::string_view name = reloadable_names[what];
-    add(reloads, {{"what", name}, {"result", "success"}}, static_cast<double>(reload.successes));
-    add(reloads, {{"what", name}, {"result", "failure"}}, static_cast<double>(reload.failures));
+    add(reloads, {{"what", name}, {"result", "success"}}, reload.successes);
+    add(reloads, {{"what", name}, {"result", "failure"}}, reload.failures);
     add(successful, {{"what", name}}, reload.last_succeeded ? 1 : 0);
     add(timestamp, {{"what", name}}, reload.last_success);
     add(config, {{"what", name}, {"hash", reload.fingerprint}}, 1);
   }
 }
 
-void Metrics::collect_webhooks(MetricsPage& page) const {
+void Metrics::collect_what_is_loaded(MetricsPage& page) const {
+  add(page.gauge("tempo_admission_suppressions_expired",
+                 "Suppressions of the policy in use that no longer hold"),
+      {}, policy_ ? policy::expired_suppressions(*policy_, now_in_seconds()).size() : 0);
   add(page.gauge("tempo_admission_rules_beyond_webhooks",
                  "Rules that judge objects which no registered webhook sends"),
-      {}, number(rules_beyond_webhooks_));
+      {}, rules_beyond_webhooks_);
   add(page.counter("tempo_admission_reloads_beyond_webhooks_total",
                    "Loads of a policy that needs more than is registered"),
-      {}, number(reloads_beyond_webhooks_));
-}
-
-void Metrics::collect_certificate(MetricsPage& page) const {
+      {}, reloads_beyond_webhooks_);
   add(page.gauge("tempo_admission_certificate_not_before_timestamp_seconds",
                  "Start of the serving certificate's validity"),
       {}, seconds_since_epoch(not_before_));
   add(page.gauge("tempo_admission_certificate_not_after_timestamp_seconds",
                  "End of the serving certificate's validity; not ready after it"),
       {}, seconds_since_epoch(not_after_));
-}
-
-void Metrics::collect_server(MetricsPage& page) const {
-  const server::Counters counters = server_counters_ ? server_counters_() : server::Counters{};
-  collect_connections(page, counters);
-  collect_refusals(page, counters);
-  add(page.counter("tempo_admission_log_lines_dropped_total",
-                   "Log lines dropped because the log could not be written fast enough"),
-      {}, number(dropped_log_lines_ ? dropped_log_lines_() : 0));
 }
 
 }  // namespace tempo_admission::app

@@ -67,15 +67,9 @@ class Metrics {
   };
 
   static void add_to(RuleSums& sums, const WorkerRules& rules);
-  void collect_requests(MetricsPage& page) const;
-  void collect_tempo_verdicts(MetricsPage& page) const;
-  void collect_suppressions(MetricsPage& page) const;
   void collect_rules(MetricsPage& page) const;
-  void collect_durations(MetricsPage& page) const;
   void collect_reloads(MetricsPage& page) const;
-  void collect_webhooks(MetricsPage& page) const;
-  void collect_certificate(MetricsPage& page) const;
-  void collect_server(MetricsPage& page) const;
+  void collect_what_is_loaded(MetricsPage& page) const;
 
   std::vector<std::unique_ptr<WorkerMetrics>> workers_;
   mutable std::mutex mutex_;  // guards everything below; never locked while deciding

@@ -1,12 +1,12 @@
 // What one worker counts: counters that only its thread writes and any thread may read. Knows
-// nothing of metric names.
+// labels, but no names of metrics.
 #pragma once
 
 #include <array>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <optional>
+#include <tuple>
 #include <vector>
 
 #include "app/serve/outcome.hpp"
@@ -34,55 +34,68 @@ class Histogram {
 };
 
 inline constexpr std::size_t phase_count = 2;
-inline constexpr std::size_t operation_count = 4;
+inline constexpr std::array<std::string_view, 3> kind_names{"Service", "ConfigMap", "other"};
+inline constexpr std::array<std::string_view, 3> answer_names{"false", "true", "unknown"};
 
-// The label values of one request; every combination has a counter.
-struct RequestLabels {
-  enum class Kind : std::uint8_t { service, config_map, other };
-  static constexpr std::size_t kind_count = 3;
+using Labels = std::vector<std::pair<std::string_view, std::string_view>>;
 
-  kube::Phase phase = kube::Phase::mutate;
-  Kind kind = Kind::other;
-  kube::Operation operation = kube::Operation::create;
-  Outcome outcome = Outcome::unselected;
-  bool dry_run = false;
-
-  static constexpr std::size_t combinations =
-      phase_count * kind_count * operation_count * outcome_names.size() * 2;
-  [[nodiscard]] std::size_t index() const;
-  [[nodiscard]] static RequestLabels from_index(std::size_t index);
+// A label whose values are numbered from 0.
+struct NumberedLabel {
+  std::string_view name;
+  std::size_t values;
+  std::string_view (*text)(std::size_t value);
 };
 
-// The verdict on the files of one kind in an object: does Tempo load them, and does it run with
-// them? nullopt is unknown.
-struct TempoVerdictLabels {
-  kube::Phase phase = kube::Phase::mutate;
-  policy::TextFormat file = policy::TextFormat::overrides;
-  std::optional<bool> accepts;
-  std::optional<bool> runs;
+template <class Enum>
+std::string_view enum_text(std::size_t value) {
+  return to_string(static_cast<Enum>(value));
+}
 
-  static constexpr std::size_t answer_count = 3;  // true, false, unknown
-  static constexpr std::size_t combinations =
-      phase_count * policy::text_format_names.size() * answer_count * answer_count;
-  [[nodiscard]] std::size_t index() const;
-  [[nodiscard]] static TempoVerdictLabels from_index(std::size_t index);
+inline constexpr NumberedLabel phase_label{"phase", phase_count, enum_text<kube::Phase>};
+inline constexpr auto answer_text = [](std::size_t value) { return answer_names[value]; };
+inline constexpr auto request_labels = std::to_array<NumberedLabel>(
+    {phase_label,
+     {"kind", kind_names.size(), [](std::size_t value) { return kind_names[value]; }},
+     {"operation", kube::operation_count, enum_text<kube::Operation>},
+     {"outcome", outcome_names.size(), enum_text<Outcome>},
+     {"dry_run", 2, answer_text}});
+// The verdict on the files of one kind in an object: does Tempo load them, and run with them?
+inline constexpr auto verdict_labels = std::to_array<NumberedLabel>(
+    {phase_label,
+     {"file", policy::text_format_names.size(), enum_text<policy::TextFormat>},
+     {"accepts", answer_names.size(), answer_text},
+     {"runs", answer_names.size(), answer_text}});
+
+// A counter for each combination of values of the labels, which are the digits of its index.
+template <const auto& labels>
+struct LabelledCounters {
+  static constexpr std::size_t size =
+      std::apply([](auto... label) { return (label.values * ...); }, labels);
+  std::array<server::Counter, size> cells;
+
+  // Takes one value for each label.
+  void add(auto... values) {
+    std::size_t index = 0;
+    std::size_t label = 0;
+    ((index = index * labels[label++].values + static_cast<std::size_t>(values)), ...);
+    cells[index].add();
+  }
+
+  [[nodiscard]] static Labels labels_of(std::size_t index) {
+    Labels texts(labels.size());
+    for (std::size_t at = labels.size(); at-- > 0; index /= labels[at].values)
+      texts[at] = {labels[at].name, labels[at].text(index % labels[at].values)};
+    return texts;
+  }
 };
 
 // Counters of one rule, by phase and outcome.
 using RuleCounters = std::array<std::array<server::Counter, outcome_names.size()>, phase_count>;
 
-struct StageHistograms {
-  Histogram decode;
-  Histogram decide;
-  Histogram encode;
-  Histogram total;
-};
-
 struct WorkerMetrics {
-  std::array<server::Counter, RequestLabels::combinations> requests;
-  std::array<StageHistograms, phase_count> stages;
-  // Only for objects with a file that Tempo reads.
-  std::array<server::Counter, TempoVerdictLabels::combinations> tempo_verdicts;
+  LabelledCounters<request_labels> requests;
+  std::array<std::array<Histogram, 4>, phase_count> stages;  // decode, decide, encode, and in all
+  LabelledCounters<verdict_labels> tempo_verdicts;  // only of objects with a file that Tempo reads
   std::array<server::Counter, phase_count> suppressed;  // findings that the policy has turned off
   server::Counter malformed;                            // HTTP 400: not an AdmissionReview
   server::Counter failed;                               // HTTP 500: an error of ours

@@ -1,18 +1,17 @@
 #include "app/serve/metric_family.hpp"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 namespace tempo_admission::app::metric_family_test {
 namespace {
 
 TEST(MetricFamily, PutsAValueWhereItsTypeIsRead) {
-  auto counters = counter_family("a_total", "A.");
-  auto gauges = gauge_family("b", "B.");
-  add(counters, {{"rule", "r"}}, 2);
-  add(gauges, {}, 3);
-  EXPECT_EQ(counters.metric.front().counter.value, 2);
-  EXPECT_EQ(counters.metric.front().label.front().value, "r");
-  EXPECT_EQ(gauges.metric.front().gauge.value, 3);
+  MetricsPage page;
+  add(page.counter("a_total", "A."), {{"rule", "r"}}, 2);
+  add(page.gauge("b", "B."), {}, 3);
+  EXPECT_THAT(page.text(), testing::HasSubstr("# TYPE a_total counter\na_total{rule=\"r\"} 2\n"));
+  EXPECT_THAT(page.text(), testing::HasSubstr("# TYPE b gauge\nb 3\n"));
 }
 
 TEST(MetricFamily, SumsHistogramsIntoCumulativeBucketsOfSeconds) {
@@ -21,8 +20,9 @@ TEST(MetricFamily, SumsHistogramsIntoCumulativeBucketsOfSeconds) {
   a.observe(std::chrono::microseconds(50));
   b.observe(std::chrono::microseconds(60));
   b.observe(std::chrono::seconds(2));
-  auto family = histogram_family("c_seconds", "C.");
-  add(family, {}, std::vector<const Histogram*>{&a, &b});
+  MetricsPage page;
+  auto& family = page.histogram("c_seconds", "C.");
+  add_sum(family, {}, {&a, &b});
   const auto& histogram = family.metric.front().histogram;
   EXPECT_EQ(histogram.bucket.front().cumulative_count, 1U);
   EXPECT_EQ(histogram.bucket[1].cumulative_count, 2U);

@@ -88,6 +88,17 @@ TEST(Metrics, CountWhatTempoWouldDo) {
   EXPECT_THAT(page, HasSubstr(name + "file=\"config\",accepts=\"true\",runs=\"false\"} 1\n"));
 }
 
+TEST(Metrics, CountAnOperationThatKubernetesAddsLaterUnderItsOwnLabel) {
+  Metrics metrics(1);
+  policy::Admission admission;
+  admission.http_status = 200;
+  admission.request.operation = kube::Operation::unknown;
+  metrics.worker(0).count(kube::Phase::validate, admission, {});
+  EXPECT_THAT(metrics.expose(),
+              HasSubstr(R"(requests_total{phase="validate",kind="other",operation="UNKNOWN",)"
+                        R"(outcome="unselected",dry_run="false"} 1)"));
+}
+
 TEST(Metrics, CountMalformedBodiesApart) {
   Metrics metrics(1);
   policy::Admission admission;

@@ -7,21 +7,12 @@
 namespace tempo_admission::app {
 namespace {
 
-TEST(RequestLabels, GiveEveryCombinationACellOfItsOwn) {
-  std::set<std::size_t> seen;
-  for (std::size_t index = 0; index < RequestLabels::combinations; ++index) {
-    seen.insert(RequestLabels::from_index(index).index());
-  }
-  EXPECT_EQ(seen.size(), RequestLabels::combinations);
-  EXPECT_EQ(*seen.rbegin(), RequestLabels::combinations - 1);
-}
-
-TEST(TempoVerdictLabels, GiveEveryCombinationACellOfItsOwn) {
-  std::set<std::size_t> seen;
-  for (std::size_t index = 0; index < TempoVerdictLabels::combinations; ++index)
-    seen.insert(TempoVerdictLabels::from_index(index).index());
-  EXPECT_EQ(seen.size(), TempoVerdictLabels::combinations);
-  EXPECT_EQ(*seen.rbegin(), TempoVerdictLabels::combinations - 1);
+TEST(LabelledCounters, GiveEveryCombinationACellOfItsOwn) {
+  using Requests = LabelledCounters<request_labels>;
+  std::set<Labels> seen;
+  for (std::size_t index = 0; index < Requests::size; ++index)
+    seen.insert(Requests::labels_of(index));
+  EXPECT_EQ(seen.size(), Requests::size);
 }
 
 TEST(Histogram, PutsADurationIntoTheBucketThatHoldsIt) {
