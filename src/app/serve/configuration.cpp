@@ -28,23 +28,17 @@ std::vector<fs::path> value_files(const std::string& directory) {
   return files;
 }
 
-void add_values(Fingerprint& fingerprint, const std::string& directory) {
-  if (directory.empty()) return;
-  for (const fs::path& file : value_files(directory)) {
-    const auto value = read_input(file.string(), value_limit_bytes, FileKind::regular);
-    fingerprint.add(file.filename().string()).add(value ? *value : value.error().message);
-  }
-}
-
 }  // namespace
 
 Result<PolicyContent> read_policy_content(const PolicyChoice& choice, FileKind kind) {
   auto text = read_policy_text(choice.source, kind);
   if (!text) return tl::unexpected(text.error());
-  Fingerprint fingerprint;
-  fingerprint.add(text->yaml);
-  add_values(fingerprint, choice.values_dir);
-  return PolicyContent{*std::move(text), fingerprint.text()};
+  std::vector<std::string> parts{text->yaml};
+  for (const fs::path& file : value_files(choice.values_dir)) {
+    const auto value = read_input(file.string(), value_limit_bytes, FileKind::regular);
+    parts.insert(parts.end(), {file.filename().string(), value ? *value : value.error().message});
+  }
+  return PolicyContent{*std::move(text), fingerprint_of(parts)};
 }
 
 Result<CertificateContent> read_certificate_content(const ServeCommand& command, FileKind kind) {
@@ -54,17 +48,17 @@ Result<CertificateContent> read_certificate_content(const ServeCommand& command,
       {command.tls_key, content.pem.key},
       {command.ca_cert, content.pem.ca},
       {command.client_ca, content.pem.client_ca}};
-  Fingerprint fingerprint;
+  std::vector<std::string> texts;
   for (const auto& [file, text] : parts) {
     if (file.empty()) continue;
     // One byte more than the server accepts, so that the server reports the error.
     auto read = read_input(file, server::pem_limit_bytes + 1, kind);
     if (!read) return tl::unexpected(read.error());
     text = *std::move(read);
-    fingerprint.add(text);
+    texts.push_back(text);
   }
   content.pem.client_names = command.client_names;
-  content.fingerprint = fingerprint.text();
+  content.fingerprint = fingerprint_of(texts);
   return content;
 }
 
@@ -78,16 +72,10 @@ std::vector<std::string> watched_paths(const ServeCommand& command) {
   return paths;
 }
 
-Fingerprint& Fingerprint::add(std::string_view part) {
-  content_ += std::to_string(part.size());
-  content_ += ':';
-  content_ += part;
-  return *this;
-}
-
-std::string Fingerprint::text() const {
-  constexpr std::size_t digits = 16;
-  return crypto::sha256_hex(content_).substr(0, digits);
+std::string fingerprint_of(const std::vector<std::string>& parts) {
+  std::string content;
+  for (const std::string& part : parts) content += std::to_string(part.size()) + ':' + part;
+  return crypto::sha256_hex(content).substr(0, 16);
 }
 
 }  // namespace tempo_admission::app

@@ -29,16 +29,8 @@ struct CertificateContent {
 // Every file and directory that is read, without presets.
 [[nodiscard]] std::vector<std::string> watched_paths(const ServeCommand& command);
 
-// A short identifier of content: SHA-256 over its parts, each prefixed with its length, so that
+// Returns 16 hexadecimal digits of SHA-256 over the parts, each prefixed with its length, so that
 // different lists of parts differ.
-class Fingerprint {
- public:
-  Fingerprint& add(std::string_view part);
-  // The first 16 hexadecimal digits.
-  [[nodiscard]] std::string text() const;
-
- private:
-  std::string content_;
-};
+[[nodiscard]] std::string fingerprint_of(const std::vector<std::string>& parts);
 
 }  // namespace tempo_admission::app

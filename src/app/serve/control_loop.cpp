@@ -25,49 +25,40 @@ std::filesystem::path directory_of(const std::filesystem::path& path) {
   return path.has_parent_path() ? path.parent_path() : std::filesystem::path(".");
 }
 
+void act_on(int signal, const ControlledParts& parts) {
+  if (signal == SIGHUP) {
+    parts.log.say(LogLevel::info, "reload requested");
+    return parts.reloader.force_reload();
+  }
+  parts.readiness.drain();
+  parts.log.say(LogLevel::info, "draining");
+  parts.server.begin_drain();
+}
+
 }  // namespace
 
-ControlLoop::ControlLoop(Parts parts, std::chrono::milliseconds poll_interval)
-    : parts_(parts), poll_interval_(poll_interval), next_check_(Clock::now() + poll_interval) {}
-
-int ControlLoop::run() {
-  while (!stopped_) {
-    wait();
-    while (const auto signal = parts_.signals.next()) handle(*signal);
-    reload_if_due();
+int run_control_loop(const ControlledParts& parts, std::chrono::milliseconds poll_interval) {
+  using Clock = std::chrono::steady_clock;
+  auto next_check = Clock::now() + poll_interval;
+  while (true) {
+    std::array<pollfd, 3> sources{{{parts.signals.descriptor(), POLLIN, 0},
+                                   {parts.events.stopped_descriptor(), POLLIN, 0},
+                                   {parts.watch.descriptor(), POLLIN, 0}}};
+    const auto left = std::chrono::ceil<std::chrono::milliseconds>(next_check - Clock::now());
+    ::poll(sources.data(), sources.size(),
+           static_cast<int>(std::max<std::int64_t>(left.count(), 0)));
+    while (const auto signal = parts.signals.next()) act_on(*signal, parts);
+    if ((sources[1].revents & POLLIN) != 0) break;
+    if ((sources[2].revents & POLLIN) != 0) {
+      parts.watch.drain();
+      next_check = std::min(next_check, Clock::now() + settling_time);
+    }
+    if (Clock::now() < next_check) continue;
+    next_check = Clock::now() + poll_interval;
+    if (!parts.readiness.is_draining()) parts.reloader.reload_if_changed();
   }
-  parts_.server.join();
-  return draining_ ? exit_ok : exit_cannot_run;  // the server ended without a request
-}
-
-void ControlLoop::wait() {
-  std::array<pollfd, 3> sources{{{parts_.signals.descriptor(), POLLIN, 0},
-                                 {parts_.events.stopped_descriptor(), POLLIN, 0},
-                                 {parts_.watch.descriptor(), POLLIN, 0}}};
-  const auto left = std::chrono::ceil<std::chrono::milliseconds>(next_check_ - Clock::now());
-  ::poll(sources.data(), sources.size(), static_cast<int>(std::max<std::int64_t>(left.count(), 0)));
-  stopped_ = (sources[1].revents & POLLIN) != 0;
-  if ((sources[2].revents & POLLIN) == 0) return;
-  parts_.watch.drain();
-  next_check_ = std::min(next_check_, Clock::now() + settling_time);
-}
-
-void ControlLoop::reload_if_due() {
-  if (stopped_ || Clock::now() < next_check_) return;
-  next_check_ = Clock::now() + poll_interval_;
-  if (!draining_) parts_.reloader.reload_if_changed();
-}
-
-void ControlLoop::handle(int signal) {
-  if (signal == SIGHUP) {
-    parts_.log.say(LogLevel::info, "reload requested");
-    parts_.reloader.force_reload();
-    return;
-  }
-  draining_ = true;
-  parts_.readiness.drain();
-  parts_.log.say(LogLevel::info, "draining");
-  parts_.server.begin_drain();
+  parts.server.join();
+  return parts.readiness.is_draining() ? exit_ok : exit_cannot_run;
 }
 
 DirectoryWatch::DirectoryWatch(const std::vector<std::string>& paths)

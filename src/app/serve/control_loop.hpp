@@ -24,9 +24,8 @@ class DirectoryWatch {
   DirectoryWatch(const DirectoryWatch&) = delete;
   DirectoryWatch& operator=(const DirectoryWatch&) = delete;
 
-  [[nodiscard]] int descriptor() const {
-    return descriptor_;
-  }  // readable after a change; -1 if inotify is unavailable
+  // Readable after a change; -1 if inotify is unavailable.
+  [[nodiscard]] int descriptor() const { return descriptor_; }
   // Drains the descriptor; never blocks.
   void drain();
 
@@ -34,37 +33,19 @@ class DirectoryWatch {
   int descriptor_;
 };
 
-// All parts must outlive it. Used on the main thread only.
-class ControlLoop {
- public:
-  struct Parts {
-    Signals& signals;
-    DirectoryWatch& watch;
-    ServerEvents& events;
-    Reloader& reloader;
-    server::Server& server;
-    Readiness& readiness;
-    Log& log;
-  };
-
-  ControlLoop(Parts parts, std::chrono::milliseconds poll_interval);
-
-  // Returns when the server has ended: exit_ok after a drain, exit_cannot_run if none was
-  // requested. A second signal ends the process without returning here.
-  [[nodiscard]] int run();
-
- private:
-  using Clock = std::chrono::steady_clock;
-
-  void wait();
-  void reload_if_due();
-  void handle(int signal);
-
-  Parts parts_;
-  std::chrono::milliseconds poll_interval_;
-  Clock::time_point next_check_;
-  bool draining_ = false;
-  bool stopped_ = false;
+struct ControlledParts {
+  Signals& signals;
+  DirectoryWatch& watch;
+  ServerEvents& events;
+  Reloader& reloader;
+  server::Server& server;
+  Readiness& readiness;
+  Log& log;
 };
+
+// Returns when the server has ended: exit_ok after a drain, exit_cannot_run if none was requested.
+// A second signal ends the process without returning here.
+[[nodiscard]] int run_control_loop(const ControlledParts& parts,
+                                   std::chrono::milliseconds poll_interval);
 
 }  // namespace tempo_admission::app

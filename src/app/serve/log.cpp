@@ -33,14 +33,6 @@ spdlog::sink_ptr open_sink(const std::string& file) {
   return std::make_shared<spdlog::sinks::basic_file_sink_st>(file);
 }
 
-// spdlog adds the last newline itself.
-std::unique_ptr<spdlog::logger> logger_for(spdlog::sink_ptr sink) {
-  auto logger = std::make_unique<spdlog::logger>("tempo-admission", std::move(sink));
-  logger->set_pattern("%v");
-  logger->set_level(spdlog::level::trace);
-  return logger;
-}
-
 }  // namespace
 
 LogLevel parse_log_level(std::string_view name) {
@@ -52,8 +44,8 @@ LogLevel parse_log_level(std::string_view name) {
 // Owns spdlog, the writer's thread and the channels that it empties.
 class Log::Writer {
  public:
-  explicit Writer(std::unique_ptr<spdlog::logger> logger)
-      : logger_(std::move(logger)), thread_([this] { run(); }) {}
+  explicit Writer(spdlog::sink_ptr sink)
+      : logger_("tempo-admission", std::move(sink)), thread_([this] { run(); }) {}
 
   ~Writer() {
     wake_for(closing_);
@@ -93,7 +85,7 @@ class Log::Writer {
   bool ended_ = false;
   std::vector<std::shared_ptr<Channel>> channels_;
   std::atomic<std::uint64_t> dropped_{0};
-  std::unique_ptr<spdlog::logger> logger_;
+  spdlog::logger logger_;
   std::thread thread_;  // last: it uses all of the above
 };
 
@@ -137,6 +129,7 @@ std::shared_ptr<LogChannel> Log::Writer::new_channel() {
 
 void Log::Writer::run() {
   leave_signals_to_main_thread();
+  logger_.set_pattern("%v");  // spdlog adds the last newline itself
   std::unique_lock lock(mutex_);
   for (bool is_last_time = false; !is_last_time; lock.lock()) {
     wake_.wait(lock, [this] { return waiting_ || closing_; });
@@ -166,9 +159,9 @@ void Log::Writer::write_all() {
 // A disk that is full makes spdlog call its error handler instead of throwing.
 void Log::Writer::write(std::string_view lines) {
   bool failed = false;
-  logger_->set_error_handler([&failed](const std::string&) { failed = true; });
-  logger_->log(spdlog::level::info, spdlog::string_view_t(lines.data(), lines.size() - 1));
-  logger_->flush();
+  logger_.set_error_handler([&failed](const std::string&) { failed = true; });
+  logger_.log(spdlog::level::info, spdlog::string_view_t(lines.data(), lines.size() - 1));
+  logger_.flush();
   if (failed) dropped_ += count_lines(lines);
 }
 
@@ -179,7 +172,7 @@ Log::~Log() = default;
 
 Result<std::unique_ptr<Log>> Log::open(const std::string& file, LogLevel least) {
   try {
-    auto writer = std::make_unique<Writer>(logger_for(open_sink(file)));
+    auto writer = std::make_unique<Writer>(open_sink(file));
     return std::unique_ptr<Log>(new Log(std::move(writer), least));
   } catch (const spdlog::spdlog_ex& error) {
     return failure(file + ": " + error.what());

@@ -19,6 +19,7 @@ class Readiness final : public server::Probes {
     not_after_.store(not_after);
   }
   void drain() { draining_.store(true); }
+  [[nodiscard]] bool is_draining() const { return draining_.load(); }
 
   [[nodiscard]] std::string why_not_ready() const override;
   [[nodiscard]] std::string metrics() override { return metrics_.expose(); }

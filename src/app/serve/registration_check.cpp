@@ -27,15 +27,12 @@ void RegistrationCheck::compare_if_changed(const policy::Policy& policy) {
   const auto text = read_input(file_, registered_limit_bytes, FileKind::regular);
   const std::string content = text ? *text : text.error().message;
   if (std::exchange(seen_, content) == content) return;
-  if (text) return report(policy, *text);
-  log_.say(LogLevel::warn, "registered webhooks not compared", content);
-}
-
-void RegistrationCheck::report(const policy::Policy& policy, const std::string& text) {
-  const auto registered = parse_registered_webhooks(text);
+  const auto registered = text.and_then([&](const std::string& json) {
+    return parse_registered_webhooks(json).map_error(
+        [&](const Error& error) { return Error{file_ + ": " + error.message}; });
+  });
   if (!registered)
-    return log_.say(LogLevel::warn, "registered webhooks not compared",
-                    file_ + ": " + registered.error().message);
+    return log_.say(LogLevel::warn, "registered webhooks not compared", registered.error().message);
   const auto unsent = policy::unsent_requests(policy, registered->webhooks);
   std::set<std::string> rules;
   for (const auto& one : unsent) rules.insert(one.rule);

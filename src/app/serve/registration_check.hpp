@@ -24,8 +24,6 @@ class RegistrationCheck {
   void compare_if_changed(const policy::Policy& policy);
 
  private:
-  void report(const policy::Policy& policy, const std::string& text);
-
   std::string file_;
   Metrics& metrics_;
   Log& log_;

@@ -149,9 +149,8 @@ int serve(const ServeCommand& command, const Prepared& prepared, Signals& signal
   Reloader reloader(command, {server, metrics, readiness, registration, log},
                     prepared.policy.policy, prepared.policy_fingerprint,
                     prepared.certificate_fingerprint);
-  const int code =
-      ControlLoop({signals, watch, events, reloader, server, readiness, log}, command.poll_interval)
-          .run();
+  const int code = run_control_loop({signals, watch, events, reloader, server, readiness, log},
+                                    command.poll_interval);
   log.say(LogLevel::info, "stopped");
   return code;
 }

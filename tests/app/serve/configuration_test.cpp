@@ -61,8 +61,8 @@ TEST(WatchedPaths, AreTheFilesAndNotThePreset) {
 namespace {
 
 TEST(Fingerprint, TellsListsOfPartsApart) {
-  EXPECT_EQ(Fingerprint().add("ab").text(), Fingerprint().add("ab").text());
-  EXPECT_NE(Fingerprint().add("ab").text(), Fingerprint().add("a").add("b").text());
+  EXPECT_EQ(fingerprint_of({"ab"}), fingerprint_of({"ab"}));
+  EXPECT_NE(fingerprint_of({"ab"}), fingerprint_of({std::string("a"), "b"}));
 }
 
 }  // namespace
