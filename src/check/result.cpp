@@ -4,37 +4,30 @@
 
 namespace tempo_admission::check {
 
+std::map<std::string, std::string> annotations_in(const std::vector<kube::PatchOp>& patch) {
+  std::map<std::string, std::string> annotations;
+  for (const kube::PatchOp& op : patch) {
+    if (const auto* value = std::get_if<std::string>(&op.value))
+      annotations.emplace(kube::last_token(op.path), *value);
+    else
+      annotations.merge(std::map(std::get<1>(op.value)));
+  }
+  return annotations;
+}
+
 bool has_tempo_verdict(const CheckResult& result) {
-  return result.tempo_accepts == true ||
+  return result.is_upgraded || result.tempo_accepts == true ||
          std::ranges::any_of(result.findings, [](const ReportedFinding& found) {
            return found.finding.what.stops_tempo();
          });
 }
 
-SkippedFiles& SkippedFiles::operator+=(const SkippedFiles& more) {
-  hidden += more.hidden;
-  links += more.links;
-  excluded += more.excluded;
-  other += more.other;
-  no_object += more.no_object;
-  return *this;
-}
-
-Summary& Summary::operator+=(const Summary& more) {
-  files += more.files;
-  objects += more.objects;
-  selected += more.selected;
-  allowed += more.allowed;
-  denied += more.denied;
-  patched += more.patched;
-  errors += more.errors;
-  warnings += more.warnings;
-  suppressed += more.suppressed;
-  not_judged += more.not_judged;
-  skipped += more.skipped;
-  is_cut = is_cut || more.is_cut;
-  tempo_verdicts += more.tempo_verdicts;
-  is_preview = is_preview || more.is_preview;
+Summary& Summary::operator+=(const CheckReport& report) {
+  for (const CheckResult& result : report.results) *this += result;
+  files += report.files;
+  objects += report.objects;
+  not_judged += report.not_judged.size();
+  if (report.skipped.all() > 0) skipped = report.skipped;  // one part has them all
   return *this;
 }
 
@@ -59,13 +52,7 @@ Summary& Summary::operator+=(const CheckResult& result) {
 }
 
 Summary summarize(const CheckReport& report) {
-  Summary summary;
-  for (const CheckResult& result : report.results) summary += result;
-  summary.files = report.files;
-  summary.objects = report.objects;
-  summary.not_judged = report.not_judged.size();
-  summary.skipped = report.skipped;
-  return summary;
+  return Summary() += report;
 }
 
 }  // namespace tempo_admission::check

@@ -106,13 +106,13 @@ def test_a_misspelled_key_does_not_hide_a_manifest(write, text):
     assert b"must have an apiVersion and a kind" in done.stderr
 
 
-def test_people_see_what_needs_them_and_a_table(write):
+def test_people_see_what_needs_them_and_the_counts(write):
     write("a.yaml", yaml.safe_dump(service()))
     directory = write("b.yaml", yaml.safe_dump(overrides(TYPO)))
     text = run("check", directory).stdout.decode()
     assert "Service tempo/" in text and "check --fix writes them" in text
-    assert f"{directory}/b.yaml" in text.split("file ")[1]
-    assert "1 file without findings" in text
+    assert f"  {directory}/b.yaml:" in text
+    assert text.endswith(": 1 error, 0 warnings\n")
 
 
 def test_the_report_does_not_depend_on_the_number_of_threads(write):

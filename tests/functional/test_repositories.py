@@ -271,7 +271,7 @@ def test_fix_corrects_what_was_found_and_nothing_else(repository):
 
 
 def test_the_summary_names_each_installation(repository):
-    assert "1 Tempo installation:\n  r.yaml:5  Flux, chart tempo-distributed 1.61.3, Tempo 2.9" in repository.write(
+    assert "Tempo 2.9.0 at r.yaml:5 (Flux, chart tempo-distributed 1.61.3)" in repository.write(
         {"r.yaml": flux(CHART, "values:\n" + indented(GOOD))}).run(".").stdout
 
 

@@ -136,7 +136,7 @@ spec:
 
 
 @pytest.mark.parametrize("files", [{"compose.yaml": COMPOSE, "tempo.yaml": STORAGE}, {"release.yaml": FLUX}], ids=["Compose", "Flux"])
-@pytest.mark.parametrize(("tag", "start"), [("2.6.1", "2.6"), ("2.0.0", "2.0"), ("3.0.3", "2.10")])
+@pytest.mark.parametrize(("tag", "start"), [("2.6.1", "2.6"), ("2.0.0", "2.0"), ("3.0.3", "3.0")])
 def test_an_upgrade_starts_from_the_image_wherever_that_is_named(tmp_path, files, tag, start):
     for name, text in files.items():
         (tmp_path / name).write_text(text.replace("TAG", tag))

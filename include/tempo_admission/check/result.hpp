@@ -107,9 +107,22 @@ struct CheckResult {
   bool is_preview = false;    // the result is that of a corrected text which was not saved
   bool is_partial = false;    // there is no verdict, because its installation lacks something
   bool is_unguarded = false;  // of a stored object: no rule applies to an edit of it, or of a file
+  bool is_upgraded = false;   // it runs the Tempo that an upgrade leads to, or a newer one
+  std::string installation = {};  // the place of the nearest one that it belongs to; may be empty
 };
 
-// True if Tempo is known to load the object's files, or a finding says why it does not.
+// True if --fix tries the finding's edits. Whoever reads a Secret by accident should not find it
+// changed.
+[[nodiscard]] inline bool has_fix(const CheckResult& result, const ReportedFinding& reported) {
+  return reported.is_fixable() && result.kind != "Secret";
+}
+
+// The annotations that a patch adds, by their keys.
+[[nodiscard]] std::map<std::string, std::string> annotations_in(
+    const std::vector<kube::PatchOp>& patch);
+
+// True if Tempo is known to load the object's files, a finding says why it does not, or an upgrade
+// leaves them alone.
 [[nodiscard]] bool has_tempo_verdict(const CheckResult& result);
 
 // The file that the finding's positions are in.
@@ -128,6 +141,7 @@ struct NotJudgedObject {
   std::string key;   // of a ConfigMap; empty: the whole object
   std::string reason;
   Written written = Written::object;
+  std::string installation = {};  // the place of the one that it makes partial; may be empty
 };
 
 // What a search in directories left out.
@@ -140,7 +154,6 @@ struct SkippedFiles {
   std::map<std::string, std::string> unread = {};  // why each of these files cannot be read
 
   [[nodiscard]] std::size_t all() const { return hidden + links + excluded + other + no_object; }
-  SkippedFiles& operator+=(const SkippedFiles& more);
   friend bool operator==(const SkippedFiles&, const SkippedFiles&) = default;
 };
 
@@ -151,6 +164,7 @@ struct ListedInstallation {
   helm::ChartVersion chart = {};
   std::string tempo_version = {};  // empty: not known
   bool is_complete = true;         // otherwise the report lists what it lacks as not judged
+  bool is_unpinned = false;        // its image has the tag `latest`, or none
 };
 
 struct CheckReport {
@@ -187,7 +201,7 @@ struct Summary {
   std::size_t tempo_verdicts = 0;  // results with has_tempo_verdict()
   bool is_preview = false;         // as for one of its results
 
-  Summary& operator+=(const Summary& more);
+  Summary& operator+=(const CheckReport& report);
   Summary& operator+=(const CheckResult& result);
 };
 

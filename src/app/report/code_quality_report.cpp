@@ -1,4 +1,5 @@
 // GitLab's report of code quality, for the widget of a merge request.
+#include <array>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <string>
@@ -13,14 +14,11 @@ namespace {
 
 // Stays the same when lines are added above the finding, so GitLab recognizes it.
 std::string identity(const CheckResult& result, const ReportedFinding& reported) {
-  std::string text;
-  for (const std::string_view part :
-       {std::string_view(file_of(result, reported)), std::string_view(result.kind),
-        std::string_view(result.namespace_name), std::string_view(result.name),
-        std::string_view(reported.finding.key), std::string_view(reported.finding.what.code),
-        std::string_view(reported.finding.what.path)})
-    text += std::string(part) + '\0';
-  return text;
+  const policy::Finding& finding = reported.finding;
+  return joined(
+      std::array{file_of(result, reported), result.kind, result.namespace_name, result.name,
+                 finding.key, finding.what.code, finding.what.path, std::string()},
+      {"\0", 1});
 }
 
 // Loading, starting and running come first.
@@ -28,11 +26,6 @@ const char* severity_of(const ReportedFinding& reported) {
   const Diagnostic& what = reported.finding.what;
   if (what.severity == Severity::warning) return "minor";
   return what.stops_tempo() ? "critical" : "major";
-}
-
-std::string description_of(const ReportedFinding& reported) {
-  const Diagnostic& what = reported.finding.what;
-  return what.hint.empty() ? what.message : what.message + " (" + what.hint + ')';
 }
 
 class CodeQualityWriter : public ReportWriter {
@@ -54,8 +47,8 @@ class CodeQualityWriter : public ReportWriter {
     };
     for (const CheckResult& result : part.results)
       for (const ReportedFinding& reported : result.findings)
-        add_issue(description_of(reported), reported.finding.what.code, identity(result, reported),
-                  severity_of(reported), file_of(result, reported),
+        add_issue(with_hint(reported.finding.what), reported.finding.what.code,
+                  identity(result, reported), severity_of(reported), file_of(result, reported),
                   reported.place().value_or(Position{result.line, 0}).line);
     for (const NotJudgedObject& object : part.not_judged)
       add_issue("not judged: " + why_not_judged(object), not_judged_code,

@@ -15,18 +15,13 @@ namespace {
 using OrderedJson = nlohmann::ordered_json;
 using Row = std::array<std::string, 5>;
 
-Row row_of(const Endpoint& endpoint) {
-  std::string port = endpoint.port == 0 ? "" : std::to_string(endpoint.port);
-  if (!endpoint.port_name.empty()) port += " (" + endpoint.port_name + ')';
-  const std::string who =
-      endpoint.scraped_by.empty() ? "nobody: " + endpoint.reason : joined(endpoint.scraped_by);
-  return {endpoint.service, port, endpoint.path, endpoint.scheme, who};
-}
-
 std::vector<Row> rows_of(const std::vector<Endpoint>& endpoints) {
   std::vector<Row> rows{{"Service", "port", "path", "scheme", "scraped by"}};
-  for (const Endpoint& endpoint : endpoints) {
-    rows.push_back(row_of(endpoint));
+  for (const Endpoint& one : endpoints) {
+    std::string port = one.port == 0 ? "" : std::to_string(one.port);
+    if (!one.port_name.empty()) port += " (" + one.port_name + ')';
+    const auto who = one.scraped_by.empty() ? "nobody: " + one.reason : joined(one.scraped_by);
+    rows.push_back({one.service, port, one.path, one.scheme, who});
     for (std::string& cell : rows.back()) cell = one_terminal_line(cell);
   }
   return rows;
@@ -60,21 +55,17 @@ std::string as_text(const std::vector<Endpoint>& endpoints) {
   return text;
 }
 
-OrderedJson text_or_null(const std::string& text) {
-  return text.empty() ? OrderedJson() : OrderedJson(text);
-}
-
 std::string as_json(const std::vector<Endpoint>& endpoints) {
   OrderedJson list = OrderedJson::array();
   for (const Endpoint& endpoint : endpoints)
     list.push_back({{"namespace", endpoint.namespace_name},
                     {"service", endpoint.service},
-                    {"port", endpoint.port == 0 ? OrderedJson() : OrderedJson(endpoint.port)},
-                    {"portName", text_or_null(endpoint.port_name)},
-                    {"path", text_or_null(endpoint.path)},
-                    {"scheme", text_or_null(endpoint.scheme)},
+                    {"port", or_null(endpoint.port)},
+                    {"portName", or_null(endpoint.port_name)},
+                    {"path", or_null(endpoint.path)},
+                    {"scheme", or_null(endpoint.scheme)},
                     {"scrapedBy", endpoint.scraped_by},
-                    {"reason", text_or_null(endpoint.reason)}});
+                    {"reason", or_null(endpoint.reason)}});
   return json_part({{"endpoints", std::move(list)}}, 0) + '\n';
 }
 

@@ -21,6 +21,12 @@ namespace tempo_admission::app {
   return escape_deceptive(text);
 }
 
+// Null for an empty string, and for the number 0.
+template <class Value>
+[[nodiscard]] nlohmann::ordered_json or_null(const Value& value) {
+  return value == Value{} ? nlohmann::ordered_json() : nlohmann::ordered_json(value);
+}
+
 // A document up to the end of its one long list. Both members return what to print next.
 class JsonList {
  public:

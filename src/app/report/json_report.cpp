@@ -13,16 +13,8 @@ namespace {
 
 using OrderedJson = nlohmann::ordered_json;
 
-OrderedJson word_or_null(Fatal fatal) {
-  return fatal == Fatal::never ? OrderedJson() : OrderedJson(to_string(fatal));
-}
-
 OrderedJson answer_or_null(std::optional<bool> answer) {
   return answer ? OrderedJson(*answer) : OrderedJson();
-}
-
-OrderedJson number_or_null(std::uint32_t number) {
-  return number == 0 ? OrderedJson() : OrderedJson(number);
 }
 
 OrderedJson to_json(const Edit& edit) {
@@ -55,16 +47,16 @@ OrderedJson to_json(const CheckResult& result, const ReportedFinding& reported) 
           {"message", finding.what.message},
           {"key", finding.key},
           {"path", finding.what.path},
-          {"line", number_or_null(finding.what.position.line)},
-          {"column", number_or_null(finding.what.position.column)},
+          {"line", or_null(finding.what.position.line)},
+          {"column", or_null(finding.what.position.column)},
           {"file", file_of(result, reported)},
-          {"fileLine", number_or_null(in_file.line)},
-          {"fileColumn", number_or_null(in_file.column)},
+          {"fileLine", or_null(in_file.line)},
+          {"fileColumn", or_null(in_file.column)},
           {"installations", reported.installations},
           {"hint", finding.what.hint},
           {"edits", json_edits(reported)},
           {"tempoRejects", finding.what.tempo_rejects},
-          {"tempoFatal", word_or_null(finding.what.tempo_fatal)}};
+          {"tempoFatal", or_null(to_string(finding.what.tempo_fatal))}};
 }
 
 // Null unless several versions may run.
@@ -81,7 +73,6 @@ OrderedJson to_json(const CheckResult& result) {
   OrderedJson findings = OrderedJson::array();
   for (const ReportedFinding& finding : result.findings)
     findings.push_back(to_json(result, finding));
-  const bool judged_overrides = !result.tempo_version.empty();
   OrderedJson json{
       {"file", result.file},
       {"line", result.line},
@@ -92,9 +83,8 @@ OrderedJson to_json(const CheckResult& result) {
       {"patch", OrderedJson::parse(kube::encode_patch(result.patch))},
       {"tempoAccepts", answer_or_null(result.tempo_accepts)},
       {"tempoRuns", answer_or_null(result.tempo_runs)},
-      {"tempoVersion", judged_overrides ? OrderedJson(result.tempo_version) : OrderedJson()},
-      {"tempoVersionFrom",
-       judged_overrides ? OrderedJson(result.tempo_version_from) : OrderedJson()},
+      {"tempoVersion", or_null(result.tempo_version)},
+      {"tempoVersionFrom", or_null(result.tempo_version.empty() ? "" : result.tempo_version_from)},
       {"tempoLoadedBy", versions_that_load(result)},
       {"findings", std::move(findings)}};
   if (result.is_unguarded) json["unguarded"] = true;
@@ -102,19 +92,13 @@ OrderedJson to_json(const CheckResult& result) {
 }
 
 OrderedJson to_json(const NotJudgedObject& object) {
-  return {{"file", object.file},
-          {"line", object.line},
-          {"kind", object.kind},
-          {"namespace", object.namespace_name},
-          {"name", object.name},
-          {"key", object.key.empty() ? OrderedJson() : OrderedJson(object.key)},
+  return {{"file", object.file},    {"line", object.line},
+          {"kind", object.kind},    {"namespace", object.namespace_name},
+          {"name", object.name},    {"key", or_null(object.key)},
           {"reason", object.reason}};
 }
 
 OrderedJson to_json(const check::ListedInstallation& installation) {
-  const auto or_null = [](const std::string& text) {
-    return text.empty() ? OrderedJson() : OrderedJson(text);
-  };
   return {{"file", installation.place.file},
           {"line", installation.place.line},
           {"kind", to_string(installation.tool)},
@@ -142,7 +126,7 @@ OrderedJson to_json(const Summary& summary) {
 class JsonReportWriter : public ReportWriter {
  public:
   std::string add(CheckReport part) override {
-    summary_ += summarize(part);
+    summary_ += part;
     for (const NotJudgedObject& object : part.not_judged) not_judged_.push_back(to_json(object));
     for (const auto& installation : part.installations)
       installations_.push_back(to_json(installation));

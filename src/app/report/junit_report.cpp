@@ -1,5 +1,4 @@
 // JUnit XML, as CI systems read it: one suite per file, one case per object.
-#include <algorithm>
 #include <map>
 
 #include "app/report/report.hpp"
@@ -13,40 +12,9 @@ bool fails(const ReportedFinding& reported, FailOn fail_on) {
   return fail_on == FailOn::warning || reported.finding.what.severity == Severity::error;
 }
 
-// Escaped, so that only our own newlines end a line.
-std::string line_for(const CheckResult& result, const ReportedFinding& reported) {
-  const Diagnostic& what = reported.finding.what;
-  std::string line = place_of(result, reported) + ": " + what.code + ": " + what.message;
-  if (!what.hint.empty()) line += " (" + what.hint + ")";
-  return xml_text(line) + '\n';
-}
-
-// Not every reader of this format accepts more than one failure per case.
-std::string failure_of(const CheckResult& result, FailOn fail_on) {
-  std::string lines;
-  const ReportedFinding* first = nullptr;
-  for (const ReportedFinding& reported : result.findings) {
-    if (!fails(reported, fail_on)) continue;
-    if (first == nullptr) first = &reported;
-    lines += line_for(result, reported);
-  }
-  if (first == nullptr) return {};
-  return "      <failure type=\"" + xml_text(first->finding.what.code) + "\" message=\"" +
-         xml_text(first->finding.what.message) + "\">" + lines + "</failure>\n";
-}
-
-std::string notes_of(const CheckResult& result, FailOn fail_on) {
-  std::string lines;
-  for (const ReportedFinding& reported : result.findings) {
-    if (!fails(reported, fail_on)) lines += line_for(result, reported);
-  }
-  return lines.empty() ? lines : "      <system-out>" + lines + "</system-out>\n";
-}
-
-template <class Object>
-std::string case_of(const Object& object, const std::string& content) {
-  return "    <testcase classname=\"" + xml_text(object.file) + "\" name=\"" +
-         xml_text(title_of(object)) + "\">\n" + content + "    </testcase>\n";
+std::string failure_of(std::string_view code, std::string_view message, const std::string& xml) {
+  return "      <failure type=\"" + xml_text(code) + "\" message=\"" + xml_text(message) + "\">" +
+         xml + "</failure>\n";
 }
 
 struct Suite {
@@ -54,22 +22,35 @@ struct Suite {
   std::size_t tests = 0;
   std::size_t failures = 0;
 
-  void add(const CheckResult& result, FailOn fail_on) {
-    cases += case_of(result, failure_of(result, fail_on) + notes_of(result, fail_on));
+  template <class Object>
+  void add_case(const Object& object, const std::string& failure, const std::string& rest) {
+    cases += "    <testcase classname=\"" + xml_text(object.file) + "\" name=\"" +
+             xml_text(title_of(object)) + "\">\n" + failure + rest + "    </testcase>\n";
     ++tests;
-    failures += std::ranges::any_of(result.findings, [fail_on](const ReportedFinding& reported) {
-      return fails(reported, fail_on);
-    });
+    if (!failure.empty()) ++failures;
+  }
+
+  // Not every reader of this format accepts more than one failure per case. Lines are escaped, so
+  // that only our own newlines end them.
+  void add(const CheckResult& result, FailOn fail_on) {
+    std::string failing;
+    std::string notes;
+    const Diagnostic* first = nullptr;
+    for (const ReportedFinding& found : result.findings) {
+      const Diagnostic& what = found.finding.what;
+      if (first == nullptr && fails(found, fail_on)) first = &what;
+      (fails(found, fail_on) ? failing : notes) +=
+          xml_text(place_of(result, found) + ": " + what.code + ": " + with_hint(what)) + '\n';
+    }
+    add_case(result, first == nullptr ? "" : failure_of(first->code, first->message, failing),
+             notes.empty() ? "" : "      <system-out>" + notes + "</system-out>\n");
   }
 
   void add(const NotJudgedObject& object, FailOn fail_on) {
-    const std::string why = xml_text(place_of(object) + ": not judged: " + why_not_judged(object));
-    const bool is_failure = fail_on == FailOn::not_judged;
-    cases += case_of(object, is_failure ? "      <failure type=\"" + std::string(not_judged_code) +
-                                              "\" message=\"" + why + "\">" + why + "</failure>\n"
-                                        : "      <skipped message=\"" + why + "\"/>\n");
-    ++tests;
-    if (is_failure) ++failures;
+    const std::string why = place_of(object) + ": not judged: " + why_not_judged(object);
+    if (fail_on == FailOn::not_judged)
+      return add_case(object, failure_of(not_judged_code, why, xml_text(why)), "");
+    add_case(object, "", "      <skipped message=\"" + xml_text(why) + "\"/>\n");
   }
 
   [[nodiscard]] std::string counts() const {
@@ -95,15 +76,12 @@ class JunitWriter : public ReportWriter {
     for (const auto& [file, suite] : suites_) {
       all.tests += suite.tests;
       all.failures += suite.failures;
+      all.cases += "  <testsuite name=\"" + xml_text(file) + "\" " + suite.counts() + ">\n" +
+                   suite.cases + "  </testsuite>\n";
     }
-    std::string xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
-    xml += "<testsuites name=\"tempo-admission check\" " + all.counts() + ">\n";
-    for (const auto& [file, suite] : suites_) {
-      xml += "  <testsuite name=\"" + xml_text(file) + "\" " + suite.counts() + ">\n";
-      xml += suite.cases + "  </testsuite>\n";
-    }
-    xml += "</testsuites>\n";
-    return xml;
+    return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"tempo-admission "
+           "check\" " +
+           all.counts() + ">\n" + all.cases + "</testsuites>\n";
   }
 
  private:

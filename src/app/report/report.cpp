@@ -2,11 +2,8 @@
 
 #include <unistd.h>
 
-#include <algorithm>
 #include <cstdlib>
-#include <iterator>
 #include <string_view>
-#include <utility>
 
 #include "app/output.hpp"
 #include "tempo_admission/tempo/secret.hpp"
@@ -23,26 +20,6 @@ Colour colour_for_standard_output() {
   if (terminal != nullptr && std::string_view(terminal) == "dumb") return Colour::never;
   return ::isatty(STDOUT_FILENO) != 0 ? Colour::always : Colour::never;
 }
-
-class WholeWriter : public ReportWriter {
- public:
-  explicit WholeWriter(std::function<std::string(const CheckReport&)> write)
-      : write_(std::move(write)) {}
-
-  std::string add(CheckReport part) override {
-    whole_.files += part.files;
-    whole_.objects += part.objects;
-    whole_.skipped += part.skipped;
-    std::ranges::move(part.results, std::back_inserter(whole_.results));
-    std::ranges::move(part.not_judged, std::back_inserter(whole_.not_judged));
-    return {};
-  }
-  std::string end() override { return write_(whole_); }
-
- private:
-  std::function<std::string(const CheckReport&)> write_;
-  CheckReport whole_;
-};
 
 // The hints' own URLs are examples, so a hint is redacted only with its message or path.
 void redact_urls(ReportedFinding& found) {
@@ -84,21 +61,6 @@ int exit_code(const Summary& summary, FailOn fail_on) {
   if (summary.errors > 0) return exit_findings;
   if (fail_on == FailOn::not_judged && summary.not_judged > 0) return exit_findings;
   return fail_on == FailOn::warning && summary.warnings > 0 ? exit_findings : exit_ok;
-}
-
-std::unique_ptr<ReportWriter> whole_writer(std::function<std::string(const CheckReport&)> write) {
-  return std::make_unique<WholeWriter>(std::move(write));
-}
-
-std::unique_ptr<ReportWriter> upgrade_writer(const ReportCommand& command) {
-  return whole_writer([&command](const CheckReport& report) {
-    Upgrade upgrade{to_string(*command.options.tempo.upgraded_from),
-                    to_string(command.upgrade_to.version), exact_name(command.upgrade_to.version)};
-    if (const auto given = tempo::release_of(command.policy.tempo_version_text);
-        given != upgrade.from)
-      upgrade.unknown_from = given;
-    return write_upgrade(report, upgrade, command.format);
-  });
 }
 
 std::unique_ptr<ReportWriter> writer_of(ReportFormat format, FailOn fail_on, Listed listed,

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -47,6 +46,11 @@ template <class Object>
 // "FILE:LINE:COLUMN", or the line of the object if the finding has no place of its own.
 [[nodiscard]] std::string place_of(const CheckResult& result, const ReportedFinding& reported);
 
+// "MESSAGE (HINT)".
+[[nodiscard]] inline std::string with_hint(const Diagnostic& what) {
+  return what.hint.empty() ? what.message : what.message + " (" + what.hint + ')';
+}
+
 // What was not judged and why, without its place: "ConfigMap tempo/a: tempo.yaml: ...".
 [[nodiscard]] std::string why_not_judged(const NotJudgedObject& object);
 // Stands in for the code of a finding where a format needs one.
@@ -58,12 +62,15 @@ void redact_urls(CheckReport& report);
 // The exit code of a run that judged all that it was given.
 [[nodiscard]] int exit_code(const Summary& summary, FailOn fail_on);
 
-// What the text report has. all: each object that a rule selects. with_findings: for the many files
-// of a directory. quiet: the same without the summary.
-enum class Listed : std::uint8_t { all, with_findings, quiet };
+// What the text report has. all: each object that a rule selects. by_installation: for the many
+// files of a directory. of_cluster: the objects with findings. quiet: those, without the counts.
+enum class Listed : std::uint8_t { all, by_installation, of_cluster, quiet };
 
-// A report that is printed while files are judged. Except for JUnit and whole_writer(), more
-// results take no more memory.
+// True for the findings that the text of a scan gathers in one line for each release.
+[[nodiscard]] bool is_told_by_release(const ReportedFinding& found);
+
+// A report that is printed while files are judged. More results take no more memory, except in
+// JUnit, the plan of an upgrade, and the text of the installations of a search.
 class ReportWriter {
  public:
   ReportWriter() = default;
@@ -83,16 +90,13 @@ class ReportWriter {
                                                       std::optional<Colour> colour = {});
 [[nodiscard]] std::unique_ptr<ReportWriter> text_writer(Colour colour, Listed listed);
 [[nodiscard]] std::unique_ptr<ReportWriter> json_writer();
-// For formats that need the whole report first.
-[[nodiscard]] std::unique_ptr<ReportWriter> whole_writer(
-    std::function<std::string(const CheckReport&)> write);
 // Static Analysis Results Interchange Format 2.1.0, for code scanning.
 [[nodiscard]] std::unique_ptr<ReportWriter> sarif_writer(FailOn fail_on);
 // One test case per object; findings that `fail_on` selects are failures.
 [[nodiscard]] std::unique_ptr<ReportWriter> junit_writer(FailOn fail_on);
 // GitLab's report of code quality: a JSON list of findings.
 [[nodiscard]] std::unique_ptr<ReportWriter> code_quality_writer(FailOn fail_on);
-// For the summary of a CI job: a table of files, and one of findings.
+// For the summary of a CI job: a table of findings.
 [[nodiscard]] std::unique_ptr<ReportWriter> markdown_writer(FailOn fail_on);
 
 // What an upgrade of Tempo breaks and changes, object by object, as text, Markdown or JSON. The

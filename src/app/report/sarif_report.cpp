@@ -26,16 +26,10 @@ std::string uri_of(std::string_view file) {
   return joined(segments, "/");
 }
 
-OrderedJson region_of(const CheckResult& result, const ReportedFinding& reported) {
-  const auto place = reported.place();
-  if (!place) return {{"startLine", result.line}};
-  return {{"startLine", place->line}, {"startColumn", place->column}};
-}
-
-std::string message_of(const policy::Finding& finding) {
-  std::string text = finding.what.message;
-  if (!finding.what.hint.empty()) text += "\n" + finding.what.hint;
-  return text;
+OrderedJson location_of(const std::string& file, Position at) {
+  OrderedJson region{{"startLine", at.line}};
+  if (at.column > 0) region["startColumn"] = at.column;
+  return {{"artifactLocation", {{"uri", uri_of(file)}}}, {"region", std::move(region)}};
 }
 
 OrderedJson replacement_of(const Edit& edit) {
@@ -65,32 +59,29 @@ OrderedJson fixes_of(const CheckResult& result, const ReportedFinding& reported)
 OrderedJson result_of(const CheckResult& result, const ReportedFinding& reported,
                       std::size_t rule) {
   const policy::Finding& finding = reported.finding;
+  const std::string& hint = finding.what.hint;
   std::string object = result.kind + '/' + result.namespace_name + '/' + result.name;
   if (!finding.what.path.empty()) object += ':' + finding.what.path;
   const OrderedJson location{
       {"physicalLocation",
-       {{"artifactLocation", {{"uri", uri_of(file_of(result, reported))}}},
-        {"region", region_of(result, reported)}}},
+       location_of(file_of(result, reported), reported.place().value_or(Position{result.line, 0}))},
       {"logicalLocations",
        OrderedJson::array({{{"fullyQualifiedName", object}, {"kind", "object"}}})}};
-  const auto fatal = finding.what.tempo_fatal;
-  return {
-      {"ruleId", finding.what.code},
-      {"ruleIndex", rule},
-      {"level", finding.what.severity == Severity::error ? "error" : "warning"},
-      {"message", {{"text", message_of(finding)}}},
-      {"locations", OrderedJson::array({location})},
-      {"fixes", fixes_of(result, reported)},
-      {"properties",
-       {{"policyRule", finding.rule},
-        {"mode", to_string(finding.mode)},
-        {"tempoRejects", finding.what.tempo_rejects},
-        {"tempoFatal", fatal == Fatal::never ? OrderedJson() : OrderedJson(to_string(fatal))}}}};
+  return {{"ruleId", finding.what.code},
+          {"ruleIndex", rule},
+          {"level", finding.what.severity == Severity::error ? "error" : "warning"},
+          {"message", {{"text", finding.what.message + (hint.empty() ? "" : '\n' + hint)}}},
+          {"locations", OrderedJson::array({location})},
+          {"fixes", fixes_of(result, reported)},
+          {"properties",
+           {{"policyRule", finding.rule},
+            {"mode", to_string(finding.mode)},
+            {"tempoRejects", finding.what.tempo_rejects},
+            {"tempoFatal", or_null(to_string(finding.what.tempo_fatal))}}}};
 }
 
 OrderedJson result_of(const NotJudgedObject& object, FailOn fail_on, std::size_t rule) {
-  const OrderedJson place{{"artifactLocation", {{"uri", uri_of(object.file)}}},
-                          {"region", {{"startLine", object.line}}}};
+  const OrderedJson place = location_of(object.file, {object.line, 0});
   return {{"ruleId", not_judged_code},
           {"ruleIndex", rule},
           {"level", fail_on == FailOn::not_judged ? "error" : "note"},

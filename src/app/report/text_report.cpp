@@ -1,10 +1,11 @@
 // The report for people: every finding with its position, its line and a caret below.
 #include <algorithm>
 #include <iterator>
+#include <map>
+#include <set>
 #include <span>
 #include <string_view>
 
-#include "app/report/file_table.hpp"
 #include "app/report/report.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/utf8.hpp"
@@ -40,20 +41,49 @@ void put_excerpt(TerminalText& text, const ReportedFinding& reported) {
   text.end_line();
 }
 
+// Whether a finding names the policy's rule and its mode, which matter only to a webhook's users.
+enum class Rule : std::uint8_t { named, left_out };
+
 // "rule overrides (enforce), overrides.yaml team-a.ingestion.rate_limit_byte": the path names the
 // tenant even if several share the line through an alias or merge key. A line within the key is
 // given only if the file has none for it.
-std::string origin(const CheckResult& result, const ReportedFinding& reported) {
+std::string origin(const CheckResult& result, const ReportedFinding& reported, Rule rule) {
   const policy::Finding& finding = reported.finding;
-  const std::string rule =
-      "rule " + finding.rule + " (" + std::string(to_string(finding.mode)) + ")";
-  if (finding.key.empty()) return rule;
+  std::vector<std::string> parts;
+  if (rule == Rule::named || finding.what.from_policy)
+    parts.push_back("rule " + finding.rule + " (" + std::string(to_string(finding.mode)) + ")");
   std::vector<std::string> place;
   if (result.written == Written::object) place.push_back(finding.key);
   if (!finding.what.path.empty()) place.push_back(finding.what.path);
   if (!reported.in_file && finding.what.position.known())
     place.push_back("(line " + std::to_string(finding.what.position.line) + " of the value)");
-  return place.empty() ? rule : rule + ", " + joined(place, " ");
+  if (!finding.key.empty() && !place.empty())
+    parts.push_back((parts.empty() ? "at " : "") + joined(place, " "));
+  if (has_fix(result, reported)) parts.emplace_back("fixable with --fix");
+  return joined(parts);
+}
+
+void put_concerned(TerminalText& text, std::span<const std::string> installations) {
+  constexpr std::size_t shown = 5;
+  if (installations.empty()) return;
+  text.put("       = for " + joined(installations.first(std::min(shown, installations.size()))),
+           Style::dim);
+  if (installations.size() > shown)
+    text.put(" and " + std::to_string(installations.size() - shown) + " more", Style::dim);
+  text.end_line();
+}
+
+std::string skipped_text(const SkippedFiles& skipped) {
+  std::vector<std::string> parts;
+  const auto add = [&parts](std::size_t count, const std::string& what) {
+    if (count > 0) parts.push_back(std::to_string(count) + what);
+  };
+  add(skipped.hidden, " hidden");
+  add(skipped.links, skipped.links == 1 ? " symbolic link" : " symbolic links");
+  add(skipped.excluded, " excluded");
+  add(skipped.other, " with another extension");
+  add(skipped.no_object, " without Tempo's settings");
+  return joined(parts);
 }
 
 // A hint may end in YAML to paste, so its further lines are prefixed with spaces only.
@@ -67,53 +97,63 @@ void put_hint(TerminalText& text, std::string_view hint) {
   }
 }
 
-void put_concerned(TerminalText& text, std::span<const std::string> installations) {
-  constexpr std::size_t shown = 5;
-  if (installations.empty()) return;
-  text.put("       = for " + joined(installations.first(std::min(shown, installations.size()))),
-           Style::dim);
-  if (installations.size() > shown)
-    text.put(" and " + std::to_string(installations.size() - shown) + " more", Style::dim);
-  text.end_line();
-}
-
-void put_finding(TerminalText& text, const CheckResult& result, const ReportedFinding& reported) {
-  const policy::Finding& finding = reported.finding;
-  const bool error = finding.what.severity == Severity::error;
+void put_finding(TerminalText& text, const CheckResult& result, const ReportedFinding& reported,
+                 Rule rule) {
+  const Diagnostic& what = reported.finding.what;
+  const bool error = what.severity == Severity::error;
   text.put("  ").put(place_of(result, reported) + ": ", Style::bold);
   text.put(error ? "error: " : "warning: ", error ? Style::red : Style::yellow);
-  text.put(finding.what.message).put(" ").put("[" + finding.what.code + "]", Style::dim);
-  text.end_line();
+  text.put(what.message).put(" ").put("[" + what.code + "]", Style::dim).end_line();
   put_excerpt(text, reported);
-  put_hint(text, finding.what.hint);
+  put_hint(text, what.hint);
   put_concerned(text, reported.installations);
-  text.put("       = " + origin(result, reported), Style::dim).end_line();
+  if (const auto from = origin(result, reported, rule); !from.empty())
+    text.put("       = " + from, Style::dim).end_line();
 }
 
 void put_patch(TerminalText& text, const CheckResult& result) {
-  const auto add = [&text](const std::string& key, const std::string& value) {
-    text.put("  ").put("+ " + key + ": \"" + value + "\"", Style::green).end_line();
-  };
-  for (const kube::PatchOp& op : result.patch) {
-    if (const auto* value = std::get_if<std::string>(&op.value)) {
-      add(kube::last_token(op.path), *value);
-      continue;
-    }
-    for (const auto& [key, value] : std::get<1>(op.value)) add(key, value);
-  }
+  for (const auto& [key, value] : check::annotations_in(result.patch))
+    text.put("  ").put("+ " + key + ": " + in_quotes(value, '"'), Style::green).end_line();
 }
 
-// "allowed" alone would say that every key was judged.
-std::string keys_of(const CheckResult& result) {
-  std::string text;
-  for (const std::string& key : result.keys) text += (text.empty() ? "" : ", ") + key;
-  return text.empty() || result.written != Written::object ? "" : " (" + text + ')';
+void put_not_judged(TerminalText& text, const NotJudgedObject& object) {
+  text.put("  ").put(place_of(object) + ": ", Style::bold).put("not judged: ", Style::yellow);
+  const bool is_named = object.written == Written::file || !object.installation.empty();
+  text.put(is_named ? object.reason : why_not_judged(object)).end_line();
 }
 
-bool has_finding(const CheckResult& result, std::string_view part_of_code) {
-  return std::ranges::any_of(result.findings, [&](const ReportedFinding& found) {
-    return found.finding.what.code.find(part_of_code) != std::string::npos;
-  });
+void put_not_judged(TerminalText& text, std::span<const NotJudgedObject> objects) {
+  constexpr std::size_t shown = 50;
+  if (objects.empty()) return;
+  text.put("These may hold Tempo's settings:", Style::bold).end_line();
+  for (const auto& one : objects.first(std::min(shown, objects.size()))) put_not_judged(text, one);
+  if (objects.size() > shown)
+    text.put("  and " + std::to_string(objects.size() - shown) + " more, in --format json")
+        .end_line();
+  if (std::ranges::count(objects, Written::object, &NotJudgedObject::written) > 0)
+    put_hint(text, "check the text of such a key as a file, with --config or --overrides");
+  text.end_line();
+}
+
+// "Tempo 2.9.0 at apps/tempo.yaml:7 (Argo CD, chart tempo 1.24.4)"
+std::string heading_of(const check::ListedInstallation& installation) {
+  const auto& [name, version, repository] = installation.chart;
+  const std::string unknown = installation.is_unpinned ? "latest" : "of unknown version";
+  return "Tempo " + (installation.tempo_version.empty() ? unknown : installation.tempo_version) +
+         " at " + installation.place.text() + " (" + std::string(to_string(installation.tool)) +
+         (name.empty() ? "" : ", chart " + name + (version.empty() ? "" : ' ' + version)) +
+         (installation.is_complete ? ")" : ", partial)");
+}
+
+void put_counts(TerminalText& text, const std::string& subject, const Summary& summary) {
+  if (summary.skipped.all() > 0)
+    text.put("skipped: " + skipped_text(summary.skipped), Style::dim).end_line();
+  text.put(summary.is_preview ? "nothing was written; these changes would leave " : subject);
+  text.put(summary.is_cut ? "at least " : "").put(counted(summary.errors, "error") + ", ");
+  text.put(counted(summary.warnings, "warning"));
+  if (summary.suppressed > 0) text.put(", " + std::to_string(summary.suppressed) + " suppressed");
+  if (summary.not_judged > 0) text.put(", " + std::to_string(summary.not_judged) + " not judged");
+  text.end_line();
 }
 
 // "Tempo 2.8 to 3.0 load it".
@@ -123,176 +163,235 @@ std::string loaders_of(const CheckResult& result) {
 }
 
 std::string open_verdict(const CheckResult& result) {
-  if (result.is_partial) return ", no verdict: its installation is partial";
-  if (has_finding(result, "yaml/too-")) return ", not read to the end";
-  if (has_finding(result, "/older-field"))
-    return ", no verdict: this Tempo is older than " + result.tempo_version +
-           ", and its fields are not known here";
-  if (has_finding(result, "/newer-field") || has_finding(result, "/leaving-field"))
-    return ", no verdict: this Tempo is newer than " + result.tempo_version +
-           ", and its fields are not known here";
-  if (result.tempo_version_from != "unknown") return ", no verdict on the whole file";
-  const std::string verdict = ", not every version of Tempo loads it";
+  const auto has = [&result](std::string_view part_of_code) {
+    return std::ranges::any_of(result.findings, [&](const ReportedFinding& found) {
+      return found.finding.what.code.find(part_of_code) != std::string::npos;
+    });
+  };
+  const std::string than = " than " + result.tempo_version + ", and its fields are not known here";
+  if (result.is_partial) return "no verdict: its installation is partial";
+  if (has("yaml/too-")) return "not read to the end";
+  if (has("/older-field")) return "no verdict: this Tempo is older" + than;
+  if (has("/newer-field") || has("/leaving-field")) return "no verdict: this Tempo is newer" + than;
+  if (result.tempo_version_from != "unknown") return "no verdict on the whole file";
+  const std::string verdict = "not every version of Tempo loads it";
   return result.loaded_by.empty() ? verdict : verdict + "; " + loaders_of(result);
 }
 
 std::string tempo_verdict(const CheckResult& result) {
-  if (result.tempo_version.empty()) return {};
   if (!result.tempo_accepts) return open_verdict(result);
   if (!result.loaded_by.empty() && result.loaded_by != tempo::VersionSet::all())
-    return ", " + loaders_of(result) +
-           (result.tempo_runs == false ? ", but none runs with it" : "");
+    return loaders_of(result) + (result.tempo_runs == false ? ", but none runs with it" : "");
   const std::string tempo =
       result.tempo_version_from == "unknown"
-          ? ", every known Tempo"
-          : ", Tempo " + result.tempo_version + " (" + result.tempo_version_from + ")";
+          ? "every known Tempo"
+          : "Tempo " + result.tempo_version + " (" + result.tempo_version_from + ")";
   if (!*result.tempo_accepts) return tempo + " rejects it";
   if (result.tempo_runs != false) return tempo + " loads it";
-  const bool starts = std::none_of(
-      result.findings.begin(), result.findings.end(),
-      [](const ReportedFinding& found) { return found.finding.what.tempo_fatal == Fatal::start; });
+  const bool starts = std::ranges::none_of(result.findings, [](const ReportedFinding& found) {
+    return found.finding.what.tempo_fatal == Fatal::start;
+  });
   return tempo + (starts ? " loads it and crashes later" : " loads it but does not start");
 }
 
-template <class Object>
-void put_title(TerminalText& text, const Object& object) {
-  text.put(title_of(object), Style::bold).put("  ");
-  if (object.written != Written::file) text.put(place_of(object), Style::dim).put("  ");
+// What a webhook would answer. "allowed" alone would say that every key was judged.
+void put_answer(TerminalText& text, const CheckResult& result) {
+  if (!result.allowed)
+    text.put("denied", Style::red);
+  else if (result.is_unguarded)
+    text.put("unguarded", Style::yellow);
+  else
+    text.put(result.patch.empty() ? "allowed" : "patched", Style::green);
+  if (result.allowed && !result.keys.empty()) text.put(" (" + joined(result.keys) + ')');
+  if (!result.tempo_version.empty()) text.put(", ");
 }
 
 void put_result(TerminalText& text, const CheckResult& result) {
-  put_title(text, result);
+  const bool is_object = result.written == Written::object;
+  text.put(title_of(result), Style::bold).put("  ");
+  if (result.written != Written::file) text.put(place_of(result), Style::dim).put("  ");
   if (result.is_preview)
-    text.put(result.allowed ? "would pass with these changes" : "denied even with these changes",
+    text.put(result.allowed ? "would pass with these changes" : "fails even with these changes",
              result.allowed ? Style::yellow : Style::red);
-  else if (!result.allowed)
-    text.put("denied", Style::red).put(tempo_verdict(result));
-  else if (result.is_unguarded)
-    text.put("unguarded", Style::yellow).put(keys_of(result) + tempo_verdict(result));
-  else
-    text.put(result.patch.empty() ? "allowed" : "patched", Style::green)
-        .put(keys_of(result) + tempo_verdict(result));
+  if (!result.is_preview && is_object) put_answer(text, result);
+  if (!result.is_preview && !result.tempo_version.empty()) text.put(tempo_verdict(result));
   text.end_line();
   put_patch(text, result);
   if (!result.patch_edits.empty())
     text.put("  the policy wants these annotations; check --fix writes them", Style::dim)
         .end_line();
-  for (const ReportedFinding& reported : result.findings) put_finding(text, result, reported);
+  for (const ReportedFinding& reported : result.findings)
+    put_finding(text, result, reported, is_object ? Rule::named : Rule::left_out);
   text.end_line();
 }
 
-std::string summary_text(const Summary& summary) {
-  if (summary.is_preview)
-    return "nothing was written; these changes would leave " + counted(summary.errors, "error") +
-           " and " + counted(summary.warnings, "warning");
-  const bool is_of_cluster = summary.files == 0 && summary.objects > 0;
+std::string answers_of(const Summary& summary) {
+  const bool is_of_cluster = summary.files == 0;
   return (is_of_cluster ? "" : counted(summary.files, "file") + ", ") +
          counted(summary.objects, "object") + ", " + std::to_string(summary.selected) +
          " selected by a rule: " + std::to_string(summary.allowed) + " allowed" +
          (is_of_cluster ? ", " : " (" + std::to_string(summary.patched) + " patched), ") +
-         std::to_string(summary.denied) + " denied; " + (summary.is_cut ? "at least " : "") +
-         counted(summary.errors, "error") + ", " + counted(summary.warnings, "warning") +
-         (summary.suppressed == 0 ? "" : ", " + std::to_string(summary.suppressed) + " suppressed");
+         std::to_string(summary.denied) + " denied; ";
 }
 
-std::string skipped_text(const SkippedFiles& skipped) {
-  std::string text;
-  const auto add = [&text](std::size_t count, const std::string& what) {
-    if (count > 0) text += (text.empty() ? "" : ", ") + what;
-  };
-  add(skipped.hidden, std::to_string(skipped.hidden) + " hidden");
-  add(skipped.links, counted(skipped.links, "symbolic link"));
-  add(skipped.excluded, std::to_string(skipped.excluded) + " excluded");
-  add(skipped.other, std::to_string(skipped.other) + " with another extension");
-  add(skipped.no_object, std::to_string(skipped.no_object) + " without Tempo's settings");
-  return text;
-}
-
-void put_not_judged(TerminalText& text, const std::vector<NotJudgedObject>& objects) {
-  constexpr std::size_t shown = 50;
-  if (objects.empty()) return;
-  text.end_line().put("not judged, though it looks like Tempo's:", Style::yellow).end_line();
-  for (const NotJudgedObject& object : std::span(objects).first(std::min(shown, objects.size()))) {
-    put_title(text.put("  "), object);
-    if (object.written == Written::file && object.line > 1)
-      text.put(place_of(object), Style::dim).put("  ");
-    if (!object.key.empty()) text.put(object.key + ": ");
-    text.put(object.reason).end_line();
-  }
-  if (objects.size() > shown)
-    text.put("  and " + std::to_string(objects.size() - shown) +
-             " more, all of them with --format json")
-        .end_line();
-}
-
-// "apps/tempo.yaml:7  Argo CD, chart tempo 1.24.4, Tempo 2.9"
-void put_installations(TerminalText& text, const std::vector<check::ListedInstallation>& all) {
-  if (all.empty()) {
-    text.put("no Tempo installation found", Style::yellow).end_line();
-    return;
-  }
-  text.put(counted(all.size(), "Tempo installation") + ':', Style::bold).end_line();
-  for (const auto& [place, tool, chart, version, is_complete] : all) {
-    text.put("  " + place_of(place)).put("  ").put(to_string(tool));
-    if (!chart.name.empty()) text.put(", chart " + chart.name);
-    if (!chart.name.empty() && !chart.version.empty()) text.put(' ' + chart.version);
-    text.put(version.empty() ? ", Tempo's version unknown" : ", Tempo " + version);
-    text.put(is_complete ? "" : ", partial", Style::yellow).end_line();
-  }
-}
-
+// Lists each object with its verdict.
 class TextWriter : public ReportWriter {
  public:
   TextWriter(Colour colour, Listed listed) : colour_(colour), listed_(listed) {}
 
   std::string add(CheckReport part) override {
-    summary_ += summarize(part);
-    table_.add(part);
+    summary_ += part;
     std::ranges::move(part.not_judged, std::back_inserter(not_judged_));
-    std::ranges::move(part.installations, std::back_inserter(installations_));
     TerminalText text(colour_);
-    for (const CheckResult& result : part.results)
-      if (listed_ == Listed::all || !result.findings.empty() ||
-          (listed_ == Listed::with_findings && !result.patch_edits.empty()))
-        put_result(text, result);
+    for (CheckResult& result : part.results) {
+      has_objects_ = has_objects_ || result.written == Written::object;
+      if (listed_ == Listed::of_cluster) std::erase_if(result.findings, is_told_by_release);
+      if (listed_ == Listed::all || !result.findings.empty()) put_result(text, result);
+    }
+    if (listed_ == Listed::of_cluster)
+      for (const auto& installation : part.installations)
+        text.put(heading_of(installation)).end_line();
     return text.take();
   }
 
   std::string end() override {
     TerminalText text(colour_);
-    if (listed_ != Listed::quiet) put_summary(text);
     put_not_judged(text, not_judged_);
+    const bool has_answers = has_objects_ || listed_ == Listed::of_cluster;
+    if (listed_ != Listed::quiet)
+      put_counts(text, has_answers ? answers_of(summary_) : counted(summary_.files, "file") + ": ",
+                 summary_);
     return text.take();
   }
 
  private:
-  void put_summary(TerminalText& text) const {
-    if (summary_.files > 1) put_table(text);
-    if (listed_ != Listed::all && (!installations_.empty() || not_judged_.empty()))
-      put_installations(text, installations_);
-    text.put(summary_text(summary_)).end_line();
-    if (summary_.skipped.all() > 0)
-      text.put("skipped: " + skipped_text(summary_.skipped), Style::dim).end_line();
-  }
-
-  void put_table(TerminalText& text) const {
-    const auto lines = table_.lines();
-    for (const std::string& line : lines)
-      text.put(line, &line == &lines.front() ? Style::bold : Style::plain).end_line();
-    if (!lines.empty()) text.end_line();
-  }
-
   Colour colour_;
   Listed listed_;
   Summary summary_;
-  FileTable table_;
+  bool has_objects_ = false;
   std::vector<NotJudgedObject> not_judged_;
+};
+
+// What is said of one installation.
+struct Section {
+  std::string text;
+  std::size_t findings = 0;
+  Fatal fatal = Fatal::never;   // the earliest end of Tempo
+  std::string judged_as;        // the version, if a flag or the policy has decided it
+  std::set<std::string> hosts;  // other installations below which some of its findings are
+
+  void count(const Diagnostic& what) {
+    ++findings;
+    if (what.severity != Severity::error || !what.stops_tempo()) return;
+    const bool starts = what.tempo_fatal == Fatal::later && fatal != Fatal::start;
+    fatal = starts ? Fatal::later : Fatal::start;
+  }
+};
+
+// How to get the verdict that a partial installation lacks.
+std::string_view way_to_verdict(discovery::Tool tool) {
+  using discovery::Tool;
+  if (tool == Tool::kustomize || tool == Tool::tempo_operator)
+    return "for a full verdict, pipe the objects as they are deployed into 'check -'";
+  if (tool == Tool::compose || tool == Tool::manifests || tool >= Tool::config)
+    return "for a full verdict, check the files as Tempo gets them, with --config and --overrides";
+  return "for a full verdict, pipe 'helm template' with all its values into 'check -'";
+}
+
+// Lists each installation, then its findings.
+class SearchWriter : public ReportWriter {
+ public:
+  explicit SearchWriter(Colour colour) : colour_(colour) {}
+
+  std::string add(CheckReport part) override {
+    summary_ += part;
+    std::ranges::move(part.installations, std::back_inserter(installations_));
+    for (const CheckResult& result : part.results) add_result(result);
+    for (NotJudgedObject& object : part.not_judged) {
+      TerminalText text(colour_);
+      put_not_judged(text, object);
+      if (object.installation.empty())
+        not_judged_.push_back(std::move(object));
+      else
+        sections_[object.installation].text += text.take();
+    }
+    // A repository may have any number of objects outside of installations.
+    constexpr std::size_t kept_bytes = 64 << 10;
+    std::string& others = sections_[""].text;
+    return others.size() > kept_bytes ? std::exchange(others, {}) : std::string();
+  }
+
+  std::string end() override {
+    std::string report;
+    for (const auto& installation : installations_) report += text_of(installation);
+    std::string others;
+    for (const auto& [place, section] : sections_) others += section.text;
+    TerminalText text(colour_);
+    if (!others.empty())
+      report += text.put("Other files:", Style::bold).end_line().take() + others + '\n';
+    put_not_judged(text, not_judged_);
+    put_counts(text,
+               installations_.empty() ? "no Tempo installation found: "
+                                      : counted(installations_.size(), "Tempo installation") + ": ",
+               summary_);
+    return report + text.take();
+  }
+
+ private:
+  // A finding that several installations share is printed once, and counts for each.
+  void add_result(const CheckResult& result) {
+    Section& own = sections_[result.installation];
+    if (is_one_of(result.tempo_version_from, {"flag", "rule"}))
+      own.judged_as = result.tempo_version;
+    TerminalText text(colour_);
+    if (!result.patch_edits.empty()) {
+      ++own.findings;
+      text.put("  ").put(place_of(result) + ": ", Style::bold).put("note: " + title_of(result));
+      put_patch(text.put(" lacks these annotations; check --fix writes them").end_line(), result);
+      own.text += text.take();
+    }
+    for (const ReportedFinding& found : result.findings) {
+      const auto places =
+          found.installations.empty() ? std::vector{result.installation} : found.installations;
+      put_finding(text, result, found, Rule::left_out);
+      sections_[places.front()].text += text.take();
+      for (const std::string& place : places) {
+        sections_[place].count(found.finding.what);
+        if (place != places.front()) sections_[place].hosts.insert(places.front());
+      }
+    }
+  }
+
+  // Takes the text out of the section, so that installations at one place do not repeat it.
+  std::string text_of(const check::ListedInstallation& installation) {
+    Section& section = sections_[installation.place.text()];
+    TerminalText text(colour_);
+    text.put(heading_of(installation), Style::bold);
+    text.put(section.judged_as.empty() ? ": " : ", judged as " + section.judged_as + ": ");
+    if (section.fatal != Fatal::never)
+      text.put(section.fatal == Fatal::start ? "does not start" : "crashes later", Style::red);
+    else if (section.findings > 0)
+      text.put(counted(section.findings, "finding"), Style::yellow);
+    else
+      text.put(installation.is_complete ? "no findings" : "no findings in what was judged");
+    const std::string start = text.end_line().take() + std::exchange(section.text, {});
+    if (!installation.is_complete) put_hint(text, way_to_verdict(installation.tool));
+    for (const std::string& host : section.hosts)
+      text.put("  shares findings with " + host + ", where they are listed").end_line();
+    return start + text.end_line().take();
+  }
+
+  Colour colour_;
+  Summary summary_;
   std::vector<check::ListedInstallation> installations_;
+  std::map<std::string, Section> sections_;  // by the installation's place; "": of none
+  std::vector<NotJudgedObject> not_judged_;  // of no installation
 };
 
 }  // namespace
 
 std::unique_ptr<ReportWriter> text_writer(Colour colour, Listed listed) {
+  if (listed == Listed::by_installation) return std::make_unique<SearchWriter>(colour);
   return std::make_unique<TextWriter>(colour, listed);
 }
 

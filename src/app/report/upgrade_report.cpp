@@ -1,11 +1,13 @@
 // The page of an upgrade: what breaks, what changes meaning, and what --fix does about it.
 #include <algorithm>
 #include <cstddef>
+#include <iterator>
 #include <nlohmann/json.hpp>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "app/report/json_parts.hpp"
 #include "app/report/markdown_text.hpp"
 #include "app/report/report.hpp"
 #include "tempo_admission/base/clean_text.hpp"
@@ -74,78 +76,64 @@ void put_items(std::string& text, const char* title, const std::vector<Item>& it
   text += '\n';
 }
 
-std::size_t count_with(FixOutcome outcome, const std::vector<Part>& parts) {
-  std::ptrdiff_t count = 0;
-  for (const Part& part : parts)
-    count += std::ranges::count(part.breaks, outcome, &ReportedFinding::after_fix) +
-             std::ranges::count(part.changes, outcome, &ReportedFinding::after_fix);
-  return static_cast<std::size_t>(count);
+bool has_verdict(const CheckReport& report) {
+  return std::ranges::any_of(report.results, check::has_tempo_verdict);
 }
 
-std::string summary_of_fix(const std::vector<Part>& parts, const std::string& to) {
-  const auto fixed = count_with(FixOutcome::fixed, parts);
-  const auto comments = count_with(FixOutcome::commented_out, parts);
-  if (fixed + comments == 0) return {};
-  std::string text = "With --fix --tempo-version " + to + " in place of --upgrade " + to +
-                     ", check fixes " + (fixed == 0 ? "none" : std::to_string(fixed)) +
-                     " of them.\n";
+std::string summary_of(const CheckReport& report, const std::vector<Part>& parts,
+                       const std::string& to) {
+  std::size_t breaks = 0;
+  std::vector<Item> all;
+  for (const Part& part : parts) {
+    breaks += part.breaks.size();
+    all.insert(all.end(), part.breaks.begin(), part.breaks.end());
+    all.insert(all.end(), part.changes.begin(), part.changes.end());
+  }
+  if (all.empty())
+    return has_verdict(report) ? "Nothing that was judged breaks or changes.\n"
+                               : "Nothing was judged, so what the upgrade breaks is not known.\n";
+  const auto fixed = std::ranges::count(all, FixOutcome::fixed, &ReportedFinding::after_fix);
+  const auto comments =
+      std::ranges::count(all, FixOutcome::commented_out, &ReportedFinding::after_fix);
+  std::string text = counted(breaks, "error") + " for Tempo " + to + ", " +
+                     counted(all.size() - breaks, "change") + ".\n";
+  if (fixed + comments > 0)
+    text += "With --fix --tempo-version " + to + " in place of --upgrade " + to + ", check fixes " +
+            (fixed == 0 ? "none" : std::to_string(fixed)) + " of them.\n";
   if (comments > 0)
-    text += "It comments out " + counted(comments, "setting") +
+    text += "It comments out " + counted(static_cast<std::size_t>(comments), "setting") +
             ", which will no longer apply: carry over what you still need.\n";
   return text;
 }
 
-bool has_verdict(const CheckReport& report) {
-  return summarize(report).tempo_verdicts > 0;
-}
-
-std::string summary_of(const CheckReport& report, const std::vector<Part>& parts,
-                       const Upgrade& upgrade) {
-  std::size_t breaks = 0;
-  std::size_t changes = 0;
-  for (const Part& part : parts) {
-    breaks += part.breaks.size();
-    changes += part.changes.size();
-  }
-  const std::string to(upgrade.to);
-  if (breaks + changes == 0)
-    return has_verdict(report) ? "Nothing that was judged breaks or changes.\n"
-                               : "Nothing was judged, so what the upgrade breaks is not known.\n";
-  return counted(breaks, "error") + " for Tempo " + to + ", " + counted(changes, "change") + ".\n" +
-         summary_of_fix(parts, to);
-}
-
-struct Unjudged {
-  std::string object;
-  std::string reason;
-};
-
-// Silence would look like success.
-std::vector<Unjudged> not_judged_in(const CheckReport& report) {
-  std::vector<Unjudged> all;
+// Objects with their reasons, because silence would look like success.
+auto not_judged_in(const CheckReport& report) {
+  std::vector<std::pair<std::string, std::string>> all;
   if (!has_verdict(report))
-    all.push_back({"Tempo's files",
-                   "found no tempo.yaml or overrides file that could be judged; pass their "
-                   "ConfigMaps, or a file with --config or --overrides"});
+    all.emplace_back("Tempo's files",
+                     "found no tempo.yaml or overrides file that could be judged; pass their "
+                     "ConfigMaps, or a file with --config or --overrides");
   const auto name_of = [](const auto& object) {
     return title_of(object) + " (" + place_of(object) + ')';
   };
   for (const NotJudgedObject& object : report.not_judged)
-    all.push_back({name_of(object), (object.key.empty() ? "" : object.key + ": ") + object.reason});
+    all.emplace_back(name_of(object),
+                     (object.key.empty() ? "" : object.key + ": ") + object.reason);
   for (const CheckResult& result : report.results) {
     if (std::ranges::any_of(result.findings, ends_cut_list))
-      all.push_back({name_of(result), "too many findings to list; fix these and check again"});
+      all.emplace_back(name_of(result), "too many findings to list; fix these and check again");
     if (result.tempo_version.empty() || has_tempo_verdict(result)) continue;
     const auto& findings = result.findings;
-    all.push_back({name_of(result), findings.empty() ? "not read to the end"
-                                                     : findings.front().finding.what.message});
+    all.emplace_back(name_of(result), findings.empty() ? "not read to the end"
+                                                       : findings.front().finding.what.message);
   }
   return all;
 }
 
 // Within one minor, only the patches tell the two versions apart.
 bool is_of_patches(const CheckResult& result, const Upgrade& upgrade) {
-  return result.upgraded_from && to_string(*result.upgraded_from) == upgrade.to;
+  return result.upgraded_from && !result.is_upgraded &&
+         to_string(*result.upgraded_from) == upgrade.to;
 }
 
 std::string name_of_start(const CheckResult& result, const Upgrade& upgrade) {
@@ -156,19 +144,40 @@ std::string name_of_start(const CheckResult& result, const Upgrade& upgrade) {
   return is_of_patches(result, upgrade) ? exact_name(from) : std::string(to_string(from));
 }
 
-std::string_view name_of_goal(const CheckReport& report, const Upgrade& upgrade) {
-  const auto needs_patch = [&](const CheckResult& result) {
-    return is_of_patches(result, upgrade);
-  };
-  return std::ranges::any_of(report.results, needs_patch) ? std::string_view(upgrade.to_patch)
-                                                          : upgrade.to;
+std::string name_of_goal(const CheckReport& report, const Upgrade& upgrade) {
+  for (const CheckResult& result : report.results)
+    if (is_of_patches(result, upgrade)) return upgrade.to_patch;
+  return std::string(upgrade.to);
 }
 
-// What runs now, of all objects that say it; oldest first.
+// True if every Tempo is at the goal, or beyond it.
+bool is_done(const CheckReport& report) {
+  return std::ranges::any_of(report.results, &CheckResult::is_upgraded) &&
+         std::ranges::all_of(report.results, [](const CheckResult& result) {
+           return result.is_upgraded || !result.upgraded_from;
+         });
+}
+
+// Where the plan does not start from the version in its heading.
+std::set<std::string> other_starts(const CheckReport& report, const Upgrade& upgrade) {
+  std::set<std::string> lines;
+  for (const CheckResult& result : report.results)
+    if (result.is_upgraded)
+      lines.insert((result.installation.empty() ? place_of(result) : result.installation) +
+                   " runs Tempo " + name_of_start(result, upgrade) +
+                   " already; if an older one is still deployed, name it with --tempo-version");
+  for (const check::ListedInstallation& one : report.installations)
+    if (one.is_unpinned)
+      lines.insert(one.place.text() + " runs 'latest', which any pull upgrades; pin its tag first");
+  return lines;
+}
+
+// What runs now, of all objects that say it and need the upgrade; oldest first.
 std::vector<std::string> versions_in(const CheckReport& report, const Upgrade& upgrade) {
   std::set<std::pair<tempo::Version, std::string>> known;
+  const bool takes_all = is_done(report);
   for (const CheckResult& result : report.results)
-    if (result.upgraded_from)
+    if (result.upgraded_from && (!result.is_upgraded || takes_all))
       known.emplace(minor_of(*result.upgraded_from), name_of_start(result, upgrade));
   std::vector<std::string> names;
   for (const auto& [minor, name] : known) names.push_back(name);
@@ -179,9 +188,12 @@ std::vector<std::string> versions_in(const CheckReport& report, const Upgrade& u
 std::string as_page(const CheckReport& report, const std::vector<Part>& parts,
                     const Upgrade& upgrade, bool is_markdown) {
   const Escape escape = is_markdown ? markdown_text : one_terminal_line;
-  const std::string heading = is_markdown ? "# " : "";
-  std::string text = heading + "From Tempo " + joined(versions_in(report, upgrade), " and ") +
-                     " to " + std::string(name_of_goal(report, upgrade)) + "\n\n";
+  const std::string goal = name_of_goal(report, upgrade);
+  std::string text = is_markdown ? "# " : "";
+  text += is_done(report) ? "Nothing to upgrade to Tempo " + goal + "\n\n"
+                          : "From Tempo " + joined(versions_in(report, upgrade), " and ") + " to " +
+                                goal + "\n\n";
+  for (const std::string& line : other_starts(report, upgrade)) text += escape(line) + "\n\n";
   for (const Part& part : parts) {
     const CheckResult& result = *part.result;
     text += (is_markdown ? "## " : "") + escape(title_of(result) + " (" + place_of(result) + ')') +
@@ -194,14 +206,7 @@ std::string as_page(const CheckReport& report, const std::vector<Part>& parts,
   for (const auto& [object, reason] : unjudged)
     text += escape("- " + object + ": " + reason) + '\n';
   if (!unjudged.empty()) text += '\n';
-  return text + summary_of(report, parts, upgrade);
-}
-
-OrderedJson unjudged_of(const CheckReport& report) {
-  OrderedJson list = OrderedJson::array();
-  for (const auto& [object, reason] : not_judged_in(report))
-    list.push_back({{"object", object}, {"reason", reason}});
-  return list;
+  return text + summary_of(report, parts, std::string(upgrade.to));
 }
 
 OrderedJson list_of(const std::vector<Item>& items, const CheckResult& result) {
@@ -211,9 +216,9 @@ OrderedJson list_of(const std::vector<Item>& items, const CheckResult& result) {
     const auto place = found->place();
     list.push_back({{"code", what.code},
                     {"message", what.message},
-                    {"hint", what.hint.empty() ? OrderedJson() : OrderedJson(what.hint)},
+                    {"hint", or_null(what.hint)},
                     {"key", found->finding.key},
-                    {"path", what.path.empty() ? OrderedJson() : OrderedJson(what.path)},
+                    {"path", or_null(what.path)},
                     {"file", file_of(result, *found)},
                     {"line", place ? OrderedJson(place->line) : OrderedJson()},
                     {"column", place ? OrderedJson(place->column) : OrderedJson()},
@@ -235,14 +240,48 @@ std::string as_json(const CheckReport& report, const std::vector<Part>& parts,
                        {"from", name_of_start(*part.result, upgrade)},
                        {"breaks", list_of(part.breaks, *part.result)},
                        {"changes", list_of(part.changes, *part.result)}});
+  OrderedJson unjudged = OrderedJson::array();
+  for (const auto& [object, reason] : not_judged_in(report))
+    unjudged.push_back({{"object", object}, {"reason", reason}});
   const OrderedJson whole{{"from", versions_in(report, upgrade).front()},
                           {"to", name_of_goal(report, upgrade)},
                           {"objects", std::move(objects)},
-                          {"notJudged", unjudged_of(report)}};
-  return escape_deceptive(whole.dump(2, ' ', false, OrderedJson::error_handler_t::replace)) + '\n';
+                          {"notJudged", std::move(unjudged)}};
+  return json_part(whole, 0) + '\n';
 }
 
+// The plan needs the whole report first.
+class UpgradeWriter : public ReportWriter {
+ public:
+  explicit UpgradeWriter(const ReportCommand& command) : command_(command) {}
+
+  std::string add(CheckReport part) override {
+    std::ranges::move(part.results, std::back_inserter(whole_.results));
+    std::ranges::move(part.not_judged, std::back_inserter(whole_.not_judged));
+    std::ranges::move(part.installations, std::back_inserter(whole_.installations));
+    return {};
+  }
+
+  std::string end() override {
+    const tempo::Version goal = command_.upgrade_to.version;
+    Upgrade upgrade{to_string(*command_.options.tempo.upgraded_from), to_string(goal),
+                    exact_name(goal)};
+    if (const auto given = tempo::release_of(command_.policy.tempo_version_text);
+        given != upgrade.from)
+      upgrade.unknown_from = given;
+    return write_upgrade(whole_, upgrade, command_.format);
+  }
+
+ private:
+  const ReportCommand& command_;
+  CheckReport whole_;
+};
+
 }  // namespace
+
+std::unique_ptr<ReportWriter> upgrade_writer(const ReportCommand& command) {
+  return std::make_unique<UpgradeWriter>(command);
+}
 
 std::string write_upgrade(const CheckReport& report, const Upgrade& upgrade, ReportFormat format) {
   const auto parts = parts_of(report);

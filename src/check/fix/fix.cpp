@@ -23,11 +23,6 @@ namespace {
 // An edit may uncover a fault that hid behind another one; more than this is a circle.
 constexpr std::size_t max_rounds = 10;
 
-// Whoever reads a Secret by accident should not find it changed, either.
-bool may_be_edited(const CheckResult& result) {
-  return result.kind != "Secret";
-}
-
 // These borrow from a report.
 using Object = std::array<std::string_view, 3>;  // its file, namespace and name
 using Fault = std::tuple<std::string_view, std::string_view, Object>;  // with path and code
@@ -65,10 +60,9 @@ struct Proposal {
 std::vector<Proposal> proposals_in(const Judged& judged) {
   std::vector<Proposal> proposals;
   for (const CheckResult& result : judged.report.results) {
-    if (!may_be_edited(result)) continue;
     if (!result.patch_edits.empty()) proposals.push_back({&result});
     for (const ReportedFinding& found : result.findings)
-      if (found.is_fixable()) proposals.push_back({&result, &found});
+      if (has_fix(result, found)) proposals.push_back({&result, &found});
   }
   return proposals;
 }

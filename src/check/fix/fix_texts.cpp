@@ -18,15 +18,6 @@
 namespace tempo_admission::check {
 namespace {
 
-bool has_secret(const std::vector<kube::PatchOp>& patch,
-                const std::map<std::string, std::string>& secrets) {
-  return std::ranges::any_of(patch, [&](const kube::PatchOp& op) {
-    if (const auto* value = std::get_if<std::string>(&op.value)) return secrets.contains(*value);
-    return std::ranges::any_of(std::get<1>(op.value),
-                               [&](const auto& entry) { return secrets.contains(entry.second); });
-  });
-}
-
 std::string_view why_taken_back(const Fixed& fixed) {
   return fixed.has_harmful_edits
              ? "with this edit, or one near it, other values would change or could not be read"
@@ -83,10 +74,7 @@ std::set<ObjectName> note_others(const CheckOptions& options, const std::vector<
 std::vector<std::vector<NamedText>> batches_of(const CheckOptions& options,
                                                std::vector<NamedText> texts) {
   std::vector<std::vector<NamedText>> batches;
-  if (options.input == InputKind::helm_values) {
-    batches.push_back(std::move(texts));
-    return batches;
-  }
+  if (options.input == InputKind::helm_values) return {std::move(texts)};
   for (NamedText& text : texts) batches.emplace_back().push_back(std::move(text));
   return batches;
 }
@@ -141,16 +129,6 @@ std::size_t fail_on_comments(const NamedText& fixed, CheckReport& report) {
   return raise(report.results.emplace_back(std::move(own)));
 }
 
-// Returns false if a text could not be written.
-bool write_all(const std::vector<NamedText>& before, const std::vector<NamedText>& after,
-               const FixTarget& target, std::vector<std::string>& failures) {
-  const auto known = failures.size();
-  for (std::size_t i = 0; i < before.size(); ++i)
-    if (const auto written = target.write(before[i], after[i].text); !written)
-      failures.push_back(written.error().message);
-  return failures.size() == known;
-}
-
 // `judge` uses `checker`. The report is an ordinary check of what is written: with the caps and the
 // budget of the webhook, which the search for edits does not have.
 void fix_batch(const CheckOptions& options, const std::vector<NamedText>& before,
@@ -158,7 +136,11 @@ void fix_batch(const CheckOptions& options, const std::vector<NamedText>& before
   checker.set_max_findings(tempo::no_findings_cap);
   const Fixed fixed = fix_unless_sealed(before, judge);
   checker.set_max_findings(0);
-  if (!write_all(before, fixed.texts, target, judged.failures)) return add(judge(before), judged);
+  const auto known = judged.failures.size();
+  for (std::size_t i = 0; i < before.size(); ++i)
+    if (const auto written = target.write(before[i], fixed.texts[i].text); !written)
+      judged.failures.push_back(written.error().message);
+  if (judged.failures.size() > known) return add(judge(before), judged);
   Judged left = judge(fixed.texts);
   for (CheckResult& result : left.report.results)
     result.is_preview = target.is_preview && fixed.texts != before;
@@ -185,8 +167,11 @@ Judge judge_among(const CheckOptions& options, const std::vector<NamedText>& tex
           monitored = note_others(options, texts, checker)](const std::vector<NamedText>& some) {
     Judged found;
     check_texts(options, some, checker, found);
+    const auto is_secret = [&](const auto& entry) {
+      return options.file_of_value.contains(entry.second);
+    };
     for (CheckResult& result : found.report.results)
-      if (has_secret(result.patch, options.file_of_value) ||
+      if (std::ranges::any_of(annotations_in(result.patch), is_secret) ||
           monitored.contains({result.namespace_name, result.name}))
         result.patch_edits.clear();
     return found;

@@ -5,8 +5,10 @@
 #include <map>
 #include <utility>
 
+#include "check/run/upgrade_start.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/discovery/nearest.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -73,11 +75,36 @@ void soften(CheckResult& result, Gaps gaps) {
   result.is_partial = true;
 }
 
+bool reads(const discovery::Installation& installation, const CheckResult& result) {
+  return installation.release ||
+         std::ranges::any_of(installation.files, [&result](const discovery::TempoFile& one) {
+           return one.file == result.file &&
+                  (one.object.empty() || one.object == result.kind + '/' + result.name);
+         });
+}
+
+void note_installations(std::span<const discovery::Installation* const> installations,
+                        CheckReport& report) {
+  if (installations.empty()) return;
+  for (CheckResult& result : report.results) {
+    const auto* best = *std::ranges::max_element(installations, {}, [&result](const auto* one) {
+      const discovery::Place& at = one->place;
+      const bool is_above = at.file == result.file && at.line <= result.line;
+      return std::tuple(reads(*one, result), discovery::closeness(at.file, result.file),
+                        is_above ? at.line : 0);
+    });
+    if (result.tempo_version.empty() || result.written == Written::part_of_file ||
+        reads(*best, result))
+      result.installation = best->place.text();
+  }
+}
+
 void list_installation(const discovery::Installation& installation, Gaps gaps,
                        const std::string& namespace_name, CheckReport& report) {
   const discovery::Place& own = installation.place;
-  report.installations.push_back(
-      {own, installation.tool, installation.chart, installation.tempo_version, gaps.empty()});
+  report.installations.push_back({own, installation.tool, installation.chart,
+                                  installation.tempo_version, gaps.empty(),
+                                  unpinned_reader(installation) != nullptr});
   for (const Gap& gap : gaps)
     report.not_judged.push_back(
         {.file = gap.place.file.empty() ? own.file : gap.place.file,
@@ -87,7 +114,8 @@ void list_installation(const discovery::Installation& installation, Gaps gaps,
          .name = installation.name.empty() ? "values" : installation.name,
          .key = {},
          .reason = gap.reason,
-         .written = Written::part_of_file});
+         .written = Written::part_of_file,
+         .installation = own.text()});
 }
 
 }  // namespace tempo_admission::check

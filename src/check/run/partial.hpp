@@ -1,4 +1,4 @@
-// What holds of a result when its installation is partial, and how a report says what is missing.
+// What holds of a result when its installation is partial, and how a report relates the two.
 #pragma once
 
 #include <functional>
@@ -26,6 +26,13 @@ void forget_variables(CheckResult& result, Gaps gaps,
 // Demotes the findings that the missing part may remove, and takes back Tempo's verdict unless an
 // error is left that says it.
 void soften(CheckResult& result, Gaps gaps);
+
+// True if the result is about a file of the installation. A release has all that is judged with it.
+[[nodiscard]] bool reads(const discovery::Installation& installation, const CheckResult& result);
+
+// Gives each result the installation that reads it, and a Service the nearest one.
+void note_installations(std::span<const discovery::Installation* const> installations,
+                        CheckReport& report);
 
 // Lists the installation, and each of the gaps as not judged. `namespace_name` is the default.
 void list_installation(const discovery::Installation& installation, Gaps gaps,

@@ -18,18 +18,6 @@
 namespace tempo_admission::check {
 namespace {
 
-void add(Checked checked, const std::string& file, Judged& judged) {
-  CheckReport& report = judged.report;
-  if (!checked.monitoring_object.empty()) judged.objects.add(std::move(checked.monitoring_object));
-  for (NotJudgedObject& object : checked.not_judged) {
-    object.file = file;
-    report.not_judged.push_back(std::move(object));
-  }
-  if (!checked.result) return;
-  checked.result->file = file;
-  report.results.push_back(*std::move(checked.result));
-}
-
 // A text that was read; its objects are judged when all texts are known.
 struct ReadText {
   std::string file;
@@ -88,10 +76,15 @@ Result<void> check_subjects(const ReadText& read, Written written, Checker& chec
     if (!checked->result && written == Written::file)
       return failure(read.file +
                      ": the policy exempts this namespace, or its rule selects nothing");
-    if (checked->result) checked->result->written = written;
-    if (checked->result && !checked->result->keys.empty())
-      judged.releases.add(subject, read.source, report.results.size());
-    add(*std::move(checked), read.file, judged);
+    auto& [result, not_judged, monitoring_object] = *checked;
+    if (!monitoring_object.empty()) judged.objects.add(std::move(monitoring_object));
+    for (NotJudgedObject& object : not_judged)
+      report.not_judged.emplace_back(std::move(object)).file = read.file;
+    if (!result) continue;
+    result->file = read.file;
+    result->written = written;
+    if (!result->keys.empty()) judged.releases.add(subject, read.source, report.results.size());
+    report.results.push_back(*std::move(result));
   }
   return {};
 }

@@ -1,20 +1,92 @@
 #include "check/run/upgrade_start.hpp"
 
+#include <algorithm>
+#include <map>
+
+#include "check/run/partial.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+
 namespace tempo_admission::check {
 
 UpgradeStart upgrade_start(const CheckOptions& options,
                            std::initializer_list<std::string_view> stated) {
   const auto& given = options.tempo.upgraded_from;
   if (!given || !options.tempo.version) return {given, {}};
+  std::optional<UpgradeStart> reached;
   for (const std::string_view name : stated) {
+    using Fit = tempo::ParsedVersion::Fit;
     const auto release = tempo::parse_version(name);
-    if (!release || release->version >= options.tempo.version->version) continue;
-    if (options.names_running_version)
+    if (!release) continue;
+    UpgradeStart start{
+        release->fit == Fit::newer ? newest_patch_of(release->version) : release->version,
+        release->fit == Fit::known ? "" : tempo::release_of(name)};
+    if (start.version >= options.tempo.version->version)
+      reached = reached.value_or(start);
+    else if (options.names_running_version)
       return {minor_of(release->version) == given ? release->version : given, {}};
-    const bool is_older = release->fit == tempo::ParsedVersion::Fit::older;
-    return {release->version, is_older ? std::string(tempo::release_of(name)) : std::string()};
+    else
+      return start;
   }
-  return {given, {}};
+  return reached && !options.names_running_version ? *reached : UpgradeStart{given, {}};
+}
+
+void leave_upgraded_alone(const CheckOptions& options, CheckReport& report) {
+  if (!options.tempo.upgraded_from || !options.tempo.version) return;
+  const tempo::Version goal = options.tempo.version->version;
+  for (CheckResult& result : report.results) {
+    if (result.upgraded_from < goal) continue;
+    result.is_upgraded = true;
+    const bool is_beyond =
+        result.upgraded_from > newest_patch_of(goal) || !result.older_release.empty();
+    std::erase_if(result.findings, [is_beyond](const ReportedFinding& found) {
+      const Diagnostic& what = found.finding.what;
+      return what.code != code::manifest_unfinished_fix.code && (is_beyond || !what.stops_tempo());
+    });
+  }
+}
+
+const discovery::Reader* unpinned_reader(const discovery::Installation& installation) {
+  for (const discovery::Reader& reader : installation.readers) {
+    const auto name = reader.image.substr(reader.image.rfind('/') + 1);
+    if (name == "tempo" || name == "tempo:latest")
+      return installation.tempo_version.empty() ? &reader : nullptr;
+  }
+  return nullptr;
+}
+
+Diagnostic unpinned_image(Position position, tempo::Version working) {
+  const std::string newest(to_string(tempo::newest_release));
+  return diagnostic(code::tempo_version_unreadable, position,
+                    "the image is 'latest' or has no tag, and the newest Tempo, " + newest +
+                        ", refuses its settings: it stops at the next pull",
+                    "the quick remedy is to pin the tag, for example to " + exact_name(working) +
+                        "; then see check --upgrade " + newest);
+}
+
+void note_unpinned_images(const CheckOptions& options, const ReportFor& report_for,
+                          CheckReport& report) {
+  std::map<tempo::Version, CheckReport> reports;
+  for (const discovery::Installation* one : options.installations) {
+    const auto is_read = [one](const CheckResult& result) { return reads(*one, result); };
+    const auto runs = [&](tempo::Version minor) {
+      if (!reports.contains(minor)) reports[minor] = report_for(newest_patch_of(minor));
+      return std::ranges::none_of(reports[minor].results, [&](const CheckResult& result) {
+        return result.tempo_runs == false && is_read(result);
+      });
+    };
+    const discovery::Reader* reader = unpinned_reader(*one);
+    const auto result = std::ranges::find_if(report.results, is_read);
+    if (reader == nullptr || options.tempo.version || result == report.results.end()) continue;
+    const auto& minors = tempo::known_versions;
+    const auto working = std::find_if(minors.rbegin(), minors.rend(), runs);
+    if (working == minors.rbegin() || working == minors.rend()) continue;
+    ReportedFinding& found = *result->findings.emplace(result->findings.begin());
+    found.finding = {
+        "check", policy::Mode::warn, {}, unpinned_image({}, newest_patch_of(*working))};
+    found.file = reader->place.file;
+    found.in_file = Position{reader->place.line, 1};
+    if (options.installations.size() > 1) found.installations = {one->place.text()};
+  }
 }
 
 }  // namespace tempo_admission::check

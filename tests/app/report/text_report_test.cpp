@@ -77,10 +77,47 @@ TEST(TextReport, ListsOnlyObjectsWithFindingsOfMany) {
   report.results.push_back(report.results[0]);
   report.results[1].name = "silent";
   report.results[1].findings.clear();
-  const auto writer = text_writer(Colour::never, Listed::with_findings);
+  const auto writer = text_writer(Colour::never, Listed::of_cluster);
   const std::string text = writer->add(report) + writer->end();
   EXPECT_THAT(text, HasSubstr("ConfigMap tempo/runtime"));
   EXPECT_THAT(text, Not(HasSubstr("silent")));
+}
+
+CheckReport two_installations() {
+  CheckReport report = one_typo();
+  report.installations = {{{"a.yaml", 1}, discovery::Tool::flux, {"tempo", "2.2.4"}, "2.10.8"},
+                          {{"b.yaml", 2}, discovery::Tool::compose}};
+  report.results[0].installation = "b.yaml:2";
+  return report;
+}
+
+std::string search_text(const CheckReport& report) {
+  return written_by(text_writer(Colour::never, Listed::by_installation), report);
+}
+
+TEST(TextReport, OfASearchHasEachInstallationThenItsFindingsThenTheCounts) {
+  EXPECT_EQ(search_text(two_installations()),
+            "Tempo 2.10.8 at a.yaml:1 (Flux, chart tempo 2.2.4): no findings\n\n"
+            "Tempo of unknown version at b.yaml:2 (Compose): does not start\n"
+            "  a dir/m.yaml:12:7: error: unknown field <b> [overrides/unknown-field]\n"
+            "    12 |     b [31m: 1\n       |       ^\n"
+            "       = hint: did you mean 'c'?\n"
+            "       = at overrides.yaml a.b\n\n"
+            "2 Tempo installations: 1 error, 0 warnings\n");
+}
+
+TEST(TextReport, CountsASharedFindingForEachInstallationAndPrintsItOnce) {
+  CheckReport report = two_installations();
+  report.results[0].findings[0].installations = {"b.yaml:2", "a.yaml:1"};
+  const std::string text = search_text(report);
+  EXPECT_THAT(text, HasSubstr("2.2.4): does not start\n  shares findings with b.yaml:2,"));
+  EXPECT_EQ(text.find("unknown field"), text.rfind("unknown field"));
+}
+
+TEST(TextReport, LosesNoFindingWhoseInstallationIsNotListed) {
+  CheckReport report = two_installations();
+  report.installations.pop_back();
+  EXPECT_THAT(search_text(report), HasSubstr("Other files:\n  a dir/m.yaml:12:7: error: "));
 }
 
 TEST(TextReport, CountsWhatWasSkippedByReason) {
