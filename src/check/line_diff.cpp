@@ -1,6 +1,7 @@
 #include "tempo_admission/check/line_diff.hpp"
 #include "tempo_admission/base/clean_text.hpp"
 #include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/base/words.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -8,6 +9,7 @@
 #include <vector>
 
 #include "check/result/shown_lines.hpp"
+#include "check/run/unfinished_fixes.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -128,10 +130,33 @@ std::string range(std::size_t begin, std::size_t end) {
          (count == 1 ? "" : "," + std::to_string(count));
 }
 
+// What the lines of a text may hold that is not the user's: the address on which --fix opens a
+// port, and its comments too if the user's text has none like them.
+enum class Ours : std::uint8_t { nothing, address, address_and_comments };
+
+// True if the line has only the names of Tempo's receivers, and what is ours.
+bool has_no_text_of_user(std::string_view line, Ours ours) {
+  constexpr std::string_view any_host = "\"0.0.0.0:";
+  line = line.substr(0, line.find('\n'));
+  LineReader reader(line);
+  for (LineReader::Token token; reader.next(token);) {
+    const auto word = line.substr(token.begin, token.end - token.begin);
+    const bool is_address = word.starts_with(any_host) && word.size() <= any_host.size() + 6 &&
+                            word.find_first_not_of("0123456789\"", any_host.size()) == word.npos;
+    const bool is_name =
+        token.is_key &&
+        is_one_of(word, {"receivers", "otlp", "jaeger", "zipkin", "opencensus", "protocols", "grpc",
+                         "http", "thrift_http", "thrift_binary", "thrift_compact", "endpoint"});
+    const bool is_comment = word.starts_with(fix_marker) && ours == Ours::address_and_comments;
+    if (!is_name && !is_comment && !(is_address && ours != Ours::nothing)) return false;
+  }
+  return true;
+}
+
 struct Text {
-  explicit Text(std::string_view text) : lines(lines_of(text)), shown(lines_to_show(lines)) {
+  Text(std::string_view text, Ours ours) : lines(lines_of(text)), shown(lines_to_show(lines)) {
     for (std::size_t i = 0; i < lines.size(); ++i)
-      if (has_runner_command(lines[i])) shown[i] = false;
+      shown[i] = (shown[i] || has_no_text_of_user(lines[i], ours)) && !has_runner_command(lines[i]);
   }
 
   TextLines lines;
@@ -148,15 +173,10 @@ void put(std::string& diff, char mark, const Text& text, std::size_t number) {
   if (!line.ends_with('\n')) diff += "\n\\ No newline at end of file\n";
 }
 
-// How many of these lines, from the first or from the last, can be shown around a change.
-std::size_t shown_from_first(const Text& text, std::size_t begin, std::size_t end) {
+// How many lines can be shown in a row, from this one on.
+std::size_t shown_below(const Text& text, std::size_t line, std::size_t most) {
   std::size_t count = 0;
-  while (begin + count < end && text.shown[begin + count]) ++count;
-  return count;
-}
-std::size_t shown_from_last(const Text& text, std::size_t begin, std::size_t end) {
-  std::size_t count = 0;
-  while (begin + count < end && text.shown[end - count - 1]) ++count;
+  while (count < most && line + count < text.shown.size() && text.shown[line + count]) ++count;
   return count;
 }
 
@@ -164,10 +184,9 @@ std::size_t shown_from_last(const Text& text, std::size_t begin, std::size_t end
 std::string hunk(const Text& before, const Text& after, const std::vector<Change>& all,
                  std::size_t first, std::size_t last) {
   const auto begin = all[first].old_begin;
-  const auto end_of_changes = all[last].old_end;
-  const auto lead = shown_from_last(before, begin - std::min(context, begin), begin);
-  const auto trail = shown_from_first(before, end_of_changes,
-                                      std::min(before.lines.size(), end_of_changes + context));
+  std::size_t lead = 0;
+  while (lead < std::min(context, begin) && before.shown[begin - lead - 1]) ++lead;
+  const auto trail = shown_below(before, all[last].old_end, context);
   std::string diff = "@@ -" + range(all[first].old_begin - lead, all[last].old_end + trail) + " +" +
                      range(all[first].new_begin - lead, all[last].new_end + trail) + " @@\n";
   auto line = all[first].old_begin - lead;
@@ -184,8 +203,9 @@ std::string hunk(const Text& before, const Text& after, const std::vector<Change
 }  // namespace
 
 std::string line_diff(std::string_view file, std::string_view before, std::string_view after) {
-  const Text old_text(before);
-  const Text new_text(after);
+  const Text old_text(before, Ours::nothing);
+  const bool may_imitate = before.find("tempo-admission:") != std::string_view::npos;
+  const Text new_text(after, may_imitate ? Ours::address : Ours::address_and_comments);
   const auto changes = Comparison(old_text.lines, new_text.lines).changes();
   if (changes.empty()) return {};
   std::string diff = "--- " + std::string(file) + "\n+++ " + std::string(file) + '\n';
@@ -194,7 +214,7 @@ std::string line_diff(std::string_view file, std::string_view before, std::strin
     const auto is_near = [&](std::size_t next) {
       const auto end = changes[next - 1].old_end;
       const auto gap = changes[next].old_begin - end;
-      return gap <= 2 * context && shown_from_first(old_text, end, end + gap) == gap;
+      return gap <= 2 * context && shown_below(old_text, end, gap) == gap;
     };
     while (last + 1 < changes.size() && is_near(last + 1)) ++last;
     diff += hunk(old_text, new_text, changes, first, last);

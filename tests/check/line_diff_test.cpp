@@ -56,6 +56,30 @@ TEST(LineDiff, HidesWhatIsBelowAMapOfHeaders) {
             "--- a\n+++ a\n@@ -1 +1 @@\n-<may hold a credential>\n+<may hold a credential>\n");
 }
 
+TEST(LineDiff, ShowsThePortThatIsOpenedAndTheReceiver) {
+  const std::string before = "receivers:\n  zipkin:\n";
+  EXPECT_EQ(line_diff("a", before, before + "    endpoint: \"0.0.0.0:9411\"\n"),
+            "--- a\n+++ a\n@@ -1,2 +1,3 @@\n receivers:\n   zipkin:\n"
+            "+    endpoint: \"0.0.0.0:9411\"\n");
+}
+
+TEST(LineDiff, ShowsNoTextOfTheUserBelowReceivers) {
+  for (const std::string line :
+       {"endpoint: marker:80", "endpoint: \"0.0.0.0:80\" # marker", "marker:", "http: marker",
+        "endpoint: \"0.0.0.0:marker\"", "grpc: {endpoint: \"0.0.0.0:80\", a: marker}"}) {
+    const std::string text = "receivers:\n  " + line + '\n';
+    EXPECT_EQ(line_diff("a", "receivers:\n", text).find("marker"), std::string::npos) << line;
+    EXPECT_EQ(line_diff("a", text, "receivers:\n").find("marker"), std::string::npos) << line;
+  }
+}
+
+TEST(LineDiff, ShowsTheCommentOfAFixButNoLineOfTheUserThatLooksLikeOne) {
+  const std::string after = "receivers:\n  # tempo-admission: marker\n";
+  EXPECT_NE(line_diff("a", "receivers:\n", after).find("marker"), std::string::npos);
+  EXPECT_EQ(line_diff("a", "receivers:\n  tempo-admission: marker\n", after).find("marker"),
+            std::string::npos);
+}
+
 TEST(LineDiff, SaysWhereTheLastLineDoesNotEnd) {
   EXPECT_EQ(line_diff("a", "x", "x\n"),
             "--- a\n+++ a\n@@ -1 +1 @@\n-x\n\\ No newline at end of file\n+x\n");
