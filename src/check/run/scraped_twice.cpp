@@ -9,17 +9,26 @@
 namespace tempo_admission::check {
 namespace {
 
-ReportedFinding finding_about(const Endpoint& endpoint) {
-  ReportedFinding found;
-  found.finding.rule = "check";
-  found.finding.mode = policy::Mode::warn;
-  found.finding.what = diagnostic(
-      code::manifest_scraped_twice, {},
-      "port " + std::to_string(endpoint.port) + " is scraped twice: by its " +
-          joined(endpoint.scraped_by, " and "),
-      "extend the default policy, and give the rule that adds the annotations skipWhenLabel: "
-      "{app.kubernetes.io/instance: RELEASE}");
-  return found;
+// Annotations that the Service does not have yet scrape nothing.
+void note_scrapers(Endpoint endpoint, CheckResult& service) {
+  auto& scrapers = endpoint.scraped_by;
+  if (annotations_in(service.patch).contains("prometheus.io/scrape"))
+    std::erase(scrapers, by_annotations);
+  service.patch_edits.clear();  // --fix leaves a Service that a ServiceMonitor selects
+  const auto how =
+      scrapers.size() > 1
+          ? " is scraped twice: by its " + joined(scrapers, " and ")
+          : " would be scraped twice once the webhook adds its annotations: " + scrapers.front() +
+                " scrapes it";
+  service.findings.emplace_back().finding = {
+      "check",
+      policy::Mode::warn,
+      {},
+      diagnostic(
+          code::manifest_scraped_twice, {}, "port " + std::to_string(endpoint.port) + how,
+          std::string(scrapers.size() > 1 ? "" : "without the webhook, do nothing; with it, ") +
+              "extend the default policy, and give the rule that adds the annotations "
+              "skipWhenLabel: {app.kubernetes.io/instance: RELEASE}")};
 }
 
 }  // namespace
@@ -31,7 +40,7 @@ void note_double_scrapes(const std::vector<Endpoint>& endpoints, CheckReport& re
       return one.kind == "Service" && one.name == endpoint.service &&
              one.namespace_name == endpoint.namespace_name;
     });
-    if (result != report.results.end()) result->findings.push_back(finding_about(endpoint));
+    if (result != report.results.end()) note_scrapers(endpoint, *result);
   }
 }
 

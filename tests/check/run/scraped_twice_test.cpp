@@ -32,6 +32,18 @@ TEST(ScrapedTwice, IsAWarningOnTheService) {
   EXPECT_EQ(what.message, "port 3200 is scraped twice: by its annotations and ServiceMonitor m");
 }
 
+TEST(ScrapedTwice, IsOnlyForeseenWhereThePatchAddsTheAnnotations) {
+  auto report = report_about("querier");
+  CheckResult& service = report.results.front();
+  service.patch = {{"/metadata/annotations/prometheus.io~1scrape", "true"}};
+  service.patch_edits.resize(1);
+  note_double_scrapes({scraped_by({"annotations", "ServiceMonitor m"})}, report);
+  EXPECT_EQ(service.findings.at(0).finding.what.message,
+            "port 3200 would be scraped twice once the webhook adds its annotations: "
+            "ServiceMonitor m scrapes it");
+  EXPECT_TRUE(service.patch_edits.empty());
+}
+
 TEST(ScrapedTwice, IsNotSaidOfOneWayOrOfAnotherService) {
   auto report = report_about("querier");
   note_double_scrapes({scraped_by({"annotations"}), scraped_by({})}, report);
