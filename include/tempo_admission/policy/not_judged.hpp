@@ -11,14 +11,13 @@
 namespace tempo_admission::policy {
 
 struct NotJudged {
-  std::string key;          // of a ConfigMap; empty for a Service
+  std::string key;          // of a ConfigMap or Secret
   std::string reason;       // "rule 'overrides' needs the label app.kubernetes.io/name: tempo"
   std::string labels = {};  // of unguarded(): those that it lacks, as " KEY=VALUE" each
 };
 
-// The keys of a ConfigMap or Secret that are called as Tempo's files are or hold tenants, and a
-// Service that is labelled or named "tempo", where decide() has no rule for them. Pure and
-// thread-safe. Empty for what is judged, and for other kinds.
+// The keys of a ConfigMap or Secret that are called as Tempo's files are or hold tenants, where
+// decide() has no rule for them. Empty for other kinds, which hold none of Tempo's settings.
 [[nodiscard]] std::vector<NotJudged> not_judged(const Policy& policy,
                                                 const kube::AdmissionRequest& request);
 

@@ -8,7 +8,6 @@
 #include "policy/judge/config_map_text.hpp"
 #include "policy/judge/text_kinds.hpp"
 #include "policy/judge/unlabelled.hpp"
-#include "policy/judge/wanted_annotations.hpp"
 #include "policy/model/model.hpp"
 #include "tempo_admission/base/words.hpp"
 
@@ -66,10 +65,6 @@ std::string_view without_gz(std::string_view key) {
   return key;
 }
 
-bool judges_secrets(const TextRule& rule) {
-  return kind_of(rule.format).secrets_webhook.name != nullptr;
-}
-
 // The reason of the first rule for this key, or that there is no such rule. nullopt if one judges
 // it.
 std::optional<std::string> why_not(const Model& model, std::string_view key,
@@ -80,9 +75,10 @@ std::optional<std::string> why_not(const Model& model, std::string_view key,
   Readings readings(model, request.object, effort);
   for (const auto& rule : model.texts) {
     if (std::find(rule.keys.begin(), rule.keys.end(), key) == rule.keys.end()) continue;
-    const auto reason = request.is_core("Secret") && !judges_secrets(rule)
-                            ? "is for ConfigMaps, and this is a Secret"
-                            : obstacle(rule.filter, rule.mode, request);
+    const auto reason =
+        request.is_core("Secret") && kind_of(rule.format).secrets_webhook.name == nullptr
+            ? "is for ConfigMaps, and this is a Secret"
+            : obstacle(rule.filter, rule.mode, request);
     const bool is_on = rule.mode != Mode::off && covers(rule.filter, request.operation);
     if (reason.empty() || (is_on && is_unlabelled_under(model, rule, request, readings)))
       return std::nullopt;
@@ -92,20 +88,16 @@ std::optional<std::string> why_not(const Model& model, std::string_view key,
 }
 
 bool is_known_key(const Model& model, std::string_view key) {
-  if (std::find(file_names.begin(), file_names.end(), key) != file_names.end()) return true;
-  return std::any_of(model.texts.begin(), model.texts.end(), [&](const TextRule& rule) {
-    return std::find(rule.keys.begin(), rule.keys.end(), key) != rule.keys.end();
-  });
+  const auto has_key = [key](const TextRule& rule) { return is_one_of(key, rule.keys); };
+  return is_one_of(key, file_names) || std::ranges::any_of(model.texts, has_key);
 }
 
-bool looks_like_tempos(const kube::Object& service) {
-  if (is_of_other_product(service)) return false;
-  if (service.labels().find("helm.sh/chart").value_or("").starts_with("tempo-")) return true;
+bool looks_like_tempos(const kube::Object& object) {
+  if (object.labels().find("helm.sh/chart").value_or("").starts_with("tempo-")) return true;
   for (const auto label : {"app.kubernetes.io/name", "app.kubernetes.io/part-of", "app"})
-    if (service.labels().find(label).value_or("").find(tempo) != std::string_view::npos)
-      return true;
-  return service.name().find(tempo) != std::string_view::npos ||
-         service.generate_name().find(tempo) != std::string_view::npos;
+    if (object.labels().find(label).value_or("").find(tempo) != std::string_view::npos) return true;
+  return object.name().find(tempo) != std::string_view::npos ||
+         object.generate_name().find(tempo) != std::string_view::npos;
 }
 
 // A file of tenants under a name of its own.
@@ -114,10 +106,19 @@ bool holds_tenants(std::string_view key, std::string_view text) {
   return is_yaml && (text.starts_with("overrides:") || text.find("\noverrides:") != text.npos);
 }
 
-std::vector<NotJudged> keys_not_judged(const Model& model, const kube::AdmissionRequest& request) {
-  const bool is_tempos = looks_like_tempos(request.object);
+// Charts can keep the same files in a Secret.
+bool holds_files(const kube::AdmissionRequest& request) {
+  return request.sub_resource.empty() &&
+         (request.is_core("ConfigMap") || request.is_core("Secret"));
+}
+
+}  // namespace
+
+std::vector<NotJudged> not_judged(const Policy& policy, const kube::AdmissionRequest& request) {
+  const Model& model = policy.model();
   std::vector<NotJudged> found;
-  if (is_of_other_product(request.object)) return found;
+  if (!holds_files(request) || is_of_other_product(request.object)) return found;
+  const bool is_tempos = looks_like_tempos(request.object);
   for (const auto& map : {request.object.data(), request.object.binary_data()}) {
     for (const auto& [key, value] : map.entries()) {
       const auto name = without_gz(key);
@@ -129,48 +130,6 @@ std::vector<NotJudged> keys_not_judged(const Model& model, const kube::Admission
         found.push_back({std::string(key), *std::move(why)});
     }
   }
-  return found;
-}
-
-// Ports and charts tell rules of one selector apart, so that what else keeps a rule away says more.
-std::string why_not_service(const Model& model, const kube::AdmissionRequest& request) {
-  if (is_exempt(model.exempt, request)) return std::string(exempt);
-  std::string why;
-  std::string for_other_ports;
-  std::string for_other_charts;
-  for (const auto& rule : model.services) {
-    if (unmet_requirement(rule.filter, request.object.labels()) != nullptr) continue;
-    const auto reason = obstacle(rule.filter, rule.mode, request);
-    if (mismatch(rule.filter, request.object, request) == Mismatch::chart) {
-      for_other_charts = named(rule.name) + ' ' + reason;
-    } else if (!reason.empty()) {
-      why = named(rule.name) + ' ' + reason;
-    } else if (takes_ports(rule, request.object.service_ports())) {
-      return {};
-    } else if (for_other_ports.empty()) {
-      for_other_ports = named(rule.name) + " is for other ports";
-    }
-  }
-  if (why.empty()) why = for_other_ports;
-  if (why.empty()) why = for_other_charts;
-  return why.empty() ? "no rule has a selector for its labels" : why;
-}
-
-// Charts can keep the same files in a Secret.
-bool holds_files(const kube::AdmissionRequest& request) {
-  return request.is_core("ConfigMap") || request.is_core("Secret");
-}
-
-}  // namespace
-
-std::vector<NotJudged> not_judged(const Policy& policy, const kube::AdmissionRequest& request) {
-  const Model& model = policy.model();
-  if (!request.sub_resource.empty() || !request.object.present()) return {};
-  std::vector<NotJudged> found;
-  if (holds_files(request)) found = keys_not_judged(model, request);
-  if (request.is_core("Service") && looks_like_tempos(request.object))
-    if (auto why = why_not_service(model, request); !why.empty())
-      found.push_back({{}, std::move(why)});
   return found;
 }
 

@@ -68,7 +68,6 @@ TEST(NotJudged, KnowsTheKeysOfThePolicyAndTheirGzip) {
 TEST(NotJudged, SaysWhatIsExempt) {
   const std::string why = ": the policy exempts this namespace or user\n";
   EXPECT_EQ(reasons(in_namespace(overrides_map(""), "kube-system")), "overrides.yaml" + why);
-  EXPECT_EQ(reasons(in_namespace(gossip_ring(), "kube-system")), why);
 }
 
 TEST(NotJudged, SaysWhichRuleIsOffOrForOtherObjects) {
@@ -88,15 +87,10 @@ TEST(NotJudged, SaysWhichRuleIsOffOrForOtherObjects) {
             "overrides.yaml: rule 'a' is for other names\n");
 }
 
-TEST(NotJudged, SaysWhyAServiceHasNoRule) {
-  EXPECT_EQ(reasons(service("memcached")), "");  // a cache, whoever uses it
-  EXPECT_EQ(reasons(service("querier", Json::array({port("grpc", 9095)}))),
-            ": rule 'component-metrics' is for other ports\n");
-  auto of_operator = service("querier");
-  of_operator["metadata"]["labels"]["app.kubernetes.io/managed-by"] = "tempo-operator";
-  EXPECT_EQ(reasons(of_operator), ": no rule has a selector for its labels\n");
-  EXPECT_EQ(reasons(without_labels(service("querier"))),
-            ": no rule has a selector for its labels\n");
+TEST(NotJudged, IsEmptyForServicesBecauseTheyHoldNoSettings) {
+  EXPECT_EQ(reasons(service("querier", Json::array({port("grpc", 9095)}))), "");
+  EXPECT_EQ(reasons(without_labels(service("querier"))), "");
+  EXPECT_EQ(reasons(in_namespace(gossip_ring(), "kube-system")), "");
 }
 
 }  // namespace
