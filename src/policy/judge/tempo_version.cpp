@@ -58,10 +58,7 @@ tempo::Version nearest(const std::vector<tempo::Version>& versions, tempo::Versi
   const auto distance = [&](tempo::Version version) {
     return std::abs(place(version) - place(wanted));
   };
-  auto best = versions.back();
-  for (const auto version : versions)
-    if (distance(version) < distance(best)) best = version;
-  return best;
+  return *std::ranges::min_element(versions.rbegin(), versions.rend(), {}, distance);
 }
 
 ChosenVersion chosen_from(std::string_view from, const tempo::ParsedVersion& release) {
