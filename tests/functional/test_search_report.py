@@ -121,7 +121,8 @@ def test_an_image_that_is_not_pinned_gets_a_tag_that_works(tmp_path, make, confi
     assert (pinned.code, [result["tempoRuns"] for result in pinned.results]) == (0, [True])
 
 
-@pytest.mark.parametrize(("config", "image"), [(CONFIG, "grafana/tempo:latest"), (TYPO, "grafana/tempo:latest"), (OLD, "grafana/tempo@sha256:ab")])
+@pytest.mark.parametrize(("config", "image"), [(CONFIG, "grafana/tempo:latest"), (TYPO, "grafana/tempo:latest"),
+                                               (OLD, "grafana/tempo@sha256:ab")])
 def test_no_tag_is_advised_where_it_would_not_help(tmp_path, config, image):
     assert "pin the tag" not in run(tmp_path, composed(config, image), ".").stdout
 

@@ -155,3 +155,10 @@ def test_an_upgrade_from_an_old_tempo_lists_what_went_and_what_changed():
     [planned] = plan["objects"]
     assert [item["path"] for item in planned["breaks"]] == ["querier.search.prefer_self"]
     assert "server.http_listen_port" in [item["path"] for item in planned["changes"]]
+
+
+def test_a_label_between_two_listed_versions_is_judged_for_the_newer_one(tmp_path):
+    policy = tmp_path / "policy.yaml"
+    policy.write_text('apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: default\n'
+                      'tempo: {versions: ["2.7", "2.9", "3.0"]}\n')
+    assert result_of("--policy", policy, text=json.dumps(overrides(GOOD_TENANT, version="2.8.0")))["tempoVersion"] == "2.9"
