@@ -37,7 +37,6 @@ add_room(app
     provision/provision_flags.cpp
     provision/provision_output.cpp
     report/code_quality_report.cpp
-    report/file_table.cpp
     report/json_report.cpp
     report/junit_report.cpp
     report/markdown_report.cpp

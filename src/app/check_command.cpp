@@ -55,7 +55,7 @@ bool prints_texts(const CheckCommand& command) {
 }
 
 std::unique_ptr<ReportWriter> writer_for(const CheckCommand& command, const Inputs& inputs) {
-  const auto listed = inputs.is_search ? Listed::with_findings : Listed::all;
+  const auto listed = inputs.is_search ? Listed::by_installation : Listed::all;
   if (!command.plans_upgrade)
     return writer_of(command.format, command.fail_on, command.is_quiet ? Listed::quiet : listed,
                      command.colour);
@@ -106,7 +106,7 @@ class Output {
     if (!group.notes.empty()) progress_.clear();
     print_warnings(without_urls(group.notes));
     remove_repeated_gaps(group.report);
-    summary_ += summarize(group.report);
+    summary_ += group.report;
     if (command_.lists_endpoints)
       std::ranges::move(group.endpoints, std::back_inserter(endpoints_));
     std::ranges::move(std::exchange(group.report.installations, {}),
@@ -121,7 +121,7 @@ class Output {
     if (needs_object_ && summary_.objects == 0 && !has_failed_)
       fail({"no Kubernetes object in the input: nothing to check"});
     remove_repeated_gaps(known_);
-    summary_ += summarize(known_);
+    summary_ += known_;
     std::ranges::stable_sort(known_.installations, {}, [](const auto& one) {
       return std::tie(one.place.file, one.place.line);
     });

@@ -20,7 +20,7 @@ class TerminalText {
   TerminalText& put(std::string_view text, Style style = Style::plain);
   TerminalText& end_line();
 
-  [[nodiscard]] std::string take() { return std::move(text_); }
+  [[nodiscard]] std::string take() { return std::exchange(text_, {}); }
 
  private:
   Colour colour_;

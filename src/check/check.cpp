@@ -9,8 +9,10 @@
 #include "check/fix/fix_texts.hpp"
 #include "check/fix/upgrade_plan.hpp"
 #include "check/run/checker.hpp"
+#include "check/run/partial.hpp"
 #include "check/run/scraped_twice.hpp"
 #include "check/run/text_check.hpp"
+#include "check/run/upgrade_start.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -36,14 +38,16 @@ CheckRun finished(Judged judged, const CheckOptions& options, Checker& checker) 
   judged.endpoints = judged.objects.endpoints();
   note_double_scrapes(judged.endpoints, judged.report);
   judged.releases.check(checker, judged.report);
+  note_installations(options.installations, judged.report);
+  leave_upgraded_alone(options, judged.report);
   for (CheckResult& result : judged.report.results)
     hide_file_values(result.patch, options.file_of_value);
   return std::move(static_cast<CheckRun&>(judged));
 }
 
-CheckReport report_before_upgrade(const policy::Policy& policy, CheckOptions options,
-                                  tempo::Version running, const std::vector<NamedText>& texts) {
-  options.tempo.version = tempo::ParsedVersion{.version = running};
+CheckReport report_for(const policy::Policy& policy, CheckOptions options, tempo::Version version,
+                       const std::vector<NamedText>& texts) {
+  options.tempo.version = tempo::ParsedVersion{.version = version};
   options.tempo.upgraded_from.reset();
   Checker checker(policy, options);
   Judged judged;
@@ -57,7 +61,11 @@ CheckRun check_all(const policy::Policy& policy, const CheckOptions& options,
                    std::vector<NamedText> texts) {
   Checker checker(policy, options);
   Judged judged;
-  check_texts(options, std::move(texts), checker, judged);
+  const auto is_unpinned = [](const auto* one) { return unpinned_reader(*one) != nullptr; };
+  const bool is_judged_again = std::ranges::any_of(options.installations, is_unpinned);
+  check_texts(options, is_judged_again ? texts : std::exchange(texts, {}), checker, judged);
+  const auto again = [&](auto version) { return report_for(policy, options, version, texts); };
+  if (is_judged_again) note_unpinned_images(options, again, judged.report);
   return finished(std::move(judged), options, checker);
 }
 
@@ -78,8 +86,7 @@ CheckRun plan_upgrade(const policy::Policy& policy, const CheckOptions& options,
   for (const CheckResult& result : judged.report.results)
     if (result.upgraded_from) running.insert(*result.upgraded_from);
   for (const tempo::Version version : running)
-    note_new_findings(report_before_upgrade(policy, options, version, texts), version,
-                      judged.report);
+    note_new_findings(report_for(policy, options, version, texts), version, judged.report);
   note_fix_outcomes(report_after_fix(options, texts, checker), judged.report);
   return finished(std::move(judged), options, checker);
 }

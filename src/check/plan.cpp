@@ -60,6 +60,9 @@ void add_readers(Plan& plan) {
     for (const std::string& file : plan.groups[number].files)
       numbers[{InputKind::manifests, file}] = number;
   for (const Installation& installation : plan.installations) {
+    const auto own = numbers.find({InputKind::manifests, installation.place.file});
+    if (installation.tool == discovery::Tool::tempo_operator && own != numbers.end())
+      add_once(installation, plan.groups[own->second]);
     for (const discovery::TempoFile& file : installation.files) {
       const auto kind = !file.object.empty()           ? InputKind::manifests
                         : file.kind == Content::config ? InputKind::config

@@ -202,7 +202,7 @@ void StoredObjects::add_service(const Item& item) {
         {std::string(key), kube::SelectorOperator::in, {std::string(value.string_or_empty())}});
   const bool reaches_tempo =
       !pods.requirements.empty() && selects_kept(pods, &Kept::pod_labels, request.namespace_name);
-  if (decision.rules.empty() && !reaches_tempo) return note_not_judged(item);
+  if (decision.rules.empty() && !reaches_tempo) return;
   Kept& kept = keep(item, request.namespace_name);
   kept.service_labels = labels_as_json(request.object);
   kept.missing = missing_annotations(std::move(decision.findings), request);

@@ -92,14 +92,20 @@ bool has_tempo_lines(std::string_view text, std::string_view path) {
          (is_called_tempo && (has_top_key(text, "tempo") || has_top_key(text, "overrides")));
 }
 
-// A README, a dashboard or an Ingress can hold none of Tempo's settings.
+// A README, a dashboard, a data source, a helper for labels or an Ingress can hold none of Tempo's
+// settings.
 bool may_hold_settings(const FileText& file) {
   static const Pattern has_kind(R"((^|\n)kind: *["']?[A-Z])");
   static const Pattern of_settings(
       R"(kind: *["']?(ConfigMap|Secret|Deployment|StatefulSet|DaemonSet|Pod\b|Helm|Application|Tempo|Kustom|List|\{))");
+  static const Pattern has_settings(
+      R"(\s(distributor|receivers|trace|overrides|tempo\.ya?ml):|config\.file|kind: *(Helm|App|Tempo))");
+  const bool is_object = has_kind.is_in(file.text);
+  const bool has_other_job = has_any_word(file.text, {"\"panels\"", "datasources:"}) ||
+                             (!is_object && has_any_word(file.text, {" define \""}));
   return !has_any_word(name_of(file.path), {".md", ".txt"}) &&
-         !has_any_word(file.text, {"\"panels\""}) &&
-         (!has_kind.is_in(file.text) || of_settings.is_in(file.text));
+         (!has_other_job || has_settings.is_in(file.text)) &&
+         (!is_object || of_settings.is_in(file.text));
 }
 
 // Of a text that is not valid YAML. Whoever judges it says why.

@@ -19,7 +19,6 @@ add_room_test(app
     manual/completion_test.cpp
     manual/man_page_test.cpp
     report/code_quality_report_test.cpp
-    report/file_table_test.cpp
     report/json_parts_test.cpp
     report/json_report_test.cpp
     report/markdown_report_test.cpp

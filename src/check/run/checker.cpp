@@ -34,17 +34,6 @@ Result<std::string> patched(const std::string& review, const std::vector<kube::P
   return dump(body);
 }
 
-std::map<std::string, std::string> annotations_in(const std::vector<kube::PatchOp>& patch) {
-  std::map<std::string, std::string> annotations;
-  for (const kube::PatchOp& op : patch) {
-    if (const auto* value = std::get_if<std::string>(&op.value))
-      annotations.emplace(kube::last_token(op.path), *value);
-    else
-      annotations.merge(std::map(std::get<1>(op.value)));
-  }
-  return annotations;
-}
-
 std::string name_of(const kube::AdmissionRequest& request) {
   const kube::Object& object = request.object.present() ? request.object : request.old_object;
   if (!request.name.empty()) return std::string(request.name);
@@ -292,7 +281,7 @@ void Checker::judge(kube::Phase phase, const kube::AdmissionRequest& request,
   if (phase == options_.phase.value_or(kube::Phase::mutate)) {
     checked.not_judged = not_judged_of(selecting, request, subject.line);
     if (has_encrypted_value(request.object.json())) {
-      const bool is_selected = !checked.not_judged.empty() ||
+      const bool is_selected = is_labelled_tempo(request.object) ||
                                !policy::decide(policy_, phase, request, options_.now).rules.empty();
       auto encrypted = encrypted_parts_of(selecting, request, subject.line, is_selected);
       if (!encrypted.empty()) {

@@ -199,6 +199,9 @@ Diagnostics chart_findings(const TenantFile& file, const CheckResult& result) {
                                    ", but the chart labels its objects with " + file.tempo.of_chart,
                                "the webhook goes by the label; set tempoVersion in its rule, or "
                                "use the chart for this Tempo"));
+  const auto own = tempo::parse_version(deciding_label(file));
+  if (tag == "latest" && own && own->version < tempo::known_versions.back())
+    found.push_back(unpinned_image(file.tempo.tag_position, own->version));
   return found;
 }
 

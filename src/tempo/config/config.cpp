@@ -109,14 +109,16 @@ void check_decoded(GoNode root, const DecodedConfig& config, const ConfigSetting
   if (!report.tempo_rejects()) check_nulls(reading);
   // Nothing is known of the rules of an older release.
   if (depth == Depth::verdict || settings.is_older) return;
-  const bool is_refused = report.tempo_rejects();
-  if (!is_refused) {
-    check_bare_durations(config.stored, reading);
-    check_config_values(reading);
-  }
   // Who plans an upgrade wants to know all that ends Tempo, not only what ends it first.
-  if (!is_refused || settings.upgraded_from) {
+  if (!report.tempo_rejects() || settings.upgraded_from) {
+    if (!report.tempo_rejects()) check_bare_durations(config.stored, reading);
+    check_config_values(reading);
     check_config_start(reading);
+    check_config_running(root, reading);
+  } else if (!settings.containers.empty()) {  // --fix goes on to the edits of these
+    const StartScene scene(reading);
+    StartReport start(reading, scene);
+    check_start_overrides(start);
     check_config_running(root, reading);
   }
   constexpr std::uint64_t for_unlisted = 2'000;  // instructions; judge_config() sees a spent effort
