@@ -1,6 +1,5 @@
 // Dedicated columns of storage.trace: what Tempo's own check says of them. It validates no others
 // in this file.
-#include <array>
 #include <map>
 #include <set>
 #include <string>
@@ -19,8 +18,7 @@ namespace {
 using yaml::GoNode;
 using yaml::NodeKind;
 
-constexpr std::array<std::string_view, 1> columns_paths = {
-    "storage.trace.block.parquet_dedicated_columns"};
+constexpr std::string_view columns_path = "storage.trace.block.parquet_dedicated_columns";
 
 struct Column {
   std::string_view name;
@@ -92,7 +90,7 @@ class Columns {
   }
 
   void add(const FindingInfo& code, std::size_t item, const Message& message) const {
-    const Path list{.name = columns_paths[0]};
+    const Path list{.name = columns_path};
     reading_.report().add(code, position_of(list_.item(item)), list.at(item),
                           [&] { return message; });
   }
@@ -103,16 +101,11 @@ class Columns {
   std::map<std::pair<std::string_view, std::string_view>, std::size_t> counts_;
 };
 
-void check_columns(const ConfigReading& reading) {
-  const auto list = reading.node(columns_paths[0]);
-  if (list && list.kind() == NodeKind::sequence) Columns(reading, list).check();
-}
-
 }  // namespace
 
-std::span<const ConfigRule> config_column_rules() {
-  static constexpr std::array rules = {ConfigRule{columns_paths, check_columns}};
-  return rules;
+void check_columns(const ConfigReading& reading) {
+  const auto list = reading.node(columns_path);
+  if (list && list.kind() == NodeKind::sequence) Columns(reading, list).check();
 }
 
 }  // namespace tempo_admission::tempo

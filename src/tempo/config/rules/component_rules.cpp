@@ -13,26 +13,23 @@
 namespace tempo_admission::tempo {
 namespace {
 
-constexpr std::array<std::string_view, 2> logging_paths = {
-    "distributor.log_received_spans.enabled", "distributor.log_discarded_spans.enabled"};
+// A boolean that is worth a warning while it is on.
+struct SwitchRow {
+  std::string_view path;
+  const FindingInfo* code;
+  std::string_view message;
+  std::string_view hint = "for debugging only: remove it in production";
+};
 
-void check_span_logging(const ConfigReading& reading) {
-  for (const auto path : logging_paths)
-    if (reading.flag(path))
-      reading.warn(code::config_span_logging, {path},
-                   {path == logging_paths[0] ? "every received span is logged"
-                                             : "every discarded span is logged",
-                    "for debugging only: remove it in production"});
-}
-
-constexpr std::array<std::string_view, 1> mcp_paths = {"query_frontend.mcp_server.enabled"};
-
-void check_mcp_server(const ConfigReading& reading) {
-  if (!reading.flag(mcp_paths[0])) return;
-  reading.warn(code::config_mcp_server, {mcp_paths[0]},
-               {"the MCP server is enabled: data of traces may reach a language model",
-                "leave it on only if you mean to"});
-}
+constexpr auto switch_rows = std::to_array<SwitchRow>({
+    {"distributor.log_received_spans.enabled", &code::config_span_logging,
+     "every received span is logged"},
+    {"distributor.log_discarded_spans.enabled", &code::config_span_logging,
+     "every discarded span is logged"},
+    {"query_frontend.mcp_server.enabled", &code::config_mcp_server,
+     "the MCP server is enabled: data of traces may reach a language model",
+     "leave it on only if you mean to"},
+});
 
 constexpr std::array<std::string_view, 2> shard_paths = {
     "query_frontend.trace_by_id.concurrent_shards", "query_frontend.trace_by_id.query_shards"};
@@ -93,14 +90,11 @@ void check_partitions(const ConfigReading& reading) {
                 "remove one of them"});
 }
 
-constexpr std::array<std::string_view, 1> transformation_paths = {
-    "query_frontend.skip_ast_transformations"};
-
 void check_transformations(const ConfigReading& reading) {
   static const std::vector<std::string_view> known = {"or_to_in", "all"};
-  const auto list = reading.node(transformation_paths[0]);
+  const Path path{.name = "query_frontend.skip_ast_transformations"};
+  const auto list = reading.node(path.name);
   if (!list || list.kind() != yaml::NodeKind::sequence) return;
-  const Path path{.name = transformation_paths[0]};
   for (std::size_t i = 0; i < list.size(); ++i) {
     const auto name = list.item(i).as_string();
     if (std::find(known.begin(), known.end(), name) != known.end()) continue;
@@ -112,30 +106,25 @@ void check_transformations(const ConfigReading& reading) {
   }
 }
 
-constexpr std::array<std::string_view, 1> overrides_paths = {"overrides"};
-
 // Since 3.0 they have to be enabled: see start/start_overrides.cpp.
 void check_legacy_overrides(const ConfigReading& reading) {
   if (!reading.values().has_legacy_overrides() || reading.has_disabled_overrides()) return;
-  reading.warn(code::config_legacy_overrides, {overrides_paths[0]},
+  reading.warn(code::config_legacy_overrides, {"overrides"},
                {"limits in the deprecated flat format",
                 "write them below 'overrides.defaults' in the scoped format; check --fix does"});
 }
 
 }  // namespace
 
-std::span<const ConfigRule> config_component_rules() {
-  static constexpr std::array rules = {
-      ConfigRule{logging_paths, check_span_logging},
-      ConfigRule{mcp_paths, check_mcp_server},
-      ConfigRule{shard_paths, check_concurrent_shards, VersionSet::since(Version::v2_7)},
-      ConfigRule{prune_paths, check_prune_age, VersionSet::since(Version::v2_9)},
-      ConfigRule{version_paths, check_block_versions, VersionSet::before(Version::v3_0)},
-      ConfigRule{partition_paths, check_partitions},
-      ConfigRule{transformation_paths, check_transformations},
-      ConfigRule{overrides_paths, check_legacy_overrides},
-  };
-  return rules;
+void check_component_values(const ConfigReading& reading) {
+  for (const auto& [path, info, message, hint] : switch_rows)
+    if (reading.flag(path)) reading.warn(*info, {path}, {std::string(message), std::string(hint)});
+  if (reading.version() >= Version::v2_7) check_concurrent_shards(reading);
+  if (reading.version() >= Version::v2_9) check_prune_age(reading);
+  if (reading.version() < Version::v3_0) check_block_versions(reading);
+  check_partitions(reading);
+  check_transformations(reading);
+  check_legacy_overrides(reading);
 }
 
 }  // namespace tempo_admission::tempo

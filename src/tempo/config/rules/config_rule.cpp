@@ -1,6 +1,5 @@
 #include "tempo/config/rules/config_rule.hpp"
 
-#include <algorithm>
 #include <charconv>
 #include <variant>
 
@@ -34,6 +33,12 @@ std::vector<std::string_view> ConfigReading::targets() const {
   return {settings_.targets.begin(), settings_.targets.end()};
 }
 
+std::string ConfigReading::in_form(std::string_view path) const {
+  constexpr std::string_view block = "overrides.";
+  const bool is_flat = values_.has_legacy_overrides() && path.starts_with(block);
+  return std::string(path).insert(is_flat ? block.size() : 0, is_flat ? "<legacy>." : "");
+}
+
 bool ConfigReading::has_disabled_overrides() const {
   return version() >= Version::v3_0 && values_.has_legacy_overrides() &&
          !settings_.legacy_overrides && !flag("overrides.<legacy>.enable_legacy_overrides");
@@ -54,13 +59,6 @@ std::optional<std::int64_t> ConfigReading::number(std::string_view path) const {
   if (value.from == From::zero) return 0;
   if (value.from == From::default_value) return parse_number(value.text);
   return is_scalar(value) ? go_int(value.node.value()) : std::nullopt;
-}
-
-// Of the file only.
-std::optional<double> ConfigReading::decimal(std::string_view path) const {
-  const auto value = values_.at(path);
-  if (value.from == From::zero) return 0;
-  return is_scalar(value) ? go_float(value.node.value()) : std::nullopt;
 }
 
 bool ConfigReading::flag(std::string_view path) const {
@@ -105,13 +103,11 @@ std::string path_in_file(std::string_view path) {
 }
 
 void check_config_values(const ConfigReading& reading) {
-  for (const auto rules : {config_storage_rules(), config_component_rules(), config_column_rules(),
-                           config_release_rules(), config_fatal_rules()})
-    for (const auto& rule : rules)
-      if (rule.versions.contains(reading.version()) &&
-          std::any_of(rule.paths.begin(), rule.paths.end(),
-                      [&](std::string_view path) { return reading.values().at(path).node; }))
-        rule.check(reading);
+  check_storage_values(reading);
+  check_component_values(reading);
+  check_columns(reading);
+  check_leaving_fields(reading);
+  check_fatal_defaults(reading);
   check_default_limits(reading);
 }
 

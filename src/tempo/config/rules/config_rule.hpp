@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <initializer_list>
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,14 +30,16 @@ class ConfigReading {
   [[nodiscard]] const ConfigSettings& settings() const { return settings_; }
   // What runs with this file: what the workloads say, else the file's own target.
   [[nodiscard]] std::vector<std::string_view> targets() const;
+  // Of a field of `overrides` that has one name in both forms: the path for the form of this file.
+  // Other paths stay as they are.
+  [[nodiscard]] std::string in_form(std::string_view path) const;
   // The overrides have the flat form, and this Tempo does not start with it.
   [[nodiscard]] bool has_disabled_overrides() const;
 
   [[nodiscard]] std::optional<std::int64_t> duration(std::string_view path) const;  // nanoseconds
   [[nodiscard]] std::optional<std::int64_t> number(std::string_view path) const;
-  [[nodiscard]] std::optional<double> decimal(std::string_view path) const;  // not of a default
-  [[nodiscard]] bool flag(std::string_view path) const;                      // false if no value
-  [[nodiscard]] std::string_view text(std::string_view path) const;          // "" if no value
+  [[nodiscard]] bool flag(std::string_view path) const;              // false if no value
+  [[nodiscard]] std::string_view text(std::string_view path) const;  // "" if no value
   // Of a list or a map: empty unless the file has one.
   [[nodiscard]] yaml::GoNode node(std::string_view path) const;
   // The default of a number.
@@ -57,19 +58,12 @@ class ConfigReading {
 // The flat form of the overrides is a block of its own in the table of fields, not in the file.
 [[nodiscard]] std::string path_in_file(std::string_view path);
 
-// A check of a few fields. It runs only if the file names one of them: the defaults are fine.
-struct ConfigRule {
-  std::span<const std::string_view> paths;
-  void (*check)(const ConfigReading& reading);
-  VersionSet versions = VersionSet::all();
-};
-
-// The rules, by subject.
-[[nodiscard]] std::span<const ConfigRule> config_storage_rules();
-[[nodiscard]] std::span<const ConfigRule> config_component_rules();
-[[nodiscard]] std::span<const ConfigRule> config_column_rules();
-[[nodiscard]] std::span<const ConfigRule> config_release_rules();
-[[nodiscard]] std::span<const ConfigRule> config_fatal_rules();
+// The rules, by subject. They report only at fields that the file names: the defaults are fine.
+void check_storage_values(const ConfigReading& reading);
+void check_component_values(const ConfigReading& reading);
+void check_columns(const ConfigReading& reading);
+void check_leaving_fields(const ConfigReading& reading);
+void check_fatal_defaults(const ConfigReading& reading);
 
 // Reports durations that are numbers without a unit. The file must be one that Tempo loads.
 void check_bare_durations(const std::vector<Stored>& stored, const ConfigReading& reading);

@@ -68,15 +68,13 @@ void check_fallback_windows(const ConfigReading& reading) {
   }
 }
 
-constexpr std::array<std::string_view, 1> registry_paths = {
-    "metrics_generator.registry.collection_interval"};
-
 // modules/generator/registry/registry.go, collectionInterval(): nothing replaces a 0 here.
 void check_fallback_interval(const ConfigReading& reading) {
-  const auto node = reading.node(registry_paths[0]);
-  const auto interval = reading.duration(registry_paths[0]);
+  constexpr std::string_view path = "metrics_generator.registry.collection_interval";
+  const auto node = reading.node(path);
+  const auto interval = reading.duration(path);
   if (!node || !interval || *interval > 0) return;
-  report_fatal_default(registry_paths[0], position_of(node),
+  report_fatal_default(path, position_of(node),
                        {"an interval of 0 or less makes the metrics-generator panic",
                         "write 15s to 5m, or remove the line to use Tempo's default"},
                        reading);
@@ -84,12 +82,10 @@ void check_fallback_interval(const ConfigReading& reading) {
 
 }  // namespace
 
-std::span<const ConfigRule> config_fatal_rules() {
-  static constexpr std::array<std::string_view, 1> limit_paths = {"overrides"};
-  static constexpr std::array rules = {ConfigRule{limit_paths, check_fatal_limits},
-                                       ConfigRule{window_paths, check_fallback_windows},
-                                       ConfigRule{registry_paths, check_fallback_interval}};
-  return rules;
+void check_fatal_defaults(const ConfigReading& reading) {
+  if (reading.values().at("overrides").node) check_fatal_limits(reading);
+  check_fallback_windows(reading);
+  check_fallback_interval(reading);
 }
 
 }  // namespace tempo_admission::tempo

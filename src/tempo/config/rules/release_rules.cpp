@@ -37,50 +37,26 @@ void report_leaving(const Leaving& field, GoNode value, const Path& path,
   });
 }
 
-constexpr std::array<std::string_view, 1> storage_paths = {"storage.trace.redis"};
+}  // namespace
 
-void check_storage_redis(const ConfigReading& reading) {
+void check_leaving_fields(const ConfigReading& reading) {
   if (!reading.settings().is_newer) return;
-  const Path block{.name = storage_paths[0]};
+  const Path of_storage{.name = "storage.trace.redis"};
   for (const auto& field : of_redis) {
-    const auto value = reading.node(std::string(storage_paths[0]) + "." + std::string(field.name));
-    report_leaving(field, value, block.below(field.name), reading);
+    const auto path = of_storage.below(field.name);
+    report_leaving(field, reading.node(path.text()), path, reading);
   }
-}
-
-constexpr std::array<std::string_view, 1> named_caches = {"cache.caches"};
-
-void check_cache_redis(const ConfigReading& reading) {
-  const auto list = reading.node(named_caches[0]);
-  if (!reading.settings().is_newer || !list || list.kind() != yaml::NodeKind::sequence) return;
-  const Path caches{.name = named_caches[0]};
-  for (std::size_t i = 0; i < list.size(); ++i) {
+  const Path caches{.name = "cache.caches"};
+  const auto list = reading.node(caches.name);
+  for (std::size_t i = 0; list && list.kind() == yaml::NodeKind::sequence && i < list.size(); ++i) {
     const auto item = caches.at(i);
     const auto block = item.below("redis");
     const auto redis = BlockFields(list.item(i)).block("redis");
     for (const auto& field : of_redis)
       report_leaving(field, redis.last(field.name), block.below(field.name), reading);
   }
-}
-
-constexpr std::array<std::string_view, 1> subprocessor_paths = {
-    "metrics_generator.processor.span_metrics.subprocessors"};
-
-void check_subprocessors(const ConfigReading& reading) {
-  if (!reading.settings().is_newer) return;
-  report_leaving({"subprocessors", ""}, reading.values().at(subprocessor_paths[0]).node,
-                 Path{.name = subprocessor_paths[0]}, reading);
-}
-
-}  // namespace
-
-std::span<const ConfigRule> config_release_rules() {
-  static constexpr std::array rules = {
-      ConfigRule{storage_paths, check_storage_redis},
-      ConfigRule{named_caches, check_cache_redis},
-      ConfigRule{subprocessor_paths, check_subprocessors},
-  };
-  return rules;
+  const Path path{.name = "metrics_generator.processor.span_metrics.subprocessors"};
+  report_leaving({"subprocessors", ""}, reading.values().at(path.name).node, path, reading);
 }
 
 }  // namespace tempo_admission::tempo

@@ -80,9 +80,7 @@ unsigned setup_of_processors(yaml::GoNode list, Version version) {
 
 bool may_have_tenants(const StartScene& scene) {
   const auto& reading = scene.reading();
-  const auto file = reading.text(reading.values().has_legacy_overrides()
-                                     ? "overrides.<legacy>.per_tenant_override_config"
-                                     : "overrides.per_tenant_override_config");
+  const auto file = reading.text(reading.in_form("overrides.per_tenant_override_config"));
   return scene.has_user_overrides() ||
          (!file.empty() && std::ranges::count(reading.settings().files_without_tenants, file) == 0);
 }

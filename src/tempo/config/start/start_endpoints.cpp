@@ -20,8 +20,6 @@ constexpr auto storages = std::to_array<Storage>({
     {"storage.trace.", module::store, &StartScene::always},
     {"overrides.user_configurable_overrides.client.", module::overrides,
      &StartScene::has_user_overrides},
-    {"overrides.<legacy>.user_configurable_overrides.client.", module::overrides,
-     &StartScene::has_user_overrides},
 });
 
 void check_backend_block(const Storage& row, std::string_view backend, StartReport& report) {
@@ -38,7 +36,7 @@ void check_backend_block(const Storage& row, std::string_view backend, StartRepo
 void check_endpoint(const Storage& row, StartReport& report) {
   const auto& scene = report.scene();
   if (!scene.runs(row.modules) || !(scene.*row.only_if)()) return;
-  const auto backend = report.reading().text(std::string(row.prefix) + "backend");
+  const auto backend = report.reading().text(report.reading().in_form(row.prefix) + "backend");
   check_backend_block(row, backend, report);
   if (backend != "s3") return;
   const auto path = std::string(row.prefix) + "s3.endpoint";

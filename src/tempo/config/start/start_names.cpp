@@ -77,6 +77,9 @@ struct NameRow {
   StartCondition only_if = &StartScene::always;
 };
 
+constexpr Modules gossipers = module::distributor | module::ingester | module::querier |
+                              module::metrics_generator | module::live_store;
+
 constexpr auto name_rows = std::to_array<NameRow>({
     {"storage.trace.backend", module::store, "storage backend", backends, Form::required},
     {"storage.trace.block.version", module::store, "block version", block_versions, Form::required},
@@ -89,8 +92,6 @@ constexpr auto name_rows = std::to_array<NameRow>({
      Form::required},
     {"overrides.user_configurable_overrides.client.backend", module::overrides, "storage backend",
      backends, Form::required, &StartScene::has_user_overrides},
-    {"overrides.<legacy>.user_configurable_overrides.client.backend", module::overrides,
-     "storage backend", backends, Form::required, &StartScene::has_user_overrides},
     {"metrics_generator.codec", module::metrics_generator, "codec", codecs, Form::required,
      &StartScene::has_generator},
     {"metrics_generator.limiter_type", module::metrics_generator, "limiter type", limiters,
@@ -126,14 +127,10 @@ constexpr auto name_rows = std::to_array<NameRow>({
      Form::optional, &StartScene::has_rings},
     {"distributor.ring.kvstore.store", module::distributor, "store of the ring", stores,
      Form::required, &StartScene::has_global_rates},
-    {"memberlist.tls_min_version",
-     module::distributor | module::ingester | module::querier | module::metrics_generator |
-         module::live_store,
-     "TLS version", tls_versions, Form::optional, &StartScene::has_memberlist_tls},
-    {"memberlist.tls_cipher_suites",
-     module::distributor | module::ingester | module::querier | module::metrics_generator |
-         module::live_store,
-     "cipher suite", cipher_suites, Form::list_of_words, &StartScene::has_memberlist_tls},
+    {"memberlist.tls_min_version", gossipers, "TLS version", tls_versions, Form::optional,
+     &StartScene::has_memberlist_tls},
+    {"memberlist.tls_cipher_suites", gossipers, "cipher suite", cipher_suites, Form::list_of_words,
+     &StartScene::has_memberlist_tls},
 });
 
 // Names that only some versions take; they take all other names of a row.
@@ -291,7 +288,7 @@ void check_start_names(StartReport& report) {
 bool is_known_name(std::string_view path, std::string_view text) {
   if (path == "target") return is_target(text);
   return std::any_of(name_rows.begin(), name_rows.end(), [&](const NameRow& row) {
-    return row.path == path && is_one_of(text, row.names);
+    return row.path == path_in_file(path) && is_one_of(text, row.names);
   });
 }
 

@@ -48,12 +48,8 @@ constexpr auto number_rows = std::to_array<NumberRow>({
     // Tickers.
     {"overrides.per_tenant_override_period", module::overrides, Bound::ticker,
      &StartScene::has_overrides_file},
-    {"overrides.<legacy>.per_tenant_override_period", module::overrides, Bound::ticker,
-     &StartScene::has_overrides_file},
     {"overrides.user_configurable_overrides.poll_interval", module::overrides, Bound::ticker,
      &StartScene::has_user_overrides},
-    {"overrides.<legacy>.user_configurable_overrides.poll_interval", module::overrides,
-     Bound::ticker, &StartScene::has_user_overrides},
     {"ingester_client.pool_config.checkinterval", module::distributor | module::querier,
      Bound::ticker, &StartScene::is_2_x},
     {"metrics_generator_client.pool_config.checkinterval", module::distributor, Bound::ticker,

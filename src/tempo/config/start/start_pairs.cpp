@@ -47,55 +47,37 @@ void check_query_windows(StartReport& report) {
   check_order(report, backend_after, ingesters_until);
 }
 
-struct Server {
-  std::string_view header;
-  std::string_view regex;
-  std::string_view http_port;
-  std::string_view grpc_port;
-  std::string_view http_address;
-  std::string_view grpc_address;
-  StartCondition only_if;
-};
-
-constexpr auto servers = std::to_array<Server>({
-    {"server.log_source_ips_header", "server.log_source_ips_regex", "server.http_listen_port",
-     "server.grpc_listen_port", "server.http_listen_address", "server.grpc_listen_address",
-     &StartScene::always},
-    {"internal_server.log_source_ips_header", "internal_server.log_source_ips_regex",
-     "internal_server.http_listen_port", "internal_server.grpc_listen_port",
-     "internal_server.http_listen_address", "internal_server.grpc_listen_address",
-     &StartScene::has_internal_server},
-});
-
-void check_source_ips(const Server& server, StartReport& report) {
-  const auto header = report.reading().text(server.header);
-  const auto regex = report.reading().text(server.regex);
-  if (header.empty() != regex.empty()) {
-    const auto at = header.empty() ? server.regex : server.header;
-    const auto value = report.written(at);
-    if (value.row == nullptr) return;
-    return report.add(
-        code::config_contradiction, at, value,
-        {header.empty() ? "'log_source_ips_regex' needs 'log_source_ips_header': the server does "
-                          "not start"
-                        : "'log_source_ips_header' needs 'log_source_ips_regex': the server does "
-                          "not start",
-         "write both, or remove the line"});
-  }
-  const auto value = report.written(server.regex);
-  if (value.row == nullptr || !report.reading().report().regexes().fault_of(regex)) return;
-  report.add(code::config_contradiction, server.regex, value,
-             {"not a valid regular expression: the server does not start",
-              "write one in Go's syntax, with a group for the address"});
+// `server` is "server." or "internal_server.".
+void check_source_ips(const std::string& server, StartReport& report) {
+  const auto header_path = server + "log_source_ips_header";
+  const auto regex_path = server + "log_source_ips_regex";
+  const auto header = report.reading().text(header_path);
+  const auto regex = report.reading().text(regex_path);
+  const auto& at = regex.empty() ? header_path : regex_path;
+  const auto value = report.written(at);
+  if (value.row == nullptr) return;
+  if (header.empty() != regex.empty())
+    report.add(code::config_contradiction, at, value,
+               {quoted_excerpt(last_of(at)) + " needs " +
+                    quoted_excerpt(last_of(regex.empty() ? regex_path : header_path)) +
+                    ": the server does not start",
+                "write both, or remove the line"});
+  else if (report.reading().report().regexes().fault_of(regex))
+    report.add(code::config_contradiction, at, value,
+               {"not a valid regular expression: the server does not start",
+                "write one in Go's syntax, with a group for the address"});
 }
 
-void check_ports(const Server& server, StartReport& report) {
+void check_server(const std::string& server, StartReport& report) {
+  check_source_ips(server, report);
   const auto& reading = report.reading();
-  const auto http = reading.number(server.http_port);
-  const auto grpc = reading.number(server.grpc_port);
-  if (!http || http != grpc || *http == 0) return;
-  if (reading.text(server.http_address) != reading.text(server.grpc_address)) return;
-  const auto at = first_written(report, server.grpc_port, server.http_port);
+  const auto http_path = server + "http_listen_port";
+  const auto grpc_path = server + "grpc_listen_port";
+  const auto http = reading.number(http_path);
+  if (!http || http != reading.number(grpc_path) || *http == 0) return;
+  if (reading.text(server + "http_listen_address") != reading.text(server + "grpc_listen_address"))
+    return;
+  const auto at = first_written(report, grpc_path, http_path);
   if (at.empty()) return;
   report.add(code::config_contradiction, at, report.written(at),
              {"HTTP and gRPC share port " + std::to_string(*http) + ": the server does not start",
@@ -221,11 +203,8 @@ void check_missing(const Missing& row, StartReport& report) {
 
 void check_start_pairs(StartReport& report) {
   check_query_windows(report);
-  for (const auto& server : servers) {
-    if (!(report.scene().*server.only_if)()) continue;
-    check_source_ips(server, report);
-    check_ports(server, report);
-  }
+  check_server("server.", report);
+  if (report.scene().has_internal_server()) check_server("internal_server.", report);
   for (const auto& row : needed_rows) check_needed(row, report);
   for (const auto& row : missing_rows) check_missing(row, report);
   check_kafka(report);

@@ -7,32 +7,28 @@
 #include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
-namespace {
-
-using From = ConfigValue::From;
-
-}  // namespace
-
 ConfigValue StartReport::written(std::string_view path) const {
-  auto value = reading_.values().at(path);
-  const bool is_written = value.from == From::file || value.from == From::zero;
+  auto value = reading_.values().at(reading_.in_form(path));
+  const bool is_written =
+      value.from == ConfigValue::From::file || value.from == ConfigValue::From::zero;
   return is_written && !has_env_syntax(value.node) ? value : ConfigValue{};
 }
 
 Position StartReport::place_for(std::string_view path) const {
   for (const auto wanted : {path, std::string_view("target")})
-    if (const auto place = reading_.values().place_for(wanted); place.known()) return place;
+    if (const auto place = reading_.values().place_for(reading_.in_form(wanted)); place.known())
+      return place;
   return {1, 1};
 }
 
 void StartReport::add(const FindingInfo& code, std::string_view path, const ConfigValue& value,
                       const Message& message) {
-  const auto name = path_in_file(path);
-  if (value.from != From::zero) return add(code, Path{.name = name}, value.node, message);
+  if (value.from != ConfigValue::From::zero)
+    return add(code, Path{.name = path}, value.node, message);
   const auto null = value.node.identity();
   if (std::find(nulls_.begin(), nulls_.end(), null) != nulls_.end()) return;
   nulls_.push_back(null);
-  add(code, Path{.name = name}, value.node,
+  add(code, Path{.name = path}, value.node,
       {message.message, "remove the key: without a value it clears everything below it"});
 }
 

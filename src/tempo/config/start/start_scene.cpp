@@ -85,8 +85,8 @@ constexpr auto names = std::to_array<Target>({
 
 constexpr Modules everywhere = module::server | module::overrides;
 
-// A target that the version lacks has the modules of its successor, or else its own: who plans an
-// upgrade wants to know what else would end it.
+}  // namespace
+
 Modules modules_of(std::string_view name, Version version) {
   if (!is_target(name, version) && successor_of_target(name) == single_binary) name = single_binary;
   Modules modules = module::server;
@@ -97,14 +97,6 @@ Modules modules_of(std::string_view name, Version version) {
   }
   return modules;
 }
-
-// The fields of overrides are in one of two places.
-std::string_view overrides_text(const ConfigReading& reading, std::string_view scoped,
-                                std::string_view flat) {
-  return reading.text(reading.values().has_legacy_overrides() ? flat : scoped);
-}
-
-}  // namespace
 
 VersionSet versions_with_target(std::string_view name) {
   if (std::ranges::find(internal_targets, name) != internal_targets.end()) return VersionSet::all();
@@ -155,20 +147,22 @@ bool StartScene::has_caches() const {
 }
 
 bool StartScene::has_overrides_file() const {
-  return !overrides_text(reading_, "overrides.per_tenant_override_config",
-                         "overrides.<legacy>.per_tenant_override_config")
-              .empty();
+  return !reading_.text(reading_.in_form("overrides.per_tenant_override_config")).empty();
 }
 
 bool StartScene::has_user_overrides() const {
-  return reading_.flag(reading_.values().has_legacy_overrides()
-                           ? "overrides.<legacy>.user_configurable_overrides.enabled"
-                           : "overrides.user_configurable_overrides.enabled");
+  return reading_.flag(reading_.in_form("overrides.user_configurable_overrides.enabled"));
+}
+
+bool StartScene::has_local_overrides() const {
+  const auto backend = reading_.in_form("overrides.user_configurable_overrides.client.backend");
+  return has_user_overrides() && reading_.text(backend) == "local";
 }
 
 bool StartScene::has_global_rates() const {
-  return overrides_text(reading_, "overrides.defaults.ingestion.rate_strategy",
-                        "overrides.<legacy>.ingestion_rate_strategy") == "global";
+  return reading_.text(reading_.values().has_legacy_overrides()
+                           ? "overrides.<legacy>.ingestion_rate_strategy"
+                           : "overrides.defaults.ingestion.rate_strategy") == "global";
 }
 
 bool StartScene::has_generator() const {

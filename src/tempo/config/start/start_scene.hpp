@@ -52,6 +52,7 @@ class StartScene {
   [[nodiscard]] bool has_caches() const;
   [[nodiscard]] bool has_overrides_file() const;
   [[nodiscard]] bool has_user_overrides() const;
+  [[nodiscard]] bool has_local_overrides() const;
   // Rates that all distributors share, for which they need a ring.
   [[nodiscard]] bool has_global_rates() const;
   // Without a directory a single binary leaves the generator out.
@@ -73,6 +74,9 @@ class StartScene {
 
 using StartCondition = bool (StartScene::*)() const;
 
+// A target that the version lacks has the modules of its successor, or else its own: who plans an
+// upgrade wants to know what else would end it.
+[[nodiscard]] Modules modules_of(std::string_view name, Version version);
 // The versions in which `target` may be that.
 [[nodiscard]] VersionSet versions_with_target(std::string_view name);
 [[nodiscard]] inline bool is_target(std::string_view name, Version version) {
