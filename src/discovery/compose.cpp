@@ -64,13 +64,18 @@ struct ComposeService {
   std::string directory = {};
   std::optional<std::vector<std::string>> entrypoint = {};
   std::optional<std::vector<std::string>> command = {};
-  std::map<std::string, Mount> mounts = {};  // by path
+  std::map<std::string, Mount> mounts = {};                 // by path
+  std::map<std::string, FileSystem::Is> file_systems = {};  // by path
   std::vector<ExposedPort> ports = {};
   std::vector<Gap> gaps = {};
 
   void mount(const std::string& path, const std::string& from, const std::string& source) {
     const bool is_here = !source.empty() && source.find_first_of("/~$") != 0;
     mounts[shortest_path(path)] = {path, is_here ? "" : "Volume/", is_here ? from + source : ""};
+  }
+
+  void set_access(const std::string& path, bool is_read_only) {
+    file_systems[path] = is_read_only ? FileSystem::Is::read_only : FileSystem::Is::writable;
   }
 };
 
@@ -138,8 +143,12 @@ class Project {
     if (!service.dockerfile.empty() && service.image.empty())
       container.origin.gaps.push_back(unfollowed(place, "build"));
     if (!describe_process(container, declared.key, service.image, std::move(words))) return {};
-    container.reader.process.name = "the service " + in_quotes(declared.key);
-    container.reader.process.ports = std::move(service.ports);
+    TempoContainer& process = container.reader.process;
+    process.name = "the service " + in_quotes(declared.key);
+    process.ports = std::move(service.ports);
+    process.directory = service.directory;
+    process.has_own_image = process.has_own_image || !service.dockerfile.empty();
+    for (const auto& [path, is] : service.file_systems) process.file_systems.push_back({path, is});
     for (auto& [path, mount] : service.mounts) container.reader.mounts.push_back(std::move(mount));
     return container;
   }
@@ -165,6 +174,7 @@ class Project {
         service.gaps.push_back(
             unfollowed(documents_.place(member), member.value.source.tag(), Lack::patch));
       merge_key(member, from, service);
+      merge_file_systems(member, service);
     }
     for (const Value& config : items_at(*written, "configs")) add_config(config, service);
   }
@@ -200,14 +210,28 @@ class Project {
     }
   }
 
+  // `tmpfs` is "PATH:OPTIONS", or a list of them.
+  void merge_file_systems(const Member& member, ComposeService& service) const {
+    const auto text = text_of(member.value, "");
+    if (member.key == "read_only") service.set_access("/", text == "true");
+    if (member.key != "tmpfs") return;
+    for (const Value& one : text.empty() ? member.value.items : std::span(&member.value, 1)) {
+      const auto mount = text_of(one, "");
+      service.set_access(mount.substr(0, mount.find(':')), false);
+    }
+  }
+
   // A volume is "SOURCE:TARGET:MODE" or a mapping. A source without a dot names a volume.
   void add_volume(const Value& volume, const std::string& from, ComposeService& service) const {
     const auto text = text_of(volume, "");
     const auto parts = split(text, ':');
     const auto source = parts.size() > 1 ? std::string(parts[0]) : text_of(volume, "source");
     const bool is_path = source.starts_with('.') || text_at(volume, "type") == "bind";
-    service.mount(parts.empty() ? text_of(volume, "target") : std::string(parts[parts.size() > 1]),
-                  from, is_path ? source : "");
+    const auto target =
+        parts.empty() ? text_of(volume, "target") : std::string(parts[parts.size() > 1]);
+    service.mount(target, from, is_path ? source : "");
+    service.set_access(target, parts.size() > 2 ? is_one_of("ro", split(parts[2], ','))
+                                                : text_of(volume, "read_only") == "true");
   }
 
   // A port is a number, "HOST:CONTAINER/PROTOCOL" or a mapping. Of a range, the first one counts.

@@ -61,6 +61,20 @@ void add_volume(const Value& source, const Value& mount, std::vector<Mount>& mou
   }
 }
 
+// The kubelet mounts the volumes that it fills with keys read-only, whatever the mount says.
+void add_mount(const Value& mount, const Value& owner, Reader& reader) {
+  using Is = FileSystem::Is;
+  Is is = text_at(mount, "readOnly") == "true" ? Is::read_only : Is::writable;
+  for (const Value& volume : items_at(owner, "spec.volumes")) {
+    if (text_at(volume, "name") != text_at(mount, "name")) continue;
+    add_volume(volume, mount, reader.mounts);
+    if (text_at(volume, "persistentVolumeClaim.readOnly") == "true") is = Is::read_only;
+    for (const Member& member : volume.members)
+      if (is_listed(member.key, "configMap secret projected downwardAPI")) is = Is::of_keys;
+  }
+  reader.process.file_systems.push_back({text_at(mount, "mountPath"), is});
+}
+
 // "tempo-distributed-1.61.3", as the label helm.sh/chart has it.
 helm::ChartVersion chart_in_label(const std::string& label) {
   const auto dash = label.rfind('-', label.find('.'));
@@ -106,7 +120,7 @@ std::optional<Container> pod_container(const Object& workload, const Value& owne
     return std::nullopt;
   container.release = release_label_of(*workload.tree);
   container.chart = chart_in_label(label_at(*workload.tree, "helm.sh/chart"));
-  container.directory = text_at(written, "workingDir");
+  container.reader.process.directory = container.directory = text_at(written, "workingDir");
   container.labels = pairs_at(owner, "metadata.labels");
   container.is_alone = items_at(owner, "spec.containers").size() <= 1;
   container.reader.process.name = workload.kind + ' ' + in_quotes(workload.name);
@@ -114,10 +128,10 @@ std::optional<Container> pod_container(const Object& workload, const Value& owne
   for (const Value& port : items_at(written, "ports"))
     if (const auto number = number_at(port, "containerPort"))
       container.ports.emplace(text_at(port, "name"), *number);
+  if (text_at(written, "securityContext.readOnlyRootFilesystem") == "true")
+    container.reader.process.file_systems = {{"/", FileSystem::Is::read_only}};
   for (const Value& mount : items_at(written, "volumeMounts"))
-    for (const Value& volume : items_at(owner, "spec.volumes"))
-      if (text_at(volume, "name") == text_at(mount, "name"))
-        add_volume(volume, mount, container.reader.mounts);
+    add_mount(mount, owner, container.reader);
   return container;
 }
 
@@ -136,6 +150,7 @@ bool describe_process(Container& container, std::string_view name, std::string i
   container.is_evident = is_tempos_image(image) || name == "tempo";
   Reader& reader = container.reader;
   reader.process.arguments = words = without_shell(std::move(words));
+  reader.process.has_own_image = program != "tempo";
   const bool is_wrapped =
       !words.empty() && !words[0].starts_with('-') && name_of(words[0]) != "tempo";
   if (!has_config_flag(words) && !(is_tempos_image(image) && is_wrapped)) return false;

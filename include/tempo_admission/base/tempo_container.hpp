@@ -41,11 +41,25 @@ struct ExposedPort {
   friend bool operator==(const ExposedPort&, const ExposedPort&) = default;
 };
 
+// The root of a container, or what is mounted in it.
+struct FileSystem {
+  // `read_only` may hold any directories; `of_keys` is read-only too, and holds only the keys of a
+  // ConfigMap or the like.
+  enum class Is : std::uint8_t { writable, read_only, of_keys };
+  std::string path;
+  Is is = Is::writable;
+
+  friend bool operator==(const FileSystem&, const FileSystem&) = default;
+};
+
 struct TempoContainer {
   std::string name;                           // the subject of a sentence: "Deployment 'tempo'"
   std::vector<std::string> arguments = {};    // the whole command line
   std::optional<std::int64_t> replicas = {};  // nullopt: something else decides
   std::vector<ExposedPort> ports = {};
+  std::vector<FileSystem> file_systems = {};  // a path that none of them covers is writable
+  std::string directory = {};                 // the working directory; empty: the root
+  bool has_own_image = false;  // which may have more directories, and another entry point
 
   // The last value of a flag, in the same argument or the next one; empty if it is not set.
   [[nodiscard]] std::string_view value_of(std::string_view flag) const {

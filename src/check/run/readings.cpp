@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
 
 namespace tempo_admission::check {
@@ -42,6 +43,22 @@ void add_reading(Reading reading, std::vector<Reading>& readings) {
 }
 
 }  // namespace
+
+void place_at_readers(std::span<const Installation* const> installations,
+                      std::span<CheckResult> results) {
+  for (CheckResult& result : results) {
+    for (ReportedFinding& found : result.findings) {
+      const Diagnostic& what = found.finding.what;
+      if (what.code != code::manifest_unknown_flag.code || installations.empty()) continue;
+      for (const discovery::Reader& reader : installations.front()->readers) {
+        if (what.message.find(reader.process.name) == std::string::npos) continue;
+        found.file = reader.place.file;
+        found.in_file = Position{reader.place.line, 1};
+        found.excerpt = {};
+      }
+    }
+  }
+}
 
 Readings::Readings(const CheckOptions& options) : given_(options.tempo) {
   for (const Installation* installation : options.installations) {

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
 
 namespace tempo_admission::check {
 
@@ -21,6 +22,11 @@ struct Reading {
   bool is_secret = false;               // kustomize makes a Secret of the file
   std::set<std::string> replaced = {};  // keys whose text here is not the one that is read
 };
+
+// The engine knows only Tempo's files. This moves a finding about a flag to the workload or service
+// that passes it.
+void place_at_readers(std::span<const discovery::Installation* const> installations,
+                      std::span<CheckResult> results);
 
 class Readings {
  public:

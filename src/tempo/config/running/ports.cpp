@@ -8,6 +8,7 @@
 
 #include "tempo/config/running/running_rule.hpp"
 #include "tempo/schema/field_value.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
@@ -48,6 +49,10 @@ Address address_of(const Listener& listener, Version version) {
     return {Address::Is::invalid};
   const auto port = port_in(text.substr(colon + 1));
   return port ? Address{Address::Is::known, host, *port} : Address{};
+}
+
+bool is_udp(const Listener& listener) {
+  return listener.default_port == 6831 || listener.default_port == 6832;
 }
 
 class PortCheck {
@@ -91,8 +96,29 @@ class PortCheck {
                           [&] { return words; });
   }
 
+  // A flag wins over the file. `auth_enabled` is the old name, and either turns it on.
+  [[nodiscard]] bool needs_tenant() const {
+    const auto is_on = [&](const TempoContainer& container, const std::string& name) {
+      const auto flag = name + ".enabled";
+      return container.may_set(flag) ? container.enables(flag) : reading_.flag(name + "_enabled");
+    };
+    const auto needs = [&](const TempoContainer& container) {
+      return is_on(container, "multitenancy") || is_on(container, "auth");
+    };
+    const auto& all = reading_.settings().containers;
+    return all.empty() ? needs({}) : std::ranges::any_of(all, [&](const TempoContainer& one) {
+      return runs(one, "distributor", reading_) && needs(one);
+    });
+  }
+
   void check_listener(const Listener& listener) {
     const auto address = address_of(listener, reading_.version());
+    if (is_udp(listener) && address.is != Address::Is::invalid && needs_tenant())
+      return add(code::config_udp_without_tenant, listener,
+                 {"every span sent to " + in_quotes(last_of(listener.path)) +
+                      " is dropped without an error: UDP cannot carry X-Scope-OrgID, which "
+                      "multitenancy needs",
+                  "turn it off, and send to OTLP, grpc or thrift_http with that header"});
     if (address.is == Address::Is::known) {
       check_shared_port(listener, address);
       return check_loopback(listener, address);
@@ -108,8 +134,7 @@ class PortCheck {
   }
 
   void check_shared_port(const Listener& listener, const Address& address) {
-    const bool is_udp = listener.default_port == 6831 || listener.default_port == 6832;
-    if (is_udp || address.port == 0) return;
+    if (is_udp(listener) || address.port == 0) return;
     const auto [other, is_new] =
         taken_.try_emplace(address.port, Owner{listener.path, address.host});
     const auto is_any = [](std::string_view host) { return host.empty() || host == "0.0.0.0"; };
@@ -122,6 +147,8 @@ class PortCheck {
 
   // Whoever writes "localhost", or no receiver at all, may mean it, unless clients are sent there.
   void check_loopback(const Listener& listener, const Address& address) const {
+    // The chart `tempo` writes an empty `opencensus`, and its port, although nobody asked for it.
+    if (last_of(listener.path) == "opencensus" && !listener.endpoint) return;
     const auto exposed = exposed_.find(address.port);
     const bool is_exposed = exposed != exposed_.end();
     if (!address.is_loopback() || (!is_exposed && (listener.endpoint || !listener.key))) return;

@@ -32,10 +32,15 @@ bool may_have_flag(std::string_view flag, const ConfigReading& reading) {
   });
 }
 
+std::string first_and_more(const std::vector<std::string_view>& names) {
+  return std::string(names.front()) +
+         (names.size() > 1 ? " and " + std::to_string(names.size() - 1) + " more" : "");
+}
+
 void report_at(const FindingInfo& code, std::string_view path, const Message& message,
                const StartReport& report) {
   const auto name = path_in_file(path);
-  report.reading().report().add(code, report.place_for(path), Path{.name = name},
+  report.reading().report().add(code, report.place_for(name), Path{.name = name},
                                 [&] { return message; });
 }
 
@@ -45,6 +50,8 @@ void check_config_running(yaml::GoNode root, const ConfigReading& reading) {
   const auto receivers =
       scene.runs(module::distributor) ? read_receivers(reading) : Receivers{{}, false};
   check_listeners(receivers, report);
+  check_flags(report);
+  check_directories(report);
   if (reading.report().tempo_rejects()) return;
   check_generator(report);
   check_ring(report);

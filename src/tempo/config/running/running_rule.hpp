@@ -13,8 +13,8 @@
 
 namespace tempo_admission::tempo {
 
-// Runs every rule. Of a file that Tempo refuses, only the receivers are judged: what seems to be
-// missing may be misspelled.
+// Runs every rule. Of a file that Tempo refuses, only receivers, flags and directories are judged:
+// what seems to be missing may be misspelled.
 void check_config_running(yaml::GoNode root, const ConfigReading& reading);
 
 // A server of a receiver: one protocol of OTLP or Jaeger, or Zipkin.
@@ -38,6 +38,8 @@ void check_listeners(const Receivers& receivers, const StartReport& report);
 void check_generator(const StartReport& report);
 void check_ring(const StartReport& report);
 void check_storage(const StartReport& report);
+void check_flags(const StartReport& report);
+void check_directories(const StartReport& report);
 void check_variables(yaml::GoNode root, const ConfigReading& reading);
 
 // The -target of the container, else that of the file.
@@ -51,6 +53,8 @@ void check_variables(yaml::GoNode root, const ConfigReading& reading);
 [[nodiscard]] bool knows_all_parts(const ConfigReading& reading);
 // True if some container may have this flag.
 [[nodiscard]] bool may_have_flag(std::string_view flag, const ConfigReading& reading);
+// "Deployment 'a'", "Deployment 'a' and 2 more". There must be a name.
+[[nodiscard]] std::string first_and_more(const std::vector<std::string_view>& names);
 
 // Reports at the field, or where the file would have it.
 void report_at(const FindingInfo& code, std::string_view path, const Message& message,

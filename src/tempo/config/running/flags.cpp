@@ -1,0 +1,88 @@
+// Flags on a container's command line that its Tempo does not define.
+#include <algorithm>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "tempo/config/running/running_rule.hpp"
+#include "tempo/findings/messages.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+
+namespace tempo_admission::tempo {
+namespace {
+
+struct TempoFlag {
+  std::string_view name;
+  VersionSet versions;
+  bool is_boolean = false;
+};
+
+const std::vector<TempoFlag>& tempo_flags() {
+  using enum Version;
+  static const std::vector<TempoFlag> flags = {
+#include "tempo/config/running/tempo_flags.inc"
+  };
+  return flags;
+}
+
+// A flag that no release has is in no version.
+TempoFlag flag_named(std::string_view name) {
+  const auto found = std::ranges::find(tempo_flags(), name, &TempoFlag::name);
+  return found == tempo_flags().end() ? TempoFlag{name, {}} : *found;
+}
+
+// Go's flag package stops at the first word that is neither a flag nor its value. So does this at a
+// variable, which may be such a word, and at a program that is not Tempo.
+std::vector<TempoFlag> flags_passed(const std::vector<std::string>& words) {
+  std::vector<TempoFlag> flags;
+  const bool has_program =
+      !words.empty() && !words[0].starts_with('-') && ('/' + words[0]).ends_with("/tempo");
+  for (std::size_t i = has_program ? 1 : 0; i < words.size(); ++i) {
+    const auto name = go_flag_name(words[i]);
+    if (name.empty() || name.find_first_of("${") != name.npos) break;
+    flags.push_back(flag_named(name));
+    if (!flags.back().is_boolean && words[i].find('=') == std::string::npos) ++i;
+  }
+  return flags;
+}
+
+std::string advice_on(const TempoFlag& flag, Version version) {
+  // What follows a blank is a value, which may be a credential.
+  if (flag.name.find(' ') != flag.name.npos) return "write '=' between the flag and its value";
+  constexpr std::string_view of_2_x = "compaction.compaction.";
+  if (const auto at = flag.name.rfind(of_2_x);
+      at != flag.name.npos && version >= Version::v3_0 && !flag.versions.empty())
+    return "write -backend-worker.compaction." + std::string(flag.name.substr(at + of_2_x.size()));
+  if (!flag.versions.empty()) return "remove it: only Tempo " + list_of(flag.versions) + " has it";
+  std::vector<std::string_view> known;
+  for (const TempoFlag& other : tempo_flags())
+    if (other.versions.contains(version)) known.push_back(other.name);
+  return nearest_fix(flag.name, known) ? did_you_mean(flag.name, known)
+                                       : "remove it; most settings exist only in tempo.yaml";
+}
+
+}  // namespace
+
+void check_flags(const StartReport& report) {
+  const auto& reading = report.reading();
+  // A newer release, or another entry point, may have any flag.
+  if (reading.settings().is_newer) return;
+  std::map<std::string_view, std::vector<std::string_view>> passed_by;
+  for (const TempoContainer& container : reading.settings().containers)
+    for (const TempoFlag& flag : flags_passed(container.arguments))
+      if (!container.has_own_image &&
+          flag.versions.holds_for(reading.version()) == VersionSet::Holds::never)
+        passed_by[flag.name].emplace_back(container.name);
+  for (const auto& [name, containers] : passed_by) {
+    const auto shown = '-' + std::string(name.substr(0, name.find(' ')));
+    report_at(
+        code::manifest_unknown_flag, shown,
+        {"unknown flag " + quoted_excerpt(shown + (name.find(' ') == name.npos ? "" : " ...")) +
+             " in " + first_and_more(containers) + ": Tempo does not start",
+         advice_on(flag_named(name), reading.version())},
+        report);
+  }
+}
+
+}  // namespace tempo_admission::tempo
