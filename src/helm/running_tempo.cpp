@@ -55,6 +55,9 @@ TempoContainer described(const ChartContainer& container, const Installation& in
   TempoContainer tempo{.name = "the chart's " + std::string(container.name),
                        .ports = ports_of(installation, values)};
   if (container.name != "tempo") tempo.arguments = {"-target=" + std::string(container.name)};
+  // Every recorded release of the chart `tempo` passes this, whatever the values say.
+  if (container.name == "tempo" && installation.label)
+    tempo.arguments = {"-mem-ballast-size-mbs=1024"};
   for (const std::string_view path : container.arguments) {
     const Value* written = find_path(*installation.values, path);
     if (path == "global.extraArgs" && installation.global_args != nullptr)

@@ -16,6 +16,8 @@ add_room(tempo
     config/rules/fatal_defaults.cpp
     config/rules/release_rules.cpp
     config/rules/storage_rules.cpp
+    config/running/directories.cpp
+    config/running/flags.cpp
     config/running/generator.cpp
     config/running/ports.cpp
     config/running/receiver_fields.cpp

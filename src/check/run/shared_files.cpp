@@ -4,6 +4,8 @@
 #include <map>
 #include <tuple>
 
+#include "check/run/readings.hpp"
+
 namespace tempo_admission::check {
 namespace {
 
@@ -69,6 +71,7 @@ void name_installations(const Judgement& judgement, ReportedFinding& found) {
 }  // namespace
 
 std::vector<CheckResult> combined(std::vector<Judgement> judgements) {
+  for (Judgement& one : judgements) place_at_readers(one.installations, one.results);
   if (judgements.size() == 1 && judgements.front().installations.size() <= 1)
     return std::move(judgements.front().results);
   withhold_unshared_edits(judgements);

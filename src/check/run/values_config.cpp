@@ -76,6 +76,8 @@ void adapt_hint(ReportedFinding& found, const TenantFile& file) {
   std::string& hint = found.finding.what.hint;
   if (found.finding.what.code == code::config_dies_on_null.code && !file.is_written)
     hint = "give this block its settings in the values";
+  if (found.finding.what.path == "-mem-ballast-size-mbs" && file.chart == "tempo")
+    hint = "this chart always passes it; use a version of the chart that is made for this Tempo";
   if (!found.is_fixable() && hint.ends_with(promise)) hint.erase(hint.size() - promise.size());
   if (const auto at = hint.find(block); at != std::string::npos && !file.overrides_key.empty())
     hint.replace(at + 1, block.size() - 2, file.overrides_key);
@@ -88,7 +90,8 @@ policy::Finding as_of_chart(policy::Finding finding, const TenantFile& file) {
   what.cause = Cause::missing;  // other values may replace the chart's own
   what.edits.clear();
   what.no_edits_because.clear();
-  if (what.stops_tempo()) what.message = "in the tempo.yaml of the chart: " + what.message;
+  if (what.stops_tempo() && what.code != code::manifest_unknown_flag.code)
+    what.message = "in the tempo.yaml of the chart: " + what.message;
   if (what.tempo_rejects) what.hint = "use a version of the chart that is made for this Tempo";
   return finding;
 }
@@ -120,6 +123,7 @@ bool matters_in_chart(const Diagnostic& what, const TenantFile& file) {
     return !what.path.starts_with("live_store.") && !what.path.starts_with("block_builder.");
   return what.code == code::config_broken_ring.code ||
          what.code == code::config_idle_generator.code ||
+         what.code == code::config_udp_without_tenant.code ||
          (what.stops_tempo() && std::ranges::none_of(file.changes, &Diagnostic::stops_tempo));
 }
 

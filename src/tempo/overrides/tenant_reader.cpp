@@ -259,8 +259,12 @@ void TenantReader::check_rate_limit(const RawTenant& raw, const Tenant& tenant, 
   const auto section = key_of(block, "ingestion", raw.key);
   const auto position = missing.zero != nullptr ? missing.zero->position : position_of(section);
   const auto words = [&] {
-    return Message{"every span of this tenant is refused: " + missing.names +
-                       (missing.count == 1 ? " is" : " are") +
+    // The bucket starts full, and only the rate refills it.
+    const auto* burst = tenant.field(required_rate_limits()[1]->path);
+    const bool has_burst = burst != nullptr && std::get<std::int64_t>(burst->value.value) > 0;
+    return Message{(has_burst ? "spans of this tenant are refused once its burst is used up: "
+                              : "every span of this tenant is refused: ") +
+                       missing.names + (missing.count == 1 ? " is" : " are") +
                        (missing.zero != nullptr ? " not above 0" : " not set") +
                        ", and tenants do not inherit defaults",
                    rate_limit_hint(missing, section != raw.key)};
