@@ -1,5 +1,6 @@
 add_room(discovery
   SOURCES
+    build_runs.cpp
     commands.cpp
     compose.cpp
     deployments.cpp
@@ -10,6 +11,7 @@ add_room(discovery
     file_names.cpp
     found.cpp
     hcl.cpp
+    helm_runs.cpp
     kustomize.cpp
     layers.cpp
     local_charts.cpp
@@ -20,6 +22,7 @@ add_room(discovery
     readers.cpp
     references.cpp
     releases.cpp
+    renders.cpp
     scopes.cpp
     service_ports.cpp
     shell.cpp

@@ -175,10 +175,18 @@ class Builder {
     if (const Value* tree = kustomization_at(file); tree && text_at(*tree, "kind") == "Component")
       return;
     include(file, objects);
-    finish(std::move(objects));
+    finish(std::move(objects), {.inputs = {file}});
   }
 
-  void finish(std::vector<Object> objects) {
+  void finish(std::vector<Object> objects, BuildRecipe recipe) {
+    recipe.files = std::exchange(files_, {});
+    builds_.used.insert(recipe.files.begin(), recipe.files.end());
+    const auto build = std::make_shared<BuildRecipe>(std::move(recipe));
+    for (Object& object : objects) {
+      object.origin.build = build;
+      for (Gap& gap : object.origin.gaps) gap.closed_by = Renderer::kustomize;
+      for (const Entry& entry : object.generated) build->files.insert(repository_.source_of(entry));
+    }
     deploy_all(objects);
     builds_.all.push_back({root_, std::move(objects)});
   }
@@ -187,14 +195,14 @@ class Builder {
   void include(const std::string& file, std::vector<Object>& objects) {
     if (!is_kustomization(file)) {
       if (repository_.facts_of(file).file.empty()) return;
-      builds_.used.insert(file);
+      files_.insert(file);
       return append(objects, objects_of(file, documents_));
     }
     if (++inclusions_ > max_inclusions || active_.size() == max_depth ||
         !active_.insert(file).second)
       return add_gap({{file}, "is part of a cycle, or of too many kustomizations", Lack::patch},
                      objects);
-    builds_.used.insert(file);
+    files_.insert(file);
     const Value* tree = kustomization_at(file);
     const bool is_component = tree != nullptr && text_at(*tree, "kind") == "Component";
     std::vector<Object> own = is_component ? std::exchange(objects, {}) : std::vector<Object>();
@@ -220,10 +228,11 @@ class Builder {
     apply({file}, directory_of(file), keys_of_kustomization, objects);
   }
 
-  void apply(const Address& address, std::string_view directory, std::string_view known,
-             std::vector<Object>& objects) {
+  // Returns the gaps of the keys that are not `known`.
+  std::vector<Gap> apply(const Address& address, std::string_view directory, std::string_view known,
+                         std::vector<Object>& objects) {
     const Value* options = documents_.find(address);
-    if (options == nullptr) return;
+    if (options == nullptr) return {};
     for (const Value& item : items_at(*options, "components")) {
       const auto component = resolve(directory, text_at(item, ""));
       if (component.empty())
@@ -232,10 +241,11 @@ class Builder {
       else
         include(component, objects);
     }
-    transform(address, repository_, objects, builds_.used);
+    transform(address, repository_, objects, files_);
     std::vector<Gap> gaps;
     note_unknown_keys(*options, known, documents_, gaps);
     for (const Gap& gap : gaps) add_gap(gap, objects);
+    return gaps;
   }
 
   void deploy_all(const std::vector<Object>& objects) {
@@ -256,14 +266,16 @@ class Builder {
       return;
     std::vector<Object> objects;
     for (const std::string& file : files) include(file, objects);
-    apply(deployment.options, *directory, keys_of_deployment, objects);
+    auto gaps = apply(deployment.options, *directory, keys_of_deployment, objects);
+    append(gaps, deployer.origin.gaps);
     for (const Gap& gap : deployer.origin.gaps) add_gap(gap, objects);
     const auto variables = post_build(deployer, beside, root_, repository_);
     for (Object& object : objects)
       object.origin.variables =
           has_substitution(object) ? variables : std::make_shared<const Variables>();
     if (active_.size() == 1 && !is_kustomization(root_.file)) root_ = deployer.origin.place;
-    finish(std::move(objects));
+    finish(std::move(objects),
+           {Renderer::kustomize, files, {}, deployment.options, *directory, variables, gaps});
     active_.erase(*directory);
   }
 
@@ -274,6 +286,7 @@ class Builder {
   std::set<std::string> deploying_itself_;
   std::set<std::string> roots_;
   std::set<std::string> active_;  // kustomizations and directories
+  std::set<std::string> files_;   // of the current build
   std::size_t inclusions_ = 0;
   Place root_;
   Builds builds_;

@@ -81,6 +81,17 @@ std::string typed(std::string_view text, Layer::Typing typing) {
   return typing == Layer::Typing::string ? yaml_string(text) : typed_as_set(text);
 }
 
+// `type` is what typed() makes of the text.
+std::string set_flag(const std::string& name, std::string_view text, std::string_view type) {
+  const bool is_string = type.starts_with('"');
+  std::string flag = (is_string ? "--set-string=" : "--set=") + name + '=';
+  for (const char c : text) {
+    if (c == '\\' || (is_string && (c == ',' || c == '{'))) flag += '\\';
+    flag += c;
+  }
+  return flag;
+}
+
 // "spec.values"; the items of a list of layers have the path of the list.
 std::string path_of(const Address& address) {
   std::vector<std::string_view> keys;
@@ -119,6 +130,8 @@ class LayerReader {
     if (const Value* own = find_path(values.merged, release_.subchart)) note_unknown(*own, {});
     return std::move(merged_);
   }
+
+  [[nodiscard]] const std::vector<std::string>& flags() const { return flags_; }
 
  private:
   // The first of its paths that has a boolean decides. Source: pkg/chartutil/dependencies.go.
@@ -205,14 +218,22 @@ class LayerReader {
         add_gap(documents_.place(start), "its values cannot be read");
       return add_mapping(layer, value, false);
     }
+    const auto value = filled(text, layer);
+    const auto type = typed(value, layer.typing);
+    // Other users of the machine can read a program's arguments.
+    const bool is_flag =
+        layer.holder == Layer::Holder::plain && layer.typing != Layer::Typing::quotes_count;
+    std::erase_if(flags_,
+                  [&](auto& flag) { return has_any_word(flag, {'=' + layer.parameter + '='}); });
+    if (is_flag) flags_.push_back(set_flag(layer.parameter, value, type));
     // An item of a list ("a[0].b") is not a layer: it changes the list that is there.
     const auto name = layer.parameter.substr(0, layer.parameter.find('['));
-    if (name != layer.parameter && !is_harmless(names_in_path(name)))
-      add_gap(documents_.place(start),
-              "an item of a list, as in " + in_quotes(name + "[0]") + ", is not followed");
-    if (name != layer.parameter) return;
-    layers_.push_back(
-        texts_.read_made(parameter_text(layer, typed(filled(text, layer), layer.typing)), start));
+    if (name == layer.parameter)
+      return layers_.push_back(texts_.read_made(parameter_text(layer, type), start));
+    if (is_harmless(names_in_path(name))) return;
+    add_gap(documents_.place(start),
+            "an item of a list, as in " + in_quotes(name + "[0]") + ", is not followed");
+    if (is_flag && unknown_.empty()) merged_.gaps.back().closed_by = Renderer::helm;
   }
 
   void add_mapping(const Layer& layer, Value mapping, bool drops_quotes) {
@@ -277,6 +298,7 @@ class LayerReader {
   helm::Texts& texts_;
   MergedValues merged_;
   std::vector<Value> layers_;
+  std::vector<std::string> flags_;
   std::vector<std::string_view> path_;  // of the value that note_unknown() is at
   std::set<std::string> unknown_;       // variables, as they are written
 };
@@ -285,6 +307,12 @@ class LayerReader {
 
 MergedValues merge_values(const Release& release, Documents& documents) {
   return LayerReader(release, documents).run();
+}
+
+std::vector<std::string> set_flags(const Release& release, Documents& documents) {
+  LayerReader reader(release, documents);
+  reader.run();
+  return reader.flags();
 }
 
 std::vector<std::string> files_of(const Release& release) {

@@ -41,8 +41,10 @@ LocalCharts::LocalCharts(Repository& repository) : repository_(repository) {
     const auto inner = charts_.find(directory_of(file));
     if (file.empty() || inner == charts_.end()) continue;
     for (ReleaseReference& chart : inner->second)
-      chart.origin.gaps.push_back({place, "the values of this chart for its subchart " +
-                                              in_quotes(parent->name) + " are not followed"});
+      chart.origin.gaps.push_back({.place = place,
+                                   .reason = "the values of this chart for its subchart " +
+                                             in_quotes(parent->name) + " are not followed",
+                                   .closed_by = Renderer::helm});
   }
 }
 

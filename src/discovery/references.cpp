@@ -195,6 +195,9 @@ void ReferenceReader::add_release(const Value& mapping, const ToolRow& row) {
                            .origin = origin_of(mapping),
                            .name = text_or(mapping, "name", object_.name)};
   read_chart(mapping, row, release);
+  release.release_name = text_or(mapping, "helm.releaseName", text_of(mapping, "releaseName"));
+  release.target_namespace = text_of(mapping, "targetNamespace") + text_of(mapping, "namespace") +
+                             text_of(*object_.tree, "spec.destination.namespace");
   note_unknown_keys(mapping, known_keys(row), documents_, release.origin.gaps);
   for (const auto& [path, word] : row.outer)
     if (const Value* outer = find_cell(*object_.tree, path); outer && mentions(*outer, {word}))

@@ -49,6 +49,7 @@ class Resolver {
   Found resolve(const Declared& declared, const Origin& origin);
   helm::ChartVersion chart_of(const ReleaseReference& reference, const Scope& scope,
                               std::vector<Gap>& gaps) const;
+  [[nodiscard]] ChartRecipe recipe_of(const Declared& declared) const;
   void choose_chart(const Declared& declared, Found& found) const;
   void add_layers(const ReleaseReference& reference, std::string_view chart_file,
                   const Origin& origin, Found& found);
@@ -113,6 +114,22 @@ helm::ChartVersion Resolver::chart_of(const ReleaseReference& reference, const S
   return chart;
 }
 
+ChartRecipe Resolver::recipe_of(const Declared& declared) const {
+  const ReleaseReference& own = *declared.own;
+  const auto here = directory_of(own.origin.place.file);
+  if (own.is_chart) return {own.origin.place, {}, repository_.first_of(here, {"Chart.yaml"})};
+  std::vector<Gap> known;  // choose_chart() adds them
+  ChartRecipe recipe{
+      own.origin.place, chart_of(own, *declared.scope, known), declared.chart_file,
+      own.release_name.empty() ? own.name : own.release_name,
+      own.target_namespace.empty() ? own.origin.place.namespace_name : own.target_namespace};
+  if (own.chart.name.ends_with(".tgz"))
+    recipe.chart_file = find_file({By::any_file, own.chart.name}, own.origin.place.file);
+  else if (own.tool == Tool::kustomize && own.chart.repository.empty())
+    recipe.chart_file = repository_.names.from(here, "charts/" + own.chart.name + "/Chart.yaml");
+  return recipe;
+}
+
 // Anybody may choose the name of a directory or an object, so "tempo" does not say which of Tempo's
 // charts it is.
 void Resolver::choose_chart(const Declared& declared, Found& found) const {
@@ -140,7 +157,9 @@ Found Resolver::resolve(const Declared& declared, const Origin& origin) {
   Found found{{.place = origin.changed_at.value_or(origin.place),
                .tool = own.tool,
                .name = own.name,
-               .release = Release()},
+               .release = Release(),
+               .recipe = recipe_of(declared),
+               .build = own.origin.build},
               declared.scope};
   choose_chart(declared, found);
   if (declared.chart) add_layers(*declared.chart, {}, origin, found);
@@ -239,7 +258,9 @@ void Resolver::add_patch(const ReleaseReference& patch, const Scope& scope) {
       {patch.origin.place, base ? "no kustomization applies this patch; it is judged as if one did"
                                 : "the release that it changes is not among the files"});
   if (base == nullptr) return;
-  if (!patch.chart.version.empty()) found.installation.release->chart.version = patch.chart.version;
+  if (!patch.chart.version.empty())
+    found.installation.recipe->chart.version = found.installation.release->chart.version =
+        patch.chart.version;
   add_layers(patch, {}, patch.origin, found);
 }
 

@@ -23,6 +23,7 @@ struct Origin {
   std::optional<Place> changed_at = {};             // the last overlay that names it
   std::shared_ptr<const Variables> variables = {};  // null: it is not known what deploys it
   std::vector<Gap> gaps = {};
+  std::shared_ptr<const BuildRecipe> build = {};
 };
 
 // How a release names one layer of its values.
@@ -53,6 +54,8 @@ struct ReleaseReference {
   std::vector<LayerReference> layers = {};
   bool is_chart = false;          // a Chart.yaml, which other releases may install
   bool has_tempo_values = false;  // among those that are written here
+  std::string release_name = {};  // Helm's, where `name` is that of an object
+  std::string target_namespace = {};
 };
 
 // An object that names a chart or a repository for releases, such as Flux's OCIRepository.

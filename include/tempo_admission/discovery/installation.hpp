@@ -4,7 +4,9 @@
 
 #include <array>
 #include <cstdint>
+#include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,6 +33,9 @@ enum class Lack : std::uint8_t {
   patch      // anything, also what is written, may be changed or removed
 };
 
+// The programs that render an installation.
+enum class Renderer : std::uint8_t { helm, kustomize, compose };
+
 // One reason why an installation is partial.
 struct Gap {
   Place place;
@@ -40,6 +45,7 @@ struct Gap {
   // Of a file that is not there: its path in the container, and "ConfigMap/NAME/KEY" or a path.
   std::string path = {};
   std::string source = {};
+  std::optional<Renderer> closed_by = {};  // the real program knows what is missing here
 };
 
 // What declares an installation. The last three are files that nothing refers to.
@@ -119,6 +125,29 @@ struct TempoFile {
   friend bool operator==(const TempoFile&, const TempoFile&) = default;
 };
 
+// How Helm is asked for a release.
+struct ChartRecipe {
+  Place place;                    // of the declaration
+  helm::ChartVersion chart = {};  // as it is declared, even if only a subchart is Tempo's
+  std::string chart_file = {};  // a Chart.yaml or an archive among the files; it wins over `chart`
+  std::string name = {};
+  std::string namespace_name = {};
+  Release release = {};
+  std::vector<Gap> gaps = {};  // without those that say that the chart is not known
+};
+
+// How kustomize or Compose is asked for what it makes.
+struct BuildRecipe {
+  Renderer renderer = Renderer::kustomize;
+  std::vector<std::string> inputs = {};  // kustomizations and manifests, or Compose's files
+  std::set<std::string> files = {};      // all that kustomize is known to read
+  // What Flux or Argo CD adds: kustomize's keys, with paths from `directory`, and variables.
+  std::optional<Address> options = {};
+  std::string directory = {};
+  std::shared_ptr<const Variables> variables = {};
+  std::vector<Gap> gaps = {};  // that remain
+};
+
 struct Installation {
   Place place;
   Tool tool = Tool::manifests;
@@ -132,6 +161,8 @@ struct Installation {
   bool needs_rendering = false;  // it is a release of a chart whose templates are not known
   bool has_variables = false;    // in a file without a known reader
   std::vector<Gap> gaps = {};    // none: it is complete
+  std::optional<ChartRecipe> recipe = {};
+  std::shared_ptr<const BuildRecipe> build = {};  // shared by all that it makes
 };
 
 }  // namespace tempo_admission::discovery
