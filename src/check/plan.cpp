@@ -74,6 +74,28 @@ void add_readers(Plan& plan) {
   }
 }
 
+// Of Compose's output, only the files that it mounts are judged.
+void add_outputs(Plan& plan) {
+  for (const auto& [name, one] : plan.rendered)
+    if (one.render.renderer != discovery::Renderer::compose)
+      plan.groups.push_back({InputKind::manifests, {name}});
+}
+
+void describe_groups(Plan& plan) {
+  std::set<std::string_view> counted;
+  std::set<std::string_view> rendered;
+  for (const auto& [name, one] : plan.rendered) {
+    rendered.insert(name);
+    rendered.insert(one.render.sources.begin(), one.render.sources.end());
+  }
+  for (Group& group : plan.groups) {
+    for (const std::string& file : group.files) {
+      if (counted.insert(file).second) ++group.new_files;
+      if (rendered.contains(file)) group.is_rendered = true;
+    }
+  }
+}
+
 }  // namespace
 
 std::optional<discovery::FileFacts> look_at(const NamedText& file, std::string_view path,
@@ -105,31 +127,34 @@ void Planner::add(discovery::FileFacts facts) {
   facts_.push_back(std::move(facts));
 }
 
-Plan Planner::plan(std::vector<std::string_view> files, const discovery::ReadFile& read) const {
-  auto [installations, unread] =
-      discovery::survey(facts_, std::move(files), [&read](const std::string& file) {
-        auto text = read(file);
-        if (text) text = std::string(without_mark(as_utf8(*text).value_or(*text)));
-        return text;
-      });
+Plan Planner::plan(std::vector<std::string_view> files, const discovery::ReadFile& read,
+                   const RunRenders& run) const {
   Plan plan;
-  plan.installations = std::move(installations);
-  for (const auto& numbers : discovery::group_files(traits_)) {
+  const discovery::ReadFile decoded = [&](const std::string& file) {
+    const auto made = plan.rendered.find(file);
+    auto text = made == plan.rendered.end() ? read(file) : made->second.text;
+    if (text) text = std::string(without_mark(as_utf8(*text).value_or(*text)));
+    return text;
+  };
+  auto survey = run ? rendered_survey(facts_, std::move(files), decoded, run, plan)
+                    : discovery::survey(facts_, std::move(files), decoded);
+  plan.installations = std::move(survey.installations);
+  for (auto& numbers : discovery::group_files(traits_)) {
+    std::erase_if(numbers, [&](auto number) { return plan.covered.contains(manifests_[number]); });
+    if (numbers.empty()) continue;
     Group& group = plan.groups.emplace_back(Group{InputKind::manifests});
     for (const std::size_t number : numbers) {
       if (are_named_[number]) group.is_named = true;
       group.files.push_back(manifests_[number]);
     }
   }
+  add_outputs(plan);
   add_readers(plan);
   add_groups_of_values(plan);
-  std::set<std::string_view> counted;
-  for (Group& group : plan.groups)
-    for (const std::string& file : group.files)
-      if (counted.insert(file).second) ++group.new_files;
+  describe_groups(plan);
   for (const Installation& one : plan.installations)
     if (!one.release) list_installation(one, one.gaps, namespace_name_, plan.report);
-  for (const discovery::Gap& gap : unread)
+  for (const discovery::Gap& gap : survey.unread)
     plan.report.not_judged.push_back({.file = gap.place.file,
                                       .line = gap.place.line,
                                       .kind = "File",

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/rendered.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/examine.hpp"
 #include "tempo_admission/discovery/file_groups.hpp"
@@ -35,12 +36,13 @@ struct Group {
   std::vector<const discovery::Installation*> installations = {};  // of the plan
   bool is_named = false;      // not all of its files were found by a search
   std::size_t new_files = 0;  // that no group before it has
+  bool is_rendered = false;   // a render made or read one of its files, so none may be edited
 };
 
 // The options borrow from the group.
 [[nodiscard]] CheckOptions options_for(const Group& group, CheckOptions given);
 
-struct Plan {
+struct Plan : Rendered {
   Plan() = default;
   Plan(Plan&&) = default;
   Plan& operator=(Plan&&) = default;
@@ -59,9 +61,10 @@ class Planner {
   void add(discovery::FileFacts facts);
   // Files with one of these words have to be added, too.
   [[nodiscard]] WantedWords linking_names() const { return discovery::linking_names(facts_); }
-  // References lead only to `files`, added or not. `read` may return them in any encoding.
-  [[nodiscard]] Plan plan(std::vector<std::string_view> files,
-                          const discovery::ReadFile& read) const;
+  // References lead only to `files`, added or not. `read` may return them in any encoding. With
+  // `run`, what a tool renders takes the place of each installation that is partial.
+  [[nodiscard]] Plan plan(std::vector<std::string_view> files, const discovery::ReadFile& read,
+                          const RunRenders& run = {}) const;
 
  private:
   std::string namespace_name_;

@@ -1,0 +1,38 @@
+// Puts what tools have rendered in the place of the installations that the files describe, and
+// leads its findings back to the files. Starts no program itself.
+#pragma once
+
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/discovery/survey.hpp"
+
+namespace tempo_admission::check {
+
+// What a render printed. An error says why there is nothing, and quotes nothing of the tool's.
+struct RenderOutput {
+  std::string text;
+  bool lacks_variables = false;  // the tool has put nothing in their place
+};
+using RunRenders =
+    std::function<std::vector<Result<RenderOutput>>(std::span<const discovery::Render>)>;
+
+struct RenderedText {
+  discovery::Render render;
+  std::string text;
+};
+
+struct Rendered {
+  std::map<std::string, RenderedText> rendered;  // by the name that stands for a file's
+  std::set<std::string> covered;                 // the files that are judged through these
+};
+
+// As discovery::survey(); `read` must also return the texts that this adds to `made`. An
+// installation whose render fails stays as it is, with one more gap.
+[[nodiscard]] discovery::Survey rendered_survey(std::span<const discovery::FileFacts> facts,
+                                                std::vector<std::string_view> files,
+                                                const discovery::ReadFile& read,
+                                                const RunRenders& run, Rendered& made);
+
+// Moves all that `run` says about rendered texts to the user's files, and removes its edits.
+void trace(const Rendered& texts, const discovery::ReadFile& read, CheckRun& run);
+
+}  // namespace tempo_admission::check
