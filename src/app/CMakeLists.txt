@@ -24,6 +24,7 @@ add_room(app
     explain/explain_command.cpp
     files/file_fixer.cpp
     files/git_ignore.cpp
+    files/renderer.cpp
     flag_values.cpp
     health_command.cpp
     manual/completion.cpp

@@ -34,10 +34,14 @@ CheckRun judge(const CheckCommand& command, const policy::Policy& policy, const 
   CheckRun run;
   if (command.plans_upgrade)
     run = check::plan_upgrade(policy, options, texts);
-  else if (command.fix == FixMode::none)
+  else if (command.fix == FixMode::none || group.is_rendered)
     run = check::check_all(policy, options, std::move(texts));
   else
     run = fixer.fix(policy, options, std::move(texts));
+  if (group.is_rendered) check::trace(inputs.plan, reader_of(inputs), run);
+  if (group.is_rendered && command.fix != FixMode::none && summarize(run.report).errors > 0)
+    run.fix_notes.push_back(group.files.front() +
+                            ": not fixed: --fix edits nothing that --render reads or makes");
   run.failures.insert(run.failures.begin(), unread.begin(), unread.end());
   run.report.files = std::min(run.report.files, group.new_files);
   return run;
@@ -85,6 +89,15 @@ CheckReport known_in(const check::Plan& plan) {
 std::vector<std::string> without_urls(std::vector<std::string> lines) {
   for (std::string& line : lines) tempo::redact_urls(line);
   return lines;
+}
+
+int show_render(const std::string& place, const check::Plan& plan) {
+  for (const auto& [name, one] : plan.rendered) {
+    if (one.render.address != place && "./" + one.render.address != place) continue;
+    print_text(one.text);
+    return exit_ok;
+  }
+  return report_failure(Error{place + ": nothing was rendered for this place"});
 }
 
 // Prints what is found, group by group. URLs are redacted here, whichever message has them.
@@ -186,6 +199,7 @@ int run(CheckCommand command) {
 
   const std::size_t threads = threads_of(command);
   const Inputs inputs = find_inputs(command, threads);
+  if (!command.shown_render.empty()) return show_render(command.shown_render, inputs.plan);
   Output output(command, inputs);
   FileFixer fixer(command);
   const auto& groups = inputs.plan.groups;

@@ -2,29 +2,56 @@
 
 #include <fcntl.h>
 #include <poll.h>
+#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <csignal>
 
 namespace tempo_admission::app {
 
-constexpr int exit_not_started = 127;
+namespace {
 
-ChildProcess::ChildProcess(std::vector<std::string> words) : name_(words.at(0)) {
-  std::vector<char*> argv(words.size() + 1);
-  for (std::size_t i = 0; i < words.size(); ++i) argv[i] = words[i].data();
+constexpr int exit_not_started = 127;
+constexpr std::size_t output_limit_bytes = 64U << 20U;
+
+std::vector<char*> pointers_to(std::vector<std::string>& words) {
+  std::vector<char*> pointers(words.size() + 1);
+  for (std::size_t i = 0; i < words.size(); ++i) pointers[i] = words[i].data();
+  return pointers;
+}
+
+}  // namespace
+
+// Runs between fork and exec, so it only makes system calls. The input never reaches a disk.
+bool ChildProcess::detach(const Detached& detached) const {
+  const int input = ::memfd_create("input", MFD_CLOEXEC);
+  const auto size = static_cast<ssize_t>(detached.input.size());
+  return ::setsid() >= 0 && ::chdir(detached.directory.c_str()) == 0 &&
+         ::pwrite(input, detached.input.data(), detached.input.size(), 0) == size &&
+         ::dup2(input, STDIN_FILENO) >= 0 && ::dup2(errors_, STDERR_FILENO) >= 0;
+}
+
+ChildProcess::ChildProcess(std::vector<std::string> words, std::optional<Detached> detached)
+    : name_(words.at(0)), errors_(detached ? ::memfd_create("errors", MFD_CLOEXEC) : -1) {
+  const auto argv = pointers_to(words);
+  const auto environment = detached ? pointers_to(detached->environment) : std::vector<char*>();
   std::array<int, 2> ends{-1, -1};
   const pid_t parent = ::getpid();
   if (::pipe2(ends.data(), O_CLOEXEC) == 0) id_ = ::fork();
   if (id_ == 0) {
     // A group of its own lets us kill what the child starts, but could not read from a terminal.
-    if (::open("/dev/tty", O_RDONLY | O_CLOEXEC) < 0) ::setpgid(0, 0);
+    if (!detached && ::open("/dev/tty", O_RDONLY | O_CLOEXEC) < 0) ::setpgid(0, 0);
     if (::prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 && ::getppid() == parent &&
-        std::signal(SIGPIPE, SIG_DFL) != SIG_ERR && ::dup2(ends[1], STDOUT_FILENO) >= 0)
-      ::execvp(argv[0], argv.data());
+        std::signal(SIGPIPE, SIG_DFL) != SIG_ERR && ::dup2(ends[1], STDOUT_FILENO) >= 0) {
+      if (!detached)
+        ::execvp(argv[0], argv.data());
+      else if (detach(*detached))
+        ::execve(detached->program.c_str(), argv.data(), environment.data());
+    }
     ::_exit(exit_not_started);
   }
   ::close(ends[1]);
@@ -33,6 +60,7 @@ ChildProcess::ChildProcess(std::vector<std::string> words) : name_(words.at(0)) 
 
 ChildProcess::~ChildProcess() {
   ::close(output_);
+  ::close(errors_);
   if (id_ > 0 && (::kill(-id_, SIGKILL) == 0 || ::kill(id_, SIGKILL) == 0))
     ::waitpid(id_, nullptr, 0);
 }
@@ -44,8 +72,11 @@ Result<std::string> ChildProcess::read(std::chrono::milliseconds limit, char unt
   pollfd output{.fd = output_, .events = POLLIN, .revents = 0};
   for (siginfo_t end{}; id_ > 0 && end.si_status != exit_not_started;) {
     if (std::chrono::steady_clock::now() >= deadline) return failure(name_ + " timed out");
-    if (text.size() > 64U << 20U) return failure(name_ + " printed more than 64 MiB");
-    if (::poll(&output, 1, 10) > 0) {
+    const auto error_bytes =
+        static_cast<std::size_t>(std::max<off_t>(0, ::lseek(errors_, 0, SEEK_CUR)));
+    if (text.size() + error_bytes > output_limit_bytes)
+      return failure(name_ + " printed more than 64 MiB");
+    if (::poll(&output, 1, 1) > 0) {
       const ssize_t size = ::read(output_, piece.data(), piece.size());
       if (size <= 0) output.fd = -1;  // poll() then only waits
       if (size > 0) text.append(piece.data(), static_cast<std::size_t>(size));
@@ -57,6 +88,13 @@ Result<std::string> ChildProcess::read(std::chrono::milliseconds limit, char unt
     }
   }
   return failure("cannot run " + name_ + "; check that it is in PATH");
+}
+
+std::string ChildProcess::errors() const {
+  std::string text(16U << 10U, '\0');
+  text.resize(static_cast<std::size_t>(
+      std::max<ssize_t>(0, ::pread(errors_, text.data(), text.size(), 0))));
+  return text;
 }
 
 }  // namespace tempo_admission::app

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <chrono>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -9,22 +10,37 @@
 
 namespace tempo_admission::app {
 
-// The child shares our environment, standard input and standard error, so it can ask the user and
-// report its own errors. It is killed when this object or its thread ends, however that happens.
+// All that a child gets which has no terminal and asks nobody.
+struct Detached {
+  std::string program;  // an absolute path
+  std::string directory;
+  std::vector<std::string> environment;  // "NAME=VALUE"
+  std::string input;
+};
+
+// Unless it is detached, the child shares our environment, standard input and standard error, so it
+// can ask the user and report its own errors. It is killed when this object or its thread ends,
+// however that happens.
 class ChildProcess {
  public:
-  explicit ChildProcess(std::vector<std::string> words);  // the first is looked up in PATH
+  // The first word is looked up in PATH.
+  explicit ChildProcess(std::vector<std::string> words, std::optional<Detached> detached = {});
   ChildProcess(const ChildProcess&) = delete;
   ChildProcess& operator=(const ChildProcess&) = delete;
   ~ChildProcess();
 
   // Returns the standard output once the child has exited with 0, or has printed `until`.
   [[nodiscard]] Result<std::string> read(std::chrono::milliseconds limit, char until = '\0');
+  // The start of what a detached child has written to standard error.
+  [[nodiscard]] std::string errors() const;
 
  private:
+  [[nodiscard]] bool detach(const Detached& detached) const;
+
   std::string name_;
   int id_ = -1;
   int output_ = -1;
+  int errors_ = -1;  // a file in memory
 };
 
 }  // namespace tempo_admission::app

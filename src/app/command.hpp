@@ -79,6 +79,9 @@ struct CheckCommand : ReportCommand {
   std::vector<std::string> excluded;  // patterns of files that are left out
   std::size_t jobs = 0;               // threads; 0: one for each processor
   std::string explain;                // a finding's code, or "all"; then no file is read
+  bool renders = false;
+  std::chrono::milliseconds render_timeout{120'000};
+  std::string shown_render;  // "FILE:LINE" of an installation; then nothing is judged
 };
 
 struct ScanCommand : ReportCommand {

@@ -92,6 +92,21 @@ void add_tempo_flags(CLI::App& sub, CheckCommand& check) {
       ->type_name("NAME");
 }
 
+void add_render(CLI::App& sub, CheckCommand& check) {
+  add_switch(
+      sub, "--render", [&check] { check.renders = true; },
+      "Run Helm, kustomize or Compose for each installation that is partial or whose chart is\n"
+      "not known, and judge the output; the tools may use the network")
+      ->excludes("--overrides", "--values", "--config");
+  NumberFlags{sub, check.adjusted_flags}.duration("--render-timeout", check.render_timeout,
+                                                  {std::chrono::seconds(1), std::chrono::hours(1)},
+                                                  "Time limit for rendering one installation");
+  add_text(sub, "--show-render", check.shown_render,
+           "Print what --render makes of the installation at this place, and stop")
+      ->needs("--render")
+      ->type_name("FILE:LINE");
+}
+
 void add_fix(CLI::App& sub, CheckCommand& check) {
   const auto fix = add_switch(
       sub, "--fix", [&check] { check.fix = FixMode::write; },
@@ -192,6 +207,7 @@ void add_check(CLI::App& sub, std::optional<Command>& chosen) {
       .count("--jobs", check->jobs, {0, 1'024},
              "Number of files to judge at once; 0: one for each processor")
       ->check(is_not_negative);
+  add_render(sub, *check);
   begin_group(sub, "How to judge it");
   add_policy_flags(sub, check->policy);
   add_tempo_flags(sub, *check);

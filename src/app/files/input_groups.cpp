@@ -11,6 +11,7 @@
 
 #include "app/files/file_search.hpp"
 #include "app/files/ordered_work.hpp"
+#include "app/files/renderer.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/utf16.hpp"
@@ -42,6 +43,7 @@ bool has_no_content(std::string_view bytes) {
 
 // A pipe hides the exit code of the command before it, which prints nothing if it fails.
 Result<std::string> read_with_content(const std::string& file, const Inputs& inputs) {
+  if (inputs.plan.rendered.contains(file)) return inputs.plan.rendered.at(file).text;
   const auto piped = inputs.piped.find(file);
   auto text = piped == inputs.piped.end() ? read_input(file) : Result<std::string>(piped->second);
   if (!text || !is_output_of_command(file) || !has_no_content(*text)) return text;
@@ -77,8 +79,11 @@ std::optional<Look> look_at(std::span<const FoundFile> files, std::size_t number
 check::WantedWords kinds_to_read(const CheckCommand& command) {
   const bool selects_others = command.lists_endpoints || command.policy.judges_all_config_maps ||
                               command.policy.source != PolicyChoice().source;
-  if (!selects_others) return {};
-  return {"Service", "ConfigMap", "Secret"};
+  check::WantedWords words;
+  // A release of the user's own chart, its values and its repository need not mention Tempo.
+  if (command.renders) words = {"repoURL", "toolkit.fluxcd.io", "helmCharts", "values.yaml"};
+  if (selects_others) words.insert(words.end(), {"Service", "ConfigMap", "Secret"});
+  return words;
 }
 
 // Adds the files that may be Tempo's or have one of the words, except those that are `known`.
@@ -122,6 +127,13 @@ std::vector<std::string> companions_of(std::span<const FoundFile> files) {
   return companions;
 }
 
+std::string command_to_show(const CheckCommand& command, const discovery::Render& render) {
+  std::string line =
+      "tempo-admission check --render --show-render=" + discovery::shell_word(render.address);
+  for (const std::string& file : command.files) line += ' ' + discovery::shell_word(file);
+  return line;
+}
+
 void plan_by_content(const CheckCommand& command, std::span<const FoundFile> files,
                      std::span<const std::string> others, std::size_t threads, Inputs& inputs) {
   check::Planner planner(command.options.namespace_name);
@@ -137,17 +149,16 @@ void plan_by_content(const CheckCommand& command, std::span<const FoundFile> fil
   std::vector<std::string_view> names(others.begin(), others.end());
   names.insert(names.end(), companions.begin(), companions.end());
   for (const FoundFile& file : files) names.emplace_back(file.name);
-  inputs.plan = planner.plan(std::move(names), [&inputs](const std::string& file) {
-    const auto piped = inputs.piped.find(file);
-    if (piped != inputs.piped.end()) return std::optional(piped->second);
-    auto text = file.empty() ? failure("no file") : read_input(file);
-    return text ? std::optional(*std::move(text)) : std::nullopt;
-  });
+  check::RunRenders run;
+  if (command.renders) run = [&command](auto renders) { return run_renders(command, renders); };
+  inputs.plan = planner.plan(std::move(names), reader_of(inputs), run);
+  for (auto& [name, one] : inputs.plan.rendered)
+    if (one.render.command.empty()) one.render.command = command_to_show(command, one.render);
 }
 
 // Those that no group has, and that the report does not name.
 std::size_t count_unrelated(std::span<const FoundFile> files, const check::Plan& plan) {
-  std::set<std::string_view> related;
+  std::set<std::string_view> related(plan.covered.begin(), plan.covered.end());
   for (const check::Group& group : plan.groups)
     related.insert(group.files.begin(), group.files.end());
   for (const auto& unread : plan.report.not_judged) related.insert(unread.file);
@@ -181,6 +192,15 @@ Inputs find_inputs(const CheckCommand& command, std::size_t threads) {
   if (inputs.is_search)
     inputs.plan.report.skipped.no_object = count_unrelated(found.files, inputs.plan);
   return inputs;
+}
+
+discovery::ReadFile reader_of(const Inputs& inputs) {
+  return [&inputs](const std::string& file) {
+    const auto piped = inputs.piped.find(file);
+    if (piped != inputs.piped.end()) return std::optional(piped->second);
+    auto text = file.empty() ? failure("no file") : read_input(file);
+    return text ? std::optional(*std::move(text)) : std::nullopt;
+  };
 }
 
 std::vector<NamedText> read(const std::vector<std::string>& files, const Inputs& inputs,

@@ -22,8 +22,12 @@ struct Inputs {
 
 // Finds the files of the command. Unless a flag says what they are, their content and their
 // references do, for which up to `threads` of them are read at a time. With a flag, Helm values are
-// one group, and any other file is its own.
+// one group, and any other file is its own. With --render, this runs the tools, and their output is
+// read like a file.
 [[nodiscard]] Inputs find_inputs(const CheckCommand& command, std::size_t threads);
+
+// Reads what is in a file or came through a pipe; nullopt if it cannot be read.
+[[nodiscard]] discovery::ReadFile reader_of(const Inputs& inputs);
 
 // Reads the files. Those that cannot be read, and pipes without content, are added to `failures`,
 // and hide no others.

@@ -17,8 +17,12 @@ constexpr auto interval = 100ms;
 
 }  // namespace
 
-Progress::Progress(std::size_t files)
-    : files_(files), is_terminal_(::isatty(STDERR_FILENO) != 0), next_(Clock::now() + patience) {}
+Progress::Progress(std::size_t files, const char* verb, const char* noun)
+    : files_(files),
+      verb_(verb),
+      noun_(noun),
+      is_terminal_(::isatty(STDERR_FILENO) != 0),
+      next_(Clock::now() + patience) {}
 
 void Progress::add(std::size_t files) {
   done_ += files;
@@ -29,9 +33,9 @@ void Progress::show(const char* next_step) {
   if (!is_terminal_) return;
   next_ = Clock::now() + interval;
   is_shown_ = true;
-  const std::string of_all = std::to_string(done_) + " of " + counted(files_, "file");
-  print_beside((files_ == 0 ? "\rread " + counted(done_, "object") : "\rchecked " + of_all) +
-               next_step);
+  const std::string of_all =
+      verb_ + (' ' + std::to_string(done_)) + " of " + counted(files_, noun_);
+  print_beside((files_ == 0 ? "\rread " + counted(done_, "object") : '\r' + of_all) + next_step);
 }
 
 void Progress::clear() {

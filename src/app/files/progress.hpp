@@ -9,7 +9,8 @@ namespace tempo_admission::app {
 // Shows nothing unless standard error is a terminal, and add() nothing in the first half second.
 class Progress {
  public:
-  explicit Progress(std::size_t files);  // 0: objects are counted, and their number is unknown
+  // With 0 files, objects are counted, and their number is unknown.
+  explicit Progress(std::size_t files, const char* verb = "checked", const char* noun = "file");
   Progress(const Progress&) = delete;
   Progress& operator=(const Progress&) = delete;
   ~Progress() { clear(); }
@@ -23,6 +24,8 @@ class Progress {
   using Clock = std::chrono::steady_clock;
 
   std::size_t files_;
+  const char* verb_;
+  const char* noun_;
   std::size_t done_ = 0;
   bool is_terminal_;
   bool is_shown_ = false;
