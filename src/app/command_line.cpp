@@ -96,8 +96,7 @@ void add_render(CLI::App& sub, CheckCommand& check) {
   add_switch(
       sub, "--render", [&check] { check.renders = true; },
       "Run Helm, kustomize or Compose for each installation that is partial or whose chart is\n"
-      "not known, and judge the output; the tools may use the network")
-      ->excludes("--overrides", "--values", "--config");
+      "not known, and judge the output; the tools may use the network");
   NumberFlags{sub, check.adjusted_flags}.duration("--render-timeout", check.render_timeout,
                                                   {std::chrono::seconds(1), std::chrono::hours(1)},
                                                   "Time limit for rendering one installation");
@@ -189,6 +188,8 @@ void add_check(CLI::App& sub, std::optional<Command>& chosen) {
   sub.parse_complete_callback([check, &chosen] {
     if (check->files.empty() && check->explain.empty()) throw CLI::RequiredError("FILE");
     if (check->lists_endpoints) require_format_of_page("--endpoints", check->format);
+    if (check->renders && check->options.input != InputKind::manifests)
+      throw CLI::ValidationError("--render", "leave out --values, --config and --overrides");
     judge_for_upgrade(*check);
     chosen = *check;
   });

@@ -39,7 +39,7 @@ std::string prefix_of_charts(const std::string& address) {
 // Adds the flags for a download and "--", and returns the chart as Helm names it. Other schemes are
 // those of plugins, and Helm would read a path from the disk.
 Result<std::string> add_download(helm::ChartVersion chart, std::vector<std::string>& arguments) {
-  static const RE2 is_source(R"((https?|oci)://\S+|\w[\w.-]*/\w[\w.-]*)");
+  static const RE2 is_source(R"(oci://\S+|https?://\S+\.tgz(\?\S*)?|\w[\w.-]*/\w[\w.-]*)");
   static const RE2 is_in_index(R"(https?://\S+ \w[\w.-]*)");
   const std::string& address = chart.repository;
   if (!address.empty() && chart.name == address && chart.version.empty())
@@ -51,8 +51,7 @@ Result<std::string> add_download(helm::ChartVersion chart, std::vector<std::stri
   else if (!address.empty() && !has_any_word(chart.name, {"://"}))
     chart.name.insert(0, prefix_of_charts(address));
   arguments.emplace_back("--");
-  if (has_index || (RE2::FullMatch(chart.name, is_source) && !has_any_word(chart.name, {"/../"})))
-    return chart.name;
+  if (has_index || RE2::FullMatch(chart.name, is_source)) return chart.name;
   return failure("its chart is not among the files, and has no HTTP or OCI address there");
 }
 

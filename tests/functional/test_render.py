@@ -279,6 +279,12 @@ def test_tools_that_run_the_repositorys_commands_are_left_to_the_user(machine, f
     assert f"{command} | tempo-admission check -" in machine.report(files)["reasons"] and machine.calls() == []
 
 
+def test_a_forced_kind_cannot_be_rendered_but_a_pipeline_may_say_false(machine):
+    assert "leave out --values" in machine.run({}, "--render", "--values").stderr
+    machine.environment["TEMPO_ADMISSION_RENDER"] = "false"
+    assert "--render" not in machine.run({}, "--values").stderr
+
+
 def test_renders_run_at_the_same_time(machine):
     """Each waits until all have started."""
     machine.install("helm", f"while len(os.listdir('{machine.calls_in}')) < 3: time.sleep(0.01)\n{printing(manifests())}")
