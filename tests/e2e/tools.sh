@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Puts what the tests run against into tests/e2e/.cache/bin: etcd, kube-apiserver, kubectl, Helm, Compose, kubeconform,
+# Puts what the tests run against into tests/e2e/.cache/bin: etcd, kube-apiserver, kubectl, Helm 3 and 4, Compose, kubeconform,
 # and the Go programs of the tests. Makes nothing that is already there. Prometheus is Debian's.
 # Where micromamba is installed, Kubernetes, Helm and Compose are conda-forge's, which takes seconds; else they are built.
 # K8S=1.36.3 takes another Kubernetes; KUBEBUILDER_ASSETS names a folder with etcd, kube-apiserver and kubectl.
@@ -14,6 +14,7 @@ readonly bin=$cache/bin
 readonly go_needed=25
 readonly cert_manager=v1.18.2
 readonly compose=v2.40.3 # the one that is built; later ones need a newer Go
+readonly helm4=v4.0.0    # the same
 go=
 fetched=false # whether Kubernetes and Helm came from conda-forge
 
@@ -26,7 +27,8 @@ main() {
     enter_module
     fetch_kubernetes
     build_all
-    fetch_compose || build_compose
+    fetch 'docker-compose>=2' docker-compose docker-compose || build_alone "github.com/docker/compose/v2@$compose" ./cmd docker-compose
+    fetch kubernetes-helm=4 helm helm4 || build_alone "helm.sh/helm/v4@$helm4" ./cmd/helm helm4
     echo "$stamp" >"$bin/built-from"
 }
 
@@ -91,23 +93,22 @@ build_all() {
     cert_manager_crds
 }
 
-# Only `docker-compose config` is used, which needs no Docker.
-fetch_compose() {
-    local from=$cache/conda-forge-compose
+# fetch PACKAGE PROGRAM NAME: from conda-forge. Of Compose, only `config` is used, which needs no Docker.
+fetch() {
+    local from=$cache/conda-forge-$3
     command -v micromamba >/dev/null &&
-        micromamba create --yes --quiet --prefix "$from" --override-channels --channel conda-forge \
-            'docker-compose>=2' >"$from.log" 2>&1 &&
-        ln -sf "$from/bin/docker-compose" "$bin/"
+        micromamba create --yes --quiet --prefix "$from" --override-channels --channel conda-forge "$1" >"$from.log" 2>&1 &&
+        ln -sf "$from/bin/$2" "$bin/$3"
 }
 
-# In its own module, which needs other versions of Kubernetes' libraries than this folder's, and which `go install`
-# refuses because it excludes some.
-build_compose() {
+# build_alone MODULE@VERSION PACKAGE NAME: in its own module, which needs other versions of Kubernetes' libraries than
+# this folder's, and which `go install` refuses if it excludes some.
+build_alone() {
     local module
-    echo "e2e: building Compose $compose"
-    module=$(source_of "github.com/docker/compose/v2@$compose")
-    rm -f "$bin/docker-compose"
-    saying_so "$go" build -C "$module" "-gcflags=all=-dwarf=false -l" -ldflags "-s -w" -o "$bin/docker-compose" ./cmd
+    echo "e2e: building $1"
+    module=$(source_of "$1")
+    rm -f "$bin/$3"
+    saying_so "$go" build -C "$module" "-gcflags=all=-dwarf=false -l" -ldflags "-s -w" -o "$bin/$3" "$2"
 }
 
 # source_of MODULE@VERSION: downloads it, and prints its folder.
