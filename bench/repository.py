@@ -2,9 +2,12 @@
 """`check .` on a generated repository, beside kubeconform parsing the same files: bench/repository.py PROGRAM [RUNS]
 
 The repository is like those of Flux users: each application has a release, a source, a kustomization and some objects,
-and few of them mention Tempo. Of 1,332 files, one application is Tempo. Further tables have many releases in one file, and
-the time to refuse a file that is past a limit.
+and few of them mention Tempo. Of 1,332 files, one application is Tempo. Further tables have many releases in one file, the
+time to refuse a file that is past a limit, and `--render` beside Helm alone.
 """
+import concurrent.futures
+import json
+import os
 import pathlib
 import shutil
 import statistics
@@ -15,10 +18,32 @@ import time
 
 SIZES = (1_332, 10_000, 100_000)
 RELEASES = 1_000
+RENDERS = 20
 APPLICATIONS_PER_CLUSTER = 222
 TOOLS = pathlib.Path(__file__).resolve().parents[1] / "tests" / "e2e" / ".cache" / "bin"
 TEMPO_VALUES = "    tempo:\n      retention: 48h\n      per_tenant_overrides:\n        a:\n" \
                "          ingestion: {rate_limit_bytes: 1000000, burst_size_bytes: 2000000}\n"
+# As small as a chart can be, so that Helm's own time is at its shortest.
+OWN_CHART = {
+    "Chart.yaml": "{apiVersion: v2, name: own, version: 1.0.0}\n",
+    "values.yaml": "storage: {trace: {backend: local, wal: {path: /var/tempo/wal}, local: {path: /var/tempo/blocks}}}\n",
+    "templates/all.yaml": """\
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: tempo}
+data:
+  tempo.yaml: |
+    {{- toYaml .Values | nindent 4 }}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: tempo}
+spec:
+  containers:
+    - {name: tempo, image: "grafana/tempo:2.9.0", args: [-config.file=/conf/tempo.yaml], volumeMounts: [{name: a, mountPath: /conf}]}
+  volumes: [{name: a, configMap: {name: tempo}}]
+""",
+}
 
 
 def application(number: int) -> dict[str, str]:
@@ -125,10 +150,45 @@ def print_refusals(program: str, runs: int) -> None:
                   f"{max(mib for _, mib in taken):10.1f}", flush=True)
 
 
+def print_renders(program: str, runs: int) -> None:
+    """A chart of the user's own with a values file for each environment. Helm alone runs as many at a time as `check` does."""
+    helm = shutil.which("helm") or shutil.which("helm", path=TOOLS)
+    if not helm:
+        print("\nHelm is missing: run tests/e2e/tools.sh")
+        return
+    with tempfile.TemporaryDirectory() as temporary, concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+        root = pathlib.Path(temporary)
+        (root / "templates").mkdir()
+        for name, text in OWN_CHART.items():
+            (root / name).write_text(text)
+        files = [f"values-{number}.yaml" for number in range(RENDERS)]
+        for file in files:
+            (root / file).write_text("server: {http_listen_port: 3100}\n")
+
+        def output_of(*command: str) -> bytes:
+            environment = os.environ | {"PATH": os.path.dirname(helm)}
+            return subprocess.run(command, cwd=root, env=environment, capture_output=True, check=True).stdout
+
+        pairs = []
+        for _ in range(runs):
+            start = time.perf_counter()
+            report = json.loads(output_of(program, "check", ".", "--render", "--format", "json"))
+            middle = time.perf_counter()
+            list(pool.map(lambda file: output_of(helm, "template", ".", "--values", file), files))
+            pairs.append((middle - start, time.perf_counter() - middle))
+            if [one["complete"] for one in report["installations"]] != [True] * RENDERS:
+                sys.exit(f"not all were rendered: {report['notJudged']}")
+    print(f"\n{'check . --render':26}{'ms':>9}{'Helm ms':>10}{'ratio':>8}")
+    print(f"  {f'{RENDERS} environments':24}{statistics.median(own for own, _ in pairs) * 1e3:9,.0f}"
+          f"{statistics.median(alone for _, alone in pairs) * 1e3:10,.0f}"
+          f"{statistics.median(own / alone for own, alone in pairs):8.2f}", flush=True)
+
+
 def print_all(program: str, runs: int) -> None:
     print_repositories(program, runs)
     print_releases(program, runs)
     print_refusals(program, runs)
+    print_renders(program, runs)
 
 
 if __name__ == "__main__":
