@@ -28,6 +28,10 @@ spec:
       description: Minimum severity that fails the job
       default: error
       options: [error, warning, not-judged, never]
+    render:
+      description: Whether to run the image's Helm, kustomize or Compose for installations that the files alone do not settle
+      type: boolean
+      default: false
     args:
       description: More arguments of `tempo-admission check`, separated by spaces
       default: ""
@@ -43,6 +47,7 @@ spec:
     TEMPO_ADMISSION_POLICY: "$[[ inputs.policy ]]"
     TEMPO_ADMISSION_TEMPO_VERSION: "$[[ inputs.tempo-version ]]"
     TEMPO_ADMISSION_FAIL_ON: "$[[ inputs.fail-on ]]"
+    TEMPO_ADMISSION_RENDER: "$[[ inputs.render ]]"
   script:
     - |
       program=$TEMPO_ADMISSION_PROGRAM

@@ -15,6 +15,9 @@ inputs:
   fail-on:
     description: Minimum severity that fails the job (error, warning, not-judged or never)
     default: error
+  render:
+    description: Whether to run the runner's Helm, kustomize or Compose for installations that the files alone do not settle
+    default: "false"
   args:
     description: More arguments of `tempo-admission check`, separated by spaces
     default: ""
@@ -76,6 +79,7 @@ runs:
         TEMPO_ADMISSION_POLICY: ${{ inputs.policy }}
         TEMPO_ADMISSION_TEMPO_VERSION: ${{ inputs.tempo-version }}
         TEMPO_ADMISSION_FAIL_ON: ${{ inputs.fail-on }}
+        TEMPO_ADMISSION_RENDER: ${{ inputs.render }}
       run: |
         program=${PROGRAM:-$RUNNER_TEMP/tempo-admission/tempo-admission}
         sarif=$RUNNER_TEMP/tempo-admission.sarif
