@@ -248,8 +248,8 @@ services:
 def test_compose_merges_its_files(plain):
     files = {"a b/compose.yaml": COMPOSE, "a b/good.yaml": CONFIG, "old.yaml": OLD, "a b/.env": "TAG=3.0.0\n", "a b/compose.override.yaml":
              "services:\n  tempo:\n    image: grafana/tempo:${TAG}\n    volumes: !override [../old.yaml:/conf/main.yaml]\n"}
-    versions, errors = plain.check(files)
-    assert "3.0.0" in versions and None not in versions and errors == ["old.yaml: compactor:"]
+    versions, errors = plain.check(files)  # good.yaml is left over, and judged on its own
+    assert (versions[0], errors, plain.report["notJudged"]) == ("3.0.0", ["old.yaml: compactor:"], [])
 
 
 def test_a_variable_of_the_caller_stays_missing_for_compose(plain):
