@@ -19,6 +19,8 @@ add_room(check
     line_diff.cpp
     next_edit.cpp
     plan.cpp
+    rendered.cpp
+    trace.cpp
     result.cpp
     result/excerpt.cpp
     result/shown_lines.cpp

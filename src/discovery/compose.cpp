@@ -133,11 +133,14 @@ class Project {
     if (!service.dockerfile.empty())
       add_dockerfile(documents_.text(dockerfile).value_or(""), service);
     const Place place = documents_.place(declared);
-    Container container{.tool = Tool::compose,
-                        .origin = {.place = place, .gaps = std::move(service.gaps)},
-                        .name = declared.key,
-                        .reader = {place},
-                        .directory = service.directory};
+    Container container{
+        .tool = Tool::compose,
+        .origin = {.place = place,
+                   .gaps = std::move(service.gaps),
+                   .build = std::make_shared<BuildRecipe>(BuildRecipe{Renderer::compose, files_})},
+        .name = declared.key,
+        .reader = {place},
+        .directory = service.directory};
     auto words = service.entrypoint.value_or(std::vector<std::string>());
     if (service.command) append(words, *service.command);
     if (!service.dockerfile.empty() && service.image.empty())
@@ -301,9 +304,11 @@ void note_includes(const std::string& file, Repository& repository,
       const bool has_other_variables = directory_of(own) != here &&
                                        !repository.first_of(here, {".env"}).empty() &&
                                        has_any_word(*repository.documents.text(own), {"$"});
-      if ((has_more || has_other_variables) && mentions(item, {name_of(own)}))
-        container.origin.gaps.push_back(
-            unfollowed(repository.documents.place(item), "include", Lack::patch));
+      if (!(has_more || has_other_variables) || !mentions(item, {name_of(own)})) continue;
+      container.origin.gaps.push_back(
+          unfollowed(repository.documents.place(item), "include", Lack::patch));
+      container.origin.build =
+          std::make_shared<BuildRecipe>(BuildRecipe{Renderer::compose, {file}});
     }
   }
 }

@@ -18,7 +18,8 @@ inline void declare(const Object& object, Documents& documents, Declarations& de
     return declared.resources.push_back({.place = object.origin.place,
                                          .tool = Tool::tempo_operator,
                                          .name = object.name,
-                                         .gaps = object.origin.gaps});
+                                         .gaps = object.origin.gaps,
+                                         .build = object.origin.build});
   append(declared.containers, containers_in(object));
   add_references(object, documents, declared);
 }

@@ -201,7 +201,8 @@ Tempo& ReaderSurvey::tempo_of(const Container& container, const Mounted& config,
                                       .tool = container.tool,
                                       .name = container.name,
                                       .chart = container.chart,
-                                      .tempo_version = container.reader.tag},
+                                      .tempo_version = container.reader.tag,
+                                      .build = container.origin.build},
                                      &scope}});
 }
 

@@ -8,6 +8,7 @@
 #include "discovery/readers.hpp"
 #include "discovery/references.hpp"
 #include "discovery/releases.hpp"
+#include "discovery/renders.hpp"
 #include "discovery/trees.hpp"
 
 namespace tempo_admission::discovery {
@@ -102,8 +103,8 @@ void add_linking_names(const ReleaseReference& release, std::set<std::string_vie
 
 }  // namespace
 
-Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> files,
-              ReadFile read) {
+Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> files, ReadFile read,
+              Rendering rendering) {
   Documents documents(std::move(read));
   Repository repository(facts, std::move(files), documents);
   const Scopes scopes(repository);
@@ -119,7 +120,10 @@ Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> fi
     if (one.scope == nullptr && one.installation.release &&
         repository.facts_of(one.installation.place.file).corrections.empty())
       doubt_lone_values(result.unread, repository, one.installation);
-  result.installations = finished(std::move(found), repository, result.unread);
+  result.installations =
+      rendering == Rendering::on
+          ? finished_with_renders(std::move(found), repository, result.unread, result.renders)
+          : finished(std::move(found), repository, result.unread);
   return result;
 }
 

@@ -11,18 +11,20 @@
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/render.hpp"
 
 namespace tempo_admission::discovery {
 
 struct Survey {
   std::vector<Installation> installations;
   std::vector<Gap> unread;  // files that look like Tempo's and belong to no installation
+  std::vector<Render> renders = {};
 };
 
 // `files` are the names of all files, whether or not they were examined. `read` is asked only for
 // those that something refers to, and for kustomizations and Terraform's files.
 [[nodiscard]] Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> files,
-                            ReadFile read);
+                            ReadFile read, Rendering rendering = Rendering::off);
 
 struct NamedValues {
   std::vector<Installation> installations;  // each has a release, of whatever chart
