@@ -13,7 +13,6 @@ add_room(yaml
     go/literal_text.cpp
     go/number.cpp
     go/scalar.cpp
-    go/string_rewriting.cpp
     go/time.cpp
     go/value.cpp
     go/written_value.cpp

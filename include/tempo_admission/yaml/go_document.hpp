@@ -31,7 +31,6 @@ namespace tempo_admission::yaml {
 
 class GoDocument;
 struct DecodedTree;  // this room's representation
-class StringRewriting;
 struct GoEntry;
 
 // Total: any bytes, bounded work, no exception but std::bad_alloc. `text` must outlive the result.
@@ -101,7 +100,6 @@ class GoNode {
  private:
   friend class DecodingOrder;
   friend class GoDocument;
-  friend class StringRewriting;
   friend GoDocument read_as_go(std::string_view text, const Limits& limits);
   GoNode(const DecodedTree* tree, std::uint32_t index);
   [[nodiscard]] std::uint32_t target() const;

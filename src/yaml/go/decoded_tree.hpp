@@ -3,12 +3,14 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
-#include <string_view>
+#include <utility>
 #include <vector>
 
 #include "tempo_admission/yaml/go_document.hpp"
 #include "yaml/document.hpp"
+#include "yaml/go/resolve.hpp"
 #include "yaml/tree.hpp"
 
 namespace tempo_admission::yaml {
@@ -36,13 +38,6 @@ struct DecodedNode {
   bool is_decimal : 1 = false;   // known to be a short_decimal()
 };
 
-// The text of a Rewriting::new_plain or new_text.
-struct NewText {
-  std::uint32_t record = 0;
-  std::uint32_t first = 0;  // in `texts`
-  std::uint32_t count = 0;
-};
-
 // An entry of a Go map; key and value are record numbers.
 struct DecodedEntry {
   std::uint32_t key = 0;
@@ -51,21 +46,12 @@ struct DecodedEntry {
   bool key_is_text = false;  // decoded into a Go string: keeps its text
 };
 
-// The entries of a mapping that has_entries.
-struct EntryList {
-  std::uint32_t record = 0;
-  std::uint32_t first = 0;  // in `entries`
-  std::uint32_t count = 0;
-};
-
 // The data of a GoDocument. Records are numbered as in `document`.
 struct DecodedTree {
   Document document;
-  std::vector<DecodedNode> nodes;  // by record
-  std::vector<NewText> new_texts;  // by record, ascending
-  std::string texts;
-  std::vector<EntryList> lists;  // by record, ascending
-  std::vector<DecodedEntry> entries;
+  std::vector<DecodedNode> nodes;                            // by record
+  std::map<std::uint32_t, std::string> new_texts;            // of Rewriting::new_plain and new_text
+  std::map<std::uint32_t, std::vector<DecodedEntry>> lists;  // of mappings with has_entries
   bool has_root = false;
   bool has_keys_as_written = false;  // all are strings; no aliases, merges or marks
   bool may_hold_merge_text = true;   // false only if no string is "<<"
@@ -83,7 +69,17 @@ struct DecodedTree {
         nodes[record].is_cut || tree.records[target].kind == RecordKind::alias;
     return leads_nowhere ? no_record : target;
   }
-  [[nodiscard]] std::string_view new_text_of(std::uint32_t record) const;
+  void set_new_text(std::uint32_t record, Rewriting rewriting, std::string text) {
+    nodes[record].rewriting = rewriting;
+    new_texts[record] = std::move(text);
+  }
 };
+
+[[nodiscard]] inline ScalarSource source_of(const DocumentTree& tree, std::uint32_t record) {
+  const Record& scalar = tree.records[record];
+  ScalarSource source{.tag = {}, .style = scalar.style, .text = tree.text_of(scalar)};
+  if (scalar.has_properties) source.tag = tree.tag_of(record);
+  return source;
+}
 
 }  // namespace tempo_admission::yaml

@@ -135,7 +135,7 @@ void Decoder::step_mapping() {
   const std::uint32_t key = tree_.children[child];
   const std::uint32_t value = tree_.children[child + 1];
   frame.next += 2;
-  if (record_at(key).kind == RecordKind::scalar && is_merge_key_for_v3(source_of(key))) {
+  if (record_at(key).kind == RecordKind::scalar && is_merge_key_for_v3(source_of(tree_, key))) {
     frame.merge_value = value;
     return;
   }
@@ -220,9 +220,7 @@ void Decoder::leave() {
   }
   if (frame.out && !frame.is_merged && !node.has_entries) {
     node.has_entries = true;
-    out_.lists.push_back({frame.record, static_cast<std::uint32_t>(out_.entries.size()),
-                          static_cast<std::uint32_t>(frame.out->entries.size())});
-    out_.entries.insert(out_.entries.end(), frame.out->entries.begin(), frame.out->entries.end());
+    out_.lists[frame.record] = std::move(frame.out->entries);
   }
   note_child(left, frame.behind_alias);
 }
@@ -319,7 +317,7 @@ void Decoder::enter_merged(std::uint32_t record) {
 Decoder::KeyLook Decoder::look_at_key(std::uint32_t record) {
   const std::uint32_t target = tree_.behind_alias(record);
   if (record_at(target).kind != RecordKind::scalar) return KeyLook::other;
-  const ScalarSource source = source_of(target);
+  const ScalarSource source = source_of(tree_, target);
   if (resolve_unless_string(source)) {
     const bool merges = target == record && is_merge_key_for_v3(source);
     return merges ? KeyLook::merge : KeyLook::other;
@@ -366,7 +364,7 @@ std::optional<GoKey> Decoder::decode_key(std::uint32_t record, bool as_string) {
 
 std::optional<GoKey> Decoder::go_key(std::uint32_t record, bool as_string) {
   decode_scalar(record);
-  const ScalarSource source = source_of(record);
+  const ScalarSource source = source_of(tree_, record);
   GoKey key;
   key.text = source.text;
   const Rewriting rewriting = out_.nodes[record].rewriting;
@@ -410,7 +408,7 @@ GoKey Decoder::value_key(const Scalar& value) {
 void Decoder::decode_scalar(std::uint32_t record) {
   DecodedNode& node = out_.nodes[record];
   if (node.rewriting != Rewriting::none) return;
-  const ScalarSource source = source_of(record);
+  const ScalarSource source = source_of(tree_, record);
   if (source.tag.empty()) node.rewriting = obvious_rewriting(source.style, source.text);
   if (node.rewriting != Rewriting::none) return;
   const auto resolved = resolve_unless_string(source);
@@ -426,19 +424,12 @@ void Decoder::decode_scalar(std::uint32_t record) {
     node.rewriting = Rewriting::null;
   } else if (const auto* text = std::get_if<std::string>(&value)) {
     look_for_literals(*text);
-    if (*text != source.text) set_new_text(record, Rewriting::new_text, *text);
+    if (*text != source.text) out_.set_new_text(record, Rewriting::new_text, *text);
   } else {
     const std::string rewritten = unquoted_text(value);
     node.rewriting = Rewriting::plain;
-    if (rewritten != source.text) set_new_text(record, Rewriting::new_plain, rewritten);
+    if (rewritten != source.text) out_.set_new_text(record, Rewriting::new_plain, rewritten);
   }
-}
-
-void Decoder::set_new_text(std::uint32_t record, Rewriting rewriting, std::string_view text) {
-  out_.nodes[record].rewriting = rewriting;
-  out_.new_texts.push_back({record, static_cast<std::uint32_t>(out_.texts.size()),
-                            static_cast<std::uint32_t>(text.size())});
-  out_.texts += text;
 }
 
 void Decoder::note_string(std::uint32_t record) {
@@ -504,9 +495,6 @@ void Decoder::charge_key(const GoKey& key, std::size_t keys) {
 }
 
 void Decoder::finish() {
-  const auto by_record = [](const auto& a, const auto& b) { return a.record < b.record; };
-  std::sort(out_.new_texts.begin(), out_.new_texts.end(), by_record);
-  std::sort(out_.lists.begin(), out_.lists.end(), by_record);
   // go-yaml v2 reads what v3 wrote, all in block style.
   const std::size_t v2_limit = Limits{}.max_depth;
   if (!gave_up_ && out_.nodes[0].height > v2_limit) {
@@ -514,15 +502,6 @@ void Decoder::finish() {
                     "with aliases expanded, the file is nested deeper than " +
                         std::to_string(v2_limit) + " levels"));
   }
-}
-
-ScalarSource Decoder::source_of(std::uint32_t record) const {
-  const Record& scalar = record_at(record);
-  ScalarSource source;
-  source.style = scalar.style;
-  source.text = tree_.text_of(scalar);
-  if (scalar.has_properties) source.tag = tree_.tag_of(record);
-  return source;
 }
 
 Position Decoder::position(std::uint32_t record) const {

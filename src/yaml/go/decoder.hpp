@@ -77,7 +77,6 @@ class Decoder {
   std::optional<GoKey> go_key(std::uint32_t record, bool as_string);
   GoKey value_key(const Scalar& value);
   void decode_scalar(std::uint32_t record);
-  void set_new_text(std::uint32_t record, Rewriting rewriting, std::string_view text);
   void set_entry(OutMap& out, const GoKey& key, const DecodedEntry& entry);
   void forbid_keys_of(const Record& mapping, KeyIndex& merged);
   void check_second_merge(std::uint32_t record);
@@ -94,7 +93,6 @@ class Decoder {
   void report(Diagnostic fault) { out_.diagnostics.push_back(std::move(fault)); }
   void finish();
 
-  [[nodiscard]] ScalarSource source_of(std::uint32_t record) const;
   [[nodiscard]] const Record& record_at(std::uint32_t record) const {
     return tree_.records[record];
   }

@@ -17,25 +17,9 @@
 namespace tempo_admission::yaml {
 namespace {
 
-template <class Row>
-const Row* find_row(const std::vector<Row>& rows, std::uint32_t record) {
-  const auto found =
-      std::lower_bound(rows.begin(), rows.end(), record,
-                       [](const Row& row, std::uint32_t wanted) { return row.record < wanted; });
-  return found != rows.end() && found->record == record ? &*found : nullptr;
-}
-
 // nullptr if the mapping's entries are those written.
-inline const EntryList* list_of(const DecodedTree& tree, std::uint32_t record) {
-  if (tree.lists.empty() || !tree.nodes[record].has_entries) return nullptr;
-  return find_row(tree.lists, record);
-}
-
-ScalarSource source_of(const DocumentTree& tree, std::uint32_t record) {
-  const Record& scalar = tree.records[record];
-  ScalarSource source{.tag = {}, .style = scalar.style, .text = tree.text_of(scalar)};
-  if (scalar.has_properties) source.tag = tree.tag_of(record);
-  return source;
+inline const std::vector<DecodedEntry>* list_of(const DecodedTree& tree, std::uint32_t record) {
+  return tree.nodes[record].has_entries ? &tree.lists.at(record) : nullptr;
 }
 
 bool is_null_root(const DocumentTree& tree) {
@@ -81,7 +65,7 @@ inline std::string_view string_of(const DecodedTree& tree, std::uint32_t record,
     const Record& scalar = written.records[record];
     return scalar.kind == RecordKind::scalar ? written.text_of(scalar) : std::string_view();
   }
-  return rewriting == Rewriting::null ? std::string_view() : tree.new_text_of(record);
+  return rewriting == Rewriting::null ? std::string_view() : tree.new_texts.at(record);
 }
 
 // The bytes of each !!binary, so that they can be viewed.
@@ -93,11 +77,7 @@ void decode_binaries(DecodedTree& tree) {
     if (written.tag_of(i) != "tag:yaml.org,2002:binary") continue;
     const auto value = resolve_scalar(source_of(written, i), Dialect::go_yaml_v2);
     if (!value) continue;  // reported by those who decode it
-    const auto& bytes = std::get<std::string>(*value);
-    tree.nodes[i].rewriting = Rewriting::new_text;
-    tree.new_texts.push_back({i, static_cast<std::uint32_t>(tree.texts.size()),
-                              static_cast<std::uint32_t>(bytes.size())});
-    tree.texts += bytes;
+    tree.set_new_text(i, Rewriting::new_text, std::get<std::string>(*value));
   }
 }
 
@@ -119,6 +99,15 @@ bool may_hold_merge_text(std::string_view text) {
          text.find('!') != text.npos || text.find('$') != text.npos;
 }
 
+void add_children(const GoNode& node, std::vector<std::pair<GoNode, StringRole>>& open) {
+  const bool is_list = node.kind() == NodeKind::sequence;
+  for (std::size_t i = 0; i < node.size(); ++i) {
+    const auto entry = is_list ? GoEntry{{}, node.item(i)} : node.entry(i);
+    if (!is_list) open.emplace_back(entry.key, StringRole::key);
+    open.emplace_back(entry.value, StringRole::value);
+  }
+}
+
 void conclude(DecodedTree& tree) {
   auto& diagnostics = tree.diagnostics;
   const auto refuses = [](const Diagnostic& diagnostic) { return diagnostic.tempo_rejects; };
@@ -133,12 +122,6 @@ void conclude(DecodedTree& tree) {
 }
 
 }  // namespace
-
-std::string_view DecodedTree::new_text_of(std::uint32_t record) const {
-  const NewText* row = find_row(new_texts, record);
-  return row != nullptr ? std::string_view(texts).substr(row->first, row->count)
-                        : std::string_view();
-}
 
 GoNode::GoNode(const DecodedTree* tree, std::uint32_t index) : tree_(tree), index_(index) {
   const std::uint32_t target = tree->target_of(index);
@@ -209,7 +192,7 @@ std::string_view GoNode::as_string() const {
   const std::uint32_t target = this->target();
   if (target == no_record) return {};
   if (!tree_->is_direct) return string_of(*tree_, target, is_text_key_);
-  if (tree_->nodes[target].rewriting == Rewriting::new_text) return tree_->new_text_of(target);
+  if (tree_->nodes[target].rewriting == Rewriting::new_text) return tree_->new_texts.at(target);
   return is_null() ? std::string_view() : written_text(*tree_, target);
 }
 
@@ -257,7 +240,7 @@ std::uint64_t GoNode::weight() const {
 std::size_t GoNode::size() const {
   const std::uint32_t target = this->target();
   if (target == no_record) return 0;
-  if (const EntryList* list = list_of(*tree_, target)) return list->count;
+  if (const auto* list = list_of(*tree_, target)) return list->size();
   return size_of(tree_->written().records[target]);
 }
 
@@ -281,8 +264,8 @@ GoNode GoNode::item(std::size_t index) const {
 
 [[gnu::noinline]] GoEntry GoNode::unusual_entry(std::size_t index) const {
   GoEntry entry;
-  if (const EntryList* list = list_of(*tree_, target())) {
-    const DecodedEntry& decoded = tree_->entries[list->first + index];
+  if (const auto* list = list_of(*tree_, target())) {
+    const DecodedEntry& decoded = (*list)[index];
     entry = {{tree_, decoded.key}, {tree_, decoded.value}, decoded.merged};
     entry.key.is_text_key_ = decoded.key_is_text;
   } else {
@@ -388,6 +371,29 @@ GoDocument read_as_go_v2(std::string_view text, const Limits& limits) {
   if (tree->has_root) decode_binaries(*tree);
   conclude(*tree);
   return GoDocument(std::move(tree));
+}
+
+// Visits each node once in each role, however many aliases lead to it.
+void GoDocument::rewrite_strings(std::string_view characters, const Rewriter& rewriter) {
+  tree_->has_keys_as_written = false;
+  if (!tree_->has_root) return;
+  std::vector<bool> seen(2 * tree_->nodes.size());  // by record and role
+  std::map<std::uint32_t, std::string> changed;     // stored last: both roles see the old text
+  for (std::vector open = {std::pair(root(), StringRole::value)}; !open.empty();) {
+    const auto [node, role] = open.back();
+    open.pop_back();
+    const std::uint32_t record = tree_->target_of(node.index_);
+    const auto slot = 2 * std::size_t{record} + static_cast<std::size_t>(role);
+    if (record == no_record || seen[slot]) continue;
+    seen[slot] = true;
+    add_children(node, open);
+    if (node.as_string().find_first_of(characters) == std::string_view::npos) continue;
+    auto rewritten = rewriter(node, role);
+    if (rewritten.is_marked) tree_->nodes[record].is_marked = true;
+    if (rewritten.text) changed[record] = std::move(*rewritten.text);
+  }
+  for (auto& [record, text] : changed)
+    tree_->set_new_text(record, Rewriting::new_text, std::move(text));
 }
 
 }  // namespace tempo_admission::yaml
