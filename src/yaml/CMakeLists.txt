@@ -8,7 +8,6 @@ add_room(yaml
     go/duplicate_keys.cpp
     go/go_document.cpp
     go/go_string.cpp
-    go/key_index.cpp
     go/key_order.cpp
     go/literal_text.cpp
     go/number.cpp

@@ -78,6 +78,9 @@ struct DocumentTree {
     const std::string_view whole = scalar.owned ? std::string_view(owned) : source->text.text();
     return whole.substr(scalar.first, scalar.count);
   }
+  [[nodiscard]] Position position_of(std::uint32_t record) const {
+    return source->lines.position(records[record].offset);
+  }
   // The target of an alias, or the record itself. An alias without a target is returned as is.
   [[nodiscard]] std::uint32_t behind_alias(std::uint32_t record) const {
     const Record& written = records[record];

@@ -1,6 +1,6 @@
 add_room_test(yaml
   SOURCES reading/dialect_test.cpp document_test.cpp go/duplicate_keys_test.cpp alias_budget_test.cpp reading/tree_assembler_test.cpp effort_test.cpp go/go_document_test.cpp go/go_v2_document_test.cpp go/number_test.cpp go/time_test.cpp
-          hostile_test.cpp go/key_index_test.cpp libyaml_twin.cpp go/literal_text_test.cpp planted_fault_test.cpp go/scalar_test.cpp go/go_string_test.cpp go/string_rewriting_test.cpp
+          hostile_test.cpp libyaml_twin.cpp go/literal_text_test.cpp planted_fault_test.cpp go/scalar_test.cpp go/go_string_test.cpp go/string_rewriting_test.cpp
           added_entry_test.cpp scalar_edit_test.cpp source_text_test.cpp reading/plain_reader_test.cpp reading/second_mark_test.cpp
           go/key_order_test.cpp go/resolve_test.cpp text_origin_test.cpp go/value_test.cpp
     go/decoding_order_test.cpp go/written_value_test.cpp

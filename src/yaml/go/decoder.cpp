@@ -4,7 +4,6 @@
 #include <bit>
 #include <cmath>
 #include <limits>
-#include <type_traits>
 
 #include "tempo_admission/catalog/findings.hpp"
 #include "yaml/document.hpp"
@@ -23,23 +22,6 @@ constexpr std::uint64_t for_key = 2000;  // looked up in, or added to, a Go map
 constexpr std::uint64_t for_node = 300;  // in decode_as_written()
 // Any value but a string or a short number: a time, for example, is parsed and formatted again.
 constexpr std::uint64_t for_other_value = 2000;
-
-std::string unquoted_text(const Scalar& value) {
-  return std::visit(
-      [](const auto& held) -> std::string {
-        using Held = std::decay_t<decltype(held)>;
-        if constexpr (std::is_same_v<Held, bool>) return held ? "true" : "false";
-        if constexpr (std::is_same_v<Held, double>) return format_go_float(held);
-        if constexpr (std::is_same_v<Held, std::int64_t> || std::is_same_v<Held, std::uint64_t>) {
-          return std::to_string(held);
-        }
-        if constexpr (std::is_same_v<Held, Timestamp>) {
-          return rewrite_go_timestamp(held.text).value_or(held.text);
-        }
-        return {};
-      },
-      value);
-}
 
 // Of a scalar without a tag: nearly all are names or decimal numbers. `none` for any other.
 inline Rewriting obvious_rewriting(ScalarStyle style, std::string_view text) {
@@ -60,7 +42,7 @@ bool Decoder::run() {
   if (tree_.properties.empty() && decode_as_written()) {
     spend(out_.nodes.front().cost);
   } else {
-    enter(0, false);
+    enter_own(0, false);
     while (!frames_.empty() && !gave_up_) step();
   }
   finish();
@@ -147,11 +129,10 @@ void Decoder::step_mapping() {
   if (!place) return;
   if (frame.merged) {
     charge_key(*place, frame.out->entries.size());
-    if (frame.merged->find(*place)) return;
-    frame.merged->add(*place, 0);
+    if (!frame.merged->insert(*place).second) return;
   }
   set_entry(*frame.out, *place, {key, value, frame.is_merged, frame.out->string_keys});
-  if (place->type == GoKey::Type::text && place->text == merge_key) check_second_merge(value);
+  if (place->text == merge_key) check_second_merge(value);
   decode_value(value);
 }
 
@@ -178,7 +159,7 @@ void Decoder::report_merge(std::uint32_t record) {
 void Decoder::step_merge() {
   Frame& frame = frames_.back();
   if (!frame.merged) {
-    frame.merged = std::make_shared<KeyIndex>();
+    frame.merged = std::make_shared<std::set<GoKey>>();
     forbid_keys_of(record_at(frame.record), *frame.merged);
   }
   const Record& value = record_at(frame.merge_value);
@@ -193,9 +174,7 @@ void Decoder::step_merge() {
   const std::uint32_t target = tree_.behind_alias(source);
   const bool is_dangling = record_at(target).kind == RecordKind::alias;
   if (is_dangling) return;  // reported already
-  if (record_at(target).kind != RecordKind::mapping) {
-    return report_merge(source);
-  }
+  if (record_at(target).kind != RecordKind::mapping) return report_merge(source);
   enter_merged(source);
 }
 
@@ -237,6 +216,7 @@ void Decoder::note_child(const DecodedNode& child, bool behind_alias) {
 // go-yaml refuses an alias that it meets again while it follows it. A value that contains itself
 // always comes to that; a mapping that merges itself need not, since it skips keys that are set.
 std::optional<std::uint32_t> Decoder::follow(std::uint32_t alias, bool merges) {
+  if (record_at(alias).kind != RecordKind::alias) return alias;
   last_alias_ = alias;
   spend(1);
   if (!frames_.empty()) frames_.back().has_alias = true;
@@ -253,65 +233,48 @@ std::optional<std::uint32_t> Decoder::follow(std::uint32_t alias, bool merges) {
   return std::nullopt;
 }
 
-void Decoder::decode_value(std::uint32_t record) {
-  const bool is_alias = record_at(record).kind == RecordKind::alias;
-  if (is_alias) {
-    const auto target = follow(record);
-    if (!target) return;
-    record = *target;
-    ++open_aliases_;
-  }
-  const DecodedNode& node = out_.nodes[record];
-  const bool is_scalar = record_at(record).kind == RecordKind::scalar;
-  const bool is_known = node.cost > 0 && (open_aliases_ > 0 || !node.has_alias);
-  if (!is_scalar && !is_known) return enter(record, is_alias);
-  spend(is_scalar ? 1 : node.cost);
-  if (is_scalar) decode_scalar(record);
-  if (is_alias) --open_aliases_;
+void Decoder::decode_value(std::uint32_t written) {
+  const auto record = follow(written);
+  if (!record) return;
+  const bool is_alias = *record != written;
+  const DecodedNode& node = out_.nodes[*record];
+  const bool is_scalar = record_at(*record).kind == RecordKind::scalar;
+  const bool is_known = node.cost > 0 && (is_alias || open_aliases_ > 0 || !node.has_alias);
+  if (!is_scalar && !is_known) return enter_own(*record, is_alias);
+  spend(is_scalar ? 1 : node.cost, is_alias);
+  if (is_scalar) decode_scalar(*record);
   note_child(node, is_alias);
 }
 
-void Decoder::enter(std::uint32_t record, bool behind_alias) {
-  Frame frame;
-  frame.record = record;
-  frame.behind_alias = behind_alias;
-  frame.steps_before = budget_.steps();
+Decoder::Frame& Decoder::enter(std::uint32_t record, bool behind_alias) {
+  if (behind_alias) ++open_aliases_;
+  Frame frame{.record = record, .behind_alias = behind_alias, .steps_before = budget_.steps()};
   spend(1);
-  const Record& collection = record_at(record);
   DecodedNode& node = out_.nodes[record];
   frame.was_open = node.is_open;
   node.is_open = true;
-  if (collection.kind == RecordKind::mapping) {
-    frame.out = out_map_for(record);
-    if (!node.was_checked) duplicates_.report(collection, out_.diagnostics);
-    node.was_checked = true;
-  }
-  frames_.push_back(std::move(frame));
+  if (record_at(record).kind == RecordKind::mapping && !node.was_checked)
+    duplicates_.report(record_at(record), out_.diagnostics);
+  node.was_checked = true;
+  return frames_.emplace_back(std::move(frame));
 }
 
-void Decoder::enter_merged(std::uint32_t record) {
-  const bool is_alias = record_at(record).kind == RecordKind::alias;
-  Frame frame;
-  if (is_alias) {
-    const auto target = follow(record, true);
-    if (!target) return;
-    frame.merged_alias = record;
-    out_.nodes[record].is_open = true;
-    record = *target;
-    ++open_aliases_;
-  }
-  spend(1);
-  DecodedNode& node = out_.nodes[record];
-  frame.was_open = node.is_open;
-  node.is_open = true;
-  if (!node.was_checked) duplicates_.report(record_at(record), out_.diagnostics);
-  node.was_checked = true;
-  frame.record = record;
-  frame.behind_alias = is_alias;
-  frame.out = frames_.back().out;
-  frame.merged = frames_.back().merged;
+void Decoder::enter_own(std::uint32_t record, bool behind_alias) {
+  Frame& frame = enter(record, behind_alias);
+  if (record_at(record).kind == RecordKind::mapping) frame.out = out_map_for(record);
+}
+
+void Decoder::enter_merged(std::uint32_t written) {
+  const auto record = follow(written, true);
+  if (!record) return;
+  Frame& frame = enter(*record, *record != written);
+  const Frame& below = frames_[frames_.size() - 2];
+  frame.out = below.out;
+  frame.merged = below.merged;
   frame.is_merged = true;
-  frames_.push_back(std::move(frame));
+  if (!frame.behind_alias) return;
+  frame.merged_alias = written;
+  out_.nodes[written].is_open = true;
 }
 
 Decoder::KeyLook Decoder::look_at_key(std::uint32_t record) {
@@ -322,7 +285,7 @@ Decoder::KeyLook Decoder::look_at_key(std::uint32_t record) {
     const bool merges = target == record && is_merge_key_for_v3(source);
     return merges ? KeyLook::merge : KeyLook::other;
   }
-  note_string(target);
+  note_string(target, source.text);
   return target == record && source.text != merge_key ? KeyLook::plain_string : KeyLook::string;
 }
 
@@ -344,18 +307,11 @@ std::shared_ptr<Decoder::OutMap> Decoder::out_map_for(std::uint32_t record) {
   return out;
 }
 
-std::optional<GoKey> Decoder::decode_key(std::uint32_t record, bool as_string) {
-  const std::uint32_t written = record;
-  const bool is_alias = record_at(record).kind == RecordKind::alias;
-  if (is_alias) {
-    const auto target = follow(record);
-    if (!target) return std::nullopt;
-    record = *target;
-    ++open_aliases_;
-  }
-  spend(1);
-  if (is_alias) --open_aliases_;
-  if (record_at(record).kind == RecordKind::scalar) return go_key(record, as_string);
+std::optional<GoKey> Decoder::decode_key(std::uint32_t written, bool as_string) {
+  const auto record = follow(written);
+  if (!record) return std::nullopt;
+  spend(1, *record != written);
+  if (record_at(*record).kind == RecordKind::scalar) return go_key(*record, as_string);
   report(
       diagnostic(code::yaml_complex_key, position(written), "a mapping or a list cannot be a key",
                  "render the template if it is one, or quote a key that starts with '{' or '['"));
@@ -365,42 +321,32 @@ std::optional<GoKey> Decoder::decode_key(std::uint32_t record, bool as_string) {
 std::optional<GoKey> Decoder::go_key(std::uint32_t record, bool as_string) {
   decode_scalar(record);
   const ScalarSource source = source_of(tree_, record);
-  GoKey key;
-  key.text = source.text;
+  const GoKey key{.text = source.text};
   const Rewriting rewriting = out_.nodes[record].rewriting;
   if (rewriting == Rewriting::text) return key;
   const auto value = resolve_scalar(source, Dialect::go_yaml_v3);
   if (!value) return std::nullopt;  // reported by decode_scalar
-  if (rewriting == Rewriting::new_text) {
-    key.text = key_texts_.emplace_back(std::get<std::string>(*value));
-    return key;
-  }
-  if (as_string) {
-    if (rewriting == Rewriting::null) return std::nullopt;  // not a Go string
-    return key;
-  }
+  if (rewriting == Rewriting::new_text) return GoKey{.text = out_.new_texts.at(record)};
+  if (as_string && rewriting == Rewriting::null) return std::nullopt;  // not a Go string
+  if (as_string) return key;
   return value_key(*value);
 }
 
 // For numbers, booleans, times and null; strings are handled by go_key().
 GoKey Decoder::value_key(const Scalar& value) {
-  GoKey key;
-  if (const auto* truth = std::get_if<bool>(&value)) {
-    key = {GoKey::Type::boolean, *truth ? 1U : 0U, {}};
-  } else if (const auto* integer = std::get_if<std::int64_t>(&value)) {
-    key = {GoKey::Type::integer, static_cast<std::uint64_t>(*integer), {}};
-  } else if (const auto* large = std::get_if<std::uint64_t>(&value)) {
-    key = {GoKey::Type::unsigned_integer, *large, {}};
-  } else if (const auto* floating = std::get_if<double>(&value)) {
-    const double positive_zero = *floating == 0 ? 0.0 : *floating;
-    key = {GoKey::Type::floating, std::bit_cast<std::uint64_t>(positive_zero), {}};
-    if (std::isnan(*floating)) key.bits += ++unequal_keys_;
-  } else if (std::holds_alternative<Timestamp>(value)) {
-    key = {GoKey::Type::time, 0, key_texts_.emplace_back(unquoted_text(value))};
+  GoKey key{.type = value.index()};
+  if (const auto* truth = std::get_if<bool>(&value)) key.bits = *truth ? 1 : 0;
+  if (const auto* whole = std::get_if<std::int64_t>(&value))
+    key.bits = static_cast<std::uint64_t>(*whole);
+  if (const auto* large = std::get_if<std::uint64_t>(&value)) key.bits = *large;
+  if (const auto* real = std::get_if<double>(&value)) {
+    key.bits = std::bit_cast<std::uint64_t>(*real == 0 ? 0.0 : *real);
+    if (std::isnan(*real)) key.bits += ++unequal_keys_;
+  }
+  if (std::holds_alternative<Timestamp>(value)) {
+    key.text = key_texts_.emplace_back(go_plain_text(value));
     // Go compares time zones by address, and only UTC's is always the same.
     if (!key.text.ends_with('Z')) key.bits = ++unequal_keys_;
-  } else {
-    key = {GoKey::Type::null, 0, {}};
   }
   return key;
 }
@@ -412,10 +358,10 @@ void Decoder::decode_scalar(std::uint32_t record) {
   if (source.tag.empty()) node.rewriting = obvious_rewriting(source.style, source.text);
   if (node.rewriting != Rewriting::none) return;
   const auto resolved = resolve_unless_string(source);
-  if (!resolved) return note_string(record);
+  if (!resolved) return note_string(record, source.text);
   charge(for_other_value);
-  node.rewriting = Rewriting::text;
   if (!*resolved) {
+    node.rewriting = Rewriting::text;
     return report(diagnostic(code::yaml_tag, position(record), resolved->error().message,
                              "remove the tag, or write a value that matches it"));
   }
@@ -423,54 +369,45 @@ void Decoder::decode_scalar(std::uint32_t record) {
   if (std::holds_alternative<Null>(value)) {
     node.rewriting = Rewriting::null;
   } else if (const auto* text = std::get_if<std::string>(&value)) {
-    look_for_literals(*text);
+    note_string(record, *text);
     if (*text != source.text) out_.set_new_text(record, Rewriting::new_text, *text);
   } else {
-    const std::string rewritten = unquoted_text(value);
+    const std::string rewritten = go_plain_text(value);
     node.rewriting = Rewriting::plain;
     if (rewritten != source.text) out_.set_new_text(record, Rewriting::new_plain, rewritten);
   }
 }
 
-void Decoder::note_string(std::uint32_t record) {
-  DecodedNode& node = out_.nodes[record];
-  if (node.rewriting != Rewriting::none) return;
-  node.rewriting = Rewriting::text;
-  look_for_literals(tree_.text_of(record_at(record)));
-}
-
-void Decoder::look_for_literals(std::string_view text) {
+void Decoder::note_string(std::uint32_t record, std::string_view text) {
+  if (out_.nodes[record].rewriting != Rewriting::none) return;
+  out_.nodes[record].rewriting = Rewriting::text;
   has_indented_literals_ = has_indented_literals_ || literal_trouble(text) != LiteralTrouble::none;
 }
 
 // If two keys are the same Go value, the later one wins.
 void Decoder::set_entry(OutMap& out, const GoKey& key, const DecodedEntry& entry) {
   charge_key(key, out.entries.size());
-  if (const auto place = out.places.find(key)) {
-    out.entries[*place] = entry;
-    return;
-  }
-  out.places.add(key, static_cast<std::uint32_t>(out.entries.size()));
-  out.entries.push_back(entry);
+  const auto [place, is_new] = out.places.try_emplace(key, out.entries.size());
+  if (is_new) out.entries.emplace_back();
+  out.entries[place->second] = entry;
 }
 
-void Decoder::forbid_keys_of(const Record& mapping, KeyIndex& merged) {
+void Decoder::forbid_keys_of(const Record& mapping, std::set<GoKey>& merged) {
   for (std::uint32_t i = 0; i < mapping.count; i += 2) {
     const std::uint32_t key = tree_.children[mapping.first + i];
     const std::uint32_t target = tree_.behind_alias(key);
     if (record_at(target).kind != RecordKind::scalar) continue;  // reported already
     if (target != key) spend(1);
-    if (target != key) ++open_aliases_;
-    spend(1);
-    if (target != key) --open_aliases_;
+    spend(1, target != key);
     const auto place = go_key(target, false);
-    if (place) charge_key(*place, mapping.count);
-    if (place && !merged.find(*place)) merged.add(*place, 0);
+    if (!place) continue;
+    charge_key(*place, mapping.count);
+    merged.insert(*place);
   }
 }
 
-void Decoder::spend(std::uint64_t steps) {
-  if (budget_.spend(steps, open_aliases_ > 0) || gave_up_) return;
+void Decoder::spend(std::uint64_t steps, bool behind_alias) {
+  if (budget_.spend(steps, behind_alias || open_aliases_ > 0) || gave_up_) return;
   gave_up_ = true;
   report(diagnostic(code::yaml_alias_expansion, position(last_alias_),
                     "aliases expand this file to many times its size",
@@ -502,10 +439,6 @@ void Decoder::finish() {
                     "with aliases expanded, the file is nested deeper than " +
                         std::to_string(v2_limit) + " levels"));
   }
-}
-
-Position Decoder::position(std::uint32_t record) const {
-  return tree_.source->lines.position(record_at(record).offset);
 }
 
 }  // namespace tempo_admission::yaml

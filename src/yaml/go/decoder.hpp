@@ -5,8 +5,10 @@
 
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -15,11 +17,18 @@
 #include "tempo_admission/yaml/alias_budget.hpp"
 #include "yaml/go/decoded_tree.hpp"
 #include "yaml/go/duplicate_keys.hpp"
-#include "yaml/go/key_index.hpp"
 #include "yaml/go/resolve.hpp"
 #include "yaml/tree.hpp"
 
 namespace tempo_admission::yaml {
+
+// A key as Go maps compare it.
+struct GoKey {
+  std::size_t type = std::variant_npos;  // the index of its value in a Scalar; this for a string
+  std::uint64_t bits = 0;  // of a number; unique for a key that equals no other, as NaN
+  std::string_view text = {};
+  friend auto operator<=>(const GoKey&, const GoKey&) = default;
+};
 
 // Fills `out`, whose document must be set and whose root must be a mapping. `out` and `effort` are
 // borrowed and must outlive the decoder.
@@ -38,7 +47,7 @@ class Decoder {
   // A Go map being filled by a mapping and by those it merges.
   struct OutMap {
     std::vector<DecodedEntry> entries;
-    KeyIndex places;
+    std::map<GoKey, std::size_t> places;  // in `entries`
     bool string_keys = false;
   };
   enum class KeyLook : std::uint8_t { plain_string, string, merge, other };
@@ -49,10 +58,10 @@ class Decoder {
     bool has_alias = false;
     std::uint16_t height = 0;
     std::uint64_t steps_before = 0;
-    std::shared_ptr<OutMap> out;       // null if the entries are exactly those written
-    std::shared_ptr<KeyIndex> merged;  // keys that merged mappings can no longer set
-    bool is_merged = false;            // fills the map of the frame below
-    bool was_open = false;             // an enclosing frame decodes the same record
+    std::shared_ptr<OutMap> out = {};              // null if the entries are exactly those written
+    std::shared_ptr<std::set<GoKey>> merged = {};  // keys that merged mappings can no longer set
+    bool is_merged = false;                        // fills the map of the frame below
+    bool was_open = false;                         // an enclosing frame decodes the same record
     std::uint32_t merged_alias = no_record;
     std::uint32_t merge_value = no_record;
     std::uint32_t next_merge = 0;
@@ -67,23 +76,23 @@ class Decoder {
   void step_merge();
   void leave();
 
-  void decode_value(std::uint32_t record);
-  void enter(std::uint32_t record, bool behind_alias);
-  void enter_merged(std::uint32_t record);
-  // Follows an alias; nullopt if it leads nowhere or into itself.
+  void decode_value(std::uint32_t written);
+  Frame& enter(std::uint32_t record, bool behind_alias);
+  void enter_own(std::uint32_t record, bool behind_alias);
+  void enter_merged(std::uint32_t written);
+  // The record itself, or the target of an alias; nullopt if that leads nowhere or into itself.
   std::optional<std::uint32_t> follow(std::uint32_t alias, bool merges = false);
   // The key as a Go value; nullopt if the entry is skipped.
-  std::optional<GoKey> decode_key(std::uint32_t record, bool as_string);
+  std::optional<GoKey> decode_key(std::uint32_t written, bool as_string);
   std::optional<GoKey> go_key(std::uint32_t record, bool as_string);
   GoKey value_key(const Scalar& value);
   void decode_scalar(std::uint32_t record);
   void set_entry(OutMap& out, const GoKey& key, const DecodedEntry& entry);
-  void forbid_keys_of(const Record& mapping, KeyIndex& merged);
+  void forbid_keys_of(const Record& mapping, std::set<GoKey>& merged);
   void check_second_merge(std::uint32_t record);
-  void note_string(std::uint32_t record);
-  void look_for_literals(std::string_view text);
+  void note_string(std::uint32_t record, std::string_view text);
   void report_merge(std::uint32_t record);
-  void spend(std::uint64_t steps);
+  void spend(std::uint64_t steps, bool behind_alias = false);
   void charge(std::uint64_t instructions);
   void charge_key(const GoKey& key, std::size_t keys);
   KeyLook look_at_key(std::uint32_t record);
@@ -93,10 +102,10 @@ class Decoder {
   void report(Diagnostic fault) { out_.diagnostics.push_back(std::move(fault)); }
   void finish();
 
+  [[nodiscard]] Position position(std::uint32_t record) const { return tree_.position_of(record); }
   [[nodiscard]] const Record& record_at(std::uint32_t record) const {
     return tree_.records[record];
   }
-  [[nodiscard]] Position position(std::uint32_t record) const;
 
   DecodedTree& out_;
   const DocumentTree& tree_;

@@ -53,6 +53,9 @@ struct ScalarSource {
 // nullopt if go-yaml does not recognize one.
 [[nodiscard]] std::optional<std::string> rewrite_go_timestamp(std::string_view text);
 
+// What go-yaml writes for a value that is not a string.
+[[nodiscard]] std::string go_plain_text(const Scalar& scalar);
+
 using GoInteger = std::variant<std::int64_t, std::uint64_t>;
 
 // strconv.ParseInt, then ParseUint; nullopt if both fail. Base 0 takes the base from the prefix

@@ -218,4 +218,14 @@ Result<Scalar> resolve(const Node& scalar, Dialect dialect) {
   return resolve_scalar({scalar.tag(), scalar.style(), scalar.text()}, dialect);
 }
 
+std::string go_plain_text(const Scalar& scalar) {
+  if (const auto* truth = std::get_if<bool>(&scalar)) return *truth ? "true" : "false";
+  if (const auto* real = std::get_if<double>(&scalar)) return format_go_float(*real);
+  if (const auto* number = std::get_if<std::int64_t>(&scalar)) return std::to_string(*number);
+  if (const auto* large = std::get_if<std::uint64_t>(&scalar)) return std::to_string(*large);
+  if (const auto* time = std::get_if<Timestamp>(&scalar))
+    return rewrite_go_timestamp(time->text).value_or(time->text);
+  return "null";
+}
+
 }  // namespace tempo_admission::yaml

@@ -56,14 +56,6 @@ ScalarStyle style_of(std::string_view text) {
   return can_be_plain(text) ? go_written_style(text) : ScalarStyle::double_quoted;
 }
 
-std::string plain_text(const Scalar& scalar) {
-  if (const auto* truth = std::get_if<bool>(&scalar)) return *truth ? "true" : "false";
-  if (const auto* real = std::get_if<double>(&scalar)) return format_go_float(*real);
-  if (const auto* number = std::get_if<std::int64_t>(&scalar)) return std::to_string(*number);
-  if (const auto* large = std::get_if<std::uint64_t>(&scalar)) return std::to_string(*large);
-  return "null";
-}
-
 // The length of the line break that the text ends with, 0 if it ends with none.
 std::size_t break_at_end(std::string_view text) {
   if (text.ends_with('\n')) return 1;
@@ -190,7 +182,7 @@ void Emitter::write_node(const Value& value, Parent parent) {
   if (value.kind == NodeKind::scalar) {
     const auto* text = std::get_if<std::string>(&value.scalar);
     if (text != nullptr) return write_string(*text, style_of(*text), Wrapping::allowed);
-    return write_string(plain_text(value.scalar), ScalarStyle::plain, Wrapping::allowed);
+    return write_string(go_plain_text(value.scalar), ScalarStyle::plain, Wrapping::allowed);
   }
   const bool is_list = value.kind == NodeKind::sequence;
   if (value.items.empty() && value.members.empty()) {
