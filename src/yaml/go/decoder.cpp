@@ -32,10 +32,7 @@ inline Rewriting obvious_rewriting(ScalarStyle style, std::string_view text) {
 }  // namespace
 
 Decoder::Decoder(DecodedTree& out, Effort& effort)
-    : out_(out),
-      tree_(TreeAccess::tree(out.document)),
-      duplicates_(tree_, &effort),
-      effort_(effort) {}
+    : out_(out), tree_(out.written()), effort_(effort) {}
 
 bool Decoder::run() {
   spend(1);  // the document
@@ -68,7 +65,8 @@ bool Decoder::decode_as_written() {
     }
   }
   for (const Record& record : tree_.records)
-    if (record.kind == RecordKind::mapping) duplicates_.report(record, out_.diagnostics);
+    if (record.kind == RecordKind::mapping)
+      report_duplicate_keys(tree_, record, effort_, out_.diagnostics);
   charge(for_node);  // notices if the search for duplicates spent it all
   out_.has_keys_as_written = true;
   return true;
@@ -254,7 +252,7 @@ Decoder::Frame& Decoder::enter(std::uint32_t record, bool behind_alias) {
   frame.was_open = node.is_open;
   node.is_open = true;
   if (record_at(record).kind == RecordKind::mapping && !node.was_checked)
-    duplicates_.report(record_at(record), out_.diagnostics);
+    report_duplicate_keys(tree_, record_at(record), effort_, out_.diagnostics);
   node.was_checked = true;
   return frames_.emplace_back(std::move(frame));
 }

@@ -16,11 +16,15 @@
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/yaml/alias_budget.hpp"
 #include "yaml/go/decoded_tree.hpp"
-#include "yaml/go/duplicate_keys.hpp"
 #include "yaml/go/resolve.hpp"
 #include "yaml/tree.hpp"
 
 namespace tempo_admission::yaml {
+
+// Adds a yaml/duplicate-key for every key that repeats an earlier key of the mapping, until the
+// effort is spent. Takes O(n log n) for any keys.
+void report_duplicate_keys(const DocumentTree& tree, const Record& mapping, Effort& effort,
+                           Diagnostics& diagnostics);
 
 // A key as Go maps compare it.
 struct GoKey {
@@ -109,7 +113,6 @@ class Decoder {
 
   DecodedTree& out_;
   const DocumentTree& tree_;
-  DuplicateKeys duplicates_;
   AliasBudget budget_;
   Effort& effort_;
   std::vector<Frame> frames_;

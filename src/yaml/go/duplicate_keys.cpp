@@ -1,5 +1,4 @@
-#include "yaml/go/duplicate_keys.hpp"
-
+// Finds keys written twice in one mapping. Knows nothing of what keys mean.
 #include <algorithm>
 #include <bit>
 #include <string>
@@ -7,99 +6,89 @@
 
 #include "tempo_admission/catalog/findings.hpp"
 #include "yaml/document.hpp"
-#include "yaml/reading/fault.hpp"
+#include "yaml/go/decoder.hpp"
 
 namespace tempo_admission::yaml {
+namespace {
 
-// Quickly, because most mappings are small.
-bool DuplicateKeys::is_distinct_pair(const Record& mapping) const {
-  const Record& first = tree_.records[tree_.children[mapping.first]];
-  const Record& second = tree_.records[tree_.children[mapping.first + 2]];
-  return first.kind == RecordKind::scalar && second.kind == RecordKind::scalar &&
-         (first.count != second.count || tree_.text_of(first) != tree_.text_of(second));
+// Instructions, measured with callgrind on 60,000 keys, rounded up.
+constexpr std::uint64_t for_duplicate = 10'000;  // until a report has it
+constexpr std::uint64_t for_comparison = 180;
+
+std::string_view text_of_key(const DocumentTree& tree, std::uint32_t key) {
+  const Record& record = tree.records[key];
+  if (record.kind == RecordKind::scalar) return tree.text_of(record);
+  return record.kind == RecordKind::alias ? tree.anchor_of(key) : std::string_view();
 }
 
-void DuplicateKeys::collect(const Record& mapping) {
-  keys_.clear();
-  keys_.reserve(size_of(mapping));
+inline bool is_same_key(const DocumentTree& tree, std::uint32_t a, std::uint32_t b) {
+  const Record& first = tree.records[a];
+  const Record& second = tree.records[b];
+  if (first.kind == RecordKind::scalar && first.count != second.count) return false;
+  return first.kind == second.kind && text_of_key(tree, a) == text_of_key(tree, b);
+}
+
+// False if the effort is spent.
+bool add_duplicate(const DocumentTree& tree, std::uint32_t first, std::uint32_t again,
+                   Effort& effort, Diagnostics& diagnostics) {
+  if (!effort.spend(steps_of(for_duplicate), "reporting duplicate keys")) return false;
+  const std::string text(text_of_key(tree, again));
+  const auto line = std::to_string(tree.position_of(first).line);
+  diagnostics.push_back(
+      diagnostic(code::yaml_duplicate_key, tree.position_of(again),
+                 text.empty() ? "duplicate key" : "duplicate key '" + text + "'",
+                 "the first one is on line " + line + " of this YAML; keep one of them"));
+  return true;
+}
+
+// Sorts the keys, which makes equal ones neighbours.
+void report_many_keys(const DocumentTree& tree, const Record& mapping, Effort& effort,
+                      Diagnostics& diagnostics) {
+  std::vector<std::tuple<std::size_t, RecordKind, std::string_view, std::uint32_t>> keys;
+  keys.reserve(size_of(mapping));
   for (std::uint32_t i = 0; i < mapping.count; i += 2) {
-    Key key;
-    key.record = tree_.children[mapping.first + i];
-    const Record& record = tree_.records[key.record];
-    key.kind = record.kind;
-    if (record.kind == RecordKind::scalar) key.text = tree_.text_of(record);
-    if (record.kind == RecordKind::alias) key.text = tree_.anchor_of(key.record);
-    keys_.push_back(key);
+    const std::uint32_t key = tree.children[mapping.first + i];
+    const auto text = text_of_key(tree, key);
+    keys.emplace_back(text.size(), tree.records[key].kind, text, key);
   }
-}
-
-Diagnostic DuplicateKeys::duplicate(const Key& first, const Key& again) const {
-  const LineIndex& lines = tree_.source->lines;
-  const Position above = lines.position(tree_.records[first.record].offset);
-  return diagnostic(
-      code::yaml_duplicate_key, lines.position(tree_.records[again.record].offset),
-      again.text.empty() ? "duplicate key" : "duplicate key '" + std::string(again.text) + "'",
-      "the first one is on line " + std::to_string(above.line) + " of this YAML; keep one of them");
-}
-
-bool DuplicateKeys::add(const Key& first, const Key& again, Diagnostics& diagnostics) const {
-  // Instructions until a report has it; measured with callgrind on 60,000 of them, rounded up.
-  constexpr std::uint64_t for_duplicate = 10'000;
-  if (effort_ != nullptr && !effort_->spend(steps_of(for_duplicate), "reporting duplicate keys"))
-    return false;
-  diagnostics.push_back(duplicate(first, again));
-  return true;
-}
-
-bool DuplicateKeys::sort() {
-  const auto is_before = [](const Key& a, const Key& b) {
-    if (a.text.size() != b.text.size()) return a.text.size() < b.text.size();
-    return std::tie(a.kind, a.text, a.record) < std::tie(b.kind, b.text, b.record);
-  };
   // Programs write keys in order, and often of one length.
-  if (std::is_sorted(keys_.begin(), keys_.end(), is_before)) return true;
-  constexpr std::uint64_t for_comparison = 180;  // 16 for each of 60,000 keys
-  const auto comparisons = keys_.size() * static_cast<std::size_t>(std::bit_width(keys_.size()));
-  if (effort_ != nullptr &&
-      !effort_->spend(steps_of(comparisons * for_comparison), "looking for duplicate keys"))
-    return false;
-  std::sort(keys_.begin(), keys_.end(), is_before);
-  return true;
-}
-
-void DuplicateKeys::report_few(Diagnostics& diagnostics) const {
-  for (std::size_t i = 1; i < keys_.size(); ++i) {
-    const auto end = keys_.begin() + static_cast<std::ptrdiff_t>(i);
-    const auto first =
-        std::find_if(keys_.begin(), end, [&](const Key& key) { return same(key, keys_[i]); });
-    if (first != end && !add(*first, keys_[i], diagnostics)) return;
+  if (!std::ranges::is_sorted(keys)) {
+    const auto comparisons = keys.size() * static_cast<std::size_t>(std::bit_width(keys.size()));
+    if (!effort.spend(steps_of(comparisons * for_comparison), "looking for duplicate keys")) return;
+    std::ranges::sort(keys);
+  }
+  std::uint32_t first = no_record;
+  for (const auto& [size, kind, text, key] : keys) {
+    if (first == no_record || !is_same_key(tree, first, key))
+      first = key;
+    else if (!add_duplicate(tree, first, key, effort, diagnostics))
+      return;
   }
 }
 
-void DuplicateKeys::report(const Record& mapping, Diagnostics& diagnostics) {
+}  // namespace
+
+void report_duplicate_keys(const DocumentTree& tree, const Record& mapping, Effort& effort,
+                           Diagnostics& diagnostics) {
   constexpr std::size_t few = 12;
-  if (mapping.count <= 2 || (mapping.count == 4 && is_distinct_pair(mapping))) return;
-  collect(mapping);
-  if (keys_.size() <= few) return report_few(diagnostics);
-  if (!sort()) return;
-  for (std::size_t i = 1, first = 0; i < keys_.size(); ++i) {
-    if (!same(keys_[first], keys_[i]))
-      first = i;
-    else if (!add(keys_[first], keys_[i], diagnostics))
+  if (size_of(mapping) > few) return report_many_keys(tree, mapping, effort, diagnostics);
+  const auto* const keys = tree.children.data() + mapping.first;  // each before its value
+  for (std::uint32_t again = 2; again < mapping.count; again += 2) {
+    std::uint32_t first = 0;
+    while (first < again && !is_same_key(tree, keys[first], keys[again])) first += 2;
+    if (first < again && !add_duplicate(tree, keys[first], keys[again], effort, diagnostics))
       return;
   }
 }
 
 Diagnostics duplicate_keys(const Document& document) {
   const DocumentTree& tree = TreeAccess::tree(document);
-  DuplicateKeys duplicates(tree);
-  Diagnostics diagnostics;
-  for (const Record& record : tree.records) {
-    if (record.kind == RecordKind::mapping) duplicates.report(record, diagnostics);
-  }
-  std::stable_sort(diagnostics.begin(), diagnostics.end(),
-                   [](const auto& a, const auto& b) { return a.position < b.position; });
-  return diagnostics;
+  Effort unbounded(UINT64_MAX);
+  Diagnostics found;
+  for (const Record& record : tree.records)
+    if (record.kind == RecordKind::mapping) report_duplicate_keys(tree, record, unbounded, found);
+  std::ranges::stable_sort(found, {}, &Diagnostic::position);
+  return found;
 }
 
 }  // namespace tempo_admission::yaml

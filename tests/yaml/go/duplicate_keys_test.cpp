@@ -1,4 +1,3 @@
-#include "yaml/go/duplicate_keys.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
