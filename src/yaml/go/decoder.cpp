@@ -7,7 +7,7 @@
 
 #include "tempo_admission/catalog/findings.hpp"
 #include "yaml/document.hpp"
-#include "yaml/go/literal_text.hpp"
+#include "yaml/go/go_string.hpp"
 #include "yaml/go/resolve.hpp"
 #include "yaml/reading/fault.hpp"
 

@@ -9,7 +9,7 @@
 #include "yaml/document.hpp"
 #include "yaml/go/decoded_tree.hpp"
 #include "yaml/go/decoder.hpp"
-#include "yaml/go/literal_text.hpp"
+#include "yaml/go/go_string.hpp"
 #include "yaml/go/resolve.hpp"
 #include "yaml/reading/fault.hpp"
 #include "yaml/reading/read_stream.hpp"

@@ -34,14 +34,7 @@ bool continues_character(char c) {
   return (static_cast<unsigned char>(c) & 0xC0U) == 0x80U;
 }
 
-// What yaml_emitter_analyze_scalar() finds out about a string of one line.
-struct Traits {
-  bool has_indicator = false;  // that a plain scalar in block style cannot have here
-  bool must_escape = false;
-  bool has_break = false;
-  bool has_break_and_space = false;  // next to each other
-};
-
+// True for what a plain scalar in block style cannot have at this place.
 bool is_indicator(std::string_view text, std::size_t offset) {
   constexpr std::string_view first_only = ",[]{}&*!|>'\"%@`";
   const char c = text[offset];
@@ -54,51 +47,33 @@ bool is_indicator(std::string_view text, std::size_t offset) {
   return ((c == '?' || c == '-') && is_last) || first_only.find(c) != std::string_view::npos;
 }
 
-bool has_space_beside(std::string_view text, std::size_t line_break) {
-  const std::size_t next = line_break + (text[line_break] == '\n' ? 1 : 3);
-  return (line_break > 0 && text[line_break - 1] == ' ') ||
-         (next < text.size() && text[next] == ' ');
+// In a string without LF: a tab, what is always escaped, and a line break next to a space.
+bool must_be_escaped(std::string_view text, std::size_t at) {
+  if (text[at] == '\t' || is_escaped(text, at)) return true;
+  return is_unicode_break(text, at) &&
+         (text.substr(0, at).ends_with(' ') || byte_or_zero(text, at + 3) == ' ');
 }
 
-Traits traits_of(std::string_view text) {
-  Traits traits;
-  traits.has_indicator = text.starts_with("---") || text.starts_with("...");
+// What yaml_emitter_analyze_scalar() allows for a string of one line.
+ScalarStyle style_of_line(std::string_view text) {
+  bool is_plain = !text.starts_with("---") && !text.starts_with("...") && text.front() != ' ' &&
+                  text.back() != ' ';
   for (std::size_t i = 0; i < text.size(); ++i) {
     if (continues_character(text[i])) continue;
-    traits.has_indicator = traits.has_indicator || is_indicator(text, i);
-    traits.must_escape = traits.must_escape || text[i] == '\t' || is_escaped(text, i);
-    if (!is_break(text, i)) continue;
-    traits.has_break = true;
-    traits.has_break_and_space = traits.has_break_and_space || has_space_beside(text, i);
+    if (must_be_escaped(text, i)) return ScalarStyle::double_quoted;
+    if (is_indicator(text, i) || is_break(text, i)) is_plain = false;
   }
-  return traits;
+  return is_plain ? ScalarStyle::plain : ScalarStyle::single_quoted;
 }
 
-constexpr std::array<std::pair<char32_t, char>, 15> short_escapes = {{
-    {0x00, '0'},
-    {0x07, 'a'},
-    {0x08, 'b'},
-    {0x09, 't'},
-    {0x0A, 'n'},
-    {0x0B, 'v'},
-    {0x0C, 'f'},
-    {0x0D, 'r'},
-    {0x1B, 'e'},
-    {0x22, '"'},
-    {0x5C, '\\'},
-    {0x85, 'N'},
-    {0xA0, '_'},
-    {0x2028, 'L'},
-    {0x2029, 'P'},
-}};
+// The characters that have an escape of one letter, and their letters.
+constexpr std::u32string_view shortly_escaped(U"\0\a\b\t\n\v\f\r\x1B\"\\\x85\xA0\u2028\u2029", 15);
+constexpr std::string_view escape_letters = "0abtnvfre\"\\N_LP";
 
 void append_escape(char32_t c, std::string& out) {
   out += '\\';
-  for (const auto& [value, letter] : short_escapes)
-    if (value == c) {
-      out += letter;
-      return;
-    }
+  if (const auto at = shortly_escaped.find(c); at != shortly_escaped.npos)
+    return out.push_back(escape_letters[at]);
   const unsigned digits = c <= 0xFF ? 2 : c <= 0xFFFF ? 4 : 8;
   out += c <= 0xFF ? 'x' : c <= 0xFFFF ? 'u' : 'U';
   for (unsigned i = digits; i-- > 0;) out += "0123456789ABCDEF"[(c >> (4 * i)) & 0xFU];
@@ -126,8 +101,8 @@ std::optional<char32_t> take_escape(std::string_view& rest) {
   rest.remove_prefix(1);
   // v3 knows "\/" as well.
   if (letter == ' ' || letter == '\'') return static_cast<char32_t>(letter);
-  for (const auto& [value, known] : short_escapes)
-    if (known == letter) return value;
+  if (const auto at = escape_letters.find(letter); at != escape_letters.npos)
+    return shortly_escaped[at];
   return take_hexadecimal(rest, hexadecimal_digits(letter));
 }
 
@@ -151,11 +126,7 @@ ScalarStyle go_written_style(std::string_view text) {
   if (text.empty()) return ScalarStyle::double_quoted;
   if (text.find('\n') != std::string_view::npos)
     return is_written_as_literal(text) ? ScalarStyle::literal : ScalarStyle::double_quoted;
-  const auto traits = traits_of(text);
-  if (traits.must_escape || traits.has_break_and_space) return ScalarStyle::double_quoted;
-  const bool is_plain =
-      !traits.has_indicator && !traits.has_break && text.front() != ' ' && text.back() != ' ';
-  return is_plain ? ScalarStyle::plain : ScalarStyle::single_quoted;
+  return style_of_line(text);
 }
 
 std::size_t append_double_quoted(std::string_view text, std::size_t offset, std::string& out) {

@@ -1,7 +1,8 @@
-#include "yaml/go/key_order.hpp"
+#include "yaml/go/go_string.hpp"
 
 #include <algorithm>
 #include <cstdint>
+#include <utility>
 
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/utf8.hpp"
@@ -14,37 +15,27 @@ bool is_ascii_digit(char32_t c) {
 }
 
 bool is_key_letter(char32_t c) {
-  return c >= 0x80 || (is_letter_or_digit(static_cast<char>(c)) && !is_ascii_digit(c));
+  return c >= 0x80 || is_letter(static_cast<char>(c));
 }
 
-// A number inside a key, continued from `value`; wraps as Go's int64 does.
-struct Number {
-  std::int64_t value = 0;
-  std::size_t end = 0;
-};
-
-Number number_at(std::u32string_view text, std::size_t at, std::int64_t value) {
-  auto bits = static_cast<std::uint64_t>(value);
+// A number inside a key, continued from `bits`, and where it ends; wraps as Go's int64 does.
+std::pair<std::int64_t, std::size_t> number_at(std::u32string_view text, std::size_t at,
+                                               std::uint64_t bits) {
   for (; at < text.size() && is_ascii_digit(text[at]); ++at) bits = bits * 10 + (text[at] - U'0');
   return {static_cast<std::int64_t>(bits), at};
 }
 
 // Digits other than 0 precede: a 0 here does not lead its number.
 bool is_inside_number(std::u32string_view text, std::size_t at) {
-  while (at > 0 && is_ascii_digit(text[at - 1])) {
+  while (at > 0 && is_ascii_digit(text[at - 1]))
     if (text[--at] != U'0') return true;
-  }
   return false;
 }
 
 bool is_number_before(std::u32string_view a, std::u32string_view b, std::size_t at) {
   const bool has_zero = a[at] == U'0' || b[at] == U'0';
-  const std::int64_t start = has_zero && is_inside_number(a, at) ? 1 : 0;
-  const Number first = number_at(a, at, start);
-  const Number second = number_at(b, at, start);
-  if (first.value != second.value) return first.value < second.value;
-  if (first.end != second.end) return first.end < second.end;
-  return a[at] < b[at];
+  const std::uint64_t start = has_zero && is_inside_number(a, at) ? 1 : 0;
+  return std::pair(number_at(a, at, start), a[at]) < std::pair(number_at(b, at, start), b[at]);
 }
 
 }  // namespace

@@ -1,11 +1,9 @@
-#include "yaml/go/literal_text.hpp"
 
 #include <utility>
 #include <vector>
 
 #include "tempo_admission/catalog/findings.hpp"
 #include "yaml/go/go_string.hpp"
-#include "yaml/reading/fault.hpp"
 
 namespace tempo_admission::yaml {
 namespace {
@@ -69,7 +67,9 @@ Diagnostics indented_literals(const GoNode& root) {
       if (node.kind() != NodeKind::scalar)
         open.emplace_back(node, column);
       else if (is_trouble(literal_trouble(node.text()), is_hint_wrong))
-        faults.push_back(indented_literal_fault(node.source().written_at()));
+        faults.push_back(diagnostic(code::yaml_indented_text, node.source().written_at(),
+                                    "go-yaml cannot read back an indented string of several lines",
+                                    "start the string with something other than white space"));
     };
     for (std::size_t i = 0; i < collection.size(); ++i) {
       if (!is_list) visit(collection.entry(i).key);
@@ -77,12 +77,6 @@ Diagnostics indented_literals(const GoNode& root) {
     }
   }
   return faults;
-}
-
-Diagnostic indented_literal_fault(Position position) {
-  return diagnostic(code::yaml_indented_text, position,
-                    "go-yaml cannot read back an indented string of several lines",
-                    "start the string with something other than white space");
 }
 
 }  // namespace tempo_admission::yaml

@@ -9,7 +9,6 @@
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/utf8.hpp"
 #include "yaml/go/go_string.hpp"
-#include "yaml/go/key_order.hpp"
 #include "yaml/go/resolve.hpp"
 
 namespace tempo_admission::yaml {

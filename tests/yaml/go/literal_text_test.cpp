@@ -1,4 +1,4 @@
-#include "yaml/go/literal_text.hpp"
+#include "yaml/go/go_string.hpp"
 
 #include <gtest/gtest.h>
 
