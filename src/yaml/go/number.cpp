@@ -13,32 +13,18 @@ namespace {
 
 // Removes the prefix and returns the base it names; "0" alone stays a number.
 int take_base(std::string_view& digits) {
-  if (digits.size() > 2 && digits[0] == '0') {
-    const char mark = to_lower(digits[1]);
-    const int base = mark == 'x' ? 16 : mark == 'o' ? 8 : mark == 'b' ? 2 : 0;
-    if (base != 0) {
-      digits.remove_prefix(2);
-      return base;
-    }
-  }
-  if (digits.size() > 1 && digits[0] == '0') {
-    digits.remove_prefix(1);
-    return 8;
-  }
-  return 10;
+  if (digits.size() < 2 || digits[0] != '0') return 10;
+  const char mark = digits.size() > 2 ? to_lower(digits[1]) : '0';
+  const bool is_marked = mark == 'x' || mark == 'o' || mark == 'b';
+  digits.remove_prefix(is_marked ? 2 : 1);
+  return mark == 'x' ? 16 : mark == 'b' ? 2 : 8;
 }
 
 // Go allows "_" only between digits.
 bool has_good_underscores(std::string_view text) {
-  bool digit_before = false;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if (text[i] != '_') {
-      digit_before = is_digit(text[i]);
-      continue;
-    }
-    const bool digit_behind = i + 1 < text.size() && is_digit(text[i + 1]);
-    if (!digit_before || !digit_behind) return false;
-  }
+  for (auto at = text.find('_'); at != text.npos; at = text.find('_', at + 1))
+    if (at == 0 || at + 1 == text.size() || !is_digit(text[at - 1]) || !is_digit(text[at + 1]))
+      return false;
   return true;
 }
 
@@ -79,11 +65,9 @@ std::optional<GoInteger> parse_go_integer(std::string_view text, int base) {
 }
 
 std::optional<double> parse_go_float(std::string_view text) {
+  if (!has_good_underscores(text)) return std::nullopt;
   std::string plain(text);
-  if (text.find('_') != std::string_view::npos) {
-    if (!has_good_underscores(text)) return std::nullopt;
-    std::erase(plain, '_');
-  }
+  std::erase(plain, '_');
   // std::from_chars takes "inf" and "nan" too, and no plus sign.
   if (plain.find_first_not_of("0123456789+-.eE") != plain.npos || plain.starts_with("+-"))
     return std::nullopt;

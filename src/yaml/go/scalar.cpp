@@ -17,7 +17,6 @@ constexpr std::string_view long_prefix = "tag:yaml.org,2002:";
 
 // What a tag asks for. A tag that go-yaml does not resolve leaves the scalar a string.
 enum class Asked : std::uint8_t {
-  nothing,
   string,
   boolean,
   integer,
@@ -26,19 +25,13 @@ enum class Asked : std::uint8_t {
   timestamp,
   binary,
   merge,
-  other
+  other,
+  nothing
 };
 
-constexpr std::array<std::pair<std::string_view, Asked>, 8> known_tags = {{
-    {"str", Asked::string},
-    {"bool", Asked::boolean},
-    {"int", Asked::integer},
-    {"float", Asked::floating},
-    {"null", Asked::null},
-    {"timestamp", Asked::timestamp},
-    {"binary", Asked::binary},
-    {"merge", Asked::merge},
-}};
+// In the order of Asked.
+constexpr std::array<std::string_view, 8> known_tags = {"str",  "bool",      "int",    "float",
+                                                        "null", "timestamp", "binary", "merge"};
 
 Asked asked_by(std::string_view tag, Dialect dialect) {
   if (tag.empty()) return Asked::nothing;
@@ -50,9 +43,7 @@ Asked asked_by(std::string_view tag, Dialect dialect) {
   } else {
     return Asked::other;
   }
-  const auto* found = std::find_if(known_tags.begin(), known_tags.end(),
-                                   [&](const auto& known) { return known.first == tag; });
-  return found != known_tags.end() ? found->second : Asked::other;
+  return static_cast<Asked>(std::ranges::find(known_tags, tag) - known_tags.begin());
 }
 
 std::optional<Scalar> resolve_boolean(std::string_view text, Dialect dialect) {
@@ -67,7 +58,7 @@ std::optional<Scalar> resolve_boolean(std::string_view text, Dialect dialect) {
 std::optional<Scalar> resolve_word(std::string_view text, Dialect dialect) {
   constexpr double infinity = std::numeric_limits<double>::infinity();
   if (is_long_word(text)) return std::nullopt;
-  if (is_one_of(text, {"", "~", "null", "Null", "NULL"})) return Null{};
+  if (is_one_of(text, {"~", "null", "Null", "NULL"})) return Null{};
   if (is_one_of(text, {".nan", ".NaN", ".NAN"})) return std::numeric_limits<double>::quiet_NaN();
   if (is_one_of(text, {".inf", ".Inf", ".INF", "+.inf", "+.Inf", "+.INF"})) return infinity;
   if (is_one_of(text, {"-.inf", "-.Inf", "-.INF"})) return -infinity;
@@ -99,43 +90,25 @@ std::optional<Scalar> resolve_number(std::string_view text, Dialect dialect) {
   return dialect == Dialect::go_yaml_v3 ? resolve_prefixed(plain, "0o", 8) : std::nullopt;
 }
 
-// What the first character allows a plain scalar to be besides a string.
-enum class Hint : std::uint8_t { string, word, point, sign, digit };
-
-Hint hint_of(std::string_view text) {
-  if (text.empty()) return Hint::word;
-  const char first = text.front();
-  if (first >= '0' && first <= '9') return Hint::digit;
-  if (first == '+' || first == '-') return Hint::sign;
-  if (first == '.') return Hint::point;
-  constexpr std::string_view starts_of_words = "yYnNtTfFoO~";
-  return starts_of_words.find(first) != std::string_view::npos ? Hint::word : Hint::string;
-}
-
-std::optional<Scalar> resolve_timestamp(std::string_view text, Asked asked) {
-  const bool wanted = asked == Asked::nothing || asked == Asked::timestamp;
-  if (!wanted || !rewrite_go_timestamp(text)) return std::nullopt;
-  return Timestamp{std::string(text)};
-}
-
 // "336h", "500ms", "14w": no number and no time of YAML ends in these letters.
 bool ends_like_duration(std::string_view text) {
   return std::string_view("hmswy").find(text.back()) != std::string_view::npos;
 }
 
+// The first character says what a plain scalar may be besides a string.
 std::optional<Scalar> resolve_hinted(std::string_view text, Asked asked, Dialect dialect) {
-  const Hint hint = hint_of(text);
-  if (hint == Hint::string) return std::nullopt;
-  if (hint == Hint::digit) {
+  constexpr std::string_view other_starts = "+-.yYnNtTfFoO~";
+  if (text.empty()) return Null{};
+  if (is_digit(text.front())) {
     if (const auto number = short_decimal(text)) return Scalar(*number);
     if (ends_like_duration(text)) return std::nullopt;
+  } else {
+    if (other_starts.find(text.front()) == other_starts.npos) return std::nullopt;
+    if (auto word = resolve_word(text, dialect); word || is_letter(text.front())) return word;
+    if (text.front() == '.') return parse_go_float(text);
   }
-  if (hint != Hint::digit) {
-    if (auto word = resolve_word(text, dialect)) return word;
-  }
-  if (hint == Hint::word) return std::nullopt;
-  if (hint == Hint::point) return parse_go_float(text);
-  if (auto timestamp = resolve_timestamp(text, asked)) return timestamp;
+  const bool may_be_time = asked == Asked::nothing || asked == Asked::timestamp;
+  if (may_be_time && rewrite_go_timestamp(text)) return Timestamp{std::string(text)};
   return resolve_number(text, dialect);
 }
 
@@ -157,12 +130,6 @@ bool fits(const Scalar& value, Asked asked) {
   }
 }
 
-std::string_view name_of(Asked asked) {
-  const auto* found = std::find_if(known_tags.begin(), known_tags.end(),
-                                   [&](const auto& known) { return known.second == asked; });
-  return found != known_tags.end() ? found->first : std::string_view();
-}
-
 Result<Scalar> resolve_tagged(std::string_view text, Asked asked, Dialect dialect) {
   Scalar value = resolve_hinted(text, asked, dialect).value_or(Scalar(std::string(text)));
   if (asked == Asked::floating && std::holds_alternative<std::int64_t>(value)) {
@@ -170,7 +137,7 @@ Result<Scalar> resolve_tagged(std::string_view text, Asked asked, Dialect dialec
   }
   if (fits(value, asked)) return value;
   // Does not quote the value: it may be a credential.
-  return failure("not a valid !!" + std::string(name_of(asked)));
+  return failure("not a valid !!" + std::string(known_tags.at(static_cast<std::size_t>(asked))));
 }
 
 }  // namespace
@@ -195,23 +162,15 @@ bool is_merge_key_for_v3(const ScalarSource& scalar) {
 
 Result<Scalar> resolve_scalar(const ScalarSource& scalar, Dialect dialect) {
   const Asked asked = asked_by(scalar.tag, dialect);
-  const bool quoted = scalar.style != ScalarStyle::plain;
-  switch (asked) {
-    case Asked::nothing:
-      if (quoted) return Scalar(std::string(scalar.text));
-      return resolve_tagged(scalar.text, asked, dialect);
-    case Asked::string:
-    case Asked::merge:
-    case Asked::other:
-      return Scalar(std::string(scalar.text));
-    case Asked::binary: {
-      auto bytes = decode_base64(scalar.text);
-      if (!bytes) return failure("not a valid !!binary: the value is not base64");
-      return Scalar(std::move(*bytes));
-    }
-    default:
-      return resolve_tagged(scalar.text, asked, dialect);
+  if (asked == Asked::binary) {
+    auto bytes = decode_base64(scalar.text);
+    if (!bytes) return failure("not a valid !!binary: the value is not base64");
+    return Scalar(std::move(*bytes));
   }
+  const bool is_quoted = asked == Asked::nothing && scalar.style != ScalarStyle::plain;
+  if (is_quoted || asked == Asked::string || asked == Asked::merge || asked == Asked::other)
+    return Scalar(std::string(scalar.text));
+  return resolve_tagged(scalar.text, asked, dialect);
 }
 
 Result<Scalar> resolve(const Node& scalar, Dialect dialect) {
