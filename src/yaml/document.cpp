@@ -15,17 +15,14 @@ namespace {
 // The first problem that a user of the tree could run into.
 std::optional<Diagnostic> fault_of(const BuiltDocument& built, const Limits& limits) {
   if (!built.unknown_anchors.empty()) return built.unknown_anchors.front();
-  const DocumentTree& tree = *built.tree;
-  if (!built.self_references.empty()) {
-    const Record& alias = tree.records[built.self_references.front()];
-    return diagnostic(code::yaml_alias_cycle, tree.source->lines.position(alias.offset),
+  if (!built.self_references.empty())
+    return diagnostic(code::yaml_alias_cycle,
+                      built.tree->position_of(built.self_references.front()),
                       "this alias is inside the value it refers to");
-  }
-  if (built.nodes_followed > limits.max_nodes) {
+  if (built.nodes_followed > limits.max_nodes)
     return diagnostic(code::yaml_alias_expansion, {},
                       "with aliases expanded, the file has more than " +
                           std::to_string(limits.max_nodes) + " nodes");
-  }
   return std::nullopt;
 }
 
@@ -66,8 +63,7 @@ Document TreeAccess::document(std::unique_ptr<DocumentTree> tree) {
 }
 
 NodeKind Node::kind() const {
-  const auto& tree = *tree_;
-  return kind_of(tree.records[tree.behind_alias(index_)].kind);
+  return kind_of(tree_->target(index_).kind);
 }
 
 bool Node::is_alias() const {
@@ -83,24 +79,20 @@ std::string_view Node::anchor() const {
 }
 
 std::string_view Node::text() const {
-  const auto& tree = *tree_;
-  const Record& record = tree.records[tree.behind_alias(index_)];
-  return record.kind == RecordKind::scalar ? tree.text_of(record) : std::string_view();
+  const Record& record = tree_->target(index_);
+  return record.kind == RecordKind::scalar ? tree_->text_of(record) : std::string_view();
 }
 
 ScalarStyle Node::style() const {
-  const auto& tree = *tree_;
-  return tree.records[tree.behind_alias(index_)].style;
+  return tree_->target(index_).style;
 }
 
 Position Node::position() const {
-  const auto& tree = *tree_;
-  return tree.source->lines.position(tree.records[tree.behind_alias(index_)].offset);
+  return tree_->position_of(tree_->behind_alias(index_));
 }
 
 Position Node::written_at() const {
-  const auto& tree = *tree_;
-  return tree.source->lines.position(tree.records[index_].offset);
+  return tree_->position_of(index_);
 }
 
 std::string_view Node::text_from() const {
@@ -108,14 +100,11 @@ std::string_view Node::text_from() const {
 }
 
 std::size_t Node::size() const {
-  const auto& tree = *tree_;
-  return size_of(tree.records[tree.behind_alias(index_)]);
+  return size_of(tree_->target(index_));
 }
 
 Node Node::item(std::size_t index) const {
-  const auto& tree = *tree_;
-  const Record& record = tree.records[tree.behind_alias(index_)];
-  return {tree_, tree.children[record.first + index]};
+  return {tree_, tree_->children[tree_->target(index_).first + index]};
 }
 
 Entry Node::entry(std::size_t index) const {

@@ -1,7 +1,7 @@
 #include "yaml/source_text.hpp"
 
 #include <algorithm>
-#include <array>
+#include <bit>
 #include <cstdint>
 
 #include "tempo_admission/base/utf8.hpp"
@@ -19,41 +19,28 @@ bool is_allowed(unsigned code_point) {
   return code_point >= 0xA0 && code_point != 0xFFFE && code_point != 0xFFFF;
 }
 
-constexpr std::array<bool, 256> make_plain_bytes() {
-  std::array<bool, 256> plain{};
-  for (std::size_t byte = 0x20; byte < 0x7F; ++byte) plain[byte] = true;
-  plain['\t'] = plain['\n'] = plain['\r'] = true;
-  return plain;
+// Without branches and wider types, so that compilers use vectors.
+inline bool is_plain_byte(char c) {
+  const auto byte = static_cast<unsigned char>(c);
+  const bool is_blank = (byte == '\t') | (byte == '\n') | (byte == '\r');
+  const bool is_shown = static_cast<unsigned char>(byte - 0x20) < 0x5F;
+  return is_blank | is_shown;
 }
-constexpr auto plain_bytes = make_plain_bytes();
 
 constexpr std::size_t block_bytes = 32;
 
-// Without branches and wider types, so that compilers use vectors.
 bool is_plain_block(const char* block) {
   unsigned char strange = 0;
-  for (std::size_t i = 0; i < block_bytes; ++i) {
-    const auto byte = static_cast<unsigned char>(block[i]);
-    const bool is_blank = (byte == '\t') | (byte == '\n') | (byte == '\r');
-    const bool is_shown = static_cast<unsigned char>(byte - 0x20) < 0x5F;
-    strange |= static_cast<unsigned char>(!(is_blank | is_shown));
-  }
+  for (std::size_t i = 0; i < block_bytes; ++i)
+    strange |= static_cast<unsigned char>(!is_plain_byte(block[i]));
   return strange == 0;
 }
 
 std::size_t end_of_plain_bytes(std::string_view text, std::size_t start) {
   while (text.size() - start >= block_bytes && is_plain_block(text.data() + start))
     start += block_bytes;
-  const auto is_plain = [](char c) { return plain_bytes[static_cast<unsigned char>(c)]; };
-  const auto* stop = std::find_if_not(text.data() + start, text.data() + text.size(), is_plain);
-  return static_cast<std::size_t>(stop - text.data());
-}
-
-std::size_t width_of_lead(unsigned lead) {
-  if (lead < 0x80) return 1;
-  if ((lead & 0xE0) == 0xC0) return 2;
-  if ((lead & 0xF0) == 0xE0) return 3;
-  return (lead & 0xF8) == 0xF0 ? 4 : 0;
+  while (start < text.size() && is_plain_byte(text[start])) ++start;
+  return start;
 }
 
 struct Decoded {
@@ -64,24 +51,20 @@ struct Decoded {
 };
 
 Decoded decode_utf8(std::string_view raw, std::size_t offset) {
-  constexpr std::array<unsigned, 5> lead_mask = {0, 0x7F, 0x1F, 0x0F, 0x07};
-  constexpr std::array<unsigned, 5> smallest = {0, 0, 0x80, 0x800, 0x10000};
+  if (const auto point = first_code_point(raw.substr(offset)); point.valid)
+    return {.code_point = point.value, .width = point.length};
   const unsigned lead = byte_at(raw, offset);
-  const std::size_t width = width_of_lead(lead);
-  if (width == 0) return {.culprit = lead};
+  const auto width = static_cast<std::size_t>(std::countl_one(static_cast<unsigned char>(lead)));
+  if (width < 2 || width > 4) return {.culprit = lead};
   if (offset + width > raw.size()) return {.culprit = lead, .is_cut_off = true};
-  unsigned value = lead & lead_mask[width];
-  for (std::size_t i = 1; i < width; ++i) {
-    const unsigned byte = byte_at(raw, offset + i);
-    if ((byte & 0xC0) != 0x80) return {.culprit = byte};
-    value = (value << 6U) | (byte & 0x3F);
-  }
-  const bool surrogate = value >= 0xD800 && value <= 0xDFFF;
-  if (value < smallest[width] || surrogate || value > 0x10FFFF) return {.culprit = lead};
-  return {.code_point = value, .width = width};
+  for (std::size_t i = 1; i < width; ++i)
+    if (const unsigned byte = byte_at(raw, offset + i); (byte & 0xC0) != 0x80)
+      return {.culprit = byte};
+  return {.culprit = lead};
 }
 
-Decoded decode_utf16(std::string_view raw, std::size_t offset, std::size_t low) {
+Decoded decode_utf16(std::string_view raw, std::size_t offset) {
+  const std::size_t low = raw.front() == '\xFF' ? 0 : 1;  // the place of a unit's low byte
   const auto unit = [&](std::size_t at) {
     return byte_at(raw, at + low) | (byte_at(raw, at + 1 - low) << 8U);
   };
@@ -95,58 +78,30 @@ Decoded decode_utf16(std::string_view raw, std::size_t offset, std::size_t low) 
   return {.code_point = 0x10000 + ((first & 0x3FF) << 10U) + (second & 0x3FF), .width = 4};
 }
 
+std::optional<Unreadable> refusal_of(const Decoded& next, std::size_t offset) {
+  if (next.width == 0)
+    return Unreadable{Unreadable::Reason::encoding, offset, next.culprit, next.is_cut_off};
+  if (is_allowed(next.code_point)) return std::nullopt;
+  return Unreadable{Unreadable::Reason::control_character, offset, next.code_point, false};
+}
+
 }  // namespace
 
 SourceText::SourceText(std::string_view raw) {
-  if (raw.starts_with("\xFF\xFE")) {
-    read_utf16(raw, 0);
-  } else if (raw.starts_with("\xFE\xFF")) {
-    read_utf16(raw, 1);
-  } else {
-    read_utf8(raw, raw.starts_with("\xEF\xBB\xBF") ? 3 : 0);
-  }
-}
-
-bool SourceText::accept(unsigned code_point, std::size_t raw_offset) {
-  if (!is_allowed(code_point)) {
-    unreadable_ = Unreadable{Unreadable::Reason::control_character, raw_offset, code_point, false};
-    return false;
-  }
-  ascii_ = ascii_ && code_point < 0x80;
-  inner_byte_order_mark_ = inner_byte_order_mark_ || code_point == 0xFEFF;
-  return true;
-}
-
-void SourceText::read_utf8(std::string_view raw, std::size_t mark) {
+  const bool is_utf16 = has_utf16_mark(raw);
+  const std::size_t mark = is_utf16 ? 2 : raw.starts_with(byte_order_mark) ? 3 : 0;
   std::size_t at = mark;
-  while ((at = end_of_plain_bytes(raw, at)) < raw.size()) {
-    const Decoded decoded = decode_utf8(raw, at);
-    if (decoded.width == 0) {
-      unreadable_ =
-          Unreadable{Unreadable::Reason::encoding, at, decoded.culprit, decoded.is_cut_off};
-      break;
-    }
-    if (!accept(decoded.code_point, at)) break;
-    at += decoded.width;
+  while ((at = is_utf16 ? at : end_of_plain_bytes(raw, at)) < raw.size()) {
+    const Decoded next = is_utf16 ? decode_utf16(raw, at) : decode_utf8(raw, at);
+    unreadable_ = refusal_of(next, at);
+    if (unreadable_) break;
+    ascii_ &= next.code_point < 0x80;
+    inner_byte_order_mark_ |= next.code_point == 0xFEFF;
+    if (is_utf16) append_utf8(converted_, next.code_point);
+    at += next.width;
   }
-  text_ = raw.substr(mark, at - mark);
-}
-
-void SourceText::read_utf16(std::string_view raw, std::size_t low) {
-  converted_.reserve(raw.size() / 2 + raw.size() / 4);
-  std::size_t at = 2;
-  while (at < raw.size()) {
-    const Decoded decoded = decode_utf16(raw, at, low);
-    if (decoded.width == 0) {
-      unreadable_ =
-          Unreadable{Unreadable::Reason::encoding, at, decoded.culprit, decoded.is_cut_off};
-      break;
-    }
-    if (!accept(decoded.code_point, at)) break;
-    append_utf8(converted_, decoded.code_point);
-    at += decoded.width;
-  }
-  text_ = {converted_.data(), converted_.size()};
+  text_ = is_utf16 ? std::string_view(converted_.data(), converted_.size())
+                   : raw.substr(mark, at - mark);
 }
 
 }  // namespace tempo_admission::yaml

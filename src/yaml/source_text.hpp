@@ -32,10 +32,6 @@ class SourceText {
   [[nodiscard]] bool has_inner_byte_order_mark() const { return inner_byte_order_mark_; }
 
  private:
-  void read_utf8(std::string_view raw, std::size_t mark);
-  void read_utf16(std::string_view raw, std::size_t low);
-  bool accept(unsigned code_point, std::size_t raw_offset);
-
   std::string_view text_;
   std::vector<char> converted_;
   std::optional<Unreadable> unreadable_;

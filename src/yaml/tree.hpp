@@ -86,6 +86,7 @@ struct DocumentTree {
     const Record& written = records[record];
     return written.kind == RecordKind::alias && written.first != no_record ? written.first : record;
   }
+  [[nodiscard]] const Record& target(std::uint32_t at) const { return records[behind_alias(at)]; }
 
  private:
   [[nodiscard]] const Properties* properties_of(std::uint32_t record) const;

@@ -136,13 +136,12 @@ void Decoder::step_mapping() {
 
 // v3 treats a quoted "<<" as a string but writes it unquoted, so v2 merges its value.
 void Decoder::check_second_merge(std::uint32_t record) {
-  const std::uint32_t target = tree_.behind_alias(record);
-  const Record& value = record_at(target);
+  const Record& value = tree_.target(record);
   bool merges = value.kind == RecordKind::mapping;
   if (value.kind == RecordKind::sequence) {
     const auto* const items = tree_.children.data() + value.first;
     merges = std::all_of(items, items + value.count, [&](std::uint32_t item) {
-      return record_at(tree_.behind_alias(item)).kind == RecordKind::mapping;
+      return tree_.target(item).kind == RecordKind::mapping;
     });
   }
   if (!merges) report_merge(record);

@@ -53,7 +53,7 @@ bool is_null_for_v2(const DocumentTree& tree, std::uint32_t record) {
 
 std::string_view written_text(const DecodedTree& tree, std::uint32_t record) {
   const auto& written = tree.written();
-  const Record& found = written.records[written.behind_alias(record)];
+  const Record& found = written.target(record);
   return found.kind == RecordKind::scalar ? written.text_of(found) : std::string_view();
 }
 

@@ -72,8 +72,9 @@ std::optional<Repair> repair_tab(std::string_view text, const ReaderFault& fault
   return Repair{.with = Repair::With::space, .offset = fault.offset, .length = end - fault.offset};
 }
 
+// Apart from those that end a tag in a flow collection.
 bool is_tag_character(char c) {
-  constexpr std::string_view others = "_-;/?:@&=+$.!~*'()%,[]";
+  constexpr std::string_view others = "_-;/?:@&=+$.!~*'()%";
   return is_letter_or_digit(c) || others.find(c) != std::string_view::npos;
 }
 
@@ -93,6 +94,31 @@ std::optional<Repair> repair_end_of_tag(std::string_view text, std::size_t offse
   const bool is_verbatim = offset > 0 && text[offset - 1] == '>';
   if (is_verbatim || !is_flow_indicator_of_tags(text[offset])) return std::nullopt;
   return Repair{.with = Repair::With::semicolon, .offset = offset};
+}
+
+// The start of the first line that is not blank, a comment or the first "---"; sets `is_marked` for
+// that.
+std::size_t first_line_of_text(std::string_view text, bool& is_marked) {
+  std::size_t at = text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0;
+  while (at < text.size()) {
+    const std::size_t end = end_of_line(text, at);
+    const std::string_view line = text.substr(at, end - at);
+    const bool marks = line.starts_with("---") && !is_marked;
+    const std::size_t first = line.find_first_not_of(blanks, marks ? 3 : 0);
+    if (first != std::string_view::npos && line[first] != '#') return at;
+    is_marked = is_marked || marks;
+    at = end < text.size() ? end + width_of_break(text, end) : end;
+  }
+  return at;
+}
+
+// True where go-yaml sees nothing more on the line, or the ":" after a key.
+bool is_complete(std::string_view text, std::size_t next) {
+  if (next >= text.size() || width_of_break(text, next) > 0 || text[next] == '#') return true;
+  if (text[next] != ':') return false;
+  const std::size_t after = next + 1;
+  return after == text.size() || text.find_first_of(blanks, after) == after ||
+         width_of_break(text, after) > 0;
 }
 
 }  // namespace
@@ -129,63 +155,25 @@ std::optional<char> find_placeholder(std::string_view text) {
 
 std::optional<Repair> repair_for(const ReaderFault& fault, std::string_view text, Dialect dialect) {
   if (fault.offset >= text.size()) return std::nullopt;
-  const char at = text[fault.offset];
-  if (fault.problem == "found unexpected ':'") {
+  const auto rest = text.substr(fault.offset);
+  if (fault.problem == "found unexpected ':'" ||
+      (fault.problem == unknown_escape && rest.starts_with("\\'")))
     return Repair{.with = Repair::With::placeholder, .offset = fault.offset};
-  }
-  if (fault.problem == "found unknown escape character") {
-    if (text.substr(fault.offset, 2) != "\\'") return std::nullopt;
-    return Repair{.with = Repair::With::placeholder, .offset = fault.offset};
-  }
-  if (fault.problem == space_expected || fault.problem == "did not find expected tag URI") {
+  if (fault.problem == space_expected || fault.problem == "did not find expected tag URI")
     return repair_end_of_tag(text, fault.offset);
-  }
-  if (fault.problem == "found character that cannot start any token" && at == '\t' &&
-      dialect == Dialect::go_yaml_v3) {
+  if (fault.problem == "found character that cannot start any token" && rest.starts_with('\t') &&
+      dialect == Dialect::go_yaml_v3)
     return repair_tab(text, fault);
-  }
   return std::nullopt;
 }
 
 std::optional<Repair> repair_for_tag(std::string_view text, std::size_t start) {
   if (text.substr(start, 2) == "!<") return std::nullopt;
   std::size_t end = start;
-  while (end < text.size() && is_tag_character(text[end]) &&
-         !is_flow_indicator_of_tags(text[end])) {
-    ++end;
-  }
+  while (end < text.size() && is_tag_character(text[end])) ++end;
   if (end == text.size() || !is_flow_indicator_of_tags(text[end])) return std::nullopt;
   return Repair{.with = Repair::With::semicolon, .offset = end};
 }
-
-namespace {
-
-// The start of the first line that is not blank, a comment or the first "---"; sets `is_marked` for
-// that.
-std::size_t first_line_of_text(std::string_view text, bool& is_marked) {
-  std::size_t at = text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0;
-  while (at < text.size()) {
-    const std::size_t end = end_of_line(text, at);
-    const std::string_view line = text.substr(at, end - at);
-    const bool marks = line.starts_with("---") && !is_marked;
-    const std::size_t first = line.find_first_not_of(blanks, marks ? 3 : 0);
-    if (first != std::string_view::npos && line[first] != '#') return at;
-    is_marked = is_marked || marks;
-    at = end < text.size() ? end + width_of_break(text, end) : end;
-  }
-  return at;
-}
-
-// True where go-yaml sees nothing more on the line, or the ":" after a key.
-bool is_complete(std::string_view text, std::size_t next) {
-  if (next >= text.size() || width_of_break(text, next) > 0 || text[next] == '#') return true;
-  if (text[next] != ':') return false;
-  const std::size_t after = next + 1;
-  return after == text.size() || text.find_first_of(blanks, after) == after ||
-         width_of_break(text, after) > 0;
-}
-
-}  // namespace
 
 std::optional<LoneRoot> lone_root(std::string_view text) {
   LoneRoot root;
@@ -219,12 +207,6 @@ void hide_byte_order_marks(std::string& text) {
 
 void show_byte_order_marks(std::string& text, std::size_t start) {
   replace_all(text, start, hidden_byte_order_mark, byte_order_mark);
-}
-
-std::optional<std::size_t> question_mark_in_flow_scalar(std::string_view plain) {
-  const auto at = plain.find('?', 1);
-  if (at == std::string_view::npos) return std::nullopt;
-  return at;
 }
 
 std::optional<std::size_t> escaped_slash(std::string_view double_quoted) {

@@ -60,7 +60,6 @@ void hide_byte_order_marks(std::string& text);
 void show_byte_order_marks(std::string& text, std::size_t start);
 
 // What libyaml accepts and go-yaml rejects; each returns the offset of the error, or nullopt.
-[[nodiscard]] std::optional<std::size_t> question_mark_in_flow_scalar(std::string_view plain);
 [[nodiscard]] std::optional<std::size_t> escaped_slash(std::string_view double_quoted);
 // A "," right after a tag in "<>", at which a flow collection ends it in libyaml.
 [[nodiscard]] std::optional<std::size_t> comma_after_verbatim_tag(std::string_view text,

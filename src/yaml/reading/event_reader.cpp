@@ -133,10 +133,8 @@ ReaderFault EventReader::libyaml_fault() {
   const yaml_token_t* last = parser_.tokens.tail;
   while (last != parser_.tokens.start && last[-1].type == YAML_BLOCK_END_TOKEN) --last;
   if (last != parser_.tokens.start) {
-    const auto type = last[-1].type;
     fault.token_end = offsets_.at(last[-1].end_mark.index);
-    fault.has_no_comment = type == YAML_STREAM_START_TOKEN || type == YAML_BLOCK_ENTRY_TOKEN ||
-                           type == YAML_DOCUMENT_START_TOKEN || type == YAML_DOCUMENT_END_TOKEN;
+    fault.has_no_comment = !takes_comment(last[-1]);
   }
   fault.offset = offsets_.at(parser_.problem_mark.index);
   return fault;
@@ -144,18 +142,6 @@ ReaderFault EventReader::libyaml_fault() {
 
 void EventReader::charge_finding() {
   (void)effort_.spend(steps_of(for_finding), "describing what is wrong");
-}
-
-std::size_t EventReader::scanned_offset() {
-  return offsets_.at(parser_.mark.index);
-}
-
-std::size_t EventReader::start_offset() {
-  return offsets_.at(event_.start_mark.index);
-}
-
-std::size_t EventReader::end_offset() {
-  return offsets_.at(event_.end_mark.index);
 }
 
 void EventReader::check_ahead(const yaml_token_t& token, LookAhead& result) {
@@ -197,14 +183,11 @@ bool EventReader::scan_ahead(std::ptrdiff_t taken, LookAhead& result) {
   return !ended && !result.fault && !result.tag;
 }
 
-LookAhead EventReader::look_ahead() {
+LookAhead EventReader::look_ahead(std::ptrdiff_t unread) {
   const bool explicit_end =
       event_.type == YAML_DOCUMENT_END_EVENT && event_.data.document_end.implicit == 0;
-  return scan_ahead_from(explicit_end ? 1 : 0);
-}
-
-LookAhead EventReader::scan_ahead_from(std::ptrdiff_t taken) {
   LookAhead result;
+  std::ptrdiff_t taken = (explicit_end ? 1 : 0) - unread;
   while (taken < tokens_go_yaml_has_read && scan_ahead(taken, result)) ++taken;
   result.end = scanned_offset();
   return result;

@@ -17,10 +17,15 @@ namespace tempo_admission::yaml {
 struct ReaderFault {
   std::string_view problem;  // a string literal of libyaml
   std::size_t offset = 0;
-  std::size_t token_end = 0;  // of the last token before it
-  // That token is a "-", "---", "..." or none: go-yaml does not read a comment as part of it.
-  bool has_no_comment = true;
+  std::size_t token_end = 0;   // of the last token before it
+  bool has_no_comment = true;  // that token: see takes_comment()
 };
+
+// False for "-", "---", "..." and the start: go-yaml does not read a comment as part of them.
+[[nodiscard]] inline bool takes_comment(const yaml_token_t& token) {
+  return token.type != YAML_STREAM_START_TOKEN && token.type != YAML_BLOCK_ENTRY_TOKEN &&
+         token.type != YAML_DOCUMENT_START_TOKEN && token.type != YAML_DOCUMENT_END_TOKEN;
+}
 
 inline constexpr std::string_view unknown_escape = "found unknown escape character";
 inline constexpr std::string_view space_expected = "did not find expected whitespace or line break";
@@ -68,15 +73,15 @@ class EventReader {
   // call of next() returns nullptr.
   void charge_finding();
 
-  [[nodiscard]] std::size_t scanned_offset();  // how far the text was scanned
-  [[nodiscard]] std::size_t start_offset();    // of the current event
-  [[nodiscard]] std::size_t end_offset();
+  // How far the text was scanned, and where the current event starts and ends.
+  [[nodiscard]] std::size_t scanned_offset() { return offsets_.at(parser_.mark.index); }
+  [[nodiscard]] std::size_t start_offset() { return offsets_.at(event_.start_mark.index); }
+  [[nodiscard]] std::size_t end_offset() { return offsets_.at(event_.end_mark.index); }
 
   // Call after the end of a document: scans what go-yaml's scanner has read by then, two tokens
-  // past the one that ends the document. No events can be read afterwards.
-  LookAhead look_ahead();
-  // The same for a document that ends with this many tokens: call it instead of next().
-  LookAhead look_ahead_behind(std::ptrdiff_t tokens) { return scan_ahead_from(-tokens); }
+  // past the one that ends the document. No events can be read afterwards. Call it instead of
+  // next() for a document that is known to end after `unread` more tokens.
+  LookAhead look_ahead(std::ptrdiff_t unread = 0);
 
  private:
   static int read_chunk(void* self, unsigned char* buffer, std::size_t size, std::size_t* count);
@@ -85,7 +90,6 @@ class EventReader {
   [[nodiscard]] ReaderFault libyaml_fault();
   void check_ahead(const yaml_token_t& token, LookAhead& result);
   bool scan_ahead(std::ptrdiff_t taken, LookAhead& result);
-  LookAhead scan_ahead_from(std::ptrdiff_t taken);
 
   std::string_view text_;
   std::string_view unread_;

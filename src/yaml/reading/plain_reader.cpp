@@ -20,26 +20,24 @@ constexpr std::size_t max_levels = 64;  // of blocks, and of nested flow collect
 
 // Neither a space nor an indicator: what a plain scalar may start with and, in a flow collection,
 // consist of. "-" is an indicator only before a space.
-constexpr std::array<bool, 256> make_ordinary() {
-  std::array<bool, 256> ordinary{};
-  for (std::size_t byte = '!'; byte <= '~'; ++byte) ordinary[byte] = true;
+constexpr auto ordinary = [] {
+  std::array<bool, 256> is{};
+  for (std::size_t byte = '!'; byte <= '~'; ++byte) is[byte] = true;
   for (const unsigned char indicator : std::string_view("?:,[]{}#&*!|>'\"%@`"))
-    ordinary[indicator] = false;
-  return ordinary;
-}
-constexpr auto ordinary = make_ordinary();
+    is[indicator] = false;
+  return is;
+}();
 
 bool is_ordinary(char c) {
   return ordinary[static_cast<unsigned char>(c)];
 }
 
 // Where a plain scalar outside of flow collections may end: at ": " or " #".
-constexpr std::array<bool, 256> make_ends() {
+constexpr auto may_end = [] {
   std::array<bool, 256> ends{};
   ends[':'] = ends['#'] = true;
   return ends;
-}
-constexpr auto may_end = make_ends();
+}();
 
 char closing_of(RecordKind flow) {
   return flow == RecordKind::sequence ? ']' : '}';
@@ -103,10 +101,7 @@ class PlainReader {
   bool finish();
 
   [[nodiscard]] Record record_at(RecordKind kind, const char* place) const {
-    Record record;
-    record.kind = kind;
-    record.offset = static_cast<std::uint32_t>(place - text_);
-    return record;
+    return {.offset = static_cast<std::uint32_t>(place - text_), .kind = kind};
   }
   void set_text(Record& scalar, const char* begin, const char* behind) const {
     scalar.first = static_cast<std::uint32_t>(begin - text_);

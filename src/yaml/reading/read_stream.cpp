@@ -57,6 +57,10 @@ class StreamReading {
   void copy_text();
   [[nodiscard]] bool go_yaml_meets_unreadable(std::size_t end) const;
   [[nodiscard]] Diagnostic unreadable() const;
+  [[nodiscard]] Position position(std::size_t at) const {
+    return result_.source->lines.position(at);
+  }
+  void add_document(std::unique_ptr<DocumentTree> tree);
 
   std::string_view raw_;
   Limits limits_;
@@ -83,10 +87,7 @@ StreamRead StreamReading::run() {
   result_.source = std::make_shared<const Source>(raw_);
   patched_text_.text = result_.source->text.text();
   if (auto tree = read_plain_text(result_.source, limits_)) {
-    BuiltDocument built;
-    built.nodes_followed = tree->records.size();
-    built.tree = std::move(tree);
-    result_.documents.push_back(std::move(built));
+    add_document(std::move(tree));
     return std::move(result_);
   }
   if (result_.source->text.has_inner_byte_order_mark()) {
@@ -103,12 +104,17 @@ StreamRead StreamReading::run() {
   return std::move(result_);
 }
 
+// For one without aliases.
+void StreamReading::add_document(std::unique_ptr<DocumentTree> tree) {
+  const std::size_t nodes = tree->records.size();
+  result_.documents.push_back({std::move(tree), {}, {}, nodes});
+}
+
 bool StreamReading::is_marked_twice_wrongly() {
   if (!patched_.starts_with("\xEF\xBB\xBF")) return false;
   const auto fault = skip_first_columns(patched_, effort_);
   if (!fault) return false;
-  const auto position = result_.source->lines.position(*fault);
-  result_.fault = diagnostic(code::yaml_syntax, position,
+  result_.fault = diagnostic(code::yaml_syntax, position(*fault),
                              "after two byte order marks, go-yaml expects a key here",
                              "remove the byte order marks at the start of the file");
   return true;
@@ -121,8 +127,7 @@ bool StreamReading::attempt() {
     switch (builder.build(reader)) {
       case TreeBuilder::Outcome::repair:
         if (apply(builder.repair())) return false;
-        result_.fault = diagnostic(code::yaml_too_costly,
-                                   result_.source->lines.position(builder.repair().offset),
+        result_.fault = diagnostic(code::yaml_too_costly, position(builder.repair().offset),
                                    "the file uses too many different characters to be read here");
         return true;
       case TreeBuilder::Outcome::fault:
@@ -160,25 +165,21 @@ void StreamReading::take_lone_root(const LoneRoot& root) {
 }
 
 bool StreamReading::finish_lone_root() {
-  BuiltDocument built;
-  built.tree = std::make_unique<DocumentTree>();
-  built.tree->source = result_.source;
-  Record mapping;
-  mapping.kind = RecordKind::mapping;
-  mapping.offset = static_cast<std::uint32_t>(lone_root_->begin);
-  built.tree->records.push_back(mapping);
-  built.nodes_followed = 1;
-  result_.documents.push_back(std::move(built));
+  auto tree = std::make_unique<DocumentTree>();
+  tree->source = result_.source;
+  tree->records = {
+      {.offset = static_cast<std::uint32_t>(lone_root_->begin), .kind = RecordKind::mapping}};
+  add_document(std::move(tree));
   EventReader reader(patched_text_.text, result_.source->text.is_ascii(), effort_);
   // The start of the stream, the "---", and the tag in the root's place.
   const auto scanned = reader.scanned_offset();
-  return finish_first(reader.look_ahead_behind(lone_root_->is_marked ? 3 : 2), scanned);
+  return finish_first(reader.look_ahead(lone_root_->is_marked ? 3 : 2), scanned);
 }
 
 bool StreamReading::finish_first(const LookAhead& ahead, std::size_t scanned) {
   result_.documents.back().tree->more_documents = ahead.more_documents;
   if (effort_.is_spent()) {
-    result_.fault = too_costly(effort_, result_.source->lines.position(ahead.end));
+    result_.fault = too_costly(effort_, position(ahead.end));
   } else if (patched_text_.dialect == Dialect::go_yaml_v2) {  // which has not looked further
     if (go_yaml_meets_unreadable(scanned)) result_.fault = unreadable();
   } else if (ahead.tag && apply(*repair_for_tag(patched_text_.text, *ahead.tag))) {
@@ -186,8 +187,7 @@ bool StreamReading::finish_first(const LookAhead& ahead, std::size_t scanned) {
   } else if (ahead.fault) {
     const auto repair = repair_for(*ahead.fault, patched_text_.text);
     if (repair && apply(*repair)) return false;
-    result_.fault = syntax_fault(*ahead.fault, patched_text_.text,
-                                 result_.source->lines.position(ahead.fault->offset));
+    result_.fault = syntax_fault(*ahead.fault, patched_text_.text, position(ahead.fault->offset));
   } else if (go_yaml_meets_unreadable(ahead.end)) {
     result_.fault = unreadable();
   }
@@ -204,13 +204,8 @@ bool StreamReading::apply(const Repair& repair) {
     with = *patched_text_.placeholder;
   }
   copy_text();
-  const auto first = patched_.begin() + static_cast<std::ptrdiff_t>(repair.offset);
-  const auto behind = first + static_cast<std::ptrdiff_t>(repair.length);
-  if (repair.with == Repair::With::space) {
-    std::replace(first, behind, '\t', with);
-  } else {
-    std::fill(first, behind, with);
-  }
+  for (std::size_t at = repair.offset; at < repair.offset + repair.length; ++at)
+    if (repair.with != Repair::With::space || patched_[at] == '\t') patched_[at] = with;
   return true;
 }
 
@@ -237,7 +232,7 @@ bool StreamReading::go_yaml_meets_unreadable(std::size_t end) const {
 
 Diagnostic StreamReading::unreadable() const {
   const std::size_t end = result_.source->text.text().size();
-  return unreadable_fault(*result_.source->text.unreadable(), result_.source->lines.position(end));
+  return unreadable_fault(*result_.source->text.unreadable(), position(end));
 }
 
 }  // namespace

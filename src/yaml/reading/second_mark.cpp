@@ -55,9 +55,7 @@ class Scan {
       if (!ended) {
         is_after_lines_ = token.type == YAML_SCALAR_TOKEN && is_of_lines(token);
         token_end_ = std::max(offsets_.at(token.end_mark.index), mark.size());
-        has_own_comment_ =
-            token.type != YAML_STREAM_START_TOKEN && token.type != YAML_BLOCK_ENTRY_TOKEN &&
-            token.type != YAML_DOCUMENT_START_TOKEN && token.type != YAML_DOCUMENT_END_TOKEN;
+        has_own_comment_ = takes_comment(token);
         ended = token.type == YAML_STREAM_END_TOKEN;
         yaml_token_delete(&token);
       }

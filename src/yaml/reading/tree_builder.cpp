@@ -65,10 +65,6 @@ std::size_t find_tag(std::string_view text, std::size_t start, std::size_t end) 
 
 }  // namespace
 
-TreeBuilder::TreeBuilder(std::shared_ptr<const Source> source, PatchedText patched,
-                         const Limits& limits)
-    : source_(std::move(source)), patched_text_(patched), limits_(limits) {}
-
 TreeBuilder::Outcome TreeBuilder::build(EventReader& reader) {
   built_ = {};
   built_.tree = std::make_unique<DocumentTree>();
@@ -87,13 +83,10 @@ TreeBuilder::Outcome TreeBuilder::build(EventReader& reader) {
     return outcome_;
   }
   if (!reader.fault()) return Outcome::end;
-  const ReaderFault& fault = *reader.fault();
-  const auto repair = repair_for(fault, patched_text_.text, patched_text_.dialect);
-  if (repair) {
+  if (const auto repair = repair_for(*reader.fault(), patched_text_.text, patched_text_.dialect))
     stop(*repair);
-  } else {
-    stop(syntax_fault(fault, patched_text_.text, position(fault.offset)), fault.offset);
-  }
+  else
+    refuse(*reader.fault());
   return outcome_;
 }
 
@@ -131,29 +124,23 @@ bool TreeBuilder::start_document(EventReader& reader, const yaml_event_t& event)
   const std::size_t directive =
       std::min(patched_text_.text.find("%YAML", start), patched_text_.text.size());
   if (is_version_go_yaml_reads(patched_text_.text.substr(directive), version->minor)) return true;
-  return stop(syntax_fault({incompatible, directive}, patched_text_.text, position(directive)),
-              directive);
+  return refuse({incompatible, directive});
 }
 
 bool TreeBuilder::add_scalar(EventReader& reader, const yaml_event_t& event) {
   const auto& data = event.data.scalar;
   NodeProperties properties{reader.start_offset(), 0, data.anchor, data.tag};
-  if (data.anchor != nullptr || data.tag != nullptr) properties.end = reader.end_offset();
-  Record record;
-  record.style = style_of(data.style);
+  Record record{.style = style_of(data.style), .has_properties = properties.are_written()};
+  if (record.has_properties) properties.end = reader.end_offset();
   const std::size_t content = content_of(properties);
   record.offset = static_cast<std::uint32_t>(content);
   if (!set_text(reader, event, record, content)) return false;
-  record.has_properties = data.anchor != nullptr || data.tag != nullptr;
   if (!check_costs(record)) return false;
   assembler_.add(record);
   count_followed(1);
   std::optional<std::size_t> anchor;
   if (record.has_properties && !add_properties(properties, anchor)) return false;
-  if (anchor) {
-    anchors_[*anchor].open = false;
-    anchors_[*anchor].followed = 1;
-  }
+  if (anchor) anchors_[*anchor].followed = 1;
   return true;
 }
 
@@ -162,7 +149,9 @@ bool TreeBuilder::set_text(EventReader& reader, const yaml_event_t& event, Recor
   const auto& data = event.data.scalar;
   const std::string_view value{reinterpret_cast<const char*>(data.value), data.length};
   const bool plain = record.style == ScalarStyle::plain;
-  if (plain && in_flow() && !check_flow_scalar(value, content)) return false;
+  // go-yaml ends a plain scalar in a flow collection at a "?".
+  if (plain && in_flow() && value.find('?', 1) != value.npos)
+    return refuse({question_mark, patched_text_.text.find('?', content + 1)});
   const bool has_placeholder =
       patched_text_.placeholder && value.find(*patched_text_.placeholder) != std::string_view::npos;
   const std::size_t begin = std::min(plain ? content : content + 1, patched_text_.text.size());
@@ -171,44 +160,27 @@ bool TreeBuilder::set_text(EventReader& reader, const yaml_event_t& event, Recor
     record.count = static_cast<std::uint32_t>(value.size());
     return true;
   }
-  if (record.style == ScalarStyle::double_quoted && !check_escapes(content, reader.end_offset())) {
-    return false;
-  }
+  if (record.style == ScalarStyle::double_quoted)
+    if (const auto slash =
+            escaped_slash(patched_text_.text.substr(content, reader.end_offset() - content)))
+      return refuse({unknown_escape, content + *slash});
   own_text(record, value, has_placeholder);
   return true;
-}
-
-bool TreeBuilder::check_flow_scalar(std::string_view value, std::size_t content) {
-  if (!question_mark_in_flow_scalar(value)) return true;
-  const std::size_t offset = patched_text_.text.find('?', content + 1);
-  return stop(syntax_fault({question_mark, offset}, patched_text_.text, position(offset)), offset);
-}
-
-bool TreeBuilder::check_escapes(std::size_t content, std::size_t end) {
-  const auto slash = escaped_slash(patched_text_.text.substr(content, end - content));
-  if (!slash) return true;
-  const std::size_t offset = content + *slash;
-  return stop(syntax_fault({unknown_escape, offset}, patched_text_.text, position(offset)), offset);
 }
 
 void TreeBuilder::own_text(Record& record, std::string_view value, bool has_placeholder) {
   std::string& owned = built_.tree->owned;
   record.first = static_cast<std::uint32_t>(owned.size());
   record.owned = true;
-  if (has_placeholder) {
-    owned += without_placeholders(value, *patched_text_.placeholder);
-  } else {
-    owned += value;
-  }
+  owned += has_placeholder ? without_placeholders(value, *patched_text_.placeholder) : value;
   if (patched_text_.hides_byte_order_marks) show_byte_order_marks(owned, record.first);
   record.count = static_cast<std::uint32_t>(owned.size() - record.first);
 }
 
 bool TreeBuilder::add_alias(EventReader& reader, const yaml_event_t& event) {
-  Record record;
-  record.kind = RecordKind::alias;
-  record.first = no_record;
-  record.offset = static_cast<std::uint32_t>(reader.start_offset());
+  const auto offset = static_cast<std::uint32_t>(reader.start_offset());
+  Record record{
+      .offset = offset, .first = no_record, .kind = RecordKind::alias, .has_properties = true};
   std::uint64_t followed = 1;
   const std::string_view name = view(event.data.alias.anchor);
   const auto known = anchor_names_.find(name);
@@ -223,11 +195,9 @@ bool TreeBuilder::add_alias(EventReader& reader, const yaml_event_t& event) {
     const Anchored& anchored = anchors_[known->second];
     record.first = anchored.record;
     followed += anchored.followed;
-    if (anchored.open) {
+    if (anchored.followed == 0)
       built_.self_references.push_back(static_cast<std::uint32_t>(built_.tree->records.size()));
-    }
   }
-  record.has_properties = true;
   if (!check_costs(record)) return false;
   built_.tree->add_properties(assembler_.add(record), {}, name);
   count_followed(followed);
@@ -239,31 +209,30 @@ TreeBuilder::Layout TreeBuilder::layout_of(RecordKind kind, bool flow,
   const std::size_t token = properties.end > 0 ? properties.end - 1 : 0;
   const std::string_view last =
       patched_text_.text.substr(std::min(token, patched_text_.text.size()), 1);
-  Layout layout;
-  layout.content = properties.start;
-  const bool has_properties = properties.anchor != nullptr || properties.tag != nullptr;
+  Layout layout{.content = properties.start};
   if (flow) {
     // "[a: b]" contains a mapping without brackets.
     layout.nests = properties.end > properties.start && (last == "{" || last == "[");
-    if (has_properties && layout.nests) layout.content = token;
+    if (properties.are_written() && layout.nests) layout.content = token;
     return layout;
   }
   // A list that is not indented more than its key does not open a block.
   layout.nests = kind == RecordKind::mapping || patched_text_.text.substr(properties.end, 1) == "-";
-  if (has_properties) layout.content = layout.nests ? properties.end : token;
+  if (properties.are_written()) layout.content = layout.nests ? properties.end : token;
   return layout;
 }
 
 bool TreeBuilder::open_collection(RecordKind kind, bool flow, const NodeProperties& properties) {
   const Layout layout = layout_of(kind, flow, properties);
-  Record record;
-  record.kind = kind;
-  record.has_properties = properties.anchor != nullptr || properties.tag != nullptr;
-  record.offset = static_cast<std::uint32_t>(layout.content);
-  if (layout.nests && !check_depth(flow, layout.content)) return false;
-  Open open;
-  open.flow = flow;
-  open.nests = layout.nests;
+  const auto offset = static_cast<std::uint32_t>(layout.content);
+  const Record record{.offset = offset, .kind = kind, .has_properties = properties.are_written()};
+  const std::size_t depth = layout.nests ? ++(flow ? flow_depth_ : block_depth_) : 0;
+  if (depth > limits_.max_depth)
+    return stop(
+        too_deep(depth, position(layout.content),
+                 "the file is nested deeper than " + std::to_string(limits_.max_depth) + " levels"),
+        layout.content);
+  Open open{.flow = flow, .nests = layout.nests};
   if (!check_costs(record)) return false;
   assembler_.open(record);
   if (record.has_properties && !add_properties(properties, open.anchor)) return false;
@@ -271,23 +240,12 @@ bool TreeBuilder::open_collection(RecordKind kind, bool flow, const NodeProperti
   return true;
 }
 
-bool TreeBuilder::check_depth(bool flow, std::size_t offset) {
-  const std::size_t depth = ++(flow ? flow_depth_ : block_depth_);
-  if (depth <= limits_.max_depth) return true;
-  std::string message =
-      "the file is nested deeper than " + std::to_string(limits_.max_depth) + " levels";
-  return stop(too_deep(depth, position(offset), std::move(message)), offset);
-}
-
 void TreeBuilder::close_collection() {
   const Open closed = open_.back();
   open_.pop_back();
   if (closed.nests) --(closed.flow ? flow_depth_ : block_depth_);
   assembler_.close();
-  if (closed.anchor) {
-    anchors_[*closed.anchor].followed = closed.followed;
-    anchors_[*closed.anchor].open = false;
-  }
+  if (closed.anchor) anchors_[*closed.anchor].followed = closed.followed;
   count_followed(closed.followed);
 }
 
@@ -297,13 +255,10 @@ void TreeBuilder::count_followed(std::uint64_t followed) {
 }
 
 bool TreeBuilder::check_costs(const Record& record) {
-  if (++nodes_ > limits_.max_nodes) {
-    return stop(
-        diagnostic(code::yaml_too_many_nodes, position(record.offset),
-                   "the file has more than " + std::to_string(limits_.max_nodes) + " nodes"),
-        record.offset);
-  }
-  return true;
+  return ++nodes_ <= limits_.max_nodes ||
+         stop(diagnostic(code::yaml_too_many_nodes, position(record.offset),
+                         "the file has more than " + std::to_string(limits_.max_nodes) + " nodes"),
+              record.offset);
 }
 
 bool TreeBuilder::add_properties(const NodeProperties& properties,
@@ -314,8 +269,7 @@ bool TreeBuilder::add_properties(const NodeProperties& properties,
     const std::size_t tag = find_tag(patched_text_.text, properties.start, properties.end);
     if (const auto repair = repair_for_tag(patched_text_.text, tag)) return stop(*repair);
     if (const auto comma = comma_after_verbatim_tag(patched_text_.text, tag))
-      return stop(syntax_fault({space_expected, *comma}, patched_text_.text, position(*comma)),
-                  *comma);
+      return refuse({space_expected, *comma});
   }
   if (properties.anchor == nullptr) return true;
   anchor = anchors_.size();
@@ -326,7 +280,7 @@ bool TreeBuilder::add_properties(const NodeProperties& properties,
 
 std::size_t TreeBuilder::content_of(const NodeProperties& properties) const {
   std::size_t at = properties.start;
-  if (properties.anchor == nullptr && properties.tag == nullptr) return at;
+  if (!properties.are_written()) return at;
   while (at < properties.end) {
     const std::size_t next = past_property(patched_text_.text, at);
     if (next == at) break;
@@ -335,8 +289,8 @@ std::size_t TreeBuilder::content_of(const NodeProperties& properties) const {
   return std::min(at, properties.end);
 }
 
-Position TreeBuilder::position(std::size_t offset) const {
-  return source_->lines.position(offset);
+bool TreeBuilder::refuse(const ReaderFault& fault) {
+  return stop(syntax_fault(fault, patched_text_.text, position(fault.offset)), fault.offset);
 }
 
 bool TreeBuilder::stop(Diagnostic fault, std::size_t offset) {

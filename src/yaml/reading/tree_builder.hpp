@@ -41,7 +41,8 @@ struct BuiltDocument {
 // `patched` is borrowed and must outlive the builder; the tree shares `source`.
 class TreeBuilder {
  public:
-  TreeBuilder(std::shared_ptr<const Source> source, PatchedText patched, const Limits& limits);
+  TreeBuilder(std::shared_ptr<const Source> source, PatchedText patched, const Limits& limits)
+      : source_(std::move(source)), patched_text_(patched), limits_(limits) {}
 
   enum class Outcome : std::uint8_t { document, end, fault, repair };
   // Reads to the end of the next document. Afterwards: `document`: call take(); `fault`: see
@@ -58,18 +59,18 @@ class TreeBuilder {
     bool flow = false;
     bool nests = false;  // counts toward go-yaml's depth
     std::uint64_t followed = 1;
-    std::optional<std::size_t> anchor;
+    std::optional<std::size_t> anchor = {};
   };
   struct Anchored {
     std::uint32_t record = 0;
-    std::uint64_t followed = 0;
-    bool open = true;
+    std::uint64_t followed = 0;  // 0 as long as it is open
   };
   struct NodeProperties {  // common to all nodes
     std::size_t start = 0;
     std::size_t end = 0;
     const yaml_char_t* anchor = nullptr;
     const yaml_char_t* tag = nullptr;
+    [[nodiscard]] bool are_written() const { return anchor != nullptr || tag != nullptr; }
   };
 
   struct Layout {  // of a collection
@@ -90,13 +91,11 @@ class TreeBuilder {
   bool add_properties(const NodeProperties& properties, std::optional<std::size_t>& anchor);
   bool set_text(EventReader& reader, const yaml_event_t& event, Record& record,
                 std::size_t content);
-  bool check_flow_scalar(std::string_view value, std::size_t content);
-  bool check_escapes(std::size_t content, std::size_t end);
   void own_text(Record& record, std::string_view value, bool has_placeholder);
-  bool check_depth(bool flow, std::size_t offset);
   [[nodiscard]] std::size_t content_of(const NodeProperties& properties) const;
   [[nodiscard]] bool in_flow() const { return !open_.empty() && open_.back().flow; }
-  [[nodiscard]] Position position(std::size_t offset) const;
+  [[nodiscard]] Position position(std::size_t at) const { return source_->lines.position(at); }
+  bool refuse(const ReaderFault& fault);
   bool stop(Diagnostic fault, std::size_t offset);
   bool stop(Repair repair);
 
