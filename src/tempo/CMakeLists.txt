@@ -47,7 +47,6 @@ add_room(tempo
     env/env_findings.cpp
     env/env_output.cpp
     env/env_template.cpp
-    env/letters.cpp
     field_tree.cpp
     findings/any_version.cpp
     findings/foreign_fields.cpp

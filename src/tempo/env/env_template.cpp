@@ -1,8 +1,10 @@
 #include "tempo/env/env_template.hpp"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 
+#include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/utf8.hpp"
 
 namespace tempo_admission::tempo {
@@ -13,6 +15,16 @@ constexpr std::uint64_t for_byte_of_template = 200;
 
 // Linux takes at most 128 KiB for one variable.
 constexpr std::int64_t max_value_bytes = 128 << 10;
+
+struct LetterRange {
+  char32_t first;
+  char32_t last;
+};
+
+// Compared with Go's by tests/go_yaml.
+constexpr auto beyond_ascii = std::to_array<LetterRange>({
+#include "tempo/env/go_letters.inc"
+});
 
 constexpr char32_t end_of_text = 0;  // envsubst cannot tell a zero byte from the end
 
@@ -436,6 +448,12 @@ EnvCrash env_crash(const EnvTemplate& read, std::size_t reference, std::string_v
                                              static_cast<std::uint64_t>(*length));
   if (sum < 0) return EnvCrash::always;
   return *length < 0 && sum < max_value_bytes ? EnvCrash::if_long : EnvCrash::never;
+}
+
+bool is_letter_or_digit_in_go(char32_t c) {
+  if (c < 0x80) return is_letter_or_digit(static_cast<char>(c));
+  const auto* range = std::ranges::lower_bound(beyond_ascii, c, {}, &LetterRange::last);
+  return range != beyond_ascii.end() && range->first <= c;
 }
 
 }  // namespace tempo_admission::tempo
