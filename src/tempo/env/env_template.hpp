@@ -25,8 +25,8 @@ struct EnvPart {
   std::uint32_t parent = no_parent;  // the reference that this is an argument of
   std::uint32_t argument = 0;        // its number there
   std::uint32_t argument_count = 0;  // of a reference
-  std::string_view name;             // of a reference: the variable
-  std::string_view function;         // of a reference: "", ":-", "#", "//", ...
+  std::string_view name = {};        // of a reference: the variable
+  std::string_view function = {};    // of a reference: "", ":-", "#", "//", ...
 };
 
 // Why envsubst refuses a text, in its own terms.
@@ -35,7 +35,6 @@ enum class EnvFaultReason : std::uint8_t {
   missing_closing_brace,
   no_variable_name,
   bad_argument,
-  bad_default,
 };
 
 struct EnvFault {

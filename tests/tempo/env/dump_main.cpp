@@ -20,9 +20,9 @@ using tempo_admission::tempo::EnvPart;
 using tempo_admission::tempo::EnvTemplate;
 using tempo_admission::tempo::read_env_template;
 
-constexpr std::array<std::string_view, 5> reasons = {
+constexpr std::array<std::string_view, 4> reasons = {
     "bad substitution", "missing closing brace", "unable to parse variable name",
-    "unable to parse substitution within function", "unable to parse default function"};
+    "unable to parse substitution within function"};
 
 std::string as_string(std::string_view text) {
   std::string out = "\"";
