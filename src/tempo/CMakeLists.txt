@@ -79,7 +79,6 @@ add_room(tempo
     rules/limit_rules.cpp
     rules/rule.cpp
     rules/validators.cpp
-    schema/entry_cursor.cpp
     schema/field_table.cpp
     schema/field_value.cpp
     schema/retired_fields.cpp

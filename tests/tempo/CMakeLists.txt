@@ -74,9 +74,9 @@ add_room_test(tempo
     recorded.cpp
     rules/fatal_values_test.cpp
     rules/rule_test.cpp
-    schema/entry_cursor_test.cpp
     schema/field_table_test.cpp
     schema/field_value_test.cpp
+    schema/merged_entries_test.cpp
     schema/retired_fields_test.cpp
     schema/schema_test.cpp
     schema/tempo_fields_test.cpp

@@ -8,7 +8,6 @@
 
 #include "tempo/findings/messages.hpp"
 #include "tempo/overrides/tenant_faults.hpp"
-#include "tempo/schema/entry_cursor.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/schema/schema.hpp"
 #include "tempo/schema/tempo_fields.hpp"
@@ -82,11 +81,9 @@ bool is_only_in(const FieldSpec& format, const FieldSpec& other, GoNode key, Ver
 
 // True if a key of the tenant exists in the first format only.
 bool has_key_of(const FieldSpec& format, const FieldSpec& other, GoNode tenant, Version version) {
-  if (tenant.kind() != NodeKind::mapping) return false;
-  EntryCursor entries(tenant);
-  while (const auto* entry = entries.next())
-    if (is_only_in(format, other, entry->key, version)) return true;
-  return false;
+  return std::ranges::any_of(entries_of(tenant), [&](const yaml::GoEntry& entry) {
+    return is_only_in(format, other, entry.key, version);
+  });
 }
 
 // Since 3.0 a flat name lands in the tenant's inline map, and counts only if it is there at the

@@ -12,7 +12,6 @@
 #include "tempo/overrides/tenant_faults.hpp"
 #include "tempo/overrides/tenant_values.hpp"
 #include "tempo/rules/rule.hpp"
-#include "tempo/schema/entry_cursor.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/schema/tempo_fields.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
@@ -38,9 +37,8 @@ std::string_view default_of(const FieldSpec& limit, Version version) {
 
 // The key with this name in a mapping, else `otherwise`.
 GoNode key_of(GoNode block, std::string_view name, GoNode otherwise) {
-  EntryCursor entries(block);
-  while (const auto* entry = entries.next())
-    if (entry->key.as_string() == name) return entry->key;
+  for (const auto& entry : entries_of(block))
+    if (entry.key.as_string() == name) return entry.key;
   return otherwise;
 }
 

@@ -7,7 +7,6 @@
 
 #include "tempo/findings/path.hpp"
 #include "tempo/rules/rule.hpp"
-#include "tempo/schema/entry_cursor.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/values/values.hpp"
 
@@ -57,18 +56,17 @@ class TenantValues {
     const FieldSpec& map = *written.spec;
     std::vector<std::string> keys;
     std::vector<Field> fields;
-    EntryCursor entries(written.node, written.before);
-    while (const auto* entry = entries.next()) {
-      const auto name = entry->key.as_string();
+    for (const auto& entry : entries_of(written.node, written.before)) {
+      const auto name = entry.key.as_string();
       keys.emplace_back(map.type == FieldType::secrets ? redacted_header_name(name) : name);
-      if (has_env_reference(entry->key))
-        tenant_.placeholders.push_back(placeholder(map.path, entry->key));
+      if (has_env_reference(entry.key))
+        tenant_.placeholders.push_back(placeholder(map.path, entry.key));
       auto path = std::string(map.path) + "." + keys.back();
-      if (auto value = read_entry(map, entry->value)) {
-        value->has_placeholder = has_env_reference(entry->value);
+      if (auto value = read_entry(map, entry.value)) {
+        value->has_placeholder = has_env_reference(entry.value);
         fields.push_back({std::move(path), *std::move(value)});
-      } else if (has_env_reference(entry->value)) {
-        tenant_.placeholders.push_back(placeholder(path, entry->value));
+      } else if (has_env_reference(entry.value)) {
+        tenant_.placeholders.push_back(placeholder(path, entry.value));
       }
     }
     auto whole = list_value(std::move(keys), position_of(written.node));

@@ -9,7 +9,6 @@
 
 #include "tempo/findings/messages.hpp"
 #include "tempo/rules/rule.hpp"
-#include "tempo/schema/entry_cursor.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -26,15 +25,10 @@ struct ColumnPart {
   std::string_view text;
 };
 
-// Works for a null column as well, as in [~].
-ColumnPart part_of(GoNode column, std::string_view name) {
-  if (column.kind() != NodeKind::mapping) return {};
-  EntryCursor entries(column);
-  while (const auto* entry = entries.next()) {
-    const auto value = entry->value;
-    if (entry->key.as_string() != name) continue;
-    return {value, value.kind() == NodeKind::scalar ? value.as_string() : std::string_view()};
-  }
+// A null column, as in [~], has no entries.
+ColumnPart part_of(std::span<const yaml::GoEntry> column, std::string_view name) {
+  for (const auto& [key, value, merged] : column)
+    if (key.as_string() == name) return {value, value.as_string()};
   return {};
 }
 
@@ -42,9 +36,10 @@ struct ColumnEntry {
   const Reading& reading;
   Path path;
   GoNode node;
-  ColumnPart name;
-  ColumnPart type;
-  ColumnPart scope;
+  std::vector<yaml::GoEntry> entries = entries_of(node);
+  ColumnPart name = part_of(entries, "name");
+  ColumnPart type = part_of(entries, "type");
+  ColumnPart scope = part_of(entries, "scope");
 
   // Reported at the value, or at the column if the value is missing. A list or a mapping has
   // already been reported as a wrong type.
@@ -72,7 +67,7 @@ std::string one_to_write(std::string_view field, const ColumnPart& part,
 }
 
 void check_options(const ColumnEntry& column) {
-  const auto options = part_of(column.node, "options").node;
+  const auto options = part_of(column.entries, "options").node;
   if (!options || options.kind() != NodeKind::sequence) return;
   for (std::size_t i = 0; i < options.size(); ++i) {
     const auto option = options.item(i);
@@ -135,14 +130,8 @@ void check_columns(const Reading& reading) {
   Counts counts;
   for (std::size_t i = 0; i < reading.node.size(); ++i) {
     const auto node = reading.node.item(i);
-    const bool null = node.kind() == NodeKind::scalar && node.is_null();
-    if (node.kind() != NodeKind::mapping && !null) continue;
-    const ColumnEntry column{reading,
-                             reading.path.at(i),
-                             node,
-                             part_of(node, "name"),
-                             part_of(node, "type"),
-                             part_of(node, "scope")};
+    if (node.kind() != NodeKind::mapping && !node.is_null()) continue;
+    const ColumnEntry column{reading, reading.path.at(i), node};
     if (is_env_placeholder(column)) continue;
     check_column(column, seen);
     count_column(column, counts);

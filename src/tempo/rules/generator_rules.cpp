@@ -6,7 +6,6 @@
 
 #include "tempo/findings/messages.hpp"
 #include "tempo/rules/rule.hpp"
-#include "tempo/schema/entry_cursor.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -127,9 +126,8 @@ void check_label_name(const Reading& reading) {
 }
 
 void check_intrinsic_dimensions(const Reading& reading) {
-  EntryCursor entries(reading.node, reading.before);
-  while (const auto* entry = entries.next()) {
-    const auto key = entry->key;
+  for (const auto& entry : entries_of(reading.node, reading.before)) {
+    const auto key = entry.key;
     const auto name = key.as_string();
     const auto& known = intrinsic_dimensions;
     if (is_one_of(name, known)) continue;

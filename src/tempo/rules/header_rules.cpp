@@ -4,7 +4,6 @@
 
 #include "tempo/findings/messages.hpp"
 #include "tempo/rules/rule.hpp"
-#include "tempo/schema/entry_cursor.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/ascii.hpp"
@@ -70,11 +69,8 @@ void check_header(const Header& header) {
 }
 
 void check_headers(const Reading& reading) {
-  EntryCursor entries(reading.node, reading.before);
-  while (const auto* entry = entries.next()) {
-    const auto [key, value, merged] = *entry;
+  for (const auto& [key, value, merged] : entries_of(reading.node, reading.before))
     if (value.kind() == yaml::NodeKind::scalar) check_header({reading, key, value});
-  }
 }
 
 }  // namespace

@@ -6,7 +6,6 @@
 
 #include "tempo/findings/messages.hpp"
 #include "tempo/rules/rule.hpp"
-#include "tempo/schema/entry_cursor.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -113,14 +112,13 @@ std::optional<std::string> cost_label_of(const Reading& reading, const yaml::GoE
 
 void check_cost_dimensions(const Reading& reading) {
   SeenLabels seen;
-  EntryCursor entries(reading.node, reading.before);
-  while (const auto* entry = entries.next()) {
-    const auto key = entry->key;
-    const auto known = cost_label_of(reading, *entry);
+  for (const auto& entry : entries_of(reading.node, reading.before)) {
+    const auto key = entry.key;
+    const auto known = cost_label_of(reading, entry);
     if (!known) continue;
     const auto& label = *known;
     const auto shown = [&] {
-      const bool may_show = may_repeat(key.as_string()) && may_repeat(entry->value.as_string());
+      const bool may_show = may_repeat(key.as_string()) && may_repeat(entry.value.as_string());
       return may_show ? quoted_excerpt(label) : "'<redacted>'";
     };
     const auto [first, fresh] = seen.emplace(label, key.as_string());

@@ -6,7 +6,6 @@
 #include <map>
 #include <utility>
 
-#include "tempo/schema/entry_cursor.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/go_duration.hpp"
@@ -200,12 +199,11 @@ std::string text_in_block(const FieldSpec& spec, GoNode node) {
 std::string block_text(const FieldSpec& spec, GoNode node) {
   if (spec.children.empty() || node.kind() != NodeKind::mapping) return flow_text(node);
   std::map<std::pair<std::uint16_t, std::string_view>, std::string> fields;  // in the table's order
-  EntryCursor entries(node);
-  while (const auto* entry = entries.next()) {
-    const auto* child = spec.child(entry->key.as_string());
-    const bool is_null = entry->value.kind() == NodeKind::scalar && entry->value.is_null();
+  for (const auto& entry : entries_of(node)) {
+    const auto* child = spec.child(entry.key.as_string());
+    const bool is_null = entry.value.kind() == NodeKind::scalar && entry.value.is_null();
     if (child != nullptr && !is_null)
-      fields.try_emplace({child->order, child->name}, text_in_block(*child, entry->value));
+      fields.try_emplace({child->order, child->name}, text_in_block(*child, entry.value));
   }
   std::string text;
   for (const auto& [place, value] : fields)
@@ -240,6 +238,28 @@ bool may_show(const FieldSpec& spec, GoNode value) {
 
 Position position_of(GoNode node) {
   return node.source().written_at();
+}
+
+// Anything but mappings behind "<<" was refused when the file was read.
+std::vector<yaml::GoEntry> entries_of(GoNode mapping, std::span<const GoNode> before) {
+  std::vector<yaml::GoEntry> entries;
+  entries.reserve(mapping.size());
+  std::vector<GoNode> merged(before.begin(), before.end());  // still to come, the next one last
+  while (true) {
+    const std::size_t size = mapping.kind() == NodeKind::mapping ? mapping.size() : 0;
+    for (std::size_t i = 0; i < size; ++i) {
+      const auto entry = mapping.entry(i);
+      if (!entry.key.is_merge_key())
+        entries.push_back(entry);
+      else if (entry.value.kind() != NodeKind::sequence)
+        merged.push_back(entry.value);
+      else
+        for (std::size_t k = entry.value.size(); k-- > 0;) merged.push_back(entry.value.item(k));
+    }
+    if (merged.empty()) return entries;
+    mapping = merged.back();
+    merged.pop_back();
+  }
 }
 
 std::optional<FieldValue> read_value(const FieldSpec& spec, GoNode node) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -25,6 +26,12 @@ namespace tempo_admission::tempo {
 
 // Where the user wrote it: for an alias, the position of the alias.
 [[nodiscard]] Position position_of(yaml::GoNode node);
+
+// The entries of a mapping that was decoded, none of another node: its own, then those that "<<"
+// merges, then those of `before`, the mappings that filled the same Go map earlier. This is the
+// reverse of the order in which v2 merges: where sources disagree, the first one wins.
+[[nodiscard]] std::vector<yaml::GoEntry> entries_of(yaml::GoNode mapping,
+                                                    std::span<const yaml::GoNode> before = {});
 
 // For a scalar field or a list of scalars; `node` must not be null. nullopt if Tempo refuses the
 // node for this type.

@@ -1,4 +1,4 @@
-#include "tempo/schema/entry_cursor.hpp"
+#include "tempo/schema/field_value.hpp"
 
 #include <gtest/gtest.h>
 
@@ -10,7 +10,7 @@
 namespace tempo_admission::tempo {
 namespace {
 
-TEST(EntryCursor, VisitsWhatMergesAndAliasesBring) {
+TEST(MergedEntries, VisitsWhatMergesAndAliasesBring) {
   const auto judgement = judge_overrides(
       "overrides:\n  a: &a {ingestion: {rate_limit_bytes: 5}}\n  b: {<<: *a, read: {}}\n  c: *a\n",
       {});
@@ -19,7 +19,7 @@ TEST(EntryCursor, VisitsWhatMergesAndAliasesBring) {
     EXPECT_EQ(fields_of(tenant), "ingestion.rate_limit_bytes=5\n") << tenant.name;
 }
 
-TEST(EntryCursor, PrefersOwnKeysToAQuotedMerge) {
+TEST(MergedEntries, PrefersOwnKeysToAQuotedMerge) {
   const auto judgement = judge_overrides(
       "overrides: {t: {\"<<\": {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 2}}, "
       "ingestion: {rate_limit_bytes: 3}}}",
@@ -30,17 +30,17 @@ TEST(EntryCursor, PrefersOwnKeysToAQuotedMerge) {
 }
 
 // In "<<": [a, b] the earlier mapping wins, as in go-yaml v2, which applies them last to first.
-TEST(EntryCursor, VisitsTheFirstOfSeveralQuotedMergesFirst) {
+TEST(MergedEntries, VisitsTheFirstOfSeveralQuotedMergesFirst) {
   const auto document = yaml::read_as_go("{own: 1, \"<<\": [{a: 1, \"<<\": {c: 1}}, {b: 1}]}");
-  EntryCursor cursor(document.root());
   std::string visited;
-  while (const auto entry = cursor.next()) visited += std::string(entry->key.as_string()) + " ";
+  for (const auto& entry : entries_of(document.root()))
+    visited += std::string(entry.key.as_string()) + " ";
   EXPECT_EQ(visited, "own a c b ");
 }
 
-TEST(EntryCursor, VisitsNothingInAnEmptyMapping) {
+TEST(MergedEntries, VisitsNothingInAnEmptyMapping) {
   const auto document = yaml::read_as_go("{}");
-  EXPECT_FALSE(EntryCursor(document.root()).next());
+  EXPECT_TRUE(entries_of(document.root()).empty());
 }
 
 }  // namespace
