@@ -243,15 +243,12 @@ FileResult judge_config_of_any(std::string_view text, const ConfigSettings& give
   if (settings.yaml.effort == nullptr) settings.yaml.effort = &own;
   const ParsedConfig file(text, settings);
   auto newest = file.judge(settings, Depth::findings);
-  if (others.empty()) return newest;
   settings.is_newer = false;
-  VersionSearch search(given.version, others, newest);
-  while (const auto step = search.next()) {
-    settings.version = step->version;
-    auto older = file.judge(settings, step->depth);
-    search.add(step->version, older);
-  }
-  search.finish();
+  FileResult older;
+  search_versions(given.version, others, newest, [&](Version version, Depth depth) -> FileResult& {
+    settings.version = version;
+    return older = file.judge(settings, depth);
+  });
   return newest;
 }
 

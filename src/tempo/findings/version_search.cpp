@@ -1,60 +1,73 @@
 #include "tempo/findings/version_search.hpp"
 
-#include <utility>
+#include <optional>
+
+#include "tempo/findings/any_version.hpp"
 
 namespace tempo_admission::tempo {
+namespace {
 
-VersionSearch::VersionSearch(Version newest, std::vector<Version> others, FileResult& result)
-    : combined_(result), pending_(std::move(others)), oldest_listed_(known_versions.front()) {
-  constexpr std::size_t listed = 3;
-  if (pending_.size() + 1 == known_versions.size())
-    oldest_listed_ = known_versions[known_versions.size() - listed];
-  pending_.push_back(newest);
-  possible_ = pending_;
-  like_newest_ = settle(newest, result);
-  may_run_ = result.tempo_runs != false;
-}
+// What the readings so far have shown.
+struct VersionSearch {
+  std::vector<Version> pending;  // ascending
+  Version oldest_listed;         // findings of older ones are not listed as a rule
+  VersionSet loading = {};
+  VersionSet refusing = {};
+  bool may_run = false;  // with a version whose findings are listed
 
-std::vector<Version> VersionSearch::settle(Version version, const FileResult& result) {
-  const VersionNotes& notes = result.versions;
-  const VersionSet alike = notes.same_verdict | VersionSet::of(version);
-  if (result.tempo_accepts == true) loading_ = loading_ | alike;
-  if (result.tempo_accepts == false) refusing_ = refusing_ | alike;
-  if (result.tempo_accepts) refusing_ = refusing_ | ~notes.having_fields;
-  std::vector<Version> same;
-  std::erase_if(pending_, [&](Version other) {
-    const bool is_same = other == version || notes.same_findings.contains(other);
-    if (is_same && (other >= oldest_listed_ || version < oldest_listed_)) same.push_back(other);
-    return is_same;
-  });
-  return same;
-}
-
-std::optional<VersionSearch::Step> VersionSearch::next() {
-  for (; !pending_.empty(); pending_.pop_back()) {
-    const Version version = pending_.back();
-    if (version >= oldest_listed_) return Step{version, Depth::findings};
-    if (refusing_.contains(version) || !combined_.is_complete) continue;
-    if (!may_run_) return Step{version, Depth::findings};
-    if (!loading_.contains(version)) return Step{version, Depth::verdict};
+  // Notes what `result` shows, and returns the versions that it stands for.
+  std::vector<Version> settle(Version version, const FileResult& result) {
+    const VersionNotes& notes = result.versions;
+    const VersionSet alike = notes.same_verdict | VersionSet::of(version);
+    if (result.tempo_accepts == true) loading = loading | alike;
+    if (result.tempo_accepts == false) refusing = refusing | alike;
+    if (result.tempo_accepts) refusing = refusing | ~notes.having_fields;
+    std::vector<Version> same;
+    std::erase_if(pending, [&](Version other) {
+      const bool is_same = other == version || notes.same_findings.contains(other);
+      if (is_same && (other >= oldest_listed || version < oldest_listed)) same.push_back(other);
+      return is_same;
+    });
+    return same;
   }
-  return std::nullopt;
-}
 
-bool VersionSearch::add(Version version, FileResult& result) {
-  const auto same = settle(version, result);
-  if (version < oldest_listed_ && (may_run_ || result.tempo_runs != true)) return false;
-  may_run_ = may_run_ || result.tempo_runs != false;
-  if (!findings_) findings_.emplace(like_newest_, combined_);
-  findings_->add(same, result);
-  return true;
-}
+  // Drops the versions that need no reading. Returns the depth for the last one that is left.
+  std::optional<Depth> next(bool is_complete) {
+    for (; !pending.empty(); pending.pop_back()) {
+      if (pending.back() >= oldest_listed) return Depth::findings;
+      if (refusing.contains(pending.back()) || !is_complete) continue;
+      if (!may_run) return Depth::findings;
+      if (!loading.contains(pending.back())) return Depth::verdict;
+    }
+    return std::nullopt;
+  }
+};
 
-void VersionSearch::finish() {
-  if (findings_) findings_->finish();
-  for (const Version version : possible_)
-    if (loading_.contains(version))
-      combined_.loaded_by = combined_.loaded_by | VersionSet::of(version);
+}  // namespace
+
+void search_versions(Version newest, const std::vector<Version>& others, FileResult& result,
+                     const ReadAsVersion& read, const std::function<void()>& on_taken) {
+  if (others.empty()) return;
+  const std::size_t listed = others.size() + 1 == known_versions.size() ? 3 : known_versions.size();
+  VersionSearch search{others, known_versions[known_versions.size() - listed]};
+  search.pending.push_back(newest);
+  const auto possible = search.pending;
+  const auto like_newest = search.settle(newest, result);
+  search.may_run = result.tempo_runs != false;
+  std::optional<AnyVersion> findings;  // once two results differ
+  while (const auto depth = search.next(result.is_complete)) {
+    const Version version = search.pending.back();
+    FileResult& older = read(version, *depth);
+    const auto same = search.settle(version, older);
+    if (version < search.oldest_listed && (search.may_run || older.tempo_runs != true)) continue;
+    search.may_run |= older.tempo_runs != false;
+    if (!findings) findings.emplace(like_newest, result);
+    findings->add(same, older);
+    on_taken();
+  }
+  if (findings) findings->finish();
+  for (const Version one : possible)
+    if (search.loading.contains(one)) result.loaded_by = result.loaded_by | VersionSet::of(one);
 }
 
 }  // namespace tempo_admission::tempo

@@ -215,13 +215,13 @@ OverridesJudgement judge_overrides_of_any(std::string_view text, const Overrides
   auto newest = judge_document(text, document, expansion, settings, given.version);
   if (others.empty()) return newest;
   if (std::exchange(settings.is_newer, false)) newest.versions.same_findings = {};
-  VersionSearch search(settings.version, others, newest);
-  while (const auto step = search.next()) {
-    settings.version = step->version;
-    auto older = judge_document(text, document, expansion, settings, given.version);
-    if (search.add(step->version, older)) add_fields(older.tenants, newest.tenants);
-  }
-  search.finish();
+  OverridesJudgement older;
+  const auto read = [&](Version version, Depth /*depth*/) -> FileResult& {
+    settings.version = version;
+    return older = judge_document(text, document, expansion, settings, given.version);
+  };
+  search_versions(given.version, others, newest, read,
+                  [&] { add_fields(older.tenants, newest.tenants); });
   return newest;
 }
 

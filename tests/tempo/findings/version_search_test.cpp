@@ -57,14 +57,13 @@ std::string readings_for(const std::string& tenant) {
   const std::string text = "overrides: {a: " + tenant + "}";
   OverridesSettings settings;
   auto newest = judge_overrides(text, settings);
-  VersionSearch search(settings.version, all_older, newest);
   std::string readings;
-  while (const auto step = search.next()) {
-    settings.version = step->version;
-    auto older = judge_overrides(text, settings);
-    search.add(step->version, older);
-    readings += exact_name(step->version) + ' ';
-  }
+  FileResult older;
+  search_versions(settings.version, all_older, newest, [&](Version version, Depth) -> FileResult& {
+    settings.version = version;
+    readings += exact_name(version) + ' ';
+    return older = judge_overrides(text, settings);
+  });
   return readings;
 }
 
