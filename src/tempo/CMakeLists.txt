@@ -66,7 +66,6 @@ add_room(tempo
     overrides/overrides.cpp
     overrides/scoped_form.cpp
     overrides/second_document.cpp
-    overrides/tenant_faults.cpp
     overrides/tenant_name.cpp
     overrides/tenant_reader.cpp
     overrides/tenant_values.cpp

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "tempo/findings/messages.hpp"
-#include "tempo/overrides/tenant_faults.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/schema/schema.hpp"
 #include "tempo/schema/tempo_fields.hpp"
@@ -105,6 +104,24 @@ bool has_flat_key(const RawTenant& tenant, Version version) {
 }
 
 }  // namespace
+
+void refuse_duplicate(Report& report, GoNode key, const Path& path) {
+  const auto position = position_of(key);
+  // If the keys are equal as written, the yaml room has already reported them.
+  if (report.locate(code::overrides_duplicate_key, position, path)) return;
+  report.add(code::overrides_duplicate_key, position, path, [&] { return duplicate_message(key); });
+}
+
+void refuse_structure(Report& report, const Fault& fault, const Path& path) {
+  if (fault.kind == Fault::Kind::duplicate_field || fault.kind == Fault::Kind::duplicate_key) {
+    const bool is_in_any = fault.slot.type == nullptr;  // then `path` ends at the field
+    return refuse_duplicate(report, fault.node,
+                            is_in_any ? path.below(fault.node.as_string()) : path);
+  }
+  // What both versions of go-yaml refuse, the yaml room has reported.
+  if (fault.kind == Fault::Kind::too_deep || !report.tempo_rejects())
+    report.add(yaml_fault(fault, path));
+}
 
 DecodedFile::DecodedFile(GoNode root, const OverridesSettings& settings, Report& report)
     : settings_(settings), report_(report), root_(root) {

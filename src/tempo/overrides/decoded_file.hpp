@@ -24,6 +24,12 @@ inline constexpr Tariff tenants_tariff{.for_byte = 3, .doing = "reading the tena
 inline constexpr std::uint64_t for_kept_byte = 100;
 inline constexpr std::uint64_t for_tenant_fault = 3000;
 
+// Reports a key that occurs twice, as written or as go-yaml v2 reads it.
+void refuse_duplicate(Report& report, yaml::GoNode key, const Path& path);
+
+// Reports a duplicate, or a fault that concerns YAML and not a field.
+void refuse_structure(Report& report, const Fault& fault, const Path& path);
+
 // A tenant whose fields are not decoded yet.
 struct RawTenant {
   yaml::GoNode key;

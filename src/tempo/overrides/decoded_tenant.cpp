@@ -6,6 +6,7 @@
 #include <utility>
 #include <variant>
 
+#include "tempo/findings/messages.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/schema/tempo_fields.hpp"
 
@@ -35,7 +36,6 @@ DecodedTenant::DecodedTenant(const OverridesSettings& settings, DecodedFile& fil
       report_(report),
       row_(*overrides_fields().root().first()),
       fields_(file.tenant_fields()),
-      faults_(settings, report),
       decoding_(*this, *settings.yaml.effort, tenants_tariff),
       reader_(overrides_fields(), settings.version, decoding_) {}
 
@@ -107,8 +107,7 @@ void DecodedTenant::refuse(Fault&& fault, const Path& path) {
   if (spec != nullptr && fault.kind == Fault::Kind::wrong_type)
     return refuse_value(*spec, fault, path);
   if (spec != nullptr && fault.kind == Fault::Kind::unknown_field)
-    return faults_.refuse_name(*spec, file_.is_flat() ? Format::legacy : Format::scoped, fault,
-                               path);
+    return refuse_name(*spec, fault, path);
   // A map that is written twice is one mistake: its entries are not compared with their copies.
   if (fault.kind == Fault::Kind::duplicate_field)
     std::erase_if(values_, [&](const WrittenValue& value) {
@@ -117,16 +116,55 @@ void DecodedTenant::refuse(Fault&& fault, const Path& path) {
   refuse_structure(report_, fault, path);
 }
 
+void DecodedTenant::refuse_name(const FieldSpec& section, const Fault& fault, const Path& path) {
+  constexpr std::size_t max_searches = 30;  // for the nearest name
+  // Instructions, measured with callgrind, rounded up.
+  constexpr std::uint64_t for_name = 6'000;
+  constexpr std::uint64_t for_thorough_search = 1'800'000;
+  constexpr std::uint64_t for_quick_search = 40'000;
+  constexpr std::string_view doing = "describing what is wrong";
+  Effort& effort = *settings_.yaml.effort;
+  if (!effort.spend(steps_of(for_name), doing)) return;  // which is an error of its own
+  const auto search = unknown_names_ < max_searches ? Search::thorough : Search::quick;
+  const Format format = file_.is_flat() ? Format::legacy : Format::scoped;
+  const yaml::GoEntry entry{fault.node, fault.value};
+  const UnknownKey unknown_key{section, fault.mapping, entry, settings_.version, format, search};
+  const auto unknown = explain_unknown(unknown_key);
+  ++unknown_names_;
+  report_.versions().note_field(settings_.version, unknown.versions);
+  const FindingInfo* info = &unknown.code;
+  if (settings_.is_newer && info != &code::overrides_field_of_other_version)
+    info = &code::overrides_newer_field;
+  if (settings_.is_older && unknown.versions.empty()) info = &code::overrides_older_field;
+  report_.add(*info, position_of(entry.key), path, [&] {
+    const auto cost = search == Search::quick ? for_quick_search : for_thorough_search;
+    return effort.spend(steps_of(cost), doing) ? unknown.words() : Message{"unknown field", {}};
+  });
+}
+
 void DecodedTenant::refuse_value(const FieldSpec& spec, const Fault& fault, const Path& path) {
   const Slot& slot = fault.slot;
   const bool is_of_scalars = slot.of == Slot::Of::item && spec.type != FieldType::sections;
   if (is_of_scalars && std::exchange(refused_list_, slot.owner) == slot.owner) return;
-  faults_.refuse_value(spec, fault, path);
+  const bool is_part = slot.of != Slot::Of::field && spec.type != FieldType::sections;
+  auto position = position_of(fault.node);
+  // An item is reported at its list, unless it is on another line.
+  if (is_of_scalars && position_of(slot.owner).line == position.line)
+    position = position_of(slot.owner);
+  report_.add(code::overrides_wrong_type, position, path, [&] {
+    return fault.is_too_long
+               ? long_value_message(fault.node)
+               : wrong_type_message(spec, is_part ? Part::item : Part::whole, fault.node);
+  });
+  note_unread(spec, slot, path);
+}
+
+void DecodedTenant::note_unread(const FieldSpec& spec, const Slot& slot, const Path& path) {
   // Neither the tenant itself nor a field inside a list has a path that a policy could name.
   if (spec.path.empty() || spec.path.find('[') != std::string_view::npos) return;
   if (slot.of == Slot::Of::entry)
     tenant_->unread_fields.push_back(std::string(spec.path) + "." + std::string(path.name));
-  else if (slot.of == Slot::Of::field || is_of_scalars)
+  else if (slot.of == Slot::Of::field || spec.type != FieldType::sections)
     tenant_->unread_fields.emplace_back(spec.path);
 }
 

@@ -8,7 +8,6 @@
 #include "tempo/findings/path.hpp"
 #include "tempo/findings/report.hpp"
 #include "tempo/overrides/decoded_file.hpp"
-#include "tempo/overrides/tenant_faults.hpp"
 #include "tempo/overrides/tenant_values.hpp"
 #include "tempo/schema/schema.hpp"
 #include "tempo/strict/decoding.hpp"
@@ -44,7 +43,9 @@ class DecodedTenant final : private Destination {
   void store_field(const FieldSpec& spec, const Slot& slot, yaml::GoNode node,
                    const yaml::GoView& view);
   void keep(const FieldSpec& spec, const FieldRow& row, yaml::GoNode node);
+  void refuse_name(const FieldSpec& section, const Fault& fault, const Path& path);
   void refuse_value(const FieldSpec& spec, const Fault& fault, const Path& path);
+  void note_unread(const FieldSpec& spec, const Slot& slot, const Path& path);
   [[nodiscard]] bool charge_strings(yaml::GoNode value);
 
   const OverridesSettings& settings_;
@@ -53,11 +54,11 @@ class DecodedTenant final : private Destination {
   const Schema& schema_ = Schema::compiled_in();
   const FieldRow& row_;  // of all tenants
   Fields fields_;
-  TenantFaults faults_;
   Decoding decoding_;
   StrictReader reader_;
   Tenant* tenant_ = nullptr;
   bool is_emptied_ = false;
+  std::size_t unknown_names_ = 0;  // in all tenants
   std::vector<WrittenValue> values_;
   yaml::GoNode flat_key_;
   yaml::GoNode refused_list_;  // of the current field: one finding is enough for a list

@@ -9,7 +9,6 @@
 #include "tempo/overrides/decoded_file.hpp"
 #include "tempo/overrides/decoded_tenant.hpp"
 #include "tempo/overrides/file_checks.hpp"
-#include "tempo/overrides/tenant_faults.hpp"
 #include "tempo/overrides/tenant_values.hpp"
 #include "tempo/rules/rule.hpp"
 #include "tempo/schema/field_value.hpp"
@@ -28,6 +27,12 @@ const std::array<const FieldSpec*, 2>& required_rate_limits() {
   static const std::array specs = {Schema::compiled_in().find("ingestion.rate_limit_bytes"),
                                    Schema::compiled_in().find("ingestion.burst_size_bytes")};
   return specs;
+}
+
+// "a is", "a and b are".
+std::string subject_of(const std::vector<const FieldSpec*>& limits) {
+  const std::string first(limits.front()->name);
+  return first + (limits.size() == 1 ? " is" : " and " + std::string(limits.back()->name) + " are");
 }
 
 std::string_view default_of(const FieldSpec& limit, Version version) {
@@ -76,14 +81,6 @@ bool is_broken_alias(GoNode node, Report& report, const Path& path) {
           report.locate(code::yaml_alias_cycle, position_of(node), path));
 }
 
-// Missing limits without which all spans of a tenant are refused.
-struct MissingLimits {
-  std::string names;  // empty if none is missing
-  std::array<const FieldSpec*, 2> fields{};
-  std::size_t count = 0;             // of `fields`
-  const FieldValue* zero = nullptr;  // the first that is set to 0
-};
-
 // For one file.
 class TenantReader {
  public:
@@ -99,9 +96,12 @@ class TenantReader {
   void check_reference(GoNode block, const Path& path);
   void check_format(const Tenant& tenant, const Path& path);
   void check_rate_limit(const RawTenant& raw, const Tenant& tenant, const Path& path);
-  [[nodiscard]] MissingLimits missing_limits(GoNode block, const Tenant& tenant) const;
-  [[nodiscard]] std::string rate_limit_hint(const MissingLimits& missing, bool has_section) const;
+  [[nodiscard]] std::string rate_limit_hint(const std::vector<const FieldSpec*>& missing,
+                                            bool has_section) const;
   [[nodiscard]] std::string left_out_fields(const Tenant& tenant) const;
+  [[nodiscard]] bool is_reported(GoNode block, const FieldSpec& spec) const {
+    return decoded_.mentions(spec) || is_written_otherwise(block, spec);
+  }
   [[nodiscard]] bool legacy_refused() const {
     return settings_.version >= Version::v3_0 && !settings_.legacy_overrides;
   }
@@ -139,8 +139,8 @@ void TenantReader::read(const RawTenant& raw, Tenant& tenant) {
 void TenantReader::check_whole(const RawTenant& raw, const Tenant& tenant, const Path& path) {
   if (!raw.is_emptied) check_rate_limit(raw, tenant, path);
   const bool is_flat = decoded_.flat_key() && file_.is_flat();
-  check_fatal_pairs(tenant, settings_.version,
-                    is_flat ? WrittenIn::legacy_format : WrittenIn::scoped_format, path, report_);
+  check_fatal_pairs(tenant, settings_.version, is_flat ? Format::legacy : Format::scoped, path,
+                    report_);
   check_format(tenant, path);
 }
 
@@ -217,29 +217,13 @@ void TenantReader::check_format(const Tenant& tenant, const Path& path) {
   });
 }
 
-MissingLimits TenantReader::missing_limits(GoNode block, const Tenant& tenant) const {
-  MissingLimits missing;
-  for (const auto* spec : required_rate_limits()) {
-    const auto* field = tenant.field(spec->path);
-    const auto* value = field == nullptr ? nullptr : &field->value;
-    const bool is_reported =
-        value == nullptr && (decoded_.mentions(*spec) || is_written_otherwise(block, *spec));
-    if (is_reported) continue;
-    if (value != nullptr && std::get<std::int64_t>(value->value) > 0) continue;
-    if (value != nullptr && missing.zero == nullptr) missing.zero = value;
-    missing.names.append(missing.names.empty() ? "" : " and ").append(spec->name);
-    missing.fields[missing.count++] = spec;
-  }
-  return missing;
-}
-
 // What to write: the section as a whole, or what it lacks.
-std::string TenantReader::rate_limit_hint(const MissingLimits& missing, bool has_section) const {
+std::string TenantReader::rate_limit_hint(const std::vector<const FieldSpec*>& missing,
+                                          bool has_section) const {
   const bool is_flat = file_.is_flat() && !legacy_refused();
-  const bool is_whole = missing.count == 2 && !has_section && !is_flat;
+  const bool is_whole = missing.size() == 2 && !has_section && !is_flat;
   std::string fields;
-  for (std::size_t i = 0; i < missing.count; ++i) {
-    const auto* spec = missing.fields[i];
+  for (const auto* spec : missing) {
     if (!fields.empty()) fields += is_whole ? ", " : " and ";
     fields += std::string(is_flat ? spec->legacy_path : spec->name) + ": ";
     fields += default_of(*spec, settings_.version);
@@ -252,18 +236,26 @@ std::string TenantReader::rate_limit_hint(const MissingLimits& missing, bool has
 void TenantReader::check_rate_limit(const RawTenant& raw, const Tenant& tenant, const Path& path) {
   const GoNode block = raw.block;
   if (block.kind() != NodeKind::mapping) return;
-  const auto missing = missing_limits(block, tenant);
-  if (missing.names.empty() || holds_tenants(block)) return;
+  std::vector<const FieldSpec*> missing;
+  const Field* zero = nullptr;  // the first that is set to 0
+  for (const auto* spec : required_rate_limits()) {
+    const auto* field = tenant.field(spec->path);
+    if (field != nullptr ? std::get<std::int64_t>(field->value.value) > 0
+                         : is_reported(block, *spec))
+      continue;
+    if (zero == nullptr) zero = field;
+    missing.push_back(spec);
+  }
+  if (missing.empty() || holds_tenants(block)) return;
   const auto section = key_of(block, "ingestion", raw.key);
-  const auto position = missing.zero != nullptr ? missing.zero->position : position_of(section);
+  const auto position = zero != nullptr ? zero->value.position : position_of(section);
   const auto words = [&] {
     // The bucket starts full, and only the rate refills it.
     const auto* burst = tenant.field(required_rate_limits()[1]->path);
     const bool has_burst = burst != nullptr && std::get<std::int64_t>(burst->value.value) > 0;
     return Message{(has_burst ? "spans of this tenant are refused once its burst is used up: "
                               : "every span of this tenant is refused: ") +
-                       missing.names + (missing.count == 1 ? " is" : " are") +
-                       (missing.zero != nullptr ? " not above 0" : " not set") +
+                       subject_of(missing) + (zero != nullptr ? " not above 0" : " not set") +
                        ", and tenants do not inherit defaults",
                    rate_limit_hint(missing, section != raw.key)};
   };

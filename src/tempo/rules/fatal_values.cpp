@@ -185,12 +185,10 @@ bool check_fatal_value(std::string_view path, const Reading& reading) {
   return true;
 }
 
-void check_fatal_pairs(const Tenant& tenant, Version version, WrittenIn format,
+void check_fatal_pairs(const Tenant& tenant, Version version, Format format,
                        const Path& tenant_path, Report& report) {
   for (const auto& fatal : fatal_pairs(tenant, version, report.versions())) {
-    const auto written = format == WrittenIn::scoped_format
-                             ? fatal.path
-                             : Schema::compiled_in().find(fatal.path)->legacy_path;
+    const auto written = name_in(format, *Schema::compiled_in().find(fatal.path));
     report.add(code::overrides_fatal_value, tenant.field(fatal.path)->value.position,
                tenant_path.below(written), [&] { return fatal.words; });
   }
