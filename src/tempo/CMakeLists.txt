@@ -80,13 +80,11 @@ add_room(tempo
     rules/validators.cpp
     schema/field_table.cpp
     schema/field_value.cpp
-    schema/retired_fields.cpp
     schema/schema.cpp
     schema/tempo_fields.cpp
     schema/version.cpp
     strict/any_value.cpp
     strict/decoding.cpp
-    strict/destination.cpp
     strict/strict_reader.cpp
     strict/types/auth_types.cpp
     strict/types/block_fields.cpp
@@ -105,7 +103,6 @@ add_room(tempo
     values/secret.cpp
     values/tenant_id.cpp
     values/tenant_regexes.cpp
-    values/uuid.cpp
   PUBLIC base yaml
   PRIVATE PkgConfig::re2)
 # The table is only data, and need not be compiled again with every source of a batch.

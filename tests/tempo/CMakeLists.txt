@@ -54,6 +54,7 @@ add_room_test(tempo
     findings/name_contrast_test.cpp
     findings/path_test.cpp
     findings/report_test.cpp
+    findings/retired_fields_test.cpp
     findings/scoped_edit_test.cpp
     findings/version_search_test.cpp
     findings/wrong_type_test.cpp
@@ -77,7 +78,6 @@ add_room_test(tempo
     schema/field_table_test.cpp
     schema/field_value_test.cpp
     schema/merged_entries_test.cpp
-    schema/retired_fields_test.cpp
     schema/schema_test.cpp
     schema/tempo_fields_test.cpp
     schema/version_test.cpp

@@ -14,7 +14,6 @@
 #include "tempo/findings/messages.hpp"
 #include "tempo/findings/name_contrast.hpp"
 #include "tempo/schema/field_value.hpp"
-#include "tempo/schema/retired_fields.hpp"
 #include "tempo/schema/schema.hpp"
 #include "tempo/schema/tempo_fields.hpp"
 #include "tempo/strict/decoding.hpp"

@@ -1,5 +1,5 @@
-// Settings that people paste into a tenant and that belong elsewhere: limits of Loki and Mimir, and
-// settings of tempo.yaml. Knows nothing of Tempo's schema.
+// Names that people write in a tenant and that belong elsewhere: limits of Loki and Mimir, settings
+// of tempo.yaml, and fields from before the oldest known version. Knows nothing of Tempo's schema.
 #pragma once
 
 #include <span>
@@ -31,5 +31,17 @@ struct ConfigSetting {
                                                        std::string_view name);
 // nullptr if the name is not a known Loki or Mimir limit. Points to static data.
 [[nodiscard]] const ForeignField* find_foreign_field(std::string_view name);
+
+struct RetiredField {
+  std::string_view name;       // flat, as all names were then
+  std::string_view unit;       // what the value counted; empty: not a number
+  std::string_view removed;    // the first release without it
+  std::string_view successor;  // the scoped path of the field that replaced it; empty: none
+};
+
+// Points to static data.
+[[nodiscard]] std::span<const RetiredField> retired_fields();
+// nullptr if no release had this name, or if a known version still has it.
+[[nodiscard]] const RetiredField* find_retired_field(std::string_view name);
 
 }  // namespace tempo_admission::tempo

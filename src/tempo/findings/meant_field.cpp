@@ -8,7 +8,6 @@
 #include "tempo/findings/name_contrast.hpp"
 #include "tempo/findings/path.hpp"
 #include "tempo/schema/field_value.hpp"
-#include "tempo/schema/retired_fields.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 

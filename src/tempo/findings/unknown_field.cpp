@@ -6,7 +6,6 @@
 #include "tempo/findings/messages.hpp"
 #include "tempo/findings/name_contrast.hpp"
 #include "tempo/schema/field_value.hpp"
-#include "tempo/schema/retired_fields.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"

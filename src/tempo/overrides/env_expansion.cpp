@@ -1,4 +1,6 @@
-#include "tempo/overrides/env_expansion.hpp"
+// What environment expansion does to a per-tenant overrides file: Tempo expands the text that
+// go-yaml v3 writes, before v2 reads it. Knows nothing of fields.
+#include "tempo/overrides/file_checks.hpp"
 
 #include <optional>
 #include <utility>

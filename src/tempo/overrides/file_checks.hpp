@@ -1,10 +1,13 @@
-// The steps of judging an overrides file: its tenants, their names and format, its documents.
+// The steps of judging an overrides file: its variables, tenants, format and documents.
 #pragma once
 
 #include <string_view>
+#include <vector>
 
+#include "tempo/env/env_findings.hpp"
 #include "tempo/findings/path.hpp"
 #include "tempo/findings/report.hpp"
+#include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
@@ -34,5 +37,18 @@ void check_tenant_name(yaml::GoNode key, yaml::GoNode block, Report& report, con
 // more than `max_tenants`.
 void add_format_edits(std::string_view text, std::size_t max_tenants,
                       OverridesJudgement& judgement);
+
+struct EnvExpansion {
+  std::vector<EnvProblem> problems;
+  // Where the environment, or syntax in an argument, could change the rest of the file: nothing
+  // that was read of it is certain.
+  bool may_change_structure = false;
+};
+
+// Puts what expansion makes of the strings into the document: escapes are applied, but for that of
+// a literal "$${"; strings with a reference stay as they are and are marked. `text` is the one that
+// the document was read from.
+[[nodiscard]] EnvExpansion expand_env(yaml::GoDocument& document, std::string_view text,
+                                      Effort& effort);
 
 }  // namespace tempo_admission::tempo

@@ -10,7 +10,6 @@
 #include "tempo/findings/path.hpp"
 #include "tempo/findings/report.hpp"
 #include "tempo/findings/version_search.hpp"
-#include "tempo/overrides/env_expansion.hpp"
 #include "tempo/overrides/file_checks.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/schema/schema.hpp"

@@ -46,7 +46,7 @@ class TenantValues {
     const Reading reading{settings_,    report_, tenant_.name,  path,
                           written.node, value,   written.before};
     check_number(spec, reading);
-    rules_.check(spec, reading);
+    check_rules(spec, reading);
     value.has_placeholder = has_open_item(written.node);
     tenant_.fields.emplace_back(std::string(spec.path), std::move(value));
   }
@@ -78,7 +78,6 @@ class TenantValues {
   const OverridesSettings& settings_;
   Tenant& tenant_;
   Report& report_;
-  const Rules& rules_ = Rules::compiled_in();
   Path path_;
 };
 

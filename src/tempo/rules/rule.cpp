@@ -4,22 +4,20 @@
 
 namespace tempo_admission::tempo {
 
-const Rules& Rules::compiled_in() {
-  static const Rules rules;
-  return rules;
-}
-
-Rules::Rules() {
-  const auto& schema = Schema::compiled_in();
-  by_order_.resize(schema.rows().size());
-  for (const auto* rules : {&validator_rules(), &limit_rules(), &generator_rules(),
-                            &filter_policy_rules(), &header_rules(), &dedicated_column_rules()}) {
-    for (const auto& rule : *rules) {
-      const auto* spec = schema.find(rule.path);
-      if (spec == nullptr) std::abort();  // a rule for a field that does not exist in any version
-      by_order_[spec->order].push_back(rule.check);
-    }
-  }
+void check_rules(const FieldSpec& spec, const Reading& reading) {
+  static const auto by_order = [] {
+    const auto& schema = Schema::compiled_in();
+    std::vector<std::vector<void (*)(const Reading&)>> checks(schema.rows().size());
+    for (const auto* rules : {&validator_rules(), &limit_rules(), &generator_rules(),
+                              &filter_policy_rules(), &header_rules(), &dedicated_column_rules()})
+      for (const auto& rule : *rules) {
+        const auto* field = schema.find(rule.path);
+        if (field == nullptr) std::abort();  // a rule for a field that no version has
+        checks[field->order].push_back(rule.check);
+      }
+    return checks;
+  }();
+  for (const auto check : by_order[spec.order]) check(reading);
 }
 
 }  // namespace tempo_admission::tempo

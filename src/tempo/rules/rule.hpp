@@ -86,18 +86,8 @@ struct FieldRule {
 // For any number: reports fatal values, else negative, truncated, or durations without a unit.
 void check_number(const FieldSpec& spec, const Reading& reading);
 
-// All rules, looked up by the field's order in the table. Immutable: any thread may use it.
-class Rules {
- public:
-  [[nodiscard]] static const Rules& compiled_in();
-  void check(const FieldSpec& spec, const Reading& reading) const {
-    for (const auto rule : by_order_[spec.order]) rule(reading);
-  }
-
- private:
-  Rules();
-  std::vector<std::vector<void (*)(const Reading&)>> by_order_;
-};
+// Runs the rules of the field, looked up by its order in the table. Any thread may call it.
+void check_rules(const FieldSpec& spec, const Reading& reading);
 
 // Reports a number that is fatal on its own. Returns true if it did.
 bool check_fatal_value(std::string_view path, const Reading& reading);

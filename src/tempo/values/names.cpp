@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstddef>
 
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/utf8.hpp"
@@ -89,6 +90,23 @@ bool is_header_name(std::string_view name) {
 
 std::string_view redacted_header_name(std::string_view name) {
   return is_header_name(name) ? name : "<redacted>";
+}
+
+bool is_grouped_uuid(std::string_view text) {
+  if (text.size() != 36) return false;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const bool is_dash = i == 8 || i == 13 || i == 18 || i == 23;
+    if (is_dash ? text[i] != '-' : !is_hex_digit(text[i])) return false;
+  }
+  return true;
+}
+
+bool is_uuid(std::string_view text) {
+  constexpr std::string_view urn = "urn:uuid:";
+  if (text.size() == 32) return std::ranges::all_of(text, is_hex_digit);
+  if (text.size() == 38) return is_grouped_uuid(text.substr(1, 36));
+  const bool is_urn = equals_ignoring_case(text.substr(0, urn.size()), urn);
+  return is_grouped_uuid(text.substr(is_urn ? urn.size() : 0));
 }
 
 }  // namespace tempo_admission::tempo

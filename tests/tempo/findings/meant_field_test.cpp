@@ -13,7 +13,6 @@
 #include "apply_edits.hpp"
 #include "tempo/findings/foreign_fields.hpp"
 #include "tempo/judged.hpp"
-#include "tempo/schema/retired_fields.hpp"
 
 namespace tempo_admission::tempo::meant_field_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "tempo/overrides/env_expansion.hpp"
+#include "tempo/overrides/file_checks.hpp"
 
 #include <gtest/gtest.h>
 

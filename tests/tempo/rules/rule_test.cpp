@@ -5,7 +5,7 @@
 namespace tempo_admission::tempo::rule_test {
 namespace {
 
-// Rules::compiled_in() ends the process for any other.
+// check_rules() ends the process for any other.
 TEST(Rules, AreAboutFieldsThatSomeVersionHas) {
   for (const auto* rules : {&validator_rules(), &limit_rules(), &generator_rules(),
                             &filter_policy_rules(), &header_rules(), &dedicated_column_rules()})

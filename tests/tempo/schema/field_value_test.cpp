@@ -7,7 +7,7 @@
 #include <string_view>
 #include <variant>
 
-#include "tempo/overrides/env_expansion.hpp"
+#include "tempo/overrides/file_checks.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

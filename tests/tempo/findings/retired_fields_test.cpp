@@ -1,4 +1,4 @@
-#include "tempo/schema/retired_fields.hpp"
+#include "tempo/findings/foreign_fields.hpp"
 
 #include <gtest/gtest.h>
 
