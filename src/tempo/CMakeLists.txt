@@ -86,12 +86,9 @@ add_room(tempo
     strict/any_value.cpp
     strict/decoding.cpp
     strict/strict_reader.cpp
-    strict/types/auth_types.cpp
     strict/types/block_fields.cpp
-    strict/types/byte_size.cpp
-    strict/types/go_case.cpp
+    strict/types/go_texts.cpp
     strict/types/go_url.cpp
-    strict/types/list_types.cpp
     strict/types/relabel_rules.cpp
     strict/types/remote_write.cpp
     strict/types/text_types.cpp

@@ -24,43 +24,19 @@ std::string key_of_number(double number, std::uint64_t& unequal_keys) {
   return "f" + std::to_string(std::bit_cast<std::uint64_t>(number == 0 ? 0.0 : number));
 }
 
-template <class Number>
-bool takes_signed(const yaml::Scalar& scalar) {
-  const auto number = go_int(scalar);
-  return number && *number >= std::numeric_limits<Number>::min() &&
-         *number <= std::numeric_limits<Number>::max();
-}
-
-template <class Number>
-bool takes_unsigned(const yaml::Scalar& scalar) {
-  return go_uint(scalar, std::numeric_limits<Number>::max()).has_value();
-}
-
-bool takes_duration(const yaml::Scalar& scalar) {
-  if (const auto* text = std::get_if<std::string>(&scalar))
-    return parse_go_duration(*text).has_value();
-  return go_int(scalar).has_value();
+// The largest value of an unsigned type; 0 for any other.
+std::uint64_t max_of_unsigned(GoKind kind) {
+  if (kind == GoKind::uint8) return UINT8_MAX;
+  if (kind == GoKind::uint16) return UINT16_MAX;
+  if (kind == GoKind::uint32) return UINT32_MAX;
+  return kind == GoKind::uint || kind == GoKind::uint64 ? UINT64_MAX : 0;
 }
 
 bool takes_integer(GoKind kind, const yaml::Scalar& scalar) {
-  switch (kind) {
-    case GoKind::int_:
-    case GoKind::int64:
-      return go_int(scalar).has_value();
-    case GoKind::int32:
-      return takes_signed<std::int32_t>(scalar);
-    case GoKind::uint:
-    case GoKind::uint64:
-      return takes_unsigned<std::uint64_t>(scalar);
-    case GoKind::uint8:
-      return takes_unsigned<std::uint8_t>(scalar);
-    case GoKind::uint16:
-      return takes_unsigned<std::uint16_t>(scalar);
-    case GoKind::uint32:
-      return takes_unsigned<std::uint32_t>(scalar);
-    default:
-      return false;
-  }
+  if (const auto max = max_of_unsigned(kind)) return go_uint(scalar, max).has_value();
+  const auto number = go_int(scalar);
+  if (kind == GoKind::int32) return number && std::in_range<std::int32_t>(*number);
+  return number && (kind == GoKind::int_ || kind == GoKind::int64 || kind == GoKind::duration);
 }
 
 }  // namespace
@@ -113,18 +89,11 @@ void Decoding::give_up(Fault::Kind kind, yaml::GoNode node, const Path& path) {
 bool takes_scalar(GoKind kind, yaml::GoNode node) {
   if (kind == GoKind::string || kind == GoKind::any) return true;
   const auto scalar = node.value();
-  switch (kind) {
-    case GoKind::boolean:
-      return std::holds_alternative<bool>(scalar);
-    case GoKind::float64:
-      return go_float(scalar).has_value();
-    case GoKind::duration:
-      return takes_duration(scalar);
-    case GoKind::time:
-      return std::holds_alternative<yaml::Timestamp>(scalar);
-    default:
-      return takes_integer(kind, scalar);
-  }
+  if (kind == GoKind::boolean) return std::holds_alternative<bool>(scalar);
+  if (kind == GoKind::float64) return go_float(scalar).has_value();
+  if (kind == GoKind::time) return std::holds_alternative<yaml::Timestamp>(scalar);
+  const auto* text = kind == GoKind::duration ? std::get_if<std::string>(&scalar) : nullptr;
+  return text != nullptr ? parse_go_duration(*text).has_value() : takes_integer(kind, scalar);
 }
 
 Diagnostic yaml_fault(const Fault& fault, const Path& path) {

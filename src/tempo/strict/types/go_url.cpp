@@ -5,6 +5,7 @@
 #include <string>
 
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/go_duration.hpp"
 #include "tempo_admission/base/ip_address.hpp"
 
 namespace tempo_admission::tempo {
@@ -14,15 +15,19 @@ using UrlFault = std::optional<std::string_view>;
 
 enum class UrlPart : unsigned char { host, zone, other };
 
-int hex_value(char c) {
-  if (is_digit(c)) return c - '0';
-  return is_hex_digit(c) ? to_lower(c) - 'a' + 10 : -1;
+int hex_value(char digit) {
+  return is_digit(digit) ? digit - '0' : to_lower(digit) - 'a' + 10;
+}
+
+// The byte of "%41" at the start of `text`.
+char escaped_byte(std::string_view text) {
+  return static_cast<char>(hex_value(text[1]) * 16 + hex_value(text[2]));
 }
 
 // What a host may hold unescaped, of ASCII.
 bool may_be_in_host(char c) {
   constexpr std::string_view others = "-_.~!$&'()*+,;=:[]<>\"";
-  return is_letter(c) || is_digit(c) || others.find(c) != std::string_view::npos;
+  return is_letter_or_digit(c) || others.find(c) != std::string_view::npos;
 }
 
 bool is_ascii(char c) {
@@ -31,26 +36,18 @@ bool is_ascii(char c) {
 
 // "%41" at the start of `text`, as `part` takes it.
 bool is_good_escape(std::string_view text, UrlPart part) {
-  if (text.size() < 3) return false;
-  const int high = hex_value(text[1]);
-  const int low = hex_value(text[2]);
-  if (high < 0 || low < 0) return false;
-  if (text.starts_with("%25") || part == UrlPart::other) return true;
-  if (part == UrlPart::host) return high >= 8;
-  const auto byte = static_cast<char>(high * 16 + low);
-  return byte == ' ' || may_be_in_host(byte);
+  if (text.size() < 3 || !is_hex_digit(text[1]) || !is_hex_digit(text[2])) return false;
+  const char byte = escaped_byte(text);
+  if (byte == '%' || part == UrlPart::other) return true;
+  return part == UrlPart::host ? !is_ascii(byte) : byte == ' ' || may_be_in_host(byte);
 }
 
 UrlFault escape_fault(std::string_view text, UrlPart part) {
-  while (!text.empty()) {
-    if (text.front() == '%') {
-      if (!is_good_escape(text, part)) return "an invalid %-escape";
-      text.remove_prefix(3);
-      continue;
-    }
-    if (part != UrlPart::other && is_ascii(text.front()) && !may_be_in_host(text.front()))
+  for (; !text.empty(); text.remove_prefix(text.front() == '%' ? 3 : 1)) {
+    const char c = text.front();
+    if (c == '%' && !is_good_escape(text, part)) return "an invalid %-escape";
+    if (c != '%' && part != UrlPart::other && is_ascii(c) && !may_be_in_host(c))
       return "a character that is not valid in a host name";
-    text.remove_prefix(1);
   }
   return std::nullopt;
 }
@@ -58,14 +55,8 @@ UrlFault escape_fault(std::string_view text, UrlPart part) {
 // The text with its escapes replaced. They must be good ones.
 std::string unescaped(std::string_view text) {
   std::string plain;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if (text[i] != '%') {
-      plain += text[i];
-      continue;
-    }
-    plain += static_cast<char>(hex_value(text[i + 1]) * 16 + hex_value(text[i + 2]));
-    i += 2;
-  }
+  for (; !text.empty(); text.remove_prefix(text.front() == '%' ? 3 : 1))
+    plain += text.front() == '%' ? escaped_byte(text) : text.front();
   return plain;
 }
 
@@ -102,7 +93,7 @@ UrlFault host_fault(std::string_view scheme, std::string_view host) {
 
 bool may_be_in_user_info(char c) {
   constexpr std::string_view others = "-._:~!$&'()*+,;=%@";
-  return is_letter(c) || is_digit(c) || others.find(c) != std::string_view::npos;
+  return is_letter_or_digit(c) || others.find(c) != std::string_view::npos;
 }
 
 UrlFault authority_fault(std::string_view scheme, std::string_view authority) {
@@ -112,27 +103,14 @@ UrlFault authority_fault(std::string_view scheme, std::string_view authority) {
   const auto user = authority.substr(0, at);
   if (!std::all_of(user.begin(), user.end(), may_be_in_user_info))
     return "a character that is not valid in a user name or password";
-  // An escape does not reach over the first colon.
-  const auto colon = std::min(user.find(':'), user.size());
-  if (const auto fault = escape_fault(user.substr(0, colon), UrlPart::other)) return fault;
-  return escape_fault(user.substr(colon), UrlPart::other);
+  return escape_fault(user, UrlPart::other);
 }
 
-struct Split {
-  std::string scheme;  // lower case; empty if none
-  std::string_view rest;
-  bool starts_with_colon = false;
-};
-
-Split split_scheme(std::string_view text) {
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    const char c = text[i];
-    if (is_letter(c)) continue;
-    if (c == ':') return {lower_case(text.substr(0, i)), text.substr(i + 1), i == 0};
-    const bool may_follow = is_digit(c) || c == '+' || c == '-' || c == '.';
-    if (!may_follow || i == 0) break;
-  }
-  return {"", text};
+// Empty if the text has none.
+std::string_view scheme_of(std::string_view text) {
+  const auto scheme = take_while(
+      text, [](char c) { return is_letter_or_digit(c) || c == '+' || c == '-' || c == '.'; });
+  return text.starts_with(':') && !scheme.empty() && is_letter(scheme.front()) ? scheme : "";
 }
 
 bool is_control(char c) {
@@ -141,10 +119,9 @@ bool is_control(char c) {
 
 UrlFault fault_before_fragment(std::string_view text) {
   if (std::any_of(text.begin(), text.end(), is_control)) return "a control character";
-  if (text == "*") return std::nullopt;
-  const auto [scheme, after_scheme, starts_with_colon] = split_scheme(text);
-  if (starts_with_colon) return "a ':' without a scheme such as http before it";
-  auto rest = after_scheme.substr(0, after_scheme.find('?'));
+  if (text.starts_with(':')) return "a ':' without a scheme such as http before it";
+  const auto scheme = lower_case(scheme_of(text));
+  auto rest = text.substr(0, text.find('?')).substr(scheme.empty() ? 0 : scheme.size() + 1);
   if (!rest.starts_with('/') && !scheme.empty()) return std::nullopt;
   if (rest.substr(0, rest.find('/')).find(':') != std::string_view::npos)
     return "a ':' before the first '/', but no scheme such as http://";

@@ -55,9 +55,6 @@ TypeFault check_relabel_of_utf8_names(yaml::GoNode node, TenantRegexes&);
 inline constexpr std::string_view classic_label_words =
     "a label name of letters, digits and '_' that does not start with a digit";
 
-// A scalar decodes into a Go string, anything else does not: "expected `wanted`, found a list".
-TypeFault refused_unless_scalar(yaml::GoNode node, std::string_view wanted);
-
 // "expected `wanted`, found 'text'".
 TypeFault unexpected(yaml::GoNode node, std::string_view wanted, std::string hint);
 

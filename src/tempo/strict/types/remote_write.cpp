@@ -1,6 +1,8 @@
-// Prometheus' remote_write: its own rules and those of its HTTP client. No message quotes a value.
+// Prometheus' remote_write: its own rules, those of its HTTP client, and those of its blocks of
+// credentials (Azure AD, AWS SigV4, client certificates). No message quotes a value.
 #include <algorithm>
 #include <array>
+#include <initializer_list>
 #include <string>
 
 #include "tempo/findings/messages.hpp"
@@ -19,29 +21,13 @@ using yaml::NodeKind;
 
 constexpr std::string_view jwt_bearer = "urn:ietf:params:oauth:grant-type:jwt-bearer";
 
-// Sorted. Those of `headers` are compared in lower case, those of `http_headers` in Go's canonical
-// form; the two sets differ by the last-but-one and by "authorization".
-constexpr std::array<std::string_view, 16> reserved_headers = {
-    "accept-encoding",
-    "connection",
-    "content-encoding",
-    "content-length",
-    "content-type",
-    "host",
-    "keep-alive",
-    "proxy-authenticate",
-    "proxy-authorization",
-    "user-agent",
-    "www-authenticate",
-    "x-amz-content-sha256",
-    "x-amz-date",
-    "x-amz-security-token",
-    "x-prometheus-remote-read-version",
-    "x-prometheus-remote-write-version",
-};
-
+// Those of `headers` are compared in lower case, those of `http_headers` in Go's canonical form.
 bool is_reserved_header(std::string_view lower) {
-  return std::binary_search(reserved_headers.begin(), reserved_headers.end(), lower);
+  return is_one_of(
+      lower, {"accept-encoding", "connection", "content-encoding", "content-length", "content-type",
+              "host", "keep-alive", "proxy-authenticate", "proxy-authorization", "user-agent",
+              "www-authenticate", "x-amz-content-sha256", "x-amz-date", "x-amz-security-token",
+              "x-prometheus-remote-read-version", "x-prometheus-remote-write-version"});
 }
 
 ValueFault conflict_at(GoNode node, const std::string& names) {
@@ -185,6 +171,58 @@ TypeFault proxy_fault(const BlockFields& fields) {
   return std::nullopt;
 }
 
+// [\w\s:/.-]
+bool is_scope_character(char c) {
+  constexpr std::string_view others = "_ \t\n\f\r:/.-";
+  return is_letter(c) || is_digit(c) || others.find(c) != std::string_view::npos;
+}
+
+constexpr std::array<std::string_view, 4> azure_methods = {"managed_identity", "workload_identity",
+                                                           "oauth", "sdk"};
+
+using FieldNames = std::initializer_list<std::string_view>;
+
+TypeFault missing_field(const BlockFields& azure, std::string_view method, FieldNames names) {
+  const auto fields = azure.block(method);
+  for (const auto name : names)
+    if (fields.text(name).empty())
+      return ValueFault{fields.place_of(name),
+                        "expected " + in_quotes(name) + " in " + in_quotes(method)};
+  return std::nullopt;
+}
+
+// Of those that are given.
+TypeFault bad_uuid(const BlockFields& fields, FieldNames names) {
+  for (const auto name : names)
+    if (!fields.text(name).empty() && !is_uuid(fields.text(name)))
+      return ValueFault{fields.last(name), "expected " + in_quotes(name) + " to be a UUID",
+                        "for example 00000000-0000-0000-0000-000000000000"};
+  return std::nullopt;
+}
+
+TypeFault azure_method_fault(const BlockFields& fields) {
+  std::string_view method;
+  for (const auto name : azure_methods) {
+    if (!fields.has(name)) continue;
+    if (!method.empty())
+      return ValueFault{fields.node(), "both " + in_quotes(method) + " and " + in_quotes(name),
+                        "keep one of them"};
+    method = name;
+  }
+  if (method.empty())
+    return ValueFault{fields.node(), "expected a way to authenticate, such as 'managed_identity'"};
+  if (method == "sdk") return std::nullopt;
+  if (method == "workload_identity") {
+    if (auto fault = missing_field(fields, method, {"client_id", "tenant_id"})) return fault;
+    return bad_uuid(fields.block(method), {"client_id", "tenant_id"});
+  }
+  // Any tenant_id is accepted here: Prometheus looks at the error of the match, not at its result.
+  if (method == "oauth")
+    if (auto fault = missing_field(fields, method, {"client_id", "client_secret", "tenant_id"}))
+      return fault;
+  return bad_uuid(fields.block(method), {"client_id"});
+}
+
 }  // namespace
 
 TypeFault check_remote_write(GoNode node, TenantRegexes&) {
@@ -211,6 +249,56 @@ TypeFault check_remote_write_with_oauth2_secret(GoNode node, TenantRegexes& rege
 
 TypeFault check_oauth2(GoNode node, TenantRegexes&) {
   return proxy_fault(BlockFields(node));
+}
+
+TypeFault check_azuread(GoNode node, TenantRegexes&) {
+  const BlockFields fields(node);
+  if (!is_one_of(fields.text("cloud"), {"", "AzurePublic", "AzureGovernment", "AzureChina"}))
+    return unexpected(fields.last("cloud"), "a cloud (AzurePublic, AzureGovernment or AzureChina)",
+                      "");
+  const auto scope = fields.text("scope");
+  if (!std::all_of(scope.begin(), scope.end(), is_scope_character))
+    return ValueFault{fields.last("scope"),
+                      "expected a scope of letters, digits, spaces and the characters _ : / . -"};
+  return azure_method_fault(fields);
+}
+
+TypeFault check_azuread_with_client_id(GoNode node, TenantRegexes& regexes) {
+  if (auto fault = check_azuread(node, regexes)) return fault;
+  const BlockFields fields(node);
+  constexpr std::string_view section = "managed_identity";
+  if (!fields.has(section)) return std::nullopt;
+  return missing_field(fields, section, {"client_id"});
+}
+
+TypeFault check_sigv4(GoNode node, TenantRegexes&) {
+  const BlockFields fields(node);
+  const bool has_key = !fields.text("access_key").empty();
+  const bool has_secret = !fields.text("secret_key").empty();
+  if (has_key != has_secret)
+    return ValueFault{fields.last(has_key ? "access_key" : "secret_key"),
+                      "expected both 'access_key' and 'secret_key', or neither",
+                      "without them, AWS' default credentials are used"};
+  if (!fields.text("external_id").empty() && fields.text("role_arn").empty())
+    return ValueFault{fields.last("external_id"), "'external_id' requires 'role_arn'"};
+  return std::nullopt;
+}
+
+TypeFault check_tls(GoNode node, TenantRegexes&) {
+  const BlockFields fields(node);
+  const auto given = [&](const std::string& name) {
+    return fields.given({name, name + "_file", name + "_ref"});
+  };
+  for (const std::string name : {"ca", "cert", "key"})
+    if (auto fault = several_fault(fields, name)) return fault;
+  if (given("cert") != given("key")) {
+    const bool has_key = given("key") != 0;
+    return ValueFault{node,
+                      has_key ? "a client key requires 'cert' or 'cert_file'"
+                              : "a client certificate requires 'key' or 'key_file'",
+                      "a client certificate needs both"};
+  }
+  return std::nullopt;
 }
 
 }  // namespace tempo_admission::tempo::own_types

@@ -1,6 +1,9 @@
-// Types that are decoded as a Go string and then parsed.
+// Types that decode a whole value: a Go string that is then parsed, a list of strings, or a map
+// with default entries.
 #include <array>
 #include <cstddef>
+#include <cstdint>
+#include <set>
 #include <span>
 #include <utility>
 #include <variant>
@@ -8,6 +11,7 @@
 
 #include "tempo/findings/messages.hpp"
 #include "tempo/schema/field_value.hpp"
+#include "tempo/strict/types/block_fields.hpp"
 #include "tempo/strict/types/go_texts.hpp"
 #include "tempo/strict/types/own_types.hpp"
 #include "tempo/values/values.hpp"
@@ -30,6 +34,12 @@ std::string found_words(GoNode node) {
   if (node.kind() == NodeKind::sequence) return "a list";
   if (node.as_string().empty()) return "an empty value";
   return is_plain_value(node.as_string()) ? quoted_excerpt(node.as_string()) : "another string";
+}
+
+// A scalar decodes into a Go string, anything else does not: "expected `wanted`, found a list".
+TypeFault refused_unless_scalar(GoNode node, std::string_view wanted) {
+  if (node.kind() == NodeKind::scalar) return std::nullopt;
+  return unexpected(node, wanted, "");
 }
 
 using Choices = std::span<const std::string_view>;
@@ -102,16 +112,50 @@ std::string strict_rfc3339(std::string_view text) {
   return strict;
 }
 
+TypeFault read_item(GoNode node, TenantRegexes&) {
+  return refused_unless_scalar(node, "a list of strings");
+}
+
+TypeFault list_fault(GoNode node, TenantRegexes& regexes, ReadOwnType read_item,
+                     std::string_view wanted, std::string_view example) {
+  // go-yaml v2 sets a slice to nil for a null, unless it keeps the old value.
+  if (node.kind() != NodeKind::sequence && !node.is_null())
+    return unexpected(node, wanted, "for example " + std::string(example));
+  for (std::size_t i = 0; i < node.size(); ++i) {
+    const auto item = node.item(i);
+    if (!item.fits_its_tag())
+      return ValueFault{item, "expected a value that fits its tag", "remove the tag"};
+    if (item.keeps_old_value()) continue;  // the Go string stays ""
+    if (auto fault = read_item(item, regexes)) return fault;
+  }
+  return std::nullopt;
+}
+
+// spanmetrics.Subprocessor is an int, and Tempo's default has these, each true.
+constexpr std::int64_t default_subprocessors = 3;
+
+TypeFault add_subprocessor(const yaml::GoEntry& entry, std::set<std::int64_t>& seen) {
+  const auto number =
+      entry.key.kind() == NodeKind::scalar ? go_int(entry.key.value()) : std::nullopt;
+  if (!number)
+    return unexpected(entry.key, "the number of a subprocessor",
+                      "use 'overrides' to choose the subprocessors of a tenant");
+  if (entry.value.kind() != NodeKind::scalar ||
+      (!entry.value.is_null() && !std::holds_alternative<bool>(entry.value.value())))
+    return unexpected(entry.value, "true or false", "");
+  const bool is_default = *number >= 0 && *number < default_subprocessors;
+  if (!is_default && seen.insert(*number).second) return std::nullopt;
+  return ValueFault{entry.key,
+                    "duplicate key " + quoted_excerpt(entry.key.as_string()) +
+                        (is_default ? " (Tempo's defaults contain it)" : ""),
+                    "remove the line"};
+}
+
 }  // namespace
 
 TypeFault unexpected(GoNode node, std::string_view wanted, std::string hint) {
   return ValueFault{node, "expected " + std::string(wanted) + ", found " + found_words(node),
                     std::move(hint)};
-}
-
-TypeFault refused_unless_scalar(GoNode node, std::string_view wanted) {
-  if (node.kind() == NodeKind::scalar) return std::nullopt;
-  return unexpected(node, wanted, "");
 }
 
 TypeFault read_text(GoNode node, TenantRegexes&) {
@@ -225,6 +269,33 @@ TypeFault read_time(GoNode node, TenantRegexes&) {
       parse_rfc3339(strict_rfc3339(node.as_string())))
     return std::nullopt;
   return unexpected(node, wanted, "");
+}
+
+TypeFault read_texts(GoNode node, TenantRegexes& regexes) {
+  return list_fault(node, regexes, read_item, "a list of strings", "[service-graphs]");
+}
+
+TypeFault read_label_names(GoNode node, TenantRegexes& regexes) {
+  return list_fault(node, regexes, read_label_name, "a list of label names", "[__name__]");
+}
+
+TypeFault read_classic_label_names(GoNode node, TenantRegexes& regexes) {
+  return list_fault(node, regexes, read_classic_label_name, "a list of label names", "[__name__]");
+}
+
+TypeFault read_text_or_texts(GoNode node, TenantRegexes& regexes) {
+  if (node.kind() == NodeKind::scalar) return std::nullopt;
+  return list_fault(node, regexes, read_item, "a list of strings", "[gossip-ring:7946]");
+}
+
+TypeFault read_subprocessors(GoNode node, TenantRegexes&) {
+  if (node.kind() == NodeKind::scalar && node.is_null()) return std::nullopt;
+  if (node.kind() != NodeKind::mapping)
+    return unexpected(node, "a mapping of numbers to true or false", "");
+  std::set<std::int64_t> seen;
+  for (const auto& entry : BlockFields(node).entries())
+    if (auto fault = add_subprocessor(entry, seen)) return fault;
+  return std::nullopt;
 }
 
 }  // namespace tempo_admission::tempo::own_types
