@@ -100,15 +100,17 @@ struct LocatedRefusal {
 
 [[nodiscard]] std::vector<LocatedRefusal> refusals_at_gateway(const Declaration& declaration);
 
+inline constexpr const char* secret_hint =
+    "keep it in a Secret: the admin API creates the token and shows it only once";
+
 // Values and keys of a parsed part.
 void check_values_for_secrets(const yaml::Document& document, std::size_t part,
                               std::string_view backend, DeclaredReport& report);
 
-// Comments, which the parsed document no longer contains.
-void check_comments_for_secrets(std::string_view text, std::size_t part, DeclaredReport& report);
-
-// Line by line, for a part that is not valid YAML.
-void check_lines_for_secrets(std::string_view text, std::size_t part, DeclaredReport& report);
+// Each line from the first `mark` on: all of a part that is not valid YAML, or with "#" the
+// comments, which a parsed document no longer contains.
+void check_lines_for_secrets(std::string_view text, std::size_t part, DeclaredReport& report,
+                             std::string_view mark = "");
 
 // Checks the selector of a label policy, {env="dev", team=~"a|b"}: Prometheus matchers. Error: what
 // is wrong, worded to follow "the selector ...". Charges `regexes` for each regular expression.

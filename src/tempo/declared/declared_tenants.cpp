@@ -84,7 +84,7 @@ DeclaredTenantsJudgement judge_declared_tenants(const std::vector<DeclaredTenant
     for (auto& twin : yaml::duplicate_keys(document)) report.add(part, std::move(twin));
     read_declared(document, part, report, declaration);
     check_values_for_secrets(document, part, settings.backend, report);
-    check_comments_for_secrets(parts[part].text, part, report);
+    check_lines_for_secrets(parts[part].text, part, report, "#");
   }
   check_declared(declaration, settings, report);
   // A declaration that could not be read is not known to be empty.

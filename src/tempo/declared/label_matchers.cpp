@@ -5,13 +5,10 @@
 #include <string>
 
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/go_duration.hpp"
 
 namespace tempo_admission::tempo {
 namespace {
-
-bool is_name_character(char c) {
-  return is_letter_or_digit(c) || c == '_';
-}
 
 class MatcherReader {
  public:
@@ -23,15 +20,18 @@ class MatcherReader {
     while (true) {
       if (auto matcher = read_matcher(); !matcher) return matcher;
       const bool more = take(",");
-      if (take("}")) return read_end();
+      if (take("}")) break;
       if (!more) return failure("has no ',' or '}' after a matcher");
     }
+    skip_space();
+    return rest_.empty() ? Result<void>() : failure("continues after '}'");
   }
 
  private:
   Result<void> read_matcher() {
-    const auto name = take_name();
-    if (name.empty() || (name.front() >= '0' && name.front() <= '9'))
+    skip_space();
+    const auto name = take_while(rest_, [](char c) { return is_letter_or_digit(c) || c == '_'; });
+    if (name.empty() || is_digit(name.front()))
       return failure("has a matcher without a label name");
     const bool regex = take("=~") || take("!~");
     if (!regex && !take("!=") && !take("="))
@@ -45,12 +45,6 @@ class MatcherReader {
     return {};
   }
 
-  Result<void> read_end() {
-    skip_space();
-    if (!rest_.empty()) return failure("continues after '}'");
-    return {};
-  }
-
   void skip_space() {
     rest_.remove_prefix(std::min(rest_.find_first_not_of(" \t\r\n"), rest_.size()));
   }
@@ -60,14 +54,6 @@ class MatcherReader {
     if (!rest_.starts_with(sign)) return false;
     rest_.remove_prefix(sign.size());
     return true;
-  }
-
-  std::string_view take_name() {
-    skip_space();
-    const auto* stop = std::find_if_not(rest_.begin(), rest_.end(), is_name_character);
-    const auto name = rest_.substr(0, static_cast<std::size_t>(stop - rest_.begin()));
-    rest_.remove_prefix(name.size());
-    return name;
   }
 
   // Only escaped quotes and backslashes are unescaped: the regular expression reads the rest.

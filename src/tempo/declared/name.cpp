@@ -6,6 +6,7 @@
 #include "tempo/declared/report.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
@@ -14,9 +15,8 @@ namespace {
 
 constexpr std::size_t shortest_name = 3;  // admin API v3, like max_name
 constexpr std::size_t max_name = 64;
-constexpr std::size_t max_derived = 64;
-constexpr std::string_view derived_prefix =
-    "write-";  // the chart's Job derives policy names with it
+// The chart's Job derives the names of access policies with it.
+constexpr std::string_view derived_prefix = "write-";
 constexpr std::size_t max_dns_label = 63;
 
 bool is_harmless_in_a_shell(char c) {
@@ -32,9 +32,7 @@ bool is_good(std::string_view name) {
 std::string corrected(std::string_view name) {
   std::string result;
   for (const char c : lower_case(name)) result += is_lower_or_digit(c) ? c : '-';
-  while (result.starts_with('-')) result.erase(0, 1);
-  while (result.ends_with('-')) result.pop_back();
-  return result;
+  return std::string(without_blanks_around(result, "-"));
 }
 
 std::string naming_hint(std::string_view name) {
@@ -49,25 +47,13 @@ std::string subject(NamedThing thing, std::string_view name) {
   return std::string(to_string(thing)) + " name " + quoted_or_redacted(name);
 }
 
-std::optional<NameFault> length_fault(NamedThing thing, std::string_view name) {
-  if (name.size() < shortest_name)
-    return NameFault{&code::declared_bad_name,
-                     subject(thing, name) + " is shorter than 3 characters",
-                     "use 3 to 64 characters"};
-  if (name.size() > max_name)
-    return NameFault{&code::declared_bad_name,
-                     subject(thing, name) + " is longer than 64 characters",
-                     "use 3 to 64 characters"};
-  return std::nullopt;
-}
-
 std::optional<NameFault> tenant_fault(NamedThing thing, std::string_view name) {
   if (check_tenant_id(name) == TenantIdFault::reserved)
     return NameFault{&code::declared_reserved_name,
                      quoted_or_redacted(name) +
                          " is reserved: Tempo stores an object of that name in its bucket",
                      "choose another name"};
-  if (thing == NamedThing::tenant && name.size() + derived_prefix.size() > max_derived)
+  if (thing == NamedThing::tenant && name.size() + derived_prefix.size() > max_name)
     return NameFault{&code::declared_long_name,
                      "tenant name is longer than 58 characters: the admin API refuses the access "
                      "policies write-NAME and read-NAME",
@@ -88,16 +74,8 @@ std::optional<NameFault> gateway_tenant_fault(std::string_view name) {
 }  // namespace
 
 std::string_view to_string(NamedThing thing) {
-  switch (thing) {
-    case NamedThing::tenant:
-    case NamedThing::gateway_tenant:
-      return "tenant";
-    case NamedThing::access_policy:
-      return "access policy";
-    case NamedThing::token:
-      return "token";
-  }
-  return {};
+  if (thing == NamedThing::access_policy) return "access policy";
+  return thing == NamedThing::token ? "token" : "tenant";
 }
 
 std::optional<NameFault> check_declared_name(NamedThing thing, std::string_view name) {
@@ -115,7 +93,13 @@ std::optional<NameFault> check_declared_name(NamedThing thing, std::string_view 
         &code::declared_bad_name,
         subject(thing, name) + " is not valid for all of Tempo, the admin API and Kubernetes",
         naming_hint(name)};
-  if (auto fault = length_fault(thing, name)) return fault;
+  if (!is_good(name))
+    return NameFault{
+        &code::declared_bad_name,
+        subject(thing, name) +
+            (name.size() < shortest_name ? " is shorter than 3" : " is longer than 64") +
+            " characters",
+        "use 3 to 64 characters"};
   return thing == NamedThing::tenant ? tenant_fault(thing, name) : std::nullopt;
 }
 

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <string>
 
 #include "tempo/findings/path.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 #include "tempo_admission/yaml/scalar.hpp"
@@ -17,31 +19,15 @@ namespace {
 using yaml::Node;
 using yaml::NodeKind;
 
-constexpr std::string_view secret_hint =
-    "keep it in a Secret: the admin API creates the token and shows it only once";
+struct KindWords {
+  std::string name;
+  std::string hint;  // how to write one
+};
 
-std::string_view in_words(NodeKind kind) {
-  switch (kind) {
-    case NodeKind::scalar:
-      return "a single value";
-    case NodeKind::sequence:
-      return "a list";
-    case NodeKind::mapping:
-      return "a mapping";
-  }
-  return {};
-}
-
-std::string_view example_of(NodeKind kind) {
-  switch (kind) {
-    case NodeKind::scalar:
-      return "write a string";
-    case NodeKind::sequence:
-      return "start each item with \"- \"";
-    case NodeKind::mapping:
-      return "write \"field: value\", for example \"name: team-a\"";
-  }
-  return {};
+KindWords in_words(NodeKind kind) {
+  if (kind == NodeKind::scalar) return {"a single value", "write a string"};
+  if (kind == NodeKind::sequence) return {"a list", "start each item with \"- \""};
+  return {"a mapping", "write \"field: value\", for example \"name: team-a\""};
 }
 
 constexpr std::size_t max_null_bytes = std::string_view("null").size();
@@ -67,105 +53,98 @@ class PartReader {
 
   void read(Node root) {
     const Path path;
-    const auto [tenants, access_policies, tokens] =
-        fields<3>(root, path, {"tenants", "access_policies", "tokens"});
-    each(tenants, path.below("tenants"), [&](Node node, const Path& at) { read_tenant(node, at); });
-    each(access_policies, path.below("access_policies"),
-         [&](Node node, const Path& at) { read_access_policy(node, at); });
-    each(tokens, path.below("tokens"), [&](Node node, const Path& at) { read_token(node, at); });
+    const auto top = fields(root, path, {"tenants", "access_policies", "tokens"});
+    each(top, "tenants", [&](Node node, const Path& at) { read_tenant(node, at); });
+    each(top, "access_policies", [&](Node node, const Path& at) { read_access_policy(node, at); });
+    each(top, "tokens", [&](Node node, const Path& at) { read_token(node, at); });
   }
 
  private:
+  // The known fields of a mapping.
+  struct Block {
+    Node node;
+    const Path& path;
+    std::map<std::string_view, Node> values = {};
+
+    // Empty if it is absent or null.
+    Node operator[](std::string_view name) const {
+      return values.contains(name) ? values.at(name) : Node();
+    }
+  };
+
   void read_tenant(Node node, const Path& path) {
-    const auto [name, display_name, status, cluster, secret_namespace] =
-        fields<5>(node, path, {"name", "display_name", "status", "cluster", "secretNamespace"});
-    declaration_.tenants.push_back(
-        {.name = required_text(name, node, path, "name"),
-         .display_name = text(display_name, path.below("display_name")),
-         .status = text(status, path.below("status")),
-         .cluster = text(cluster, path.below("cluster")),
-         .secret_namespace = text(secret_namespace, path.below("secretNamespace"))});
+    const auto tenant =
+        fields(node, path, {"name", "display_name", "status", "cluster", "secretNamespace"});
+    declaration_.tenants.push_back({required_text(tenant, "name"), text(tenant, "display_name"),
+                                    text(tenant, "status"), text(tenant, "cluster"),
+                                    text(tenant, "secretNamespace")});
   }
 
   void read_access_policy(Node node, const Path& path) {
-    const auto [name, display_name, status, realms, scopes] =
-        fields<5>(node, path, {"name", "display_name", "status", "realms", "scopes"});
-    DeclaredAccessPolicy policy{.name = required_text(name, node, path, "name"),
-                                .display_name = text(display_name, path.below("display_name")),
-                                .status = text(status, path.below("status")),
-                                .realms = {},
-                                .scopes = {}};
-    each(realms, path.below("realms"),
+    const auto block = fields(node, path, {"name", "display_name", "status", "realms", "scopes"});
+    DeclaredAccessPolicy policy{
+        required_text(block, "name"), text(block, "display_name"), text(block, "status"), {}, {}};
+    each(block, "realms",
          [&](Node realm, const Path& at) { policy.realms.push_back(read_realm(realm, at)); });
-    each(scopes, path.below("scopes"), [&](Node scope, const Path& at) {
+    each(block, "scopes", [&](Node scope, const Path& at) {
       if (auto written = text(scope, at)) policy.scopes.push_back(*std::move(written));
     });
-    require_items(realms, node, path, "realms");
-    require_items(scopes, node, path, "scopes");
+    for (const std::string_view name : {"realms", "scopes"})
+      if (const Node list = block[name];
+          !list || (list.kind() == NodeKind::sequence && list.size() == 0))
+        report_missing(block, name);
     declaration_.access_policies.push_back(std::move(policy));
   }
 
   DeclaredRealm read_realm(Node node, const Path& path) {
-    const auto [tenant, cluster, label_policies] =
-        fields<3>(node, path, {"tenant", "cluster", "label_policies"});
-    DeclaredRealm realm{.tenant = required_text(tenant, node, path, "tenant"),
-                        .cluster = text(cluster, path.below("cluster")),
-                        .selectors = {}};
-    each(label_policies, path.below("label_policies"), [&](Node label_policy, const Path& at) {
-      const auto [selector] = fields<1>(label_policy, at, {"selector"});
-      if (auto written = required_text(selector, label_policy, at, "selector"))
+    const auto block = fields(node, path, {"tenant", "cluster", "label_policies"});
+    DeclaredRealm realm{required_text(block, "tenant"), text(block, "cluster"), {}};
+    each(block, "label_policies", [&](Node label_policy, const Path& at) {
+      if (auto written = required_text(fields(label_policy, at, {"selector"}), "selector"))
         realm.selectors.push_back(*std::move(written));
     });
     return realm;
   }
 
   void read_token(Node node, const Path& path) {
-    const auto [name, display_name, status, access_policy, expiration, secret_namespace] =
-        fields<6>(
-            node, path,
-            {"name", "display_name", "status", "access_policy", "expiration", "secretNamespace"});
-    declaration_.tokens.push_back(
-        {.location = location(node.written_at(), path),
-         .name = required_text(name, node, path, "name"),
-         .display_name = text(display_name, path.below("display_name")),
-         .status = text(status, path.below("status")),
-         .access_policy = required_text(access_policy, node, path, "access_policy"),
-         .has_expiration = expiration || !has_fields(node),
-         .expiration = text(expiration, path.below("expiration")),
-         .secret_namespace = text(secret_namespace, path.below("secretNamespace"))});
+    const auto token = fields(
+        node, path,
+        {"name", "display_name", "status", "access_policy", "expiration", "secretNamespace"});
+    declaration_.tokens.push_back({.location = location(node.written_at(), path),
+                                   .name = required_text(token, "name"),
+                                   .display_name = text(token, "display_name"),
+                                   .status = text(token, "status"),
+                                   .access_policy = required_text(token, "access_policy"),
+                                   .has_expiration = token["expiration"] || !has_fields(node),
+                                   .expiration = text(token, "expiration"),
+                                   .secret_namespace = text(token, "secretNamespace")});
   }
 
-  // The values of these fields, in this order; empty if absent or null.
-  template <std::size_t count>
-  std::array<Node, count> fields(Node mapping, const Path& path,
-                                 const std::array<std::string_view, count>& names) {
-    std::array<Node, count> values;
-    if (is_null(mapping) || !expect(NodeKind::mapping, mapping, path)) return values;
+  Block fields(Node mapping, const Path& path, std::initializer_list<std::string_view> names) {
+    Block block{mapping, path};
+    if (is_null(mapping) || !expect(NodeKind::mapping, mapping, path)) return block;
     for (std::size_t i = 0; i < mapping.size(); ++i) {
       const auto [key, value] = mapping.entry(i);
-      const std::string_view name = key.kind() == NodeKind::scalar ? key.text() : "";
-      const auto known = std::find(names.begin(), names.end(), name);
-      if (known == names.end()) {
-        // A key that is a credential must not appear in a path.
+      const auto name = key.text();
+      if (!is_one_of(name, names))  // a key that is a credential must not appear in a path
         report_unknown({key, value}, looks_like_secret(name) ? path : path.below(name), names,
                        mapping);
-      } else if (!is_null(value)) {
-        values[static_cast<std::size_t>(known - names.begin())] = value;
-      }
+      else if (!is_null(value))
+        block.values[name] = value;
     }
-    return values;
+    return block;
   }
 
   void report_unknown(const yaml::Entry& entry, const Path& path,
                       std::span<const std::string_view> names, Node siblings) {
-    const auto name = entry.key.kind() == NodeKind::scalar ? entry.key.text() : std::string_view();
+    const auto name = entry.key.text();
     const bool is_secret = has_credential_word(name, WordUse::declared_field);
     if (is_secret && !is_null(entry.value)) {
       report_.add(
           code::declared_secret_in_clear, location(entry.value.written_at(), path),
           quoted_or_redacted(name) +
               " contains a plaintext credential, readable by anyone who can read ConfigMaps",
-          std::string(secret_hint));
+          secret_hint);
       return;
     }
     if (!report_.admits(code::declared_unknown_field)) return;
@@ -181,10 +160,8 @@ class PartReader {
     constexpr std::size_t max_entries = 100;
     const auto nearest = nearest_name(name, names);
     if (!nearest || mapping.size() > max_entries || looks_like_secret(name)) return std::nullopt;
-    for (std::size_t i = 0; i < mapping.size(); ++i) {
-      const auto key = mapping.entry(i).key;
-      if (key.kind() == NodeKind::scalar && key.text() == *nearest) return std::nullopt;
-    }
+    for (std::size_t i = 0; i < mapping.size(); ++i)
+      if (mapping.entry(i).key.text() == *nearest) return std::nullopt;
     return yaml::ScalarFix{std::string(name), std::string(*nearest)};
   }
 
@@ -199,13 +176,13 @@ class PartReader {
     if (name == "<<") return "merge keys are not supported here: write the fields out";
     if (const auto nearest = nearest_name(name, names))
       return "did you mean '" + std::string(*nearest) + "'?";
-    std::string all = "supported fields: ";
-    for (const auto known : names) all.append(known).append(known == names.back() ? "" : ", ");
-    return all;
+    return "supported fields: " + joined(names);
   }
 
   template <class Read>
-  void each(Node list, const Path& path, Read&& read) {
+  void each(const Block& block, std::string_view name, Read&& read) {
+    const Node list = block[name];
+    const Path path = block.path.below(name);
     if (!list || !expect(NodeKind::sequence, list, path)) return;
     for (std::size_t i = 0; i < list.size(); ++i) read(list.item(i), path.at(i));
   }
@@ -227,22 +204,20 @@ class PartReader {
     return LocatedText{node.text(), where};
   }
 
-  // A missing field is reported at its parent.
-  std::optional<LocatedText> required_text(Node node, Node parent, const Path& parent_path,
-                                           std::string_view name) {
-    if (!node && parent) report_missing(parent, parent_path, name);
-    return text(node, parent_path.below(name));
+  std::optional<LocatedText> text(const Block& block, std::string_view name) {
+    return text(block[name], block.path.below(name));
   }
 
-  void require_items(Node list, Node parent, const Path& parent_path, std::string_view name) {
-    const bool empty = list && list.kind() == NodeKind::sequence && list.size() == 0;
-    if (!list || empty) report_missing(parent, parent_path, name);
+  std::optional<LocatedText> required_text(const Block& block, std::string_view name) {
+    if (!block[name]) report_missing(block, name);
+    return text(block, name);
   }
 
-  // If the parent is not a mapping, that has already been reported.
-  void report_missing(Node parent, const Path& path, std::string_view name) {
-    if (!has_fields(parent)) return;
-    report_.add(code::declared_missing_field, {part_, path.below(name).text(), parent.written_at()},
+  // At the block. If that is not a mapping, it has already been reported.
+  void report_missing(const Block& block, std::string_view name) {
+    if (!has_fields(block.node)) return;
+    report_.add(code::declared_missing_field,
+                location(block.node.written_at(), block.path.below(name)),
                 "required field '" + std::string(name) + "' is missing or empty");
   }
 
@@ -250,10 +225,9 @@ class PartReader {
 
   bool expect(NodeKind kind, Node node, const Path& path) {
     if (node.kind() == kind) return true;
-    report_.add(
-        code::declared_wrong_type, location(node.written_at(), path),
-        "expected " + std::string(in_words(kind)) + ", found " + std::string(in_words(node.kind())),
-        std::string(example_of(kind)));
+    report_.add(code::declared_wrong_type, location(node.written_at(), path),
+                "expected " + in_words(kind).name + ", found " + in_words(node.kind()).name,
+                in_words(kind).hint);
     return false;
   }
 

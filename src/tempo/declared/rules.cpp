@@ -6,9 +6,10 @@
 #include <set>
 #include <string>
 
-#include "tempo/schema/field_value.hpp"
+#include "tempo/findings/messages.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
@@ -16,7 +17,12 @@ namespace tempo_admission::tempo {
 namespace {
 
 using NameList = std::vector<std::string_view>;
-using Locations = std::map<std::string_view, const Location*>;
+
+// Those that are declared of one kind.
+struct DeclaredNames {
+  std::map<std::string_view, const Location*> first;  // where each first occurs
+  NameList candidates;                                // for a name that is not among them
+};
 
 constexpr std::array<std::string_view, 3> scopes = {"traces:read", "traces:write", "admin"};
 constexpr std::array<std::string_view, 2> statuses = {"active", "inactive"};
@@ -26,11 +32,6 @@ constexpr std::chrono::days expiry_notice{14};
 // A hint has no date of its own, because any date passes.
 constexpr const char* timestamp_form = "in the form \"YYYY-MM-DDT00:00:00Z\"";
 
-template <class List>
-bool has(const List& list, std::string_view wanted) {
-  return std::find(list.begin(), list.end(), wanted) != list.end();
-}
-
 std::string nearest_declared(std::string_view written, const NameList& candidates) {
   const std::span near(candidates.data(), std::min(candidates.size(), max_candidates));
   const auto nearest = nearest_name(written, near);
@@ -39,35 +40,17 @@ std::string nearest_declared(std::string_view written, const NameList& candidate
 
 std::optional<yaml::ScalarFix> nearest_declared_fix(std::string_view written,
                                                     const NameList& candidates) {
-  const std::span near(candidates.data(), std::min(candidates.size(), max_candidates));
-  const auto nearest = nearest_name(written, near);
-  if (!nearest || looks_like_secret(written)) return std::nullopt;
-  return yaml::ScalarFix{std::string(written), quoted_if_needed(*nearest)};
+  auto fix = nearest_fix(written, candidates);
+  return fix && looks_like_secret(written) ? std::nullopt : fix;
 }
 
 // The probable mistake: a date alone, a time without a zone, a space instead of the T.
-std::optional<std::string> meant_timestamp(std::string_view written) {
+std::optional<yaml::ScalarFix> meant_timestamp(std::string_view written) {
   std::string with_t(written);
   if (const auto space = with_t.find(' '); space != std::string::npos) with_t[space] = 'T';
   for (const auto& better : {with_t, with_t + "Z", with_t + "T00:00:00Z"})
-    if (parse_rfc3339(better)) return better;
+    if (parse_rfc3339(better)) return yaml::ScalarFix{std::string(written), '"' + better + '"'};
   return std::nullopt;
-}
-
-std::string timestamp_hint(std::string_view written) {
-  const auto meant = meant_timestamp(written);
-  return "write it " + (meant ? "as \"" + *meant + '"' : timestamp_form);
-}
-
-std::optional<yaml::ScalarFix> timestamp_fix(std::string_view written) {
-  const auto meant = meant_timestamp(written);
-  if (!meant) return std::nullopt;
-  return yaml::ScalarFix{std::string(written), '"' + *meant + '"'};
-}
-
-// Never offers the scope that may do everything.
-std::optional<yaml::ScalarFix> scope_fix(std::string_view written) {
-  return nearest_declared_fix(written, {"traces:read", "traces:write"});
 }
 
 class DeclaredRules {
@@ -78,42 +61,42 @@ class DeclaredRules {
 
   void check() {
     const bool is_at_gateway = settings_.backend == gateway_backend;
-    const Locations tenants = check_names(
+    const DeclaredNames tenants = check_names(
         is_at_gateway ? NamedThing::gateway_tenant : NamedThing::tenant, declaration_.tenants);
-    const Locations policies = check_names(NamedThing::access_policy, declaration_.access_policies);
+    const DeclaredNames policies =
+        check_names(NamedThing::access_policy, declaration_.access_policies);
     check_names(NamedThing::token, declaration_.tokens);
-    for (const auto& tenant : declaration_.tenants) check_tenant(tenant);
+    for (const auto& tenant : declaration_.tenants) {
+      check_status(tenant.status);
+      if (tenant.secret_namespace) check_secret_namespace(*tenant.secret_namespace);
+    }
     for (const auto& policy : declaration_.access_policies) check_policy(policy, tenants);
     for (const auto& token : declaration_.tokens) check_token(token, policies);
   }
 
  private:
-  // Checks that names of one kind are valid and unique. Returns where each first occurs.
+  // Checks that names of one kind are valid and unique.
   template <class Thing>
-  Locations check_names(NamedThing kind, const std::vector<Thing>& things) {
-    Locations first;
+  DeclaredNames check_names(NamedThing kind, const std::vector<Thing>& things) {
+    DeclaredNames names;
     for (const auto& thing : things) {
       if (!thing.name) continue;
       const auto& [text, location] = *thing.name;
       if (const auto fault = check_declared_name(kind, text))
         report_.add(*fault->info, location, fault->message, fault->hint);
-      const auto [earlier, is_new] = first.emplace(text, &location);
+      if (names.candidates.size() < max_candidates) names.candidates.push_back(text);
+      const auto [earlier, is_new] = names.first.emplace(text, &location);
       if (!is_new)
         report_.add(code::declared_duplicate_name, location,
                     "duplicate " + std::string(to_string(kind)) + " " + quoted_or_redacted(text),
                     "the first one is " + report_.describe(*earlier->second) +
                         "; names must be unique across all keys");
     }
-    return first;
-  }
-
-  void check_tenant(const DeclaredTenant& tenant) {
-    check_status(tenant.status);
-    if (tenant.secret_namespace) check_secret_namespace(*tenant.secret_namespace);
+    return names;
   }
 
   void check_status(const std::optional<LocatedText>& status) {
-    if (!status || has(statuses, status->text)) return;
+    if (!status || is_one_of(status->text, statuses)) return;
     report_.add(code::declared_bad_status, status->location,
                 quoted_or_redacted(status->text) + " is not a valid status",
                 "write active or inactive",
@@ -126,7 +109,7 @@ class DeclaredRules {
       report_.add(code::declared_secret_namespace, written.location,
                   quoted_or_redacted(written.text) + " is not a valid namespace name",
                   "use at most 63 of a-z 0-9 -, with a letter or digit at both ends");
-    } else if (!allowed.empty() && !has(allowed, written.text)) {
+    } else if (!allowed.empty() && !is_one_of(written.text, allowed)) {
       report_.add(
           code::declared_secret_namespace, written.location,
           "token Secrets may not be written to namespace " + quoted_or_redacted(written.text),
@@ -139,7 +122,7 @@ class DeclaredRules {
     }
   }
 
-  void check_policy(const DeclaredAccessPolicy& policy, const Locations& tenants) {
+  void check_policy(const DeclaredAccessPolicy& policy, const DeclaredNames& tenants) {
     check_status(policy.status);
     const std::string_view name = policy.name ? policy.name->text : std::string_view();
     for (const auto& realm : policy.realms) check_realm(realm, name, tenants);
@@ -152,8 +135,14 @@ class DeclaredRules {
     }
   }
 
-  void check_realm(const DeclaredRealm& realm, std::string_view policy, const Locations& tenants) {
-    if (realm.tenant) check_realm_tenant(*realm.tenant, policy, tenants);
+  void check_realm(const DeclaredRealm& realm, std::string_view policy,
+                   const DeclaredNames& tenants) {
+    if (realm.tenant && realm.tenant->text != "*")
+      check_reference(*realm.tenant, tenants, code::declared_unknown_tenant, NamedThing::tenant);
+    else if (realm.tenant && !is_one_of(policy, settings_.allowed_wildcard_policies))
+      report_.add(code::declared_wildcard_realm, realm.tenant->location,
+                  "access policy " + quoted_or_redacted(policy) + " applies to every tenant",
+                  "list the tenants; only access policies in wildcardPolicies may have \"*\"");
     for (const auto& selector : realm.selectors)
       if (const auto checked = check_label_matchers(selector.text, regexes_); !checked)
         report_.add(code::declared_bad_label_policy, selector.location,
@@ -161,30 +150,26 @@ class DeclaredRules {
                     R"(write a selector such as {env="dev"})");
   }
 
-  void check_realm_tenant(const LocatedText& tenant, std::string_view policy,
-                          const Locations& tenants) {
-    if (tenant.text == "*") {
-      if (has(settings_.allowed_wildcard_policies, policy)) return;
-      report_.add(code::declared_wildcard_realm, tenant.location,
-                  "access policy " + quoted_or_redacted(policy) + " applies to every tenant",
-                  "list the tenants; only access policies in wildcardPolicies may have \"*\"");
-    } else if (!tenants.contains(tenant.text) && report_.admits(code::declared_unknown_tenant)) {
-      report_.add(code::declared_unknown_tenant, tenant.location,
-                  "tenant " + quoted_or_redacted(tenant.text) + " is not declared",
-                  nearest_declared(tenant.text, names_of(declaration_.tenants)),
-                  nearest_declared_fix(tenant.text, names_of(declaration_.tenants)));
-    }
+  void check_reference(const LocatedText& name, const DeclaredNames& declared,
+                       const FindingInfo& code, NamedThing kind) {
+    if (declared.first.contains(name.text) || !report_.admits(code)) return;
+    report_.add(
+        code, name.location,
+        std::string(to_string(kind)) + ' ' + quoted_or_redacted(name.text) + " is not declared",
+        nearest_declared(name.text, declared.candidates),
+        nearest_declared_fix(name.text, declared.candidates));
   }
 
   void check_scope(const LocatedText& scope, std::string_view policy) {
-    if (!has(scopes, scope.text)) {
+    if (!is_one_of(scope.text, scopes)) {
       if (!report_.admits(code::declared_unknown_scope)) return;
       const auto hint = nearest_declared(scope.text, NameList(scopes.begin(), scopes.end()));
       report_.add(code::declared_unknown_scope, scope.location,
                   "unknown scope " + quoted_or_redacted(scope.text),
                   hint.empty() ? "supported values: traces:read, traces:write, admin" : hint,
-                  scope_fix(scope.text));
-    } else if (scope.text == "admin" && !has(settings_.allowed_admin_policies, policy)) {
+                  // The scope that may do everything is never written for the user.
+                  nearest_declared_fix(scope.text, {"traces:read", "traces:write"}));
+    } else if (scope.text == "admin" && !is_one_of(policy, settings_.allowed_admin_policies)) {
       report_.add(
           code::declared_admin_scope, scope.location,
           "access policy " + quoted_or_redacted(policy) +
@@ -193,16 +178,12 @@ class DeclaredRules {
     }
   }
 
-  void check_token(const DeclaredToken& token, const Locations& policies) {
+  void check_token(const DeclaredToken& token, const DeclaredNames& policies) {
     check_status(token.status);
     if (token.secret_namespace) check_secret_namespace(*token.secret_namespace);
-    if (token.access_policy && !policies.contains(token.access_policy->text) &&
-        report_.admits(code::declared_unknown_policy))
-      report_.add(
-          code::declared_unknown_policy, token.access_policy->location,
-          "access policy " + quoted_or_redacted(token.access_policy->text) + " is not declared",
-          nearest_declared(token.access_policy->text, names_of(declaration_.access_policies)),
-          nearest_declared_fix(token.access_policy->text, names_of(declaration_.access_policies)));
+    if (token.access_policy)
+      check_reference(*token.access_policy, policies, code::declared_unknown_policy,
+                      NamedThing::access_policy);
     if (token.expiration)
       check_expiration(*token.expiration, token.status);
     else if (!token.has_expiration)
@@ -221,9 +202,10 @@ class DeclaredRules {
   void check_expiration(const LocatedText& expiration, const std::optional<LocatedText>& status) {
     const auto time = parse_rfc3339(expiration.text);
     if (!time) {
+      const auto meant = meant_timestamp(expiration.text);
       report_.add(code::declared_bad_timestamp, expiration.location,
                   quoted_or_redacted(expiration.text) + " is not an RFC 3339 timestamp",
-                  timestamp_hint(expiration.text), timestamp_fix(expiration.text));
+                  "write it " + (meant ? "as " + meant->replacement : timestamp_form), meant);
     } else if (settings_.now && *time <= *settings_.now) {
       report_.add(code::declared_expired, expiration.location,
                   "the token expired at " + quoted_or_redacted(expiration.text),
@@ -241,14 +223,6 @@ class DeclaredRules {
                   "the token expires soon, at " + quoted_or_redacted(expiration.text),
                   "extend it before then, or its clients will need a new value");
     }
-  }
-
-  template <class Thing>
-  static NameList names_of(const std::vector<Thing>& things) {
-    NameList names;
-    for (const auto& thing : things)
-      if (thing.name && names.size() < max_candidates) names.push_back(thing.name->text);
-    return names;
   }
 
   const Declaration& declaration_;
