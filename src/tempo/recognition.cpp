@@ -10,6 +10,8 @@
 #include "tempo/schema/tempo_fields.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
+#include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::tempo {
 namespace {
@@ -38,32 +40,32 @@ constexpr auto config_marks = std::to_array<ConfigMark>({
 
 // Top-level keys of Loki, Mimir, Grafana and its agents, and then of Helm values. Keys in camel
 // case need no entry.
-constexpr auto foreign_blocks = std::to_array<std::string_view>({"blocks_storage",
-                                                                 "common",
-                                                                 "configs",
-                                                                 "datasources",
-                                                                 "distributor_limits",
-                                                                 "frontend",
-                                                                 "ingester_limits",
-                                                                 "limits",
-                                                                 "limits_config",
-                                                                 "multi_kv_config",
-                                                                 "ruler",
-                                                                 "runtime_config",
-                                                                 "schema_config",
-                                                                 "scrape_configs",
-                                                                 "storage_config",
-                                                                 "store_gateway",
-                                                                 "config",
-                                                                 "gateway",
-                                                                 "global",
-                                                                 "global_overrides",
-                                                                 "memcached",
-                                                                 "minio",
-                                                                 "per_tenant_overrides",
-                                                                 "persistence",
-                                                                 "tempo",
-                                                                 "traces"});
+constexpr std::array<std::string_view, 26> foreign_blocks = {"blocks_storage",
+                                                             "common",
+                                                             "configs",
+                                                             "datasources",
+                                                             "distributor_limits",
+                                                             "frontend",
+                                                             "ingester_limits",
+                                                             "limits",
+                                                             "limits_config",
+                                                             "multi_kv_config",
+                                                             "ruler",
+                                                             "runtime_config",
+                                                             "schema_config",
+                                                             "scrape_configs",
+                                                             "storage_config",
+                                                             "store_gateway",
+                                                             "config",
+                                                             "gateway",
+                                                             "global",
+                                                             "global_overrides",
+                                                             "memcached",
+                                                             "minio",
+                                                             "per_tenant_overrides",
+                                                             "persistence",
+                                                             "tempo",
+                                                             "traces"};
 // What Helm values have below the name of a component.
 constexpr auto workload_keys = std::to_array<std::string_view>(
     {"autoscaling", "config", "persistence", "replicas", "resources", "service", "tolerations"});
@@ -71,13 +73,9 @@ constexpr auto workload_keys = std::to_array<std::string_view>(
 constexpr auto shared_limits = std::to_array<std::string_view>(
     {"ingestion_artificial_delay", "ingestion_rate_strategy", "ingestion_tenant_shard_size"});
 
-bool names_include(std::span<const std::string_view> names, std::string_view name) {
-  return std::ranges::find(names, name) != names.end();
-}
-
 // No key of Tempo has a capital letter.
 bool is_foreign_key(std::span<const std::string_view> foreign, std::string_view key) {
-  return names_include(foreign, key) || std::ranges::any_of(key, is_upper);
+  return is_one_of(key, foreign) || std::ranges::any_of(key, is_upper);
 }
 
 // Counts the keys that speak for and against each kind of file.
@@ -138,7 +136,7 @@ class KeyTally {
     constexpr auto sections = std::to_array<std::string_view>(
         {"ingestion", "compaction", "metrics_generator", "cost_attribution"});
     if (Fields::of(*overrides_fields().root().first()).find_any(key) != nullptr)
-      own_limits_ += !names_include(shared_limits, key);
+      own_limits_ += !is_one_of(key, shared_limits);
     else if (find_foreign_field(key) != nullptr)
       ++foreign_limits_;
     else
@@ -234,7 +232,6 @@ class KeyOutline {
 }  // namespace
 
 Recognition recognize(std::string_view text, Recognition::Kind expected) {
-  constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
   if (text.starts_with(byte_order_mark)) text.remove_prefix(byte_order_mark.size());
   KeyOutline outline;
   std::size_t left = recognized_bytes;

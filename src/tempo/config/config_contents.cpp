@@ -52,10 +52,6 @@ bool is_safe(const FieldRow& row, const GoType& type, std::string_view path, GoN
   return !find_own_type(type.name)->read(node, regexes);
 }
 
-bool gives_default(const EnvPart& part) {
-  return part.function == ":-" || part.function == ":=" || part.function == "=";
-}
-
 // What the file gives away of a value: a reference becomes its default, or "${}" if it has none.
 std::string with_env_defaults(std::string_view text, Effort& effort) {
   const auto read = read_env_template(text, effort);
@@ -65,7 +61,7 @@ std::string with_env_defaults(std::string_view text, Effort& effort) {
   for (std::size_t i = 0; i < read->parts.size(); ++i) {
     const auto& part = read->parts[i];
     if (part.parent != EnvPart::no_parent && !is_replaced[part.parent]) continue;
-    is_replaced[i] = gives_default(part);
+    is_replaced[i] = is_one_of(part.function, {":-", ":=", "="});
     if (!is_replaced[i])
       known += part.is_reference ? "${}" : text.substr(part.begin, part.end - part.begin);
   }
@@ -114,12 +110,11 @@ class OpaqueReader {
  private:
   // The items of a list have its name.
   void read(GoNode node, int depth, Named named) {
-    const bool is_scalar = node.kind() == NodeKind::scalar;
-    const std::string_view text = is_scalar ? node.as_string() : std::string_view();
+    const std::string_view text = node.as_string();
     const auto steps = steps_of(for_compared_node + text.size() * for_compared_byte);
     if (depth == 0 || !effort_.spend(steps, reading_values)) return;
     add(static_cast<std::size_t>(node.kind()));
-    add(is_scalar ? std::hash<std::string_view>{}(text) : node.size());
+    add(node.kind() == NodeKind::scalar ? std::hash<std::string_view>{}(text) : node.size());
     const bool is_mapping = node.kind() == NodeKind::mapping;
     for (std::size_t i = 0; i < node.size(); ++i) {
       const GoNode value = is_mapping ? node.entry(i).value : node.item(i);
@@ -147,12 +142,10 @@ class OpaqueReader {
 
 // A value that is compared, and never shown.
 FieldValue hidden_value(decltype(FieldValue::value) held, Position position) {
-  FieldValue value;
-  value.value = std::move(held);
-  value.secret = true;
-  value.text = redacted;
-  value.position = position;
-  return value;
+  return {.value = std::move(held),
+          .secret = true,
+          .text = std::string(redacted),
+          .position = position};
 }
 
 FieldType value_type_of(const GoType& type) {
@@ -170,10 +163,7 @@ std::optional<FieldValue> typed_value(const GoType& type, GoNode node) {
 
 std::optional<FieldValue> zero_of(const FieldRow& row) {
   const auto zero = [](auto held, std::string_view text) {
-    FieldValue value;
-    value.value = std::move(held);
-    value.text = text;
-    return value;
+    return FieldValue{.value = std::move(held), .text = std::string(text), .position = {}};
   };
   if (row.default_value == "null") return std::nullopt;
   switch (value_type_of(config_fields().type_of(row))) {
@@ -294,19 +284,6 @@ bool is_compared_only(const GoType& type) {
          nearest == FieldType::texts || nearest == FieldType::flags;
 }
 
-// What Tempo expands is marked; without the flag, it is text that its author meant to be expanded.
-bool is_from_env(GoNode node, const ConfigSettings& settings) {
-  if (!settings.expand_env) return has_env_syntax(node);
-  if (node.kind() != NodeKind::sequence) return has_env_reference(node);
-  for (std::size_t i = 0; i < node.size(); ++i)
-    if (has_env_reference(node.item(i))) return true;
-  return false;
-}
-
-std::size_t text_bytes(GoNode node) {
-  return node.kind() == NodeKind::scalar ? node.as_string().size() : 0;
-}
-
 void add_fields(const std::vector<Stored>& stored, const ConfigSettings& settings,
                 ConfigContents& contents) {
   Effort& effort = *settings.yaml.effort;
@@ -321,7 +298,8 @@ void add_fields(const std::vector<Stored>& stored, const ConfigSettings& setting
                      ? hidden_value(std::string(node.as_string()), position_of(node))
                      : typed_value(type, node);
     if (value) {
-      if (!effort.spend(steps_of(text_bytes(node) * for_compared_byte), reading_values)) return;
+      if (!effort.spend(steps_of(node.as_string().size() * for_compared_byte), reading_values))
+        return;
       redact(row, type, path, node, *value);
       if (value->secret && is_plain_credential(node, type.is_secret(), effort))
         contents.credentials.push_back({path, position_of(node)});
@@ -329,7 +307,9 @@ void add_fields(const std::vector<Stored>& stored, const ConfigSettings& setting
       OpaqueReader reader_of_value(path, effort, contents.credentials);
       value = hidden_value(reader_of_value.digest_of(node), position_of(node));
     }
-    value->has_placeholder = is_from_env(node, settings);
+    // Without the flag, it is text that its author meant to be expanded.
+    value->has_placeholder =
+        settings.expand_env ? has_env_reference(node) || has_open_item(node) : has_env_syntax(node);
     if (path == forwarders_path && !effort.is_spent()) add_forwarders(node, contents);
     contents.fields.push_back({std::move(path), *std::move(value)});
   });

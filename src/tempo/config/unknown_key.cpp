@@ -48,10 +48,7 @@ std::string without_items(std::string_view path) {
 
 Message gone_words(std::string_view name, std::string_view removed, const GoneField* gone,
                    Version version) {
-  Message words{.message = "Tempo " + std::string(to_string(version)) + " has no field " +
-                           quoted_excerpt(name) + " (removed in " + std::string(removed) + ")",
-                .hint = "remove it",
-                .is_obsolete = true};
+  auto words = removed_field_message(name, version, removed);
   if (gone == nullptr) return words;
   if (!gone->advice.empty()) words.hint = gone->advice;
   if (gone->successor.empty() || config_fields().find(gone->successor, version) == nullptr)
@@ -91,9 +88,7 @@ bool has_unknown_key_in_part(const ConfigFault& fault, const yaml::Move& move, V
 Message later_words(std::string_view name, std::string_view path, Version first, Version version) {
   const auto running =
       minor_of(first) == minor_of(version) ? exact_name(version) : std::string(to_string(version));
-  Message words{"Tempo " + running + " has no field " + quoted_excerpt(name) + " (since " +
-                    exact_name(first) + ")",
-                "remove it, or upgrade to " + exact_name(first) + " first"};
+  auto words = later_field_message(name, running, first);
   const auto gone = gone_fields();
   const auto old = std::ranges::find(gone, path, &GoneField::successor);
   if (old != gone.end() && config_fields().find(old->path, version) != nullptr)

@@ -25,6 +25,12 @@ enum class Part : std::uint8_t { whole, item };  // the value itself, or an item
 [[nodiscard]] Message long_value_message(yaml::GoNode found);
 [[nodiscard]] Message duplicate_message(yaml::GoNode key);
 
+// For a field that came with a later release than the one that is named `running`, or that went.
+[[nodiscard]] Message later_field_message(std::string_view name, const std::string& running,
+                                          Version first);
+[[nodiscard]] Message removed_field_message(std::string_view name, Version version,
+                                            std::string_view removed);
+
 // True for a tenant in the scoped format, whatever it is called: sections, and the fields beside
 // them.
 [[nodiscard]] bool is_scoped_tenant(yaml::GoNode block);

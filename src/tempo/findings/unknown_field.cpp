@@ -48,32 +48,19 @@ std::string place_of(const FieldSpec& section) {
   return section.name.empty() ? "in a tenant" : "in " + quoted_excerpt(section.name);
 }
 
-// "removed in 3.0", "since 2.10".
-std::string version_note(const FieldSpec& spec, Version version) {
-  if (version < spec.versions.first()) return "since " + exact_name(spec.versions.first());
-  return "removed in " +
-         exact_name(spec.known_to(known_versions.back()) ? minor_of(version) : spec.versions.end());
-}
-
 Message version_message(const UnknownKey& key, const FieldSpec& field) {
+  const Version first = field.versions.first();
   const auto version = std::string(to_string(key.version));
-  Message words{"Tempo " + version + " has no field " + quoted_excerpt(key.name()) + " (" +
-                    version_note(field, key.version) + ")",
-                "remove it"};
-  if (key.version < field.versions.first()) {
-    words.hint += ", or upgrade to " + exact_name(field.versions.first()) + " first";
-  } else {
-    words.hint += " for Tempo " + version;  // true before the upgrade, and in a comment afterwards
-    words.is_obsolete = true;
-  }
+  if (key.version < first) return later_field_message(key.name(), version, first);
+  const bool is_back = field.known_to(known_versions.back());
+  auto words = removed_field_message(
+      key.name(), key.version, exact_name(is_back ? minor_of(key.version) : field.versions.end()));
+  words.hint += " for Tempo " + version;  // true before the upgrade, and in a comment afterwards
   return words;
 }
 
 Message retired_message(const UnknownKey& key, const RetiredField& retired) {
-  Message words{"Tempo " + std::string(to_string(key.version)) + " has no field " +
-                    quoted_excerpt(key.name()) + " (removed in " + std::string(retired.removed) +
-                    ")",
-                "remove it"};
+  auto words = removed_field_message(key.name(), key.version, retired.removed);
   // What replaced it needs another number, which only people can choose.
   words.is_obsolete = retired.successor.empty();
   const auto* successor = Schema::compiled_in().find(retired.successor);
@@ -203,6 +190,19 @@ std::optional<yaml::ScalarFix> nearest_fix(std::string_view name,
   const auto nearest = nearest_name(name, candidates);
   if (!nearest) return std::nullopt;
   return yaml::ScalarFix{std::string(name), quoted_if_needed(*nearest)};
+}
+
+Message later_field_message(std::string_view name, const std::string& running, Version first) {
+  return {"Tempo " + running + " has no field " + quoted_excerpt(name) + " (since " +
+              exact_name(first) + ")",
+          "remove it, or upgrade to " + exact_name(first) + " first"};
+}
+
+Message removed_field_message(std::string_view name, Version version, std::string_view removed) {
+  return {.message = "Tempo " + std::string(to_string(version)) + " has no field " +
+                     quoted_excerpt(name) + " (removed in " + std::string(removed) + ")",
+          .hint = "remove it",
+          .is_obsolete = true};
 }
 
 std::string move_hint(std::string_view name, std::string_view path) {

@@ -17,32 +17,40 @@ namespace {
 using yaml::GoNode;
 using yaml::NodeKind;
 
-std::string_view wanted_item(FieldType type) {
-  if (type == FieldType::floats) return "a number";
-  return type == FieldType::flags ? "true or false" : "a string";
+struct TypeWords {
+  FieldType type;
+  std::string_view wanted;
+  std::string_view hint = {};  // unless the value suggests a better one
+  std::string_view item = "a string";
+};
+
+constexpr auto type_words = std::to_array<TypeWords>({
+    {FieldType::section, "a mapping of fields"},
+    {FieldType::sections, "a list of mappings", "start each item with \"- \""},
+    {FieldType::string, "a string"},
+    {FieldType::int_, "a whole number"},
+    {FieldType::uint32, "a whole number from 0 to 4294967295"},
+    {FieldType::uint64, "a whole number, 0 or more"},
+    {FieldType::float_, "a number", "write a number such as 1.1, without quotes"},
+    {FieldType::bool_, "true or false"},
+    {FieldType::go_duration, "a duration"},
+    {FieldType::prometheus_duration, "a duration"},
+    {FieldType::strings, "a list of strings", "for example [one, two]"},
+    {FieldType::floats, "a list of numbers", "for example [0.1, 1, 10]", "a number"},
+    {FieldType::flags, "a mapping of names to true or false", "for example {service: true}",
+     "true or false"},
+    {FieldType::texts, "a mapping of names to strings", "for example {service.name: service}"},
+    {FieldType::secrets, "a mapping of names to strings", "for example {X-Scope-OrgID: team-a}"},
+    {FieldType::any, "a value"},
+});
+static_assert(type_words.size() == static_cast<std::size_t>(FieldType::any) + 1);
+
+const TypeWords& words_for(FieldType type) {
+  return *std::ranges::find(type_words, type, &TypeWords::type);
 }
 
-std::string_view wanted(FieldType type) {
-  constexpr std::array<std::pair<FieldType, std::string_view>, 14> words = {{
-      {FieldType::section, "a mapping of fields"},
-      {FieldType::sections, "a list of mappings"},
-      {FieldType::string, "a string"},
-      {FieldType::int_, "a whole number"},
-      {FieldType::uint32, "a whole number from 0 to 4294967295"},
-      {FieldType::uint64, "a whole number, 0 or more"},
-      {FieldType::float_, "a number"},
-      {FieldType::bool_, "true or false"},
-      {FieldType::go_duration, "a duration"},
-      {FieldType::prometheus_duration, "a duration"},
-      {FieldType::strings, "a list of strings"},
-      {FieldType::floats, "a list of numbers"},
-      {FieldType::flags, "a mapping of names to true or false"},
-      {FieldType::texts, "a mapping of names to strings"},
-  }};
-  if (type == FieldType::secrets) type = FieldType::texts;
-  const auto* const found = std::find_if(words.begin(), words.end(),
-                                         [&](const auto& entry) { return entry.first == type; });
-  return found == words.end() ? "a value" : found->second;
+bool is_duration(FieldType type) {
+  return type == FieldType::go_duration || type == FieldType::prometheus_duration;
 }
 
 std::string found_words(const FieldSpec& spec, GoNode found) {
@@ -168,13 +176,6 @@ const FieldSpec* sibling_that_takes(const FieldSpec& spec, GoNode found) {
   return nullptr;
 }
 
-std::string list_hint(const FieldSpec& spec, GoNode found) {
-  if (found.kind() == NodeKind::scalar)
-    return may_show(spec, found) ? "write " + list_of(spec.type, found)
-                                 : "write it in brackets: [...]";
-  return spec.type == FieldType::floats ? "for example [0.1, 1, 10]" : "for example [one, two]";
-}
-
 std::string item_hint(FieldType type, GoNode found) {
   if (found.kind() == NodeKind::sequence) return "remove the inner brackets";
   if (type == FieldType::flags && found.kind() == NodeKind::scalar) return bool_hint(found.text());
@@ -188,36 +189,20 @@ std::string section_hint(GoNode found) {
   return colon == std::string_view::npos || colon == 0 ? "" : "write a space after the ':'";
 }
 
-std::string map_hint(FieldType type) {
-  if (type == FieldType::flags) return "for example {service: true}";
-  if (type == FieldType::texts) return "for example {service.name: service}";
-  return type == FieldType::secrets ? "for example {X-Scope-OrgID: team-a}" : "";
-}
-
 std::string whole_hint(const FieldSpec& spec, GoNode found) {
-  const auto text = found.kind() == NodeKind::scalar ? found.as_string() : std::string_view();
+  const auto text = found.as_string();
   if (text.find("${") != std::string_view::npos)
     return "Tempo expands variables only with -config.expand-env=true; if yours does, run check "
            "with --expand-env, or set tempo.expandEnv in the policy; if Flux replaces them, check "
            "what flux build prints";
   if (is_integer(spec.type)) return integer_hint(spec, text);
   if (spec.type == FieldType::section) return section_hint(found);
-  switch (spec.type) {
-    case FieldType::bool_:
-      return bool_hint(text);
-    case FieldType::go_duration:
-    case FieldType::prometheus_duration:
-      return duration_hint(spec.type, text);
-    case FieldType::strings:
-    case FieldType::floats:
-      return list_hint(spec, found);
-    case FieldType::float_:
-      return "write a number such as 1.1, without quotes";
-    case FieldType::sections:
-      return "start each item with \"- \"";
-    default:
-      return map_hint(spec.type);
-  }
+  if (spec.type == FieldType::bool_) return bool_hint(text);
+  if (is_duration(spec.type)) return duration_hint(spec.type, text);
+  const bool is_list = spec.type == FieldType::strings || spec.type == FieldType::floats;
+  if (!is_list || found.kind() != NodeKind::scalar) return std::string(words_for(spec.type).hint);
+  return may_show(spec, found) ? "write " + list_of(spec.type, found)
+                               : "write it in brackets: [...]";
 }
 
 // What the value probably means, as the field takes it; nullopt if that is not certain.
@@ -228,24 +213,16 @@ std::optional<std::string> meant_value(const FieldSpec& spec, GoNode found) {
     if (!number || is_too_large(spec, *number)) return std::nullopt;
     return std::to_string(*number);
   }
-  switch (spec.type) {
-    case FieldType::bool_:
-      if (const auto meant = meant_bool(text)) return *meant ? "true" : "false";
-      return std::nullopt;
-    case FieldType::go_duration:
-    case FieldType::prometheus_duration:
-      return meant_duration(spec.type, text);
-    case FieldType::strings:
-      return list_of(spec.type, found);
-    default:
-      return std::nullopt;
-  }
+  if (is_duration(spec.type)) return meant_duration(spec.type, text);
+  if (spec.type == FieldType::strings) return list_of(spec.type, found);
+  const auto meant = spec.type == FieldType::bool_ ? meant_bool(text) : std::nullopt;
+  if (!meant) return std::nullopt;
+  return *meant ? "true" : "false";
 }
 
 std::optional<yaml::ScalarFix> value_fix(const FieldSpec& spec, GoNode found) {
-  if (found.kind() != NodeKind::scalar || found.as_string().find("${") != std::string_view::npos)
+  if (found.kind() != NodeKind::scalar || has_env_syntax(found) || !may_show(spec, found))
     return std::nullopt;
-  if (!may_show(spec, found)) return std::nullopt;
   auto meant = meant_value(spec, found);
   const std::string written(found.source().text());
   const bool is_quoted = found.source().style() != yaml::ScalarStyle::plain;
@@ -260,7 +237,7 @@ Message wrong_type_message(const FieldSpec& spec, Part part, GoNode found) {
   const auto name = spec.name.empty() ? std::string("a tenant") : quoted_excerpt(spec.name);
   Message words;
   words.message = item ? "each value of " + name + " must be " : name + " must be ";
-  words.message += item ? wanted_item(spec.type) : wanted(spec.type);
+  words.message += item ? words_for(spec.type).item : words_for(spec.type).wanted;
   words.message += ", not " + found_words(spec, found);
   if (const auto* sibling =
           found.kind() == NodeKind::scalar || item ? nullptr : sibling_that_takes(spec, found)) {

@@ -33,13 +33,6 @@ class TenantValues {
   }
 
  private:
-  [[nodiscard]] bool has_open_item(GoNode node) const {
-    if (!settings_.expand_env || node.kind() != NodeKind::sequence) return false;
-    for (std::size_t i = 0; i < node.size(); ++i)
-      if (has_env_reference(node.item(i))) return true;
-    return false;
-  }
-
   void add_checked(const WrittenValue& written, FieldValue&& value) {
     const FieldSpec& spec = *written.spec;
     const Path path = path_.below(spec.is_flat ? spec.name : spec.path);
@@ -47,7 +40,7 @@ class TenantValues {
                           written.node, value,   written.before};
     check_number(spec, reading);
     check_rules(spec, reading);
-    value.has_placeholder = has_open_item(written.node);
+    value.has_placeholder = settings_.expand_env && has_open_item(written.node);
     tenant_.fields.emplace_back(std::string(spec.path), std::move(value));
   }
 

@@ -37,24 +37,13 @@ std::optional<FieldValue> read_bool(const FieldSpec& spec, GoNode node) {
   return made(spec, node, *flag, *flag ? "true" : "false");
 }
 
-std::optional<FieldValue> read_int(const FieldSpec& spec, GoNode node) {
-  if (const auto digits = node.decimal())
-    return made(spec, node, *digits, std::string(node.as_string()));
-  const auto number = go_int(node.value());
+template <class Number>
+std::optional<FieldValue> made_of(const FieldSpec& spec, GoNode node,
+                                  std::optional<Number> number) {
   if (!number) return std::nullopt;
-  return made(spec, node, *number, std::to_string(*number));
-}
-
-std::optional<FieldValue> read_uint(const FieldSpec& spec, GoNode node, std::uint64_t max) {
-  const auto number = go_uint(node.value(), max);
-  if (!number) return std::nullopt;
-  return made(spec, node, *number, std::to_string(*number));
-}
-
-std::optional<FieldValue> read_float(const FieldSpec& spec, GoNode node) {
-  const auto number = go_float(node.value());
-  if (!number) return std::nullopt;
-  return made(spec, node, *number, number_text(*number));
+  if constexpr (std::is_integral_v<Number>)
+    return made(spec, node, *number, std::to_string(*number));
+  return made(spec, node, *number, number_text(static_cast<double>(*number)));
 }
 
 // A bare number is nanoseconds; a string uses Go's grammar.
@@ -77,13 +66,15 @@ std::optional<FieldValue> read_model_duration(const FieldSpec& spec, GoNode node
 std::optional<FieldValue> read_scalar(const FieldSpec& spec, GoNode node) {
   switch (spec.type) {
     case FieldType::int_:
-      return read_int(spec, node);
+      if (const auto digits = node.decimal())
+        return made(spec, node, *digits, std::string(node.as_string()));
+      return made_of(spec, node, go_int(node.value()));
     case FieldType::uint32:
-      return read_uint(spec, node, std::numeric_limits<std::uint32_t>::max());
+      return made_of(spec, node, go_uint(node.value(), UINT32_MAX));
     case FieldType::uint64:
-      return read_uint(spec, node, std::numeric_limits<std::uint64_t>::max());
+      return made_of(spec, node, go_uint(node.value()));
     case FieldType::float_:
-      return read_float(spec, node);
+      return made_of(spec, node, go_float(node.value()));
     case FieldType::bool_:
       return read_bool(spec, node);
     case FieldType::go_duration:
@@ -97,32 +88,21 @@ std::optional<FieldValue> read_scalar(const FieldSpec& spec, GoNode node) {
   }
 }
 
-bool fits_item(FieldType list, GoNode item) {
-  if (item.kind() != NodeKind::scalar) return false;
-  return list != FieldType::floats || item.is_null() || go_float(item.value()).has_value();
-}
-
-// A null item is Go's zero value.
-std::string item_text(FieldType list, GoNode item) {
-  if (list == FieldType::floats) return number_text(go_float(item.value()).value_or(0));
-  return std::string(item.as_string());
-}
-
 std::optional<FieldValue> read_list(const FieldSpec& spec, GoNode node) {
   std::vector<std::string> items;
   std::string text;
   for (std::size_t i = 0; i < node.size(); ++i) {
     const auto item = node.item(i);
-    if (!fits_item(spec.type, item)) return std::nullopt;
-    items.push_back(item_text(spec.type, item));
+    if (item.kind() != NodeKind::scalar) return std::nullopt;
+    const bool is_float = spec.type == FieldType::floats;
+    const auto number =
+        is_float && !item.is_null() ? go_float(item.value()) : 0.0;  // null is Go's zero
+    if (!number) return std::nullopt;
+    items.push_back(is_float ? number_text(*number) : std::string(item.as_string()));
     if (i != 0) text += ",";
     text += items.back();
   }
   return made(spec, node, std::move(items), std::move(text));
-}
-
-bool is_list(FieldType type) {
-  return type == FieldType::strings || type == FieldType::floats;
 }
 
 // Deeper than any field that Tempo reads; deeper values are shown as "...".
@@ -160,19 +140,6 @@ void append_escaped(std::string& text, const CodePoint& point, std::string_view 
   }
 }
 
-std::string flow_at(GoNode node, std::size_t depth);
-
-std::string flow_members(GoNode node, std::size_t depth) {
-  const bool mapping = node.kind() == NodeKind::mapping;
-  std::string text;
-  for (std::size_t i = 0; i < node.size(); ++i) {
-    if (i != 0) text += ", ";
-    if (mapping) text += flow_at(node.entry(i).key, depth) + ": ";
-    text += flow_at(mapping ? node.entry(i).value : node.item(i), depth);
-  }
-  return text;
-}
-
 std::string flow_at(GoNode node, std::size_t depth) {
   if (node.kind() == NodeKind::scalar) {
     const auto text = node.text();
@@ -180,8 +147,14 @@ std::string flow_at(GoNode node, std::size_t depth) {
     return resolved ? std::string(text) : quoted_if_needed(text);
   }
   if (depth == 0) return "...";
-  return node.kind() == NodeKind::mapping ? "{" + flow_members(node, depth - 1) + "}"
-                                          : "[" + flow_members(node, depth - 1) + "]";
+  const bool is_mapping = node.kind() == NodeKind::mapping;
+  std::string text;
+  for (std::size_t i = 0; i < node.size(); ++i) {
+    if (i != 0) text += ", ";
+    if (is_mapping) text += flow_at(node.entry(i).key, depth - 1) + ": ";
+    text += flow_at(is_mapping ? node.entry(i).value : node.item(i), depth - 1);
+  }
+  return is_mapping ? "{" + text + "}" : "[" + text + "]";
 }
 
 std::string block_text(const FieldSpec& spec, GoNode node);
@@ -215,6 +188,12 @@ std::string block_text(const FieldSpec& spec, GoNode node) {
 
 bool has_env_reference(GoNode node) {
   return node.is_marked();
+}
+
+bool has_open_item(GoNode list) {
+  for (std::size_t i = 0; list.kind() == NodeKind::sequence && i < list.size(); ++i)
+    if (has_env_reference(list.item(i))) return true;
+  return false;
 }
 
 bool has_env_syntax(GoNode node) {
@@ -263,7 +242,7 @@ std::vector<yaml::GoEntry> entries_of(GoNode mapping, std::span<const GoNode> be
 }
 
 std::optional<FieldValue> read_value(const FieldSpec& spec, GoNode node) {
-  if (is_list(spec.type))
+  if (spec.type == FieldType::strings || spec.type == FieldType::floats)
     return node.kind() == NodeKind::sequence ? read_list(spec, node) : std::nullopt;
   return node.kind() == NodeKind::scalar ? read_scalar(spec, node) : std::nullopt;
 }

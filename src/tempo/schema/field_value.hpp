@@ -17,6 +17,9 @@ namespace tempo_admission::tempo {
 // (expand_env() has marked it), so that its value is unknown. False if it is empty.
 [[nodiscard]] bool has_env_reference(yaml::GoNode node);
 
+// True for a list with such an item.
+[[nodiscard]] bool has_open_item(yaml::GoNode list);
+
 // True for a scalar with "${", whether or not Tempo expands it; false if the node is empty.
 [[nodiscard]] bool has_env_syntax(yaml::GoNode node);
 

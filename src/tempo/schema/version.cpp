@@ -62,23 +62,12 @@ unsigned number_of(Version version) {
   return static_cast<unsigned>(version);
 }
 
-// Releases of one kind that follow each other: minors, or patches of one minor.
-struct Run {
-  std::vector<Version> versions;
-
-  [[nodiscard]] bool goes_on_with(Version next) const {
-    const Version last = versions.back();
-    if (last != minor_of(last))
-      return number_of(next) == number_of(last) + 1 && next != minor_of(next);
-    return number_of(next) == number_of(newest_patch_of(last)) + 1;
-  }
-  void add_names_to(std::vector<std::string>& names) const {
-    const std::size_t most = versions.front() == minor_of(versions.front()) ? 3 : 2;
-    if (versions.size() > most)
-      return names.push_back(exact_name(versions.front()) + " to " + exact_name(versions.back()));
-    for (const Version version : versions) names.push_back(exact_name(version));
-  }
-};
+// True for two releases of one kind that follow each other: minors, or patches of one minor.
+bool is_next(Version last, Version next) {
+  if (last != minor_of(last))
+    return number_of(next) == number_of(last) + 1 && next != minor_of(next);
+  return number_of(next) == number_of(newest_patch_of(last)) + 1;
+}
 
 }  // namespace
 
@@ -93,13 +82,15 @@ std::string exact_name(Version version) {
 }
 
 std::string list_of(std::span<const Version> versions) {
-  std::vector<Run> runs;
-  for (const Version version : versions) {
-    if (runs.empty() || !runs.back().goes_on_with(version)) runs.emplace_back();
-    runs.back().versions.push_back(version);
-  }
   std::vector<std::string> names;
-  for (const Run& run : runs) run.add_names_to(names);
+  while (!versions.empty()) {
+    std::size_t run = 1;
+    while (run < versions.size() && is_next(versions[run - 1], versions[run])) ++run;
+    names.push_back(exact_name(versions[0]));
+    const bool is_range = run > (versions[0] == minor_of(versions[0]) ? 3U : 2U);
+    if (is_range) names.back() += " to " + exact_name(versions[run - 1]);
+    versions = versions.subspan(is_range ? run : 1);
+  }
   std::string list;
   for (std::size_t i = 0; i < names.size(); ++i) {
     if (i > 0) list += i + 1 == names.size() ? " and " : ", ";

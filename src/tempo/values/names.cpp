@@ -6,6 +6,7 @@
 
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::tempo {
@@ -20,51 +21,50 @@ bool is_token_character(char c) {
   return is_letter(c) || is_digit(c) || signs.find(c) != std::string_view::npos;
 }
 
-constexpr auto tempo_words = std::to_array<std::string_view>({"azure",
-                                                              "both",
-                                                              "classic",
-                                                              "debug",
-                                                              "delta",
-                                                              "error",
-                                                              "event",
-                                                              "gcs",
-                                                              "global",
-                                                              "gzip",
-                                                              "host-info",
-                                                              "info",
-                                                              "int",
-                                                              "kind",
-                                                              "link",
-                                                              "local",
-                                                              "lz4",
-                                                              "memberlist",
-                                                              "native",
-                                                              "none",
-                                                              "regex",
-                                                              "resource",
-                                                              "s3",
-                                                              "service-graphs",
-                                                              "snappy",
-                                                              "span",
-                                                              "span-metrics",
-                                                              "strict",
-                                                              "string",
-                                                              "local-blocks",
-                                                              "SPAN_KIND_CLIENT",
-                                                              "SPAN_KIND_CONSUMER",
-                                                              "SPAN_KIND_INTERNAL",
-                                                              "SPAN_KIND_PRODUCER",
-                                                              "SPAN_KIND_SERVER",
-                                                              "vParquet3",
-                                                              "vParquet4",
-                                                              "vParquet5",
-                                                              "warn",
-                                                              "zstd"});
-
 }  // namespace
 
 bool is_tempo_word(std::string_view text) {
-  return std::find(tempo_words.begin(), tempo_words.end(), text) != tempo_words.end();
+  constexpr std::array<std::string_view, 40> words = {"azure",
+                                                      "both",
+                                                      "classic",
+                                                      "debug",
+                                                      "delta",
+                                                      "error",
+                                                      "event",
+                                                      "gcs",
+                                                      "global",
+                                                      "gzip",
+                                                      "host-info",
+                                                      "info",
+                                                      "int",
+                                                      "kind",
+                                                      "link",
+                                                      "local",
+                                                      "lz4",
+                                                      "memberlist",
+                                                      "native",
+                                                      "none",
+                                                      "regex",
+                                                      "resource",
+                                                      "s3",
+                                                      "service-graphs",
+                                                      "snappy",
+                                                      "span",
+                                                      "span-metrics",
+                                                      "strict",
+                                                      "string",
+                                                      "local-blocks",
+                                                      "SPAN_KIND_CLIENT",
+                                                      "SPAN_KIND_CONSUMER",
+                                                      "SPAN_KIND_INTERNAL",
+                                                      "SPAN_KIND_PRODUCER",
+                                                      "SPAN_KIND_SERVER",
+                                                      "vParquet3",
+                                                      "vParquet4",
+                                                      "vParquet5",
+                                                      "warn",
+                                                      "zstd"};
+  return is_one_of(text, words);
 }
 
 std::string sanitized_label(std::string_view name) {

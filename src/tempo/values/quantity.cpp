@@ -30,20 +30,13 @@ bool has_thousands_separators(std::string_view text) {
   return true;
 }
 
+// "", "b", and "k", "kb", "ki", "kib" up to "gib".
 std::optional<double> bytes_in(std::string_view unit) {
-  struct Size {
-    std::string_view name;
-    double bytes;
-  };
-  constexpr std::array sizes = {
-      Size{"", 1},        Size{"b", 1},        Size{"k", 1e3},      Size{"kb", 1e3},
-      Size{"m", 1e6},     Size{"mb", 1e6},     Size{"g", 1e9},      Size{"gb", 1e9},
-      Size{"ki", 1024},   Size{"kib", 1024},   Size{"mi", 1048576}, Size{"mib", 1048576},
-      Size{"gi", 0x1p30}, Size{"gib", 0x1p30},
-  };
-  const auto* const found =
-      std::find_if(sizes.begin(), sizes.end(), [&](const Size& size) { return size.name == unit; });
-  return found == sizes.end() ? std::nullopt : std::optional(found->bytes);
+  if (unit.ends_with('b')) unit.remove_suffix(1);
+  if (unit.empty()) return 1;
+  const auto power = std::string_view("kmg").find(unit.front());
+  if (power == unit.npos || (unit.size() > 1 && unit.substr(1) != "i")) return std::nullopt;
+  return (unit.size() > 1 ? std::array{0x1p10, 0x1p20, 0x1p30} : std::array{1e3, 1e6, 1e9})[power];
 }
 
 // "Mb", "Gib": whoever writes both cases may mean the difference.

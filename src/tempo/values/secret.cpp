@@ -177,23 +177,6 @@ Kind kind_of(char c) {
   return std::string_view("+/-_").find(c) == std::string_view::npos ? other : separator;
 }
 
-std::array<bool, kinds> kinds_in(std::string_view word) {
-  std::array<bool, kinds> found{};
-  for (const char c : word) found[kind_of(c)] = true;
-  return found;
-}
-
-enum class Alphabet : unsigned char { none, hexadecimal, one_case, base64 };
-
-Alphabet alphabet_of(std::string_view word) {
-  const auto has = kinds_in(word);
-  if (has[other] || !has[digit]) return Alphabet::none;
-  if (has[lower] && has[upper]) return Alphabet::base64;
-  if (has[separator] || has[lower] == has[upper]) return Alphabet::none;
-  const bool hexadecimal = std::all_of(word.begin(), word.end(), is_hex_digit);
-  return hexadecimal ? Alphabet::hexadecimal : Alphabet::one_case;
-}
-
 // How often the kind of character changes between neighbors: rarely in words and versions,
 // constantly in random text.
 std::size_t changes_of_kind(std::string_view word) {
@@ -203,30 +186,21 @@ std::size_t changes_of_kind(std::string_view word) {
   return changes;
 }
 
-struct Randomness {
-  std::size_t shortest;
-  double bits;
-  std::size_t changes_in_ten;
-};
+bool is_random(std::string_view word, std::size_t shortest, double bits,
+               std::size_t changes_in_ten) {
+  return word.size() >= shortest && changes_of_kind(word) * 10 >= word.size() * changes_in_ten &&
+         entropy(word) >= bits;
+}
 
 bool looks_random(std::string_view word) {
   if (word.size() < shortest_random || is_grouped_uuid(word)) return false;
-  const auto is_at_least = [&](Randomness bound) {
-    return word.size() >= bound.shortest &&
-           changes_of_kind(word) * 10 >= word.size() * bound.changes_in_ten &&
-           entropy(word) >= bound.bits;
-  };
-  switch (alphabet_of(word)) {
-    case Alphabet::none:
-      return false;
-    case Alphabet::hexadecimal:
-      return is_at_least({32, 3.0, 2});
-    case Alphabet::one_case:
-      return is_at_least({24, 3.5, 2});
-    case Alphabet::base64:
-      return is_at_least({shortest_random, 3.5, 4});
-  }
-  return false;
+  std::array<bool, kinds> has{};
+  for (const char c : word) has[kind_of(c)] = true;
+  if (has[other] || !has[digit]) return false;
+  if (has[lower] && has[upper]) return is_random(word, shortest_random, 3.5, 4);  // base64
+  if (has[separator] || has[lower] == has[upper]) return false;
+  return std::ranges::all_of(word, is_hex_digit) ? is_random(word, 32, 3.0, 2)
+                                                 : is_random(word, 24, 3.5, 2);
 }
 
 // "redacted" is what is left of "<redacted>": a text may be redacted more than once.
