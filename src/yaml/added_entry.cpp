@@ -1,7 +1,6 @@
 #include "tempo_admission/yaml/nested_entries.hpp"
 
 #include <algorithm>
-#include <cstdint>
 #include <string>
 
 #include "tempo_admission/base/utf8.hpp"

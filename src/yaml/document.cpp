@@ -5,7 +5,6 @@
 
 #include "tempo_admission/catalog/findings.hpp"
 #include "yaml/document.hpp"
-#include "yaml/reading/fault.hpp"
 #include "yaml/reading/read_stream.hpp"
 #include "yaml/tree.hpp"
 

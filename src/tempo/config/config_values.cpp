@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <functional>
-#include <iterator>
 
 #include "tempo/schema/field_value.hpp"
 #include "tempo/schema/tempo_fields.hpp"

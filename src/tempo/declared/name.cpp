@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 
-#include "tempo/declared/report.hpp"
+#include "tempo/findings/quoting.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"

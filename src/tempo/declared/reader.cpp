@@ -1,12 +1,9 @@
 #include "tempo/declared/checks.hpp"
 
-#include <algorithm>
-#include <array>
 #include <map>
 #include <string>
 
 #include "tempo/findings/path.hpp"
-#include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"

@@ -9,7 +9,6 @@
 #include "tempo/schema/field_value.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/go_duration.hpp"
-#include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <set>
 
-#include "tempo/findings/messages.hpp"
+#include "tempo/findings/quoting.hpp"
 #include "tempo/findings/scoped_edit.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/line_index.hpp"

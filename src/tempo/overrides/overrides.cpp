@@ -14,7 +14,6 @@
 #include "tempo/schema/field_value.hpp"
 #include "tempo/schema/schema.hpp"
 #include "tempo_admission/base/blanks.hpp"
-#include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 

@@ -1,6 +1,5 @@
 // Writes a tenant's fields as YAML in the scoped format.
 #include <algorithm>
-#include <cstdint>
 #include <string>
 #include <string_view>
 #include <utility>

@@ -1,7 +1,5 @@
 #include "tempo/overrides/file_checks.hpp"
 
-#include <algorithm>
-
 #include "tempo_admission/base/line_index.hpp"
 
 namespace tempo_admission::tempo {

@@ -1,6 +1,5 @@
 // What Tempo's runtimeConfigValidator refuses in each version, and warnings for versions that do
 // not check it. Source: cmd/tempo/app/overrides_validation.go and modules/generator/validation.
-#include <cmath>
 #include <map>
 #include <optional>
 

@@ -1,7 +1,6 @@
 #include "tempo/schema/schema.hpp"
 
 #include <algorithm>
-#include <utility>
 
 #include "tempo/schema/tempo_fields.hpp"
 

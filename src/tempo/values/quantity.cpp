@@ -1,6 +1,5 @@
 // What people write where a number, a size, a duration or a boolean belongs: "30MB", "5 minutes",
 // "yes".
-#include <algorithm>
 #include <array>
 #include <cctype>
 #include <charconv>

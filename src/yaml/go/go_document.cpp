@@ -11,7 +11,6 @@
 #include "yaml/go/decoder.hpp"
 #include "yaml/go/go_string.hpp"
 #include "yaml/go/resolve.hpp"
-#include "yaml/reading/fault.hpp"
 #include "yaml/reading/read_stream.hpp"
 
 namespace tempo_admission::yaml {

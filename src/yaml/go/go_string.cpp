@@ -1,8 +1,6 @@
 #include "tempo_admission/yaml/scalar.hpp"
 
-#include <array>
 #include <charconv>
-#include <utility>
 
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/utf8.hpp"

@@ -1,7 +1,6 @@
 #include "yaml/reading/tree_builder.hpp"
 
 #include <algorithm>
-#include <cstring>
 #include <utility>
 
 #include "tempo_admission/base/ascii.hpp"

@@ -1,7 +1,6 @@
 #include "tempo/strict/types/go_texts.hpp"
 
 #include <algorithm>
-#include <cstddef>
 #include <string>
 
 #include "tempo_admission/base/ascii.hpp"

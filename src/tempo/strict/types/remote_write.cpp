@@ -5,7 +5,7 @@
 #include <initializer_list>
 #include <string>
 
-#include "tempo/findings/messages.hpp"
+#include "tempo/findings/quoting.hpp"
 #include "tempo/strict/types/block_fields.hpp"
 #include "tempo/strict/types/go_texts.hpp"
 #include "tempo/strict/types/own_types.hpp"

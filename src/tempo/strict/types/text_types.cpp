@@ -7,10 +7,8 @@
 #include <span>
 #include <utility>
 #include <variant>
-#include <vector>
 
-#include "tempo/findings/messages.hpp"
-#include "tempo/schema/field_value.hpp"
+#include "tempo/findings/quoting.hpp"
 #include "tempo/strict/types/block_fields.hpp"
 #include "tempo/strict/types/go_texts.hpp"
 #include "tempo/strict/types/own_types.hpp"
