@@ -30,8 +30,7 @@ class Extension {
 
   // `parent` is the key of the mapping that has both entries.
   void merge(PolicyTree& inherited, PolicyTree own, std::string_view parent, int depth) {
-    const bool has_rules =
-        depth == 1 && std::ranges::find(rule_sections, own.name()) != rule_sections.end();
+    const bool has_rules = depth == 1 && is_one_of(own.name(), rule_sections);
     const bool is_list = own.is(yaml::NodeKind::sequence);
     const bool merges =
         has_rules || own.is(yaml::NodeKind::mapping) || (is_list && adds(own, parent));
@@ -40,9 +39,10 @@ class Extension {
       return;
     }
     if (own.name() == "selector" && own.children.empty())
-      report_.warning({own.value, "selector"}, code::policy_bad_value,
-                      "{} does not clear the inherited selector: mappings are merged by key",
-                      "to select every object, set mode: off here and add a rule of your own");
+      Location{own.value, "selector", &report_}.warning(
+          code::policy_bad_value,
+          "{} does not clear the inherited selector: mappings are merged by key",
+          "to select every object, set mode: off here and add a rule of your own");
     auto additions = std::exchange(own.children, std::move(inherited.children));
     inherited = std::move(own);
     for (auto& child : additions) {
@@ -95,18 +95,18 @@ class Extension {
 
   void report_nothing_to_change(const PolicyTree& section, const PolicyTree& rule,
                                 bool is_duplicate) {
-    const Location location{rule.find("name")->value, std::string(section.name())};
+    const Location location{rule.find("name")->value, std::string(section.name()), &report_};
     const auto name = location.node.text();
-    if (is_duplicate)
-      return report_.error(location, code::policy_duplicate_rule,
-                           "duplicate rule name " + in_quotes(name));
-    std::vector<std::string_view> names;
+    Words names;
     for (const auto& other : section.children)
       if (names.size() < listed_rules) names.push_back(other.text_of("name"));
-    report_.error(location, code::policy_missing_key,
-                  "no rule " + in_quotes(name) + " is inherited in " + location.path +
-                      did_you_mean(name, names),
-                  "write one of " + joined(names) + ", or give a new rule a selector");
+    if (is_duplicate)
+      location.error(code::policy_duplicate_rule, "duplicate rule name " + in_quotes(name));
+    else
+      location.error(code::policy_missing_key,
+                     "no rule " + in_quotes(name) + " is inherited in " + location.path +
+                         did_you_mean(name, names),
+                     "write one of " + joined(names) + ", or give a new rule a selector");
   }
 
   static constexpr std::size_t listed_rules = 10;

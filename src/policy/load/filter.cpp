@@ -1,59 +1,41 @@
-#include "policy/load/filter.hpp"
+// Reads what every rule has: its name and mode, and which objects it selects.
+#include "policy/load/rule_readers.hpp"
 
 #include <algorithm>
-#include <array>
 
-#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/base/ascii.hpp"
 
 namespace tempo_admission::policy {
 namespace {
 
 constexpr std::size_t max_glob = 256;
-constexpr std::size_t max_rule_name = 63;
 
-void note_fault(const Result<void>& checked, const Location& location, LoadReport& report) {
-  if (!checked) report.error(location, code::policy_bad_selector, checked.error().message);
+// Adds the value to the requirement, unless it is not a string.
+bool read_label_value(const Location& location, kube::SelectorRequirement& requirement) {
+  const auto value = read_string(location);
+  if (!value) return false;
+  location.check(kube::check_label_value(*value), code::policy_bad_selector);
+  requirement.values.push_back(*value);
+  return true;
 }
 
-void read_match_labels(const Location& location, LoadReport& report,
-                       kube::LabelSelector& selector) {
-  for (const auto& [key, key_location, value_location] : read_map(location, report)) {
-    note_fault(kube::check_label_key(key), key_location, report);
-    auto value = read_string(value_location, report);
-    if (!value) continue;
-    note_fault(kube::check_label_value(*value), value_location, report);
-    selector.requirements.push_back({key, kube::SelectorOperator::in, {std::move(*value)}});
-  }
-}
-
-std::vector<std::string> read_label_values(const Location& location, LoadReport& report) {
-  std::vector<std::string> values;
-  for (const auto& item : read_list(location, report)) {
-    auto value = read_string(item, report);
-    if (!value) continue;
-    note_fault(kube::check_label_value(*value), item, report);
-    values.push_back(std::move(*value));
-  }
-  return values;
-}
-
-void read_expression(const Location& location, LoadReport& report, kube::LabelSelector& selector) {
-  const Section section(location, {"key", "operator", "values"}, report);
-  const auto key_location = section.require("key");
-  const auto operator_location = section.require("operator");
-  const auto values_location = section.find("values");
+void read_expression(const Location& location, kube::LabelSelector& selector) {
+  const Section section(location, {"key", "operator", "values"});
   kube::SelectorRequirement requirement;
-  if (key_location) {
-    requirement.key = read_string(*key_location, report).value_or("");
-    note_fault(kube::check_label_key(requirement.key), *key_location, report);
+  if (const auto* key = section.require("key")) {
+    requirement.key = read_string(*key).value_or("");
+    key->check(kube::check_label_key(requirement.key), code::policy_bad_selector);
   }
-  if (values_location) requirement.values = read_label_values(*values_location, report);
-  const auto op = operator_location ? read_string(*operator_location, report) : std::nullopt;
+  const auto* operator_location = section.require("operator");
+  const auto* values = section.find("values");
+  if (values)
+    for (const auto& item : read_list(*values)) read_label_value(item, requirement);
+  const auto op = operator_location ? read_string(*operator_location) : std::nullopt;
   if (!op) return;
   const auto parsed = kube::parse_selector_operator(*op);
   if (!parsed) {
-    report.error(
-        *operator_location, code::policy_bad_selector,
+    operator_location->error(
+        code::policy_bad_selector,
         parsed.error().message + did_you_mean(*op, {"In", "NotIn", "Exists", "DoesNotExist"}));
     return;
   }
@@ -61,40 +43,40 @@ void read_expression(const Location& location, LoadReport& report, kube::LabelSe
   const bool wants_values =
       *parsed == kube::SelectorOperator::in || *parsed == kube::SelectorOperator::not_in;
   if (wants_values != !requirement.values.empty())
-    report.error(values_location.value_or(location), code::policy_bad_selector,
-                 *op + (wants_values ? " needs at least one value" : " takes no values"));
+    (values ? *values : location)
+        .error(code::policy_bad_selector,
+               *op + (wants_values ? " needs at least one value" : " takes no values"));
   selector.requirements.push_back(std::move(requirement));
 }
 
-kube::LabelSelector read_selector(const Location& location, LoadReport& report) {
+kube::LabelSelector read_selector(const Location& location) {
   kube::LabelSelector selector;
-  const Section section(location, {"matchLabels", "matchExpressions"}, report);
-  if (const auto labels = section.find("matchLabels")) read_match_labels(*labels, report, selector);
+  const Section section(location, {"matchLabels", "matchExpressions"});
+  if (const auto labels = section.find("matchLabels"))
+    for (const auto& [key, key_location, value] : read_map(*labels)) {
+      key_location.check(kube::check_label_key(key), code::policy_bad_selector);
+      kube::SelectorRequirement wanted{key, kube::SelectorOperator::in, {}};
+      if (read_label_value(value, wanted)) selector.requirements.push_back(std::move(wanted));
+    }
   if (const auto expressions = section.find("matchExpressions"))
-    for (const auto& item : read_list(*expressions, report))
-      read_expression(item, report, selector);
+    for (const auto& item : read_list(*expressions)) read_expression(item, selector);
   return selector;
 }
 
-std::optional<kube::ChartRange> read_chart(const Location& location, LoadReport& report) {
-  const auto text = read_string(location, report);
+std::optional<kube::ChartRange> read_chart(const Location& location) {
+  const auto text = read_string(location);
   if (!text) return std::nullopt;
   auto range = kube::parse_chart_range(*text);
   if (range) return std::move(*range);
-  report.error(location, code::policy_bad_value, range.error().message,
-               "for example \"tempo-distributed >=1.21.1 <4\"");
-  return std::nullopt;
+  return location.bad_value(range.error().message, "for example \"tempo-distributed >=1.21.1 <4\"");
 }
 
-void read_operations(const Location& location, LoadReport& report, ObjectFilter& filter) {
-  constexpr std::array operations = {kube::Operation::create, kube::Operation::update,
-                                     kube::Operation::remove};
-  for (const auto& item : read_list(location, report))
-    if (const auto word = read_choice(item, {"CREATE", "UPDATE", "DELETE"}, report))
-      filter.operations.set(static_cast<std::size_t>(operations[*word]));
-  if (filter.operations.none() && location.node.kind() == yaml::NodeKind::sequence &&
-      location.node.size() == 0)
-    report.error(location, code::policy_bad_value, "must contain at least one operation");
+std::bitset<kube::operation_count> read_operations(const Location& location) {
+  std::bitset<kube::operation_count> operations;
+  for (const auto& item : read_list(location))  // in the order of kube::Operation
+    if (const auto word = read_choice(item, {"CREATE", "UPDATE", "DELETE"})) operations.set(*word);
+  if (location.is_empty_list()) location.bad_value("must contain at least one operation");
+  return operations;
 }
 
 // Most rules ask for this label, so the other requirements rule an object out sooner.
@@ -109,35 +91,8 @@ void ask_for_tempo_last(ObjectFilter& filter) {
 }
 
 bool is_rule_name(std::string_view name) {
-  constexpr std::string_view letters = "abcdefghijklmnopqrstuvwxyz0123456789";
-  return !name.empty() && name.size() <= max_rule_name &&
-         name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-_.") == name.npos &&
-         letters.find(name.front()) != letters.npos && letters.find(name.back()) != letters.npos;
+  return kube::check_label_value(name) && std::ranges::none_of(name, is_upper);
 }
-
-ObjectFilter read_filter(const Section& rule,
-                         std::initializer_list<kube::Operation> default_operations) {
-  ObjectFilter filter;
-  LoadReport& report = rule.report();
-  if (const auto location = rule.require("selector"))
-    filter.selector = read_selector(*location, report);
-  ask_for_tempo_last(filter);
-  if (const auto location = rule.find("namespaces"))
-    filter.namespaces = read_strings(*location, report, glob_fault);
-  if (const auto location = rule.find("names"))
-    filter.names = read_strings(*location, report, glob_fault);
-  if (const auto location = rule.find("chart")) filter.chart = read_chart(*location, report);
-  if (const auto location = rule.find("skipWhenLabel"))
-    filter.skip_when_label = read_value_globs(*location, kube::check_label_key, report);
-  if (const auto location = rule.find("operations"))
-    read_operations(*location, report, filter);
-  else
-    for (const auto operation : default_operations)
-      filter.operations.set(static_cast<std::size_t>(operation));
-  return filter;
-}
-
-}  // namespace
 
 std::string glob_fault(std::string_view glob) {
   if (glob.size() > max_glob)
@@ -147,42 +102,56 @@ std::string glob_fault(std::string_view glob) {
   return {};
 }
 
+}  // namespace
+
+Globs read_globs(const Location& location) {
+  return read_checked_strings(location, glob_fault);
+}
+
 std::vector<LabelGlobs> read_value_globs(const Location& location,
-                                         Result<void> (*check)(std::string_view),
-                                         LoadReport& report) {
+                                         Result<void> (*check)(std::string_view)) {
   std::vector<LabelGlobs> all;
-  for (const auto& [key, key_location, value] : read_map(location, report)) {
-    note_fault(check(key), key_location, report);
-    if (value.node.kind() == yaml::NodeKind::sequence) {
-      all.push_back({key, read_strings(value, report, glob_fault)});
-    } else if (auto glob = read_string(value, report)) {
+  for (const auto& [key, key_location, value] : read_map(location)) {
+    key_location.check(check(key), code::policy_bad_selector);
+    if (value.is(yaml::NodeKind::sequence))
+      all.push_back({key, read_globs(value)});
+    else if (auto glob = read_string(value))
       all.push_back({key, {std::move(*glob)}});
-    }
   }
   return all;
 }
 
-std::optional<Mode> read_mode(const Location& location, LoadReport& report) {
-  const auto word = read_choice(location, {"off", "audit", "warn", "enforce"}, report);
-  return word ? std::optional(static_cast<Mode>(*word)) : std::nullopt;
+std::optional<std::size_t> read_mode(const Location& location) {
+  return read_choice(location, {"off", "audit", "warn", "enforce"});
 }
 
-void read_rule(const Section& section, const InheritedMode& inherited,
-               std::initializer_list<kube::Operation> default_operations, Rule& rule) {
-  LoadReport& report = section.report();
-  if (const auto location = section.require("name")) {
-    rule.name = read_string(*location, report).value_or("");
-    if (!rule.name.empty() && !is_rule_name(rule.name))
-      report.error(*location, code::policy_bad_value,
-                   "must be at most 63 of a-z 0-9 - _ . with a letter or digit at both ends");
+Section read_rule(const Location& location, const Words& own_keys, const InheritedMode& inherited,
+                  Rule& rule) {
+  Words keys{"name",  "reason", "mode",       "selector",     "namespaces",
+             "names", "chart",  "operations", "skipWhenLabel"};
+  keys.insert(keys.end(), own_keys.begin(), own_keys.end());
+  Section section(location, keys);
+  if (const auto* name = section.require("name")) {
+    rule.name = read_string(*name).value_or("");
+    if (!is_rule_name(rule.name))
+      name->bad_value("must be at most 63 of a-z 0-9 - _ . with a letter or digit at both ends");
   }
-  if (const auto location = section.find("reason"))
-    rule.reason = read_string(*location, report).value_or("");
-  Mode mode = inherited.mode;
-  if (const auto location = section.find("mode"))
-    mode = read_mode(*location, report).value_or(mode);
-  rule.mode = under_ceiling(mode, inherited.ceiling);
-  rule.filter = read_filter(section, default_operations);
+  section.read("reason", rule.reason, read_string);
+  rule.mode = inherited.mode;
+  section.read("mode", rule.mode, read_mode);
+  rule.mode = under_ceiling(rule.mode, inherited.ceiling);
+  ObjectFilter& filter = rule.filter;
+  if (const auto* selector = section.require("selector"))
+    filter.selector = read_selector(*selector);
+  ask_for_tempo_last(filter);
+  section.read("namespaces", filter.namespaces, read_globs);
+  section.read("names", filter.names, read_globs);
+  section.read("chart", filter.chart, read_chart);
+  section.read("skipWhenLabel", filter.skip_when_label, read_value_globs, &kube::check_label_key);
+  for (const auto operation : {kube::Operation::create, kube::Operation::update})
+    filter.operations.set(static_cast<std::size_t>(operation));
+  section.read("operations", filter.operations, read_operations);
+  return section;
 }
 
 }  // namespace tempo_admission::policy

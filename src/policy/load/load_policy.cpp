@@ -4,13 +4,10 @@
 #include <set>
 
 #include "policy/load/extends.hpp"
-#include "policy/load/filter.hpp"
-#include "policy/load/policy_reader.hpp"
 #include "policy/load/rule_readers.hpp"
 #include "policy/model/model.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/words.hpp"
-#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -25,101 +22,74 @@ constexpr std::int64_t max_replicas = 1000;
 void expect(const Section& file, std::string_view key, std::string_view wanted) {
   const auto location = file.require(key);
   if (!location) return;
-  const auto value = read_string(*location, file.report());
+  const auto value = read_string(*location);
   if (value && *value != wanted)
-    file.report().error(*location, code::policy_bad_value,
-                        "must be '" + std::string(wanted) + "', not '" + *value + "'");
+    location->bad_value("must be '" + std::string(wanted) + "', not '" + *value + "'");
 }
 
-void read_versions(const Location& location, TempoSettings& tempo, LoadReport& report) {
-  for (const auto& item : read_list(location, report)) {
-    const auto version = read_version(item, report);
+void read_versions(const Location& location, TempoSettings& tempo) {
+  for (const auto& item : read_list(location)) {
+    const auto version = read_version(item);
     if (!version) continue;
     tempo.versions.push_back(version->version);
     tempo.releases.push_back(tempo::release_of(item.node.text()));
   }
-  std::sort(tempo.versions.begin(), tempo.versions.end());
-  tempo.versions.erase(std::unique(tempo.versions.begin(), tempo.versions.end()),
-                       tempo.versions.end());
-  if (location.node.kind() == yaml::NodeKind::sequence && location.node.size() == 0)
-    report.error(location, code::policy_bad_value, "must name at least one version");
+  std::ranges::sort(tempo.versions);
+  tempo.versions.erase(std::ranges::unique(tempo.versions).begin(), tempo.versions.end());
+  if (location.is_empty_list()) location.bad_value("must name at least one version");
 }
 
-// nullopt for `auto`.
-std::optional<bool> read_expand_env(const Location& location, LoadReport& report) {
-  if (location.node.text() == "auto") return std::nullopt;
-  return read_bool(location, report, "true, false or auto").value_or(false);
-}
-
-TempoSettings read_tempo(const Location& location, LoadReport& report) {
-  const Section section(location,
-                        {"version", "versions", "defaultVersion", "replicationFactor", "expandEnv",
-                         "legacyOverrides", "forwarders", "extensions"},
-                        report);
+TempoSettings read_tempo(const Location& location) {
+  const Section section(location, {"version", "versions", "defaultVersion", "replicationFactor",
+                                   "expandEnv", "legacyOverrides", "forwarders", "extensions"});
   TempoSettings tempo;
   if (const auto p = section.find("version"); p && p->node.text() != "auto")
-    tempo.from_policy = read_version(*p, report);
-  if (const auto p = section.find("defaultVersion")) tempo.fallback = read_version(*p, report);
-  if (const auto p = section.find("versions")) read_versions(*p, tempo, report);
-  if (const auto p = section.find("replicationFactor"))
-    tempo.replication_factor =
-        static_cast<int>(read_integer(*p, 1, max_replicas, report).value_or(1));
-  if (const auto p = section.find("expandEnv")) tempo.expand_env = read_expand_env(*p, report);
-  if (const auto p = section.find("legacyOverrides"))
-    tempo.legacy_overrides = read_bool(*p, report);
-  if (const auto p = section.find("forwarders")) tempo.forwarders = read_strings(*p, report);
-  if (const auto p = section.find("extensions")) tempo.extensions = read_strings(*p, report);
+    tempo.from_policy = read_version(*p);
+  section.read("defaultVersion", tempo.fallback, read_version);
+  if (const auto p = section.find("versions")) read_versions(*p, tempo);
+  section.read("replicationFactor", tempo.replication_factor, read_integer, 1, max_replicas);
+  if (const auto p = section.find("expandEnv"))
+    tempo.expand_env =
+        p->node.text() == "auto" ? std::nullopt : read_bool_as(*p, "true, false or auto");
+  section.read("legacyOverrides", tempo.legacy_overrides, read_bool);
+  section.read("forwarders", tempo.forwarders, read_strings);
+  section.read("extensions", tempo.extensions, read_strings);
   return tempo;
 }
 
-Exemptions read_exempt(const std::optional<Location>& location, LoadReport& report) {
-  Exemptions exempt{.namespaces = {"kube-system"}, .users = {}};
-  if (!location) return exempt;
-  const Section section(*location, {"namespaces", "users"}, report);
-  if (const auto p = section.find("namespaces"))
-    exempt.namespaces = read_strings(*p, report, glob_fault);
-  if (const auto p = section.find("users")) exempt.users = read_strings(*p, report, glob_fault);
-  return exempt;
+void read_exempt(const Location& location, Exemptions& exempt) {
+  const Section section(location, {"namespaces", "users"});
+  section.read("namespaces", exempt.namespaces, read_globs);
+  section.read("users", exempt.users, read_globs);
 }
 
 // The limits have an upper bound: without one, a single file could use all memory.
-void read_text_limits(const Location& location, Model& model, LoadReport& report) {
-  auto& limits = model.text_limits;
-  const Section section(location, {"bytes", "nodes", "depth", "steps"}, report);
-  const auto read = [&](std::string_view key, std::int64_t most, auto& limit) {
-    const auto value = section.find(key);
-    const auto number = value ? read_integer(*value, 1, most, report) : std::nullopt;
-    if (number) limit = static_cast<std::size_t>(*number);
-  };
-  read("bytes", 64 << 20, limits.max_bytes);
-  read("nodes", 4'000'000, limits.max_nodes);
-  read("depth", 10'000, limits.max_depth);
-  read("steps", 1'000'000'000, model.text_steps);
+void read_text_limits(const Location& location, Model& model) {
+  const Section section(location, {"bytes", "nodes", "depth", "steps"});
+  section.read("bytes", model.text_limits.max_bytes, read_integer, 1, 64 << 20);
+  section.read("nodes", model.text_limits.max_nodes, read_integer, 1, 4'000'000);
+  section.read("depth", model.text_limits.max_depth, read_integer, 1, 10'000);
+  section.read("steps", model.text_steps, read_integer, 1, 1'000'000'000);
 }
 
-std::vector<kube::ChartRange> read_chart_names(const Location& location, LoadReport& report) {
-  const auto fault_of = [](std::string_view name) {
-    return name.size() <= 63 && has_dns_label_form(name)
-               ? ""
-               : "must be the name of a chart without a version, such as tempo-distributed";
-  };
-  std::vector<kube::ChartRange> charts;
-  for (auto& name : read_strings(location, report, fault_of))
-    charts.push_back({.chart = std::move(name), .bounds = {}});
-  if (charts.size() <= max_charts) return charts;
-  report.error(location, code::policy_bad_value,
-               "must have at most " + std::to_string(max_charts) + " charts");
-  return {};
+std::string chart_name_fault(std::string_view name) {
+  if (name.size() <= 63 && has_dns_label_form(name)) return {};
+  return "must be the name of a chart without a version, such as tempo-distributed";
 }
 
 // Applies to the rules that the model has.
-void read_recognize(const Location& location, Model& model, LoadReport& report) {
-  const Section section(location, {"charts", "unlabelled"}, report);
-  if (const auto p = section.find("unlabelled"))
-    model.recognizes_unlabelled = read_bool(*p, report).value_or(false);
+void read_recognize(const Location& location, Model& model) {
+  const Section section(location, {"charts", "unlabelled"});
+  section.read("unlabelled", model.recognizes_unlabelled, read_bool);
   const auto names = section.find("charts");
   if (!names) return;
-  const auto charts = read_chart_names(*names, report);
+  std::vector<kube::ChartRange> charts;
+  for (auto& name : read_checked_strings(*names, chart_name_fault))
+    charts.push_back({.chart = std::move(name), .bounds = {}});
+  if (charts.size() > max_charts) {
+    names->bad_value("must have at most " + std::to_string(max_charts) + " charts");
+    return;
+  }
   const auto give_charts = [&](auto& rule) {
     if (rule.filter.asks_for_tempo) rule.filter.tempo_charts = charts;
   };
@@ -134,86 +104,87 @@ bool has_key(const Location& mapping, std::string_view key) {
 }
 
 // Whoever may write ownerReferences can have the garbage collector delete an object.
-void warn_of_exempt_garbage_collector(const Section& file, const Model& model, LoadReport& report) {
+void warn_of_exempt_garbage_collector(const Section& file, const Model& model) {
   constexpr std::string_view collector =
       "system:serviceaccount:kube-system:generic-garbage-collector";
   const bool is_at_risk = std::any_of(model.texts.begin(), model.texts.end(), judges_deletion) &&
                           matches_any(model.exempt.users, collector);
   if (const auto location = file.find("exempt"); location && is_at_risk)
-    report.warning(*location, code::policy_bad_value,
-                   "the garbage collector is exempt: an ownerReference gets around "
-                   "deleteProtection and allowedChangers");
+    location->warning(code::policy_bad_value,
+                      "the garbage collector is exempt: an ownerReference gets around "
+                      "deleteProtection and allowedChangers");
+}
+
+Diagnostics in_file_order(Diagnostics all, const Diagnostics& more = {}) {
+  all.insert(all.end(), more.begin(), more.end());
+  std::ranges::stable_sort(all, {}, &Diagnostic::position);
+  return all;
 }
 
 class Loader {
  public:
   Loader(const yaml::Node& root, const LoadOptions& options)
       : options_(options),
-        file_(
-            {root, ""},
-            {"apiVersion", "kind", "extends", "mode", "tempo", "recognize", "exempt", "textLimits",
-             "severity", "suppressions", "commonAnnotations", "services", "tenants", "configs"},
-            report_) {}
+        file_({root, "", &report_}, {"apiVersion", "kind", "extends", "mode", "tempo", "recognize",
+                                     "exempt", "textLimits", "severity", "suppressions",
+                                     "commonAnnotations", "services", "tenants", "configs"}) {}
 
   Result<LoadedPolicy, Diagnostics> load() {
     expect(file_, "apiVersion", api_version);
     expect(file_, "kind", "Policy");
     // Merging has removed the key, unless the file has it twice.
     if (const auto again = file_.find("extends"))
-      report_.error(*again, code::policy_duplicate_key, "duplicate key 'extends'");
+      again->error(code::policy_duplicate_key, "duplicate key 'extends'");
     inherited_.ceiling = options_.ceiling.value_or(Mode::enforce);
-    if (const auto mode = file_.find("mode"))
-      inherited_.mode = read_mode(*mode, report_).value_or(Mode::audit);
+    file_.read("mode", inherited_.mode, read_mode);
     read_settings();
     read_services();
     read_texts("tenants", read_tenant_rule);
     read_texts("configs", read_config_rule);
-    if (const auto p = file_.find("recognize")) read_recognize(*p, *model_, report_);
-    if (options_.judges_all_config_maps) select_all_config_maps();
-    if (report_.error_count() > 0) return tl::unexpected(report_.take_errors());
-    warn_of_conflicts(*model_, service_locations_, report_);
-    warn_of_exempt_garbage_collector(file_, *model_, report_);
+    if (const auto p = file_.find("recognize")) read_recognize(*p, *model_);
+    if (options_.judges_all_config_maps)  // whatever their labels, names and namespaces are
+      for (auto& rule : model_->texts) rule.filter = {.operations = rule.filter.operations};
+    if (!report_.errors.empty()) return tl::unexpected(in_file_order(report_.errors));
+    warn_of_conflicts(*model_, service_locations_);
+    warn_of_exempt_garbage_collector(file_, *model_);
     return LoadedPolicy{.policy = Policy(model_),
-                        .warnings = report_.take_warnings(),
+                        .warnings = report_.warnings,
                         .exempt_namespaces = model_->exempt.namespaces};
   }
 
  private:
   void read_settings() {
-    if (const auto p = file_.find("tempo")) model_->tempo = read_tempo(*p, report_);
+    file_.read("tempo", model_->tempo, read_tempo);
     model_->tempo.from_flag = options_.tempo_version;
-    model_->exempt = read_exempt(file_.find("exempt"), report_);
-    model_->exempt.namespaces.insert(model_->exempt.namespaces.end(),
-                                     options_.exempt_namespaces.begin(),
-                                     options_.exempt_namespaces.end());
-    if (const auto p = file_.find("textLimits")) read_text_limits(*p, *model_, report_);
-    if (const auto p = file_.find("severity")) model_->severities = read_severities(*p, report_);
-    if (const auto p = file_.find("suppressions"))
-      model_->suppressions = read_suppressions(*p, report_);
-    if (const auto p = file_.find("commonAnnotations"))
-      model_->common_annotations = read_annotations(*p, options_, report_);
+    auto& exempt = model_->exempt.namespaces = {"kube-system"};
+    if (const auto p = file_.find("exempt")) read_exempt(*p, model_->exempt);
+    exempt.insert(exempt.end(), options_.exempt_namespaces.begin(),
+                  options_.exempt_namespaces.end());
+    if (const auto p = file_.find("textLimits")) read_text_limits(*p, *model_);
+    file_.read("severity", model_->severities, read_severities);
+    file_.read("suppressions", model_->suppressions, read_suppressions);
+    file_.read("commonAnnotations", model_->common_annotations, read_annotations, options_);
   }
 
   std::vector<Location> rule_locations(std::string_view key) {
     const auto location = file_.find(key);
     if (!location) return {};
-    auto locations = read_list(*location, report_);
+    auto locations = read_list(*location);
     if (locations.size() <= max_rules) return locations;
-    report_.error(*location, code::policy_bad_value,
-                  "must have at most " + std::to_string(max_rules) + " rules");
+    location->bad_value("must have at most " + std::to_string(max_rules) + " rules");
     return {};
   }
 
   void read_services() {
     service_locations_ = rule_locations("services");
     for (const auto& location : service_locations_) {
-      const auto errors_before = report_.error_count();
-      model_->services.push_back(read_service_rule(location, inherited_, options_, report_));
-      const bool is_readable = report_.error_count() == errors_before;
+      const auto errors_before = report_.errors.size();
+      model_->services.push_back(read_service_rule(location, inherited_, options_));
+      const bool is_readable = report_.errors.size() == errors_before;
       if (is_readable && !has_key(location, "annotations") && model_->common_annotations.empty())
-        report_.error(location, code::policy_missing_key,
-                      "the rule must have annotations, or the policy commonAnnotations",
-                      "write annotations: {} for a rule that adds none and only checks them");
+        location.error(code::policy_missing_key,
+                       "the rule must have annotations, or the policy commonAnnotations",
+                       "write annotations: {} for a rule that adds none and only checks them");
       add_name(model_->services.back(), location, "services");
     }
   }
@@ -222,24 +193,14 @@ class Loader {
   template <class ReadRule>
   void read_texts(std::string_view section, const ReadRule& read_one) {
     for (const auto& location : rule_locations(section)) {
-      model_->texts.push_back(read_one(location, inherited_, report_));
+      model_->texts.push_back(read_one(location, inherited_));
       add_name(model_->texts.back(), location, section);
-    }
-  }
-
-  // Whatever their labels, names and namespaces are.
-  void select_all_config_maps() {
-    for (auto& rule : model_->texts) {
-      ObjectFilter everything;
-      everything.operations = rule.filter.operations;
-      rule.filter = std::move(everything);
     }
   }
 
   void add_name(const Rule& rule, const Location& location, std::string_view section) {
     if (!rule.name.empty() && !names_.insert(rule.name).second)
-      report_.error(location, code::policy_duplicate_rule,
-                    "duplicate rule name '" + rule.name + "'");
+      location.error(code::policy_duplicate_rule, "duplicate rule name '" + rule.name + "'");
     model_->rule_names.push_back({rule.name, rule.mode, section});
   }
 
@@ -252,12 +213,14 @@ class Loader {
   std::set<std::string> names_;
 };
 
+tl::unexpected<Diagnostics> refused(const Diagnostic& why) {
+  return tl::unexpected(Diagnostics{why});
+}
+
 // Diagnostics get the positions of the user's file.
 Result<LoadedPolicy, Diagnostics> load_flat(const FlatPolicy& flat, const LoadOptions& options) {
   const auto document = yaml::read(flat.text(), file_limits);
-  Result<LoadedPolicy, Diagnostics> loaded = document
-                                                 ? Loader(document->root(), options).load()
-                                                 : tl::unexpected(Diagnostics{document.error()});
+  auto loaded = document ? Loader(document->root(), options).load() : refused(document.error());
   for (auto& what : loaded ? loaded->warnings : loaded.error())
     what.position = flat.in_file(what.position);
   if (loaded) loaded->merged = flat.text();
@@ -268,19 +231,13 @@ Result<LoadedPolicy, Diagnostics> load_flat(const FlatPolicy& flat, const LoadOp
 Result<std::string, Diagnostics> extended_text(const yaml::Node& name) {
   const auto text = preset(name.text());
   if (!text)
-    return tl::unexpected(Diagnostics{diagnostic(
+    return refused(diagnostic(
         code::policy_bad_value, name.written_at(),
         "unknown preset " + in_quotes(name.text()) + did_you_mean(name.text(), preset_names()),
-        "extends takes one of " + joined(preset_names()), "extends")});
+        "extends takes one of " + joined(preset_names()), "extends"));
   return load_policy(*text).map([&](const LoadedPolicy& loaded) {
     return loaded.extends.empty() ? std::string(*text) : loaded.merged;
   });
-}
-
-Diagnostics in_file_order(Diagnostics all, const Diagnostics& more) {
-  all.insert(all.end(), more.begin(), more.end());
-  std::ranges::stable_sort(all, {}, &Diagnostic::position);
-  return all;
 }
 
 Result<LoadedPolicy, Diagnostics> load_extending(PolicyTree file, const LoadOptions& options) {
@@ -295,12 +252,11 @@ Result<LoadedPolicy, Diagnostics> load_extending(PolicyTree file, const LoadOpti
   };
   // The first pass also finds the mistakes in rules that are off.
   const auto whole = load_merged();
-  if (!whole || report.error_count() > 0)
-    return tl::unexpected(
-        in_file_order(report.take_errors(), whole ? Diagnostics() : whole.error()));
+  if (!whole || !report.errors.empty())
+    return tl::unexpected(in_file_order(report.errors, whole ? Diagnostics() : whole.error()));
   remove_rules_that_are_off(merged);
   return load_merged().map([&](LoadedPolicy loaded) {
-    loaded.warnings = in_file_order(report.take_warnings(), loaded.warnings);
+    loaded.warnings = in_file_order(report.warnings, loaded.warnings);
     loaded.extends = name.text();
     return loaded;
   });
@@ -310,15 +266,13 @@ Result<LoadedPolicy, Diagnostics> load_extending(PolicyTree file, const LoadOpti
 
 Result<LoadedPolicy, Diagnostics> load_policy(std::string_view text, const LoadOptions& options) {
   const auto document = yaml::read(text, file_limits);
-  if (!document) return tl::unexpected(Diagnostics{document.error()});
+  if (!document) return refused(document.error());
   if (!document->root())
-    return tl::unexpected(
-        Diagnostics{diagnostic(code::policy_missing_key, {1, 1}, "the file is empty",
-                               "write one; 'tempo-admission policy default' prints an example")});
+    return refused(diagnostic(code::policy_missing_key, {1, 1}, "the file is empty",
+                              "write one; 'tempo-admission policy default' prints an example"));
   if (document->more_documents())
-    return tl::unexpected(
-        Diagnostics{diagnostic(code::policy_bad_value, document->root().position(),
-                               "a policy file must contain one YAML document")});
+    return refused(diagnostic(code::policy_bad_value, document->root().position(),
+                              "a policy file must contain one YAML document"));
   auto file = tree_of(document->root(), PolicyTree::From::file);
   if (file.find("extends") != nullptr) return load_extending(std::move(file), options);
   return Loader(document->root(), options).load();

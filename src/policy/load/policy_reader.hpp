@@ -3,88 +3,96 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
-#include <initializer_list>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
+#include "tempo_admission/base/result.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/document.hpp"
 
 namespace tempo_admission::policy {
 
-// A node and its path, for example "services[0].annotations".
+// What is wrong with one file, in the order in which it was found.
+struct LoadReport {
+  Diagnostics errors;
+  Diagnostics warnings;
+};
+
+// A node, its path, for example "services[0].annotations", and where its faults are reported.
 struct Location {
   yaml::Node node;
   std::string path;
+  LoadReport* report;
 
-  [[nodiscard]] Position position() const { return node.written_at(); }
+  // Return nullopt, for the readers that then have no value.
+  std::nullopt_t error(const FindingInfo& info, std::string message, std::string hint = {}) const;
+  std::nullopt_t bad_value(std::string message, std::string hint = {}) const {
+    return error(code::policy_bad_value, std::move(message), std::move(hint));
+  }
+  void warning(const FindingInfo& info, std::string message, std::string hint = {}) const;
+  void check(const Result<void>& checked, const FindingInfo& info) const {
+    if (!checked) error(info, checked.error().message);
+  }
+  [[nodiscard]] bool is(yaml::NodeKind kind) const { return node.kind() == kind; }
+  [[nodiscard]] bool is_empty_list() const {
+    return is(yaml::NodeKind::sequence) && node.size() == 0;
+  }
 };
 
-// Collects the errors and warnings of one file.
-class LoadReport {
- public:
-  void error(const Location& location, const FindingInfo& info, std::string message,
-             std::string hint = {});
-  void warning(const Location& location, const FindingInfo& info, std::string message,
-               std::string hint = {});
-  [[nodiscard]] std::size_t error_count() const { return errors_.size(); }
-  // Sorted by position.
-  [[nodiscard]] Diagnostics take_errors();
-  [[nodiscard]] Diagnostics take_warnings() { return std::move(warnings_); }
-
- private:
-  Diagnostics errors_;
-  Diagnostics warnings_;
-};
+using Words = std::vector<std::string_view>;
 
 // Returns "; did you mean 'x'?", or "" if no candidate is close.
-[[nodiscard]] std::string did_you_mean(std::string_view written,
-                                       const std::vector<std::string_view>& candidates);
-
-// A mapping with a closed set of keys. The constructor reports unknown and duplicate keys, keys
-// without a value, and a node that is not a mapping; they then count as absent. `report` must
-// outlive it.
-class Section {
- public:
-  Section(Location location, std::initializer_list<std::string_view> known, LoadReport& report);
-  [[nodiscard]] std::optional<Location> find(std::string_view key) const;
-  // As find(), but reports an error if the key is missing.
-  [[nodiscard]] std::optional<Location> require(std::string_view key) const;
-  [[nodiscard]] LoadReport& report() const { return report_; }
-
- private:
-  Location location_;
-  LoadReport& report_;
-  std::vector<std::pair<std::string_view, Location>> values_;
-};
-
-// Each reports an error and returns nullopt, or an empty list, if the node has the wrong type.
-[[nodiscard]] std::optional<std::string> read_string(const Location& location, LoadReport& report);
-[[nodiscard]] std::optional<bool> read_bool(const Location& location, LoadReport& report,
-                                            const char* expected = "true or false");
-[[nodiscard]] std::optional<std::int64_t> read_integer(const Location& location, std::int64_t least,
-                                                       std::int64_t most, LoadReport& report);
-[[nodiscard]] std::vector<Location> read_list(const Location& location, LoadReport& report);
+[[nodiscard]] std::string did_you_mean(std::string_view written, const Words& candidates);
 
 struct MapEntry {
   std::string key;
   Location key_location;
   Location value;
 };
-// Reads a mapping with arbitrary string keys.
-[[nodiscard]] std::vector<MapEntry> read_map(const Location& location, LoadReport& report);
 
-// Reads a list of non-empty strings; `fault` returns what is wrong with one, or "".
-using StringCheck = std::function<std::string(std::string_view)>;
-[[nodiscard]] std::vector<std::string> read_strings(const Location& location, LoadReport& report,
-                                                    const StringCheck& fault = {});
+// A mapping with a closed set of keys. The constructor reports unknown and duplicate keys, keys
+// without a value, and a node that is not a mapping; they then count as absent.
+class Section {
+ public:
+  Section(Location location, const Words& known);
+  // Null if the key is absent.
+  [[nodiscard]] const Location* find(std::string_view key) const;
+  // As find(), but reports an error if the key is missing.
+  const Location* require(std::string_view key) const;
 
+  // Gives the setting what `reader` makes of the key's value and the further arguments. It stays as
+  // it is if the key is absent or the reader returns nullopt.
+  template <class Setting, class Reader, class... Arguments>
+  void read(std::string_view key, Setting& setting, Reader reader, const Arguments&... more) const {
+    if (const auto* location = find(key))
+      if (auto value = std::optional{reader(*location, more...)})
+        setting = static_cast<Setting>(*std::move(value));
+  }
+
+ private:
+  Location location_;
+  std::vector<MapEntry> entries_;
+};
+
+// Each reports an error and returns nullopt, or an empty list, if the node has the wrong type.
+[[nodiscard]] std::optional<std::string> read_string(const Location& location);
+[[nodiscard]] std::optional<bool> read_bool(const Location& location);
+// `expected` is for the message: "true or false".
+[[nodiscard]] std::optional<bool> read_bool_as(const Location& location, const char* expected);
+[[nodiscard]] std::optional<std::int64_t> read_integer(const Location& location, std::int64_t least,
+                                                       std::int64_t most);
 // Reads one of the words and returns its index.
-[[nodiscard]] std::optional<std::size_t> read_choice(const Location& location,
-                                                     std::initializer_list<std::string_view> words,
-                                                     LoadReport& report);
+[[nodiscard]] std::optional<std::size_t> read_choice(const Location& location, const Words& words);
+[[nodiscard]] std::vector<Location> read_list(const Location& location);
+// Reads a mapping with arbitrary string keys.
+[[nodiscard]] std::vector<MapEntry> read_map(const Location& location);
+
+// Read a list of non-empty strings; `fault_of` returns what is wrong with one, or "".
+[[nodiscard]] std::vector<std::string> read_strings(const Location& location);
+[[nodiscard]] std::vector<std::string> read_checked_strings(
+    const Location& location, std::string (*fault_of)(std::string_view));
 
 }  // namespace tempo_admission::policy

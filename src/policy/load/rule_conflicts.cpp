@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "tempo_admission/catalog/findings.hpp"
-
 namespace tempo_admission::policy {
 namespace {
 
@@ -24,32 +22,30 @@ std::optional<std::string_view> literal_of(const AnnotationRule& annotation) {
   return value ? value->literal() : std::nullopt;
 }
 
-void warn_of_pair(const ServiceRule& first, const ServiceRule& second, const Location& location,
-                  LoadReport& report) {
+void warn_of_pair(const ServiceRule& first, const ServiceRule& second, const Location& location) {
   for (const auto& later : second.annotations) {
     const auto earlier = std::ranges::find(first.annotations, later.key, &AnnotationRule::key);
     if (earlier == first.annotations.end()) continue;
     const auto value = literal_of(later);
     const auto winner = literal_of(*earlier);
     if (!value || !winner || *value == *winner) continue;
-    report.warning(location, code::policy_conflict,
-                   "rules '" + first.name + "' and '" + second.name + "' can both match and set " +
-                       later.key + " to \"" + std::string(*winner) + "\" and \"" +
-                       std::string(*value) + "\"; the first one wins",
-                   "narrow one of the selectors");
+    location.warning(code::policy_conflict,
+                     "rules '" + first.name + "' and '" + second.name +
+                         "' can both match and set " + later.key + " to \"" + std::string(*winner) +
+                         "\" and \"" + std::string(*value) + "\"; the first one wins",
+                     "narrow one of the selectors");
   }
 }
 
 }  // namespace
 
-void warn_of_conflicts(const Model& model, const std::vector<Location>& locations,
-                       LoadReport& report) {
+void warn_of_conflicts(const Model& model, const std::vector<Location>& locations) {
   for (std::size_t i = 0; i < model.services.size(); ++i)
     for (std::size_t j = i + 1; j < model.services.size(); ++j) {
       const auto& first = model.services[i];
       const auto& second = model.services[j];
       const bool both_on = first.mode != Mode::off && second.mode != Mode::off;
-      if (both_on && can_meet(first, second)) warn_of_pair(first, second, locations[j], report);
+      if (both_on && can_meet(first, second)) warn_of_pair(first, second, locations[j]);
     }
 }
 

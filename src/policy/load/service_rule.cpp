@@ -1,6 +1,5 @@
 #include "policy/load/rule_readers.hpp"
 
-#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/annotations.hpp"
 
 namespace tempo_admission::policy {
@@ -9,16 +8,12 @@ namespace {
 // The API server's bound for one object; a single value near it can never be added.
 constexpr std::size_t max_value = kube::total_annotation_limit_bytes;
 
-std::optional<InjectedValue> read_injected(const Location& location, const LoadOptions& options,
-                                           LoadReport& report) {
-  const Section section(location, {"fromFile"}, report);
+std::optional<InjectedValue> read_injected(const Location& location, const LoadOptions& options) {
+  const Section section(location, {"fromFile"});
   const auto file_location = section.require("fromFile");
-  auto file = file_location ? read_string(*file_location, report) : std::nullopt;
+  auto file = file_location ? read_string(*file_location) : std::nullopt;
   if (!file) return std::nullopt;
-  const auto fail = [&](const std::string& why) {
-    report.error(*file_location, code::policy_bad_value, why);
-    return std::nullopt;
-  };
+  const auto fail = [&](const std::string& why) { return file_location->bad_value(why); };
   if (file->empty() || file->front() == '.' || file->find('/') != file->npos)
     return fail("must be the name of a file in the values directory, not a path");
   if (!options.read_value)
@@ -29,40 +24,33 @@ std::optional<InjectedValue> read_injected(const Location& location, const LoadO
   return InjectedValue{std::move(*file), std::move(*value)};
 }
 
-std::optional<ValueTemplate> read_template(const Location& location, LoadReport& report) {
-  const auto text = read_string(location, report);
+std::optional<ValueTemplate> read_template(const Location& location) {
+  const auto text = read_string(location);
   if (!text) return std::nullopt;
-  if (text->size() > max_value) {
-    report.error(location, code::policy_bad_value, "must be at most 256 KiB");
-    return std::nullopt;
-  }
+  if (text->size() > max_value) return location.bad_value("must be at most 256 KiB");
   auto value = parse_template(*text);
-  if (value) return std::move(*value);
-  report.error(location, code::policy_bad_template, value.error().message);
-  return std::nullopt;
+  if (!value) return location.error(code::policy_bad_template, value.error().message);
+  return std::move(*value);
 }
 
 // The owner of a Service writes its annotations: what is required, he cannot opt out of.
-std::vector<LabelGlobs> read_skip(const Location& location, bool is_required, LoadReport& report) {
-  auto skip = read_value_globs(location, kube::check_annotation_key, report);
+std::vector<LabelGlobs> read_skip(const Location& location, bool is_required) {
+  auto skip = read_value_globs(location, kube::check_annotation_key);
   if (!is_required) return skip;
-  report.warning(location, code::policy_bad_value,
-                 "skipWhenAnnotation has no effect with required: true");
+  location.warning(code::policy_bad_value, "skipWhenAnnotation has no effect with required: true");
   return {};
 }
 
 }  // namespace
 
-std::vector<AnnotationRule> read_annotations(const Location& location, const LoadOptions& options,
-                                             LoadReport& report) {
+std::vector<AnnotationRule> read_annotations(const Location& location, const LoadOptions& options) {
   std::vector<AnnotationRule> annotations;
-  for (const auto& [key, key_location, value_location] : read_map(location, report)) {
-    if (const auto checked = kube::check_annotation_key(key); !checked)
-      report.error(key_location, code::policy_bad_annotation_key, checked.error().message);
-    if (value_location.node.kind() == yaml::NodeKind::mapping) {
-      if (auto value = read_injected(value_location, options, report))
+  for (const auto& [key, key_location, value_location] : read_map(location)) {
+    key_location.check(kube::check_annotation_key(key), code::policy_bad_annotation_key);
+    if (value_location.is(yaml::NodeKind::mapping)) {
+      if (auto value = read_injected(value_location, options))
         annotations.push_back({key, std::move(*value)});
-    } else if (auto value = read_template(value_location, report)) {
+    } else if (auto value = read_template(value_location)) {
       annotations.push_back({key, std::move(*value)});
     }
   }
@@ -70,26 +58,20 @@ std::vector<AnnotationRule> read_annotations(const Location& location, const Loa
 }
 
 ServiceRule read_service_rule(const Location& location, const InheritedMode& inherited,
-                              const LoadOptions& options, LoadReport& report) {
-  const Section section(
-      location,
-      {"name", "reason", "mode", "selector", "namespaces", "names", "chart", "operations",
-       "skipWhenLabel", "skipWhenAnnotation", "ports", "withoutPorts", "required", "annotations"},
-      report);
+                              const LoadOptions& options) {
   ServiceRule rule;
-  read_rule(section, inherited, {kube::Operation::create, kube::Operation::update}, rule);
-  if (rule.filter.operations.test(static_cast<std::size_t>(kube::Operation::remove)))
-    report.error(*section.find("operations"), code::policy_bad_value,
-                 "must be CREATE or UPDATE: annotations cannot be added to a deleted Service");
-  if (const auto ports = section.find("ports")) rule.ports = read_strings(*ports, report);
-  if (const auto ports = section.find("withoutPorts"))
-    rule.without_ports = read_strings(*ports, report);
-  if (const auto required = section.find("required"))
-    rule.required = read_bool(*required, report).value_or(false);
+  const Section section = read_rule(
+      location, {"skipWhenAnnotation", "ports", "withoutPorts", "required", "annotations"},
+      inherited, rule);
+  if (covers(rule.filter, kube::Operation::remove))
+    section.find("operations")
+        ->bad_value("must be CREATE or UPDATE: annotations cannot be added to a deleted Service");
+  section.read("ports", rule.ports, read_strings);
+  section.read("withoutPorts", rule.without_ports, read_strings);
+  section.read("required", rule.required, read_bool);
   if (const auto skip = section.find("skipWhenAnnotation"))
-    rule.skip_when_annotation = read_skip(*skip, rule.required, report);
-  if (const auto annotations = section.find("annotations"))
-    rule.annotations = read_annotations(*annotations, options, report);
+    rule.skip_when_annotation = read_skip(*skip, rule.required);
+  section.read("annotations", rule.annotations, read_annotations, options);
   return rule;
 }
 

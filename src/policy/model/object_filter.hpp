@@ -38,15 +38,15 @@ inline constexpr std::string_view name_label = "app.kubernetes.io/name";
 inline constexpr std::string_view helm_chart_label = "helm.sh/chart";
 
 struct ObjectFilter {
-  kube::LabelSelector selector;
-  Globs namespaces;                               // empty: every namespace
-  Globs names;                                    // empty: every name
-  std::optional<kube::ChartRange> chart;          // on the label helm.sh/chart
-  std::vector<LabelGlobs> skip_when_label;        // skip objects that have one of these values
+  kube::LabelSelector selector = {};
+  Globs namespaces = {};                          // empty: every namespace
+  Globs names = {};                               // empty: every name
+  std::optional<kube::ChartRange> chart = {};     // on the label helm.sh/chart
+  std::vector<LabelGlobs> skip_when_label = {};   // skip objects that have one of these values
   std::bitset<kube::operation_count> operations;  // by kube::Operation
   // The last requirement of `selector` is that the name label is tempo, or one of other values.
   bool asks_for_tempo = false;
-  std::vector<kube::ChartRange> tempo_charts;  // their objects meet that requirement, too
+  std::vector<kube::ChartRange> tempo_charts = {};  // their objects meet that requirement, too
 };
 
 // What every rule has.
