@@ -50,7 +50,7 @@ class Linter {
     if (known.read_on == ReadOn::nothing) return check_written_by_controller(entry, key);
     if (known.read_on == ReadOn::ingress || known.read_on == ReadOn::pod)
       return add(entry, code::annotation_wrong_object, key,
-                 std::string(key) + " has no effect on a Service: " + std::string(reader(entry)) +
+                 std::string(key) + " has no effect on a Service: " + entry.family->reader +
                      " reads it on " + (known.read_on == ReadOn::pod ? "pods" : "an Ingress"),
                  "move it there");
     if (is_headless() && known.read_on != ReadOn::service) return add_headless(entry, key);
@@ -78,7 +78,7 @@ class Linter {
 
   [[nodiscard]] const Grammar& grammar_of(const KnownAnnotation& known) const {
     if (known.aws_types.empty()) return known.grammar;
-    return grammar::is_word(aws_balancer_type(), known.aws_types) ? known.narrower : known.grammar;
+    return is_one_of(aws_balancer_type(), known.aws_types) ? known.narrower : known.grammar;
   }
 
   // The controller's class, which its own webhook sets on new Services, outranks the annotation.
@@ -93,7 +93,7 @@ class Linter {
     constexpr std::int64_t limit_seconds = 120;
     if (number_in(azure_interval) * number_in(azure_probes) < limit_seconds) return;
     add(entry, code::annotation_bad_value, key,
-        std::string(key) + " is rejected by " + std::string(reader(entry)) +
+        std::string(key) + " is rejected by " + entry.family->reader +
             ": with this interval the probes take 120 seconds or more",
         "lower the number of probes or their interval");
   }
@@ -108,24 +108,23 @@ class Linter {
 
   // A Service that has the annotation under both prefixes works with every version of the reader.
   void check_prefix(const AnnotationEntry& entry, std::string_view key) {
-    const auto new_key = std::string(entry.family->new_prefix).append(entry.annotation->name);
+    const auto new_key = entry.family->new_prefix + entry.annotation->name;
     if (service_.annotations().contains(new_key)) return;
     add(entry, code::annotation_deprecated, key, std::string(key) + obsolescence(entry),
         "add " + new_key + " with the same value");
   }
 
   static std::string obsolescence(const AnnotationEntry& entry) {
-    const auto since = entry.family->ignored_since;
+    const auto& since = entry.family->ignored_since;
     if (since.empty()) return " is deprecated";
-    return " is ignored by " + std::string(reader(entry)) + " since " + std::string(since);
+    return " is ignored by " + entry.family->reader + " since " + since;
   }
 
   // A controller's own annotations are there after every update.
   void check_written_by_controller(const AnnotationEntry& entry, std::string_view key) {
     if (stored_.present()) return;
     add(entry, code::annotation_wrong_object, key,
-        std::string(key) + " is written by a controller of " + std::string(reader(entry)),
-        "remove it");
+        std::string(key) + " is written by a controller of " + entry.family->reader, "remove it");
   }
 
   void check_removed() {
@@ -150,11 +149,10 @@ class Linter {
   }
 
   void add_bad_value(const AnnotationEntry& entry, std::string_view key, std::string_view value) {
-    const auto outcome = entry.annotation->bad_value.value_or(entry.family->bad_value);
+    const bool is_ignored = entry.annotation->bad_value == BadValue::ignored;
     add(entry, code::annotation_bad_value, key,
         value_in_words(value) + " in " + std::string(key) +
-            (outcome == BadValue::ignored ? " is ignored by " : " is rejected by ") +
-            std::string(reader(entry)),
+            (is_ignored ? " is ignored by " : " is rejected by ") + entry.family->reader,
         "write " + wanted(entry, key, value));
   }
 
@@ -176,19 +174,16 @@ class Linter {
                           ? std::string(key)
                           : value_in_words(value) + " in " + std::string(key);
     add(entry, code::annotation_deprecated, key, what + obsolescence(entry),
-        "write " + std::string(entry.annotation->successor) +
-            (is_aws && type.empty() ? ", if " + std::string(reader(entry)) + " manages this Service"
+        "write " + entry.annotation->successor +
+            (is_aws && type.empty() ? ", if " + entry.family->reader + " manages this Service"
                                     : ""));
   }
 
   void add(const AnnotationEntry& entry, const FindingInfo& info, std::string_view key,
            std::string message, const std::string& hint) {
     if (faults_.size() >= max_annotation_faults) return;
-    faults_.push_back(
-        {&info, key, std::move(message), hint + "; see " + std::string(entry.family->address)});
+    faults_.push_back({&info, key, std::move(message), hint + "; see " + entry.family->address});
   }
-
-  static std::string_view reader(const AnnotationEntry& entry) { return entry.family->reader; }
 
   [[nodiscard]] bool is_headless() const {
     return service_.json()["spec"]["clusterIP"].string_or_empty() == "None";

@@ -5,7 +5,9 @@
 #include <cstdint>
 #include <optional>
 #include <span>
+#include <string>
 #include <string_view>
+#include <vector>
 
 #include "policy/lint/value_grammar.hpp"
 
@@ -28,29 +30,28 @@ enum class BadValue : std::uint8_t {
 };
 
 struct KnownAnnotation {
-  std::string_view name;  // what follows the prefix; "" or a final '*': whatever follows
-  Grammar grammar = {};
+  std::string name;  // what follows the prefix; with a final '*': whatever follows
+  Grammar grammar;
   // What to write instead of this annotation, or of `old_value` alone; empty: it is not deprecated.
-  std::string_view successor = {};
+  std::string successor;
+  std::string old_value;
   ReadOn read_on = ReadOn::service;
+  BadValue bad_value = BadValue::ignored;
   bool is_fixed = false;  // must not be added, changed or removed once the Service exists
-  std::string_view old_value = {};
-  std::optional<BadValue> bad_value = {};  // nullopt: as its family says
-  // AWS has several readers. With one of these values of aws-load-balancer-type, separated by '|',
-  // `narrower` takes the place of `grammar`.
-  std::string_view aws_types = {};
-  Grammar narrower = {};
+  // AWS has several readers. With one of these values of aws-load-balancer-type, `narrower` takes
+  // the place of `grammar`.
+  std::vector<std::string> aws_types;
+  Grammar narrower;
 };
 
 // The annotations with one prefix, and who reads them.
 struct AnnotationFamily {
-  std::string_view prefix;
-  std::string_view reader;   // "Prometheus"
-  std::string_view address;  // of the documentation that the rows come from
-  std::span<const KnownAnnotation> annotations;
-  BadValue bad_value = BadValue::ignored;
-  std::string_view ignored_since = {};  // the first version of the reader without these keys
-  std::string_view new_prefix = {};     // under which that version reads the same names
+  std::string prefix;
+  std::string reader;   // "Prometheus"
+  std::string address;  // of the documentation that the rows come from
+  std::vector<KnownAnnotation> annotations;
+  std::string ignored_since;  // the first version of the reader without these keys
+  std::string new_prefix;     // under which that version reads the same names
 };
 
 struct AnnotationEntry {
@@ -58,7 +59,7 @@ struct AnnotationEntry {
   const KnownAnnotation* annotation = nullptr;
 };
 
-// Points to static data.
+// What known_annotations.yaml says; valid for the life of the program.
 [[nodiscard]] std::span<const AnnotationFamily> annotation_families();
 // nullopt if nothing is known about the key. Its cost is bounded by the table.
 [[nodiscard]] std::optional<AnnotationEntry> find_annotation(std::string_view key);
