@@ -57,7 +57,7 @@ add_room(policy
     judge/tempo_version.cpp
     judge/tenant_diff.cpp
     judge/unlabelled.cpp
-    judge/versions_under_rule.cpp
+    judge/config_map_under_rule.cpp
     judge/wanted_annotations.cpp
     tenants/suppressor.cpp
     tenants/tenant_changes.cpp

@@ -45,7 +45,8 @@ add_room_test(policy
     model/suppression_test.cpp
     tenants/tenant_changes_test.cpp
     tenants/tenant_findings_test.cpp
-    judge/text_judges_test.cpp tenants/suppressor_test.cpp tenants/tenant_names_test.cpp
+    tenants/suppressor_test.cpp
+    tenants/tenant_names_test.cpp
     model/text_effort_test.cpp
     model/value_template_test.cpp
     load/cases_test.cpp
@@ -62,7 +63,6 @@ add_room_test(policy
     judge/new_owner_test.cpp
     judge/readings_test.cpp
     judge/secret_test.cpp
-    judge/versions_under_rule_test.cpp
     model/text_rule_test.cpp
     webhooks/rule_needs_test.cpp
   LINK nlohmann_json::nlohmann_json PkgConfig::zlib PkgConfig::re2 yaml)

@@ -1,5 +1,5 @@
 // What an UPDATE can do to escape a rule: leave it, empty the file, or go through the packed twin.
-#include "policy/judge/text_judges.hpp"
+#include "policy/judge/config_map_under_rule.hpp"
 
 #include <gmock/gmock.h>
 

@@ -1,4 +1,4 @@
-#include "policy/judge/text_judges.hpp"
+#include "policy/judge/config_map_under_rule.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -6,7 +6,6 @@
 
 #include "policy/judge/comparison_cost.hpp"
 #include "policy/judge/config_map_text.hpp"
-#include "policy/judge/versions_under_rule.hpp"
 #include "policy/tenants/field_limits.hpp"
 #include "policy/tenants/tenant_changes.hpp"
 #include "policy/tenants/tenant_fields.hpp"
@@ -67,17 +66,10 @@ bool asks_whether_set(const Limit& limit) {
 
 class ConfigJudge {
  public:
-  ConfigJudge(const ConfigMapUnderRule& config_map, TenantFindings& findings, TempoVerdict& verdict,
-              Decision& decision)
-      : config_map_(config_map),
-        findings_(findings),
-        verdict_(verdict),
-        decision_(decision),
-        after_(config_map.readings.after),
-        before_(config_map.readings.before) {}
+  explicit ConfigJudge(ConfigMapUnderRule& config_map) : config_map_(config_map) {}
 
   void judge() {
-    versions_ = choose_versions(config_map_, findings_, decision_);
+    config_map_.choose_versions();
     bool is_changed = false;
     for (const auto& key : config_map_.rule.keys) {
       text_ = config_map_.judges_new() ? after_.plain_text(key) : nullptr;
@@ -88,7 +80,7 @@ class ConfigJudge {
       if (leaves_rule()) note_leaving();
       is_changed = is_changed || (text_ && !is_same_text_);
     }
-    if (is_changed) note_lowered(config_map_, versions_, findings_);
+    if (is_changed) config_map_.note_lowered();
   }
 
  private:
@@ -98,23 +90,18 @@ class ConfigJudge {
       verdict_.loaded_by = {};
       return note(*text_->fault, is_same_text_);
     }
-    const auto& judgement = after_.config(*text_, versions_.now);
+    const auto& judgement = after_.config(*text_, version_);
     // Of a build that is not known here nothing is said, but what the policy limits it has as well.
     const auto accepts = accepted_by_tempo(judgement);
     verdict_.add(accepts, accepts == judgement.tempo_accepts ? judgement.tempo_runs : std::nullopt);
     verdict_.note_versions(judgement);
     for (const auto& what : judgement.diagnostics) note(what, is_old(what));
-    note_unlisted(judgement);
-    if (accepts != false) check_limits();
-    if (!config_map_.is_secret()) check_credentials();
-  }
-
-  // Without a path, a finding is old only while the text is.
-  void note_unlisted(const tempo::FileResult& judgement) {
-    const bool are_old =
-        config_map_.rule.ratchet && is_same_text_ && versions_.now.is_same(versions_.before);
+    // Without a path, a finding is old only while the text is.
+    const bool are_old = config_map_.rule.ratchet && is_same_text_ && config_map_.keeps_version();
     findings_.note_unlisted(text_->key, judgement, after_.effort(),
                             [&](const auto&) { return are_old; });
+    if (accepts != false) check_limits();
+    if (!config_map_.is_secret()) check_credentials();
   }
 
   void note(const Diagnostic& what, bool is_old) {
@@ -124,10 +111,9 @@ class ConfigJudge {
   // What stops Tempo is old only while the text is; anything else while what it is about is.
   bool is_old(const Diagnostic& what) {
     if (!old_ || (!is_same_text_ && what.stops_tempo())) return false;
-    const bool is_same_version = versions_.now.is_same(versions_.before);
-    if (is_same_text_ && is_same_version) return true;
+    if (is_same_text_ && config_map_.keeps_version()) return true;
     if (what.from_policy && !implies_same(what.path)) return false;
-    const auto& stored = before_.config(*old_, versions_.before).diagnostics;
+    const auto& stored = before_.config(*old_, config_map_.stored_version).diagnostics;
     const bool was_there =
         what.from_policy || std::ranges::any_of(stored, [&](const Diagnostic& old) {
           return old.code == what.code && old.path == what.path;
@@ -143,8 +129,10 @@ class ConfigJudge {
     return now ? before && now->value.value == before->value.value : !before;
   }
 
-  const ReadConfig& new_config() { return after_.config_contents(*text_, versions_.now); }
-  const ReadConfig& stored_config() { return before_.config_contents(*old_, versions_.before); }
+  const ReadConfig& new_config() { return after_.config_contents(*text_, version_); }
+  const ReadConfig& stored_config() {
+    return before_.config_contents(*old_, config_map_.stored_version);
+  }
   const tempo::Tenant& contents() { return new_config().as_tenant; }
   const tempo::Tenant& stored_contents() { return stored_config().as_tenant; }
 
@@ -154,8 +142,7 @@ class ConfigJudge {
       const auto one = asked_by(limit);
       if (!effort.spend(steps_of(for_config_limit) + steps_for_limits({limit}, {one}),
                         "checking the limits"))
-        return note(yaml::too_costly(effort, {}),
-                    is_same_text_ && versions_.now.is_same(versions_.before));
+        return note(yaml::too_costly(effort, {}), is_same_text_ && config_map_.keeps_version());
       policy::check_limits({limit}, one, [&](Diagnostic what) {
         what.path.erase(0, one.name.size() + 1);
         note(what, is_old(what));
@@ -206,7 +193,7 @@ class ConfigJudge {
       return;
     if (!config_map_.readings.recorded.emplace(before, after).second) return;
     for (auto& change : changes_between({{before, after}}))
-      decision_.changes.push_back(std::move(change));
+      config_map_.decision.changes.push_back(std::move(change));
   }
 
   // Tempo mounts a ConfigMap by name, and a pod can mount any key of it. So the next update of a
@@ -228,8 +215,8 @@ class ConfigJudge {
       if (old_->is_same(other)) return true;
       if (other.fault && other.key.ends_with(".gz")) continue;
       if (other.fault) return true;
-      const bool may_load = accepted_by_tempo(after_.config(other, versions_.now)) != false;
-      if (may_load && !after_.config_contents(other, versions_.now).as_tenant.fields.empty())
+      const bool may_load = accepted_by_tempo(after_.config(other, version_)) != false;
+      if (may_load && !after_.config_contents(other, version_).as_tenant.fields.empty())
         return true;
     }
     return after_.effort().is_spent();
@@ -243,13 +230,12 @@ class ConfigJudge {
                                 "keep the labels and the key, or remove the file"));
   }
 
-  const ConfigMapUnderRule& config_map_;
-  TenantFindings& findings_;
-  TempoVerdict& verdict_;
-  Decision& decision_;
-  Readings& after_;
-  Readings& before_;
-  VersionsUnderRule versions_;
+  ConfigMapUnderRule& config_map_;
+  TenantFindings& findings_ = config_map_.findings;
+  TempoVerdict& verdict_ = config_map_.verdict;
+  Readings& after_ = config_map_.readings.after;
+  Readings& before_ = config_map_.readings.before;
+  const ChosenVersion& version_ = config_map_.new_version;
   const ConfigMapText* text_ = nullptr;  // of the key that is being judged; null if there is none
   const ConfigMapText* old_ = nullptr;   // the stored one
   bool is_same_text_ = false;
@@ -257,9 +243,8 @@ class ConfigJudge {
 
 }  // namespace
 
-void judge_config_rule(const ConfigMapUnderRule& config_map, TenantFindings& findings,
-                       TempoVerdict& verdict, Decision& decision) {
-  ConfigJudge(config_map, findings, verdict, decision).judge();
+void judge_config_rule(ConfigMapUnderRule& config_map) {
+  ConfigJudge(config_map).judge();
 }
 
 }  // namespace tempo_admission::policy

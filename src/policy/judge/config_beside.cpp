@@ -12,6 +12,7 @@
 #include "policy/judge/both_files.hpp"
 #include "policy/tenants/change_control.hpp"
 #include "policy/tenants/tenant_fields.hpp"
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -108,9 +109,7 @@ TenantsFile tenants_file(const ConfigMapText* file, Readings& readings,
 }
 
 bool is_other_file(const TextRule& rule, const TenantsFile& file) {
-  const auto keys = with_twins(rule.keys);
-  return file.is == TenantsFile::Is::named &&
-         std::find(keys.begin(), keys.end(), file.name) == keys.end();
+  return file.is == TenantsFile::Is::named && !is_one_of(file.name, with_twins(rule.keys));
 }
 
 // What is not known of the stored tempo.yaml may have been the rule's file: else one update could
@@ -122,13 +121,11 @@ bool stops_reading(const TextRule& rule, const TenantsFile& before, const Tenant
 }
 
 // Of the stored object; nullopt if they are not all known.
-std::optional<std::vector<std::string>> stored_tenants(const ConfigMapUnderRule& config_map,
-                                                       const ChosenVersion& version) {
+std::optional<std::vector<std::string>> stored_tenants(const ConfigMapUnderRule& config_map) {
   std::vector<std::string> names;
-  Readings& before = config_map.readings.before;
   for (const auto& key : config_map.rule.keys)
-    for (const auto& text : before.texts(key)) {
-      const auto& judgement = before.overrides(text, config_map.rule, version);
+    for (const auto& text : config_map.stored_texts(key)) {
+      const auto& judgement = config_map.read_stored(text);
       if (!is_readable(judgement) || judgement.hides_tenants) return std::nullopt;
       for (const auto& tenant : judgement.tenants) names.push_back(tenant.name);
     }
@@ -136,11 +133,10 @@ std::optional<std::vector<std::string>> stored_tenants(const ConfigMapUnderRule&
 }
 
 // The key of the first file in the new object that may have tenants; "" if none does.
-std::string key_with_tenants(const ConfigMapUnderRule& config_map, const ChosenVersion& version) {
-  Readings& after = config_map.readings.after;
+std::string key_with_tenants(const ConfigMapUnderRule& config_map) {
   for (const auto& key : config_map.rule.keys)
-    for (const auto& text : after.texts(key))
-      if (after.may_hold_tenants(text, config_map.rule, version)) return text.key;
+    for (const auto& text : config_map.readings.after.texts(key))
+      if (may_hold_tenants(config_map.read_new(text))) return text.key;
   return {};
 }
 
@@ -165,16 +161,14 @@ WayOfLeaving by_config(const TextRule& rule, const std::string& config, const Te
 
 // What the tempo.yaml at this key says now, if Tempo stops reading the rule's file because of it.
 std::optional<TenantsFile> read_instead(const ConfigMapUnderRule& config_map,
-                                        const VersionsUnderRule& versions,
                                         const std::string& config) {
   Readings& after = config_map.readings.after;
   Readings& before = config_map.readings.before;
   const auto* text = after.plain_text(config);
   const auto* old = before.plain_text(config);
-  if (!text || (old && old->is_same(*text) && versions.now.is_same(versions.before)))
-    return std::nullopt;
-  auto now = tenants_file(text, after, versions.now);
-  const auto stored = tenants_file(old, before, versions.before);
+  if (!text || (old && old->is_same(*text) && config_map.keeps_version())) return std::nullopt;
+  auto now = tenants_file(text, after, config_map.new_version);
+  const auto stored = tenants_file(old, before, config_map.stored_version);
   return stops_reading(config_map.rule, stored, now) ? std::optional(std::move(now)) : std::nullopt;
 }
 
@@ -204,7 +198,6 @@ void mark_old(const Diagnostics& old, bool is_unchanged, std::vector<FindingBesi
 }  // namespace
 
 std::vector<FindingBeside> check_beside_config(const ConfigMapUnderRule& config_map,
-                                               const VersionsUnderRule& versions,
                                                const std::string& key,
                                                const std::vector<tempo::Tenant>& tenants) {
   const auto& request = config_map.request;
@@ -213,60 +206,54 @@ std::vector<FindingBeside> check_beside_config(const ConfigMapUnderRule& config_
   std::vector<FindingBeside> findings;
   if (!config_map.is_selected) return findings;
   const auto texts = configs_in(config_map, request.object, after);
-  const auto* config = loaded_config(texts, after, versions.now);
+  const auto* config = loaded_config(texts, after, config_map.new_version);
   if (config == nullptr) return findings;
   for (auto& what : check_both_files({*config, tenants, key}, after.effort()))
     findings.push_back({std::move(what)});
   if (findings.empty() || !config_map.was_selected) return findings;
 
   const auto stored = configs_in(config_map, request.old_object, before);
-  const bool is_unchanged = versions.now.is_same(versions.before) &&
+  const bool is_unchanged = config_map.keeps_version() &&
                             std::equal(texts.begin(), texts.end(), stored.begin(), stored.end(),
                                        [](const auto* a, const auto* b) { return a->is_same(*b); });
   Diagnostics old;
-  if (const auto* read = is_unchanged ? nullptr : loaded_config(stored, before, versions.before))
+  if (const auto* read =
+          is_unchanged ? nullptr : loaded_config(stored, before, config_map.stored_version))
     old = check_both_files({*read, tenants, key}, before.effort());
   mark_old(old, is_unchanged, findings);
   return findings;
 }
 
-Diagnostics check_still_read(const ConfigMapUnderRule& config_map,
-                             const VersionsUnderRule& versions) {
+void check_still_read(ConfigMapUnderRule& config_map) {
   const auto& [rule, request] = std::tie(config_map.rule, config_map.request);
   const bool is_judged = protects_tenants(rule) && config_map.was_selected &&
                          request.operation == kube::Operation::update;
-  if (!is_judged) return {};
+  if (!is_judged) return;
   for (const auto& config : config_keys(config_map)) {
-    const auto now = read_instead(config_map, versions, config);
+    const auto now = read_instead(config_map, config);
     if (!now) continue;
-    const auto tenants = stored_tenants(config_map, versions.before);
-    const auto key = key_with_tenants(config_map, versions.now);
-    if (key.empty() || (tenants && tenants->empty())) return {};
-    return check_leaving(rule, by_config(rule, config, *now, key), tenants, request,
-                         config_map.announced());
+    const auto tenants = stored_tenants(config_map);
+    const auto key = key_with_tenants(config_map);
+    if (key.empty() || (tenants && tenants->empty())) return;
+    return config_map.judge_leaving(by_config(rule, config, *now, key), tenants);
   }
-  return {};
 }
 
-VersionsUnderRule with_legacy_setting(const ConfigMapUnderRule& config_map,
-                                      VersionsUnderRule versions) {
-  if (config_map.model.tempo.legacy_overrides.has_value()) return versions;
+void read_legacy_setting(ConfigMapUnderRule& config_map) {
+  if (config_map.model.tempo.legacy_overrides.has_value()) return;
   const auto read = [&](Readings& readings, ChosenVersion& version) {
     // The tenants have the first claim on the bytes of textLimits.
     for (const auto& key : config_map.rule.keys) (void)readings.texts(key);
     version.enables_legacy = enables_legacy(config_map, readings, version);
   };
-  if (config_map.judges_new()) read(config_map.readings.after, versions.now);
-  if (config_map.was_selected) read(config_map.readings.before, versions.before);
-  return versions;
+  if (config_map.judges_new()) read(config_map.readings.after, config_map.new_version);
+  if (config_map.was_selected) read(config_map.readings.before, config_map.stored_version);
 }
 
-bool names_key(const ConfigMapUnderRule& config_map, const ChosenVersion& version,
-               const std::string& key) {
+bool names_key(const ConfigMapUnderRule& config_map, const std::string& key) {
   Readings& after = config_map.readings.after;
-  const auto configs = config_keys(config_map);
-  return std::any_of(configs.begin(), configs.end(), [&](const std::string& config) {
-    return tenants_file(after.plain_text(config), after, version) ==
+  return std::ranges::any_of(config_keys(config_map), [&](const std::string& config) {
+    return tenants_file(after.plain_text(config), after, config_map.new_version) ==
            TenantsFile{.is = TenantsFile::Is::named, .name = key};
   });
 }

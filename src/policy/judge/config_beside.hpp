@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "policy/judge/config_map_under_rule.hpp"
-#include "policy/judge/versions_under_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
 
@@ -19,22 +18,19 @@ struct FindingBeside {
 
 // Of the new object: `tenants` are those in its file `key`.
 [[nodiscard]] std::vector<FindingBeside> check_beside_config(
-    const ConfigMapUnderRule& config_map, const VersionsUnderRule& versions, const std::string& key,
+    const ConfigMapUnderRule& config_map, const std::string& key,
     const std::vector<tempo::Tenant>& tenants);
 
 // Refuses an update after which tempo.yaml names another file than the one with the tenants, if the
 // rule protects them: Tempo would not read them. A tempo.yaml that Tempo does not load, or none at
 // all, changes nothing. Those who may take tenants out of the rule may do this.
-[[nodiscard]] Diagnostics check_still_read(const ConfigMapUnderRule& config_map,
-                                           const VersionsUnderRule& versions);
+void check_still_read(ConfigMapUnderRule& config_map);
 
-// Sets `enables_legacy` for the new and the stored object, unless the policy decides. To the
-// ratchet, turning it off is then a change of version.
-[[nodiscard]] VersionsUnderRule with_legacy_setting(const ConfigMapUnderRule& config_map,
-                                                    VersionsUnderRule versions);
+// Sets `enables_legacy` in both versions, unless the policy decides. To the ratchet, turning it off
+// is then a change of version.
+void read_legacy_setting(ConfigMapUnderRule& config_map);
 
 // True if the new tempo.yaml has Tempo read its tenants from this key.
-[[nodiscard]] bool names_key(const ConfigMapUnderRule& config_map, const ChosenVersion& version,
-                             const std::string& key);
+[[nodiscard]] bool names_key(const ConfigMapUnderRule& config_map, const std::string& key);
 
 }  // namespace tempo_admission::policy

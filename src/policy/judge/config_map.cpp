@@ -4,7 +4,6 @@
 #include <array>
 #include <iterator>
 #include <map>
-#include <numeric>
 #include <set>
 #include <string_view>
 #include <utility>
@@ -25,9 +24,9 @@ bool holds_any_key(const TextRule& rule, const kube::Object& object) {
   });
 }
 
-bool is_under(const TextRule& rule, const kube::Object& object,
-              const kube::AdmissionRequest& request) {
-  return object.present() && selects(rule.filter, object, request) && holds_any_key(rule, object);
+bool is_under(const TextRule& rule, const kube::AdmissionRequest& request) {
+  return request.operation != kube::Operation::remove && request.object.present() &&
+         selects(rule.filter, request.object, request) && holds_any_key(rule, request.object);
 }
 
 // A stored object without the key counts as under the rule if this update adds the key. Otherwise
@@ -46,36 +45,21 @@ bool judges(const TextRule& rule, const kube::AdmissionRequest& request) {
   return request.operation != kube::Operation::remove || judges_deletion(rule);
 }
 
-// Rules that deny are judged first: no other rule can use up what they need.
-std::vector<std::size_t> in_order_of_weight(const std::vector<TextRule>& rules) {
-  std::vector<std::size_t> order(rules.size());
-  std::iota(order.begin(), order.end(), std::size_t{0});
-  std::ranges::stable_sort(order, [&](std::size_t a, std::size_t b) {
-    return rules[a].mode == Mode::enforce && rules[b].mode != Mode::enforce;
-  });
-  return order;
-}
+// By the index of the rule, and so in policy order.
+using JudgedByRule = std::map<std::size_t, ConfigMapUnderRule>;
 
-void move_findings(std::vector<Finding> from, std::vector<Finding>& to) {
-  if (to.empty())
-    to = std::move(from);
+void append(Decision& part, Decision& decision) {
+  decision.rules.push_back(part.rules.front());
+  if (decision.findings.empty())
+    decision.findings = std::move(part.findings);
   else
-    std::ranges::move(from, std::back_inserter(to));
-}
-
-// Appends the judgements of single rules, in policy order.
-void append(std::map<std::size_t, Decision>& by_rule, Decision& decision) {
-  for (auto& [rule, part] : by_rule) {
-    decision.rules.push_back(part.rules.front());
-    move_findings(std::move(part.findings), decision.findings);
-    std::move(part.suppressed.begin(), part.suppressed.end(),
-              std::back_inserter(decision.suppressed));
-    decision.suppressed_count += part.suppressed_count;
-    std::move(part.changes.begin(), part.changes.end(), std::back_inserter(decision.changes));
-    if (!part.tempo_version) continue;
-    decision.tempo_version = part.tempo_version;
-    decision.tempo_version_from = part.tempo_version_from;
-  }
+    std::ranges::move(part.findings, std::back_inserter(decision.findings));
+  std::ranges::move(part.suppressed, std::back_inserter(decision.suppressed));
+  decision.suppressed_count += part.suppressed_count;
+  std::ranges::move(part.changes, std::back_inserter(decision.changes));
+  if (!part.tempo_version) return;
+  decision.tempo_version = part.tempo_version;
+  decision.tempo_version_from = part.tempo_version_from;
 }
 
 // What the update itself is refused for is not repeated.
@@ -129,31 +113,24 @@ bool gains_owner(const kube::AdmissionRequest& request) {
 // A new owner is judged as the deletion that it can cause, as the same caller would send it. When
 // the owner is gone, the garbage collector deletes the ConfigMap, and then nobody can be asked who
 // wanted that.
-void judge_new_owner(const ConfigMapUnderRule& config_map, Decision& decision) {
+void judge_new_owner(ConfigMapUnderRule& config_map) {
   auto request = config_map.request;
   request.operation = kube::Operation::remove;
   request.object = {};
-  const ConfigMapUnderRule deleted{.model = config_map.model,
-                                   .rule = config_map.rule,
-                                   .request = request,
-                                   .readings = config_map.readings,
-                                   .now = config_map.now,
-                                   .was_selected = true,
-                                   .is_selected = false};
-  TenantFindings findings(config_map.model, config_map.rule, config_map.now);
-  TempoVerdict verdict;
-  Decision unused;
-  kind_of(deleted.rule.format).judge(deleted, findings, verdict, unused);
-  add_unless_known(findings, "a new ownerReference can delete it: ", decision);
+  ConfigMapUnderRule deleted{config_map.model, config_map.rule, request, config_map.readings,
+                             config_map.now};
+  deleted.was_selected = true;
+  kind_of(deleted.rule.format).judge(deleted);
+  add_unless_known(deleted.findings, "a new ownerReference can delete it: ", config_map.decision);
 }
 
 // An immutable ConfigMap can never be changed again, so only allowed changers may make it
 // immutable.
-void judge_freeze(const ConfigMapUnderRule& config_map, Decision& decision) {
+void judge_freeze(ConfigMapUnderRule& config_map) {
   TenantFindings findings(config_map.model, config_map.rule, config_map.now);
   findings.note_all(config_map.rule.keys.front(),
                     check_changer(config_map.rule, config_map.request));
-  add_unless_known(findings, "immutable: true ends all changes: ", decision);
+  add_unless_known(findings, "immutable: true ends all changes: ", config_map.decision);
 }
 
 bool keeps_its_files(const ConfigMapUnderRule& config_map) {
@@ -166,69 +143,59 @@ bool keeps_its_files(const ConfigMapUnderRule& config_map) {
 
 // Work stops silently where the budget ends. Whatever spent it, the rule has not seen all of the
 // new object, and must say so.
-void note_spent_effort(const ConfigMapUnderRule& config_map, TenantFindings& findings) {
+void note_spent_effort(ConfigMapUnderRule& config_map) {
+  TenantFindings& findings = config_map.findings;
   const Effort& effort = config_map.readings.after.effort();
   if (!effort.is_spent() || findings.covers_spent_effort()) return;
   const bool is_old = config_map.rule.ratchet && keeps_its_files(config_map);
   findings.note_old_if(is_old, config_map.rule.keys.front(), yaml::too_costly(effort, {}));
 }
 
-using VerdictsByKind = std::array<TempoVerdict, text_kinds.size()>;
-
-void add_verdicts(const VerdictsByKind& verdicts, Decision& decision) {
+void add_verdicts(const JudgedByRule& by_rule, Decision& decision) {
+  std::map<TextFormat, TempoVerdict> by_kind;
+  for (const auto& [i, judged] : by_rule)
+    if (judged.verdict.has_files) by_kind[judged.rule.format].add(judged.verdict);
+  if (by_kind.empty()) return;
   TempoVerdict all;
-  for (std::size_t kind = 0; kind < verdicts.size(); ++kind) {
-    const TempoVerdict& verdict = verdicts[kind];
-    if (!verdict.has_files) continue;
-    decision.files.push_back({static_cast<TextFormat>(kind), verdict.accepts, verdict.runs});
-    all.add(verdict.accepts, verdict.runs);
-    all.loaded_by = all.loaded_by & verdict.loaded_by;
-    decision.depends_on_version = decision.depends_on_version || verdict.has_disputed_stop;
+  for (const auto& [kind, verdict] : by_kind) {
+    decision.files.push_back({kind, verdict.accepts, verdict.runs});
+    all.add(verdict);
   }
-  if (!all.has_files) return;
   decision.tempo_accepts = all.accepts;
   decision.tempo_runs = all.runs;
   decision.loaded_by = all.loaded_by;
+  decision.depends_on_version = all.has_disputed_stop;
 }
 
-Decision judge_under_rule(const ConfigMapUnderRule& config_map, VerdictsByKind& verdicts) {
-  const Model& model = config_map.model;
+// Returns the rule's part of the decision.
+Decision& judge_under_rule(ConfigMapUnderRule unjudged, JudgedByRule& by_rule) {
+  const auto place = static_cast<std::size_t>(&unjudged.rule - unjudged.model.texts.data());
+  ConfigMapUnderRule& config_map = by_rule.emplace(place, std::move(unjudged)).first->second;
   const TextRule& rule = config_map.rule;
-  const auto place = static_cast<std::size_t>(&rule - model.texts.data());
-  Decision part;
-  part.rules.push_back({.rule = model.services.size() + place, .mode = rule.mode});
-  TenantFindings findings(model, rule, config_map.now);
-  auto& verdict = verdicts[static_cast<std::size_t>(rule.format)];
-  kind_of(rule.format).judge(config_map, findings, verdict, part);
-  note_spent_effort(config_map, findings);
-  move_findings(findings.take(), part.findings);
-  findings.suppressor().hand_over(part);
+  Decision& part = config_map.decision;
+  part.rules.push_back({.rule = config_map.model.services.size() + place, .mode = rule.mode});
+  kind_of(rule.format).judge(config_map);
+  note_spent_effort(config_map);
+  part.findings = config_map.findings.take();
+  config_map.findings.suppressor().hand_over(part);
   if (!config_map.was_selected) return part;
-  if (judges_deletion(rule) && gains_owner(config_map.request)) judge_new_owner(config_map, part);
-  if (becomes_immutable(config_map.request)) judge_freeze(config_map, part);
+  if (judges_deletion(rule) && gains_owner(config_map.request)) judge_new_owner(config_map);
+  if (becomes_immutable(config_map.request)) judge_freeze(config_map);
   return part;
 }
 
 // A guess must not refuse anything, so these rules only warn, and get the budget that is left.
-void judge_unlabelled(const Review& review, ReviewReadings& readings, VerdictsByKind& verdicts,
-                      std::map<std::size_t, Decision>& by_rule) {
+void judge_unlabelled(const Review& review, ReviewReadings& readings, JudgedByRule& by_rule) {
   const auto& [model, phase, request, now] = review;
-  std::array<bool, text_kinds.size()> is_judged{};
-  for (const auto& [i, part] : by_rule)
-    is_judged[static_cast<std::size_t>(model.texts[i].format)] = true;
-  for (std::size_t i = 0; i < model.texts.size(); ++i) {
-    const auto& rule = model.texts[i];
-    if (is_judged[static_cast<std::size_t>(rule.format)] || !judges(rule, request) ||
+  std::set<TextFormat> judged_kinds;
+  for (const auto& [i, judged] : by_rule) judged_kinds.insert(judged.rule.format);
+  for (const auto& rule : model.texts) {
+    if (judged_kinds.contains(rule.format) || !judges(rule, request) ||
         !is_unlabelled_under(model, rule, request, readings.after))
       continue;
-    const ConfigMapUnderRule config_map{.model = model,
-                                        .rule = rule,
-                                        .request = request,
-                                        .readings = readings,
-                                        .now = now,
-                                        .is_selected = true,
-                                        .is_unlabelled = true};
-    auto& part = by_rule[i] = judge_under_rule(config_map, verdicts);
+    ConfigMapUnderRule config_map{model, rule, request, readings, now};
+    config_map.is_selected = config_map.is_unlabelled = true;
+    Decision& part = judge_under_rule(std::move(config_map), by_rule);
     part.changes.clear();  // nothing was compared with the stored object
     const Mode mode = under_ceiling(rule.mode, Mode::warn);
     part.rules.front().mode = mode;
@@ -242,27 +209,20 @@ void judge_unlabelled(const Review& review, ReviewReadings& readings, VerdictsBy
 bool judge_reading(const Review& review, TextEffort& effort, Variables variables,
                    Decision& decision) {
   const auto& [model, phase, request, now] = review;
-  VerdictsByKind verdicts;
   ReviewReadings readings(model, request, effort, variables);
-  std::map<std::size_t, Decision> by_rule;
-  const bool is_gone = request.operation == kube::Operation::remove;
-  for (const std::size_t i : in_order_of_weight(model.texts)) {
-    const auto& rule = model.texts[i];
-    if (!judges(rule, request)) continue;
-    const ConfigMapUnderRule config_map{
-        .model = model,
-        .rule = rule,
-        .request = request,
-        .readings = readings,
-        .now = now,
-        .was_selected = was_under(rule, request),
-        .is_selected = !is_gone && is_under(rule, request.object, request)};
-    if (config_map.was_selected || config_map.is_selected)
-      by_rule[i] = judge_under_rule(config_map, verdicts);
-  }
-  if (!is_gone) judge_unlabelled(review, readings, verdicts, by_rule);
-  append(by_rule, decision);
-  add_verdicts(verdicts, decision);
+  JudgedByRule by_rule;
+  // Rules that deny are judged first: no other rule can use up what they need.
+  for (const bool is_enforced : {true, false})
+    for (const auto& rule : model.texts) {
+      if ((rule.mode == Mode::enforce) != is_enforced || !judges(rule, request)) continue;
+      const bool was_selected = was_under(rule, request);
+      const bool is_selected = is_under(rule, request);
+      if (was_selected || is_selected)
+        judge_under_rule({model, rule, request, readings, now, was_selected, is_selected}, by_rule);
+    }
+  if (request.operation != kube::Operation::remove) judge_unlabelled(review, readings, by_rule);
+  for (auto& [i, judged] : by_rule) append(judged.decision, decision);
+  add_verdicts(by_rule, decision);
   return readings.after.depends_on_variables() || readings.before.depends_on_variables();
 }
 

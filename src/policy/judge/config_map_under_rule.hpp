@@ -1,17 +1,45 @@
-// A ConfigMap under one rule: the input of the judges of both formats. References must outlive it.
+// A ConfigMap under one rule: what the judge of its kind of file reads, and what that finds.
 #pragma once
 
 #include <chrono>
 #include <optional>
 #include <span>
 #include <string>
+#include <vector>
 
 #include "policy/judge/readings.hpp"
 #include "policy/model/model.hpp"
+#include "policy/tenants/tenant_findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/tempo/findings.hpp"
 
 namespace tempo_admission::policy {
 
+// The verdict on some files of an object.
+struct TempoVerdict {
+  bool has_files = false;
+  std::optional<bool> accepts = true;                      // would Tempo load them?
+  std::optional<bool> runs = true;                         // and run with them?
+  tempo::VersionSet loaded_by = tempo::VersionSet::all();  // if several versions may run
+  bool has_disputed_stop = false;  // another version would not be stopped by the same
+
+  void note_versions(const tempo::FileResult& file) {
+    loaded_by = loaded_by & file.loaded_by;
+    has_disputed_stop = has_disputed_stop || file.versions.has_disputed_stop;
+  }
+  void add(std::optional<bool> accepts_file, std::optional<bool> runs_with_file) {
+    has_files = true;
+    accepts = tempo::joint_answer(accepts, accepts_file);
+    runs = tempo::joint_answer(runs, runs_with_file);
+  }
+  void add(const TempoVerdict& other) {
+    if (other.has_files) add(other.accepts, other.runs);
+    loaded_by = loaded_by & other.loaded_by;
+    has_disputed_stop = has_disputed_stop || other.has_disputed_stop;
+  }
+};
+
+// References must outlive it.
 struct ConfigMapUnderRule {
   const Model& model;
   const TextRule& rule;
@@ -21,6 +49,11 @@ struct ConfigMapUnderRule {
   bool was_selected = false;   // the stored object was under the rule, perhaps without a text
   bool is_selected = false;    // the new object is
   bool is_unlabelled = false;  // it is selected for its files, not for its labels
+  ChosenVersion new_version = {};
+  ChosenVersion stored_version = {};  // the same if the rule did not select the stored object
+  TenantFindings findings{model, rule, now};
+  TempoVerdict verdict = {};
+  Decision decision = {};  // the rule's part of it
 
   // The label, the key or the whole object was removed: in each case its tenants are lost.
   [[nodiscard]] bool is_removed() const { return was_selected && !is_selected; }
@@ -46,6 +79,30 @@ struct ConfigMapUnderRule {
     if (!was_selected) return {};
     return readings.before.texts(key);
   }
+  // Such a value as an overrides file.
+  [[nodiscard]] const tempo::OverridesJudgement& read_new(const ConfigMapText& text) const {
+    return readings.after.overrides(text, rule, new_version);
+  }
+  [[nodiscard]] const tempo::OverridesJudgement& read_stored(const ConfigMapText& text) const {
+    return readings.before.overrides(text, rule, stored_version);
+  }
+  [[nodiscard]] bool keeps_version() const { return new_version.is_same(stored_version); }
+
+  // Sets both versions, and notes what is wrong with the new object's label.
+  void choose_versions();
+  // For a request that changes a file of the rule: warns if it also lowers the label.
+  void note_lowered();
+  // Checks the diff against the rule, and moves its changes to the decision.
+  void judge_diff(FileDiff& diff);
+  // See check_leaving().
+  void judge_leaving(const WayOfLeaving& way,
+                     const std::optional<std::vector<std::string>>& tenants);
 };
+
+// The judges of per-tenant overrides, of declared tenants, and of tempo.yaml. Their table is in
+// text_kinds.hpp.
+void judge_overrides_rule(ConfigMapUnderRule& config_map);
+void judge_declared_rule(ConfigMapUnderRule& config_map);
+void judge_config_rule(ConfigMapUnderRule& config_map);
 
 }  // namespace tempo_admission::policy

@@ -1,4 +1,4 @@
-#include "policy/judge/text_judges.hpp"
+#include "policy/judge/config_map_under_rule.hpp"
 
 #include <algorithm>
 #include <map>
@@ -6,9 +6,7 @@
 #include <tuple>
 
 #include "policy/judge/comparison_cost.hpp"
-#include "policy/judge/config_map_text.hpp"
 #include "policy/judge/kept_elsewhere.hpp"
-#include "policy/model/model.hpp"
 #include "policy/tenants/change_control.hpp"
 #include "policy/tenants/tenant_names.hpp"
 
@@ -33,12 +31,6 @@ bool same_texts(const Texts& a, const Texts& b) {
       a, b, [](const auto* x, const auto* y) { return x->key == y->key && x->is_same(*y); });
 }
 
-std::vector<TenantName> names_of(const std::vector<std::string>& tenants) {
-  std::vector<TenantName> names;
-  for (const auto& tenant : tenants) names.push_back({tenant, {}});
-  return names;
-}
-
 std::vector<std::string> missing_from(std::vector<std::string> names,
                                       const std::vector<std::string>& others) {
   std::vector<std::string_view> sorted(others.begin(), others.end());
@@ -51,8 +43,7 @@ std::vector<std::string> missing_from(std::vector<std::string> names,
 
 class DeclaredJudge {
  public:
-  DeclaredJudge(const ConfigMapUnderRule& config_map, TenantFindings& findings, Decision& decision)
-      : config_map_(config_map), findings_(findings), decision_(decision) {}
+  explicit DeclaredJudge(ConfigMapUnderRule& config_map) : config_map_(config_map) {}
 
   void judge() {
     const auto& [rule, now] = std::tie(config_map_.rule, config_map_.now);
@@ -87,13 +78,16 @@ class DeclaredJudge {
     findings_.note_unlisted(new_texts_.front()->key, judgement, config_map_.readings.after.effort(),
                             [&](const auto&) { return are_errors_old(); });
     judge_names(judgement);
-    look_for_secrets();
+    // A token under a wrong key is just as readable there, base64 or not.
+    const auto& request = config_map_.request;
+    look_for_secrets(request.object.data(), request.old_object.data(), false);
+    look_for_secrets(request.object.binary_data(), request.old_object.binary_data(), true);
   }
 
   void judge_names(const tempo::DeclaredTenantsJudgement& judgement) {
-    if (judgement.tenants.empty() && new_texts_.empty()) return;
     const auto& key = new_texts_.front()->key;
-    const auto names = names_of(judgement.tenants);
+    std::vector<TenantName> names;
+    for (const auto& tenant : judgement.tenants) names.push_back({tenant, {}});
     Effort& effort = config_map_.readings.after.effort();
     // Like overrides, it can be compared once it is the stored one.
     if (!effort.spend(steps_for_names(config_map_.rule, names), "checking the names of tenants") ||
@@ -107,14 +101,6 @@ class DeclaredJudge {
       if (is_last) findings_.leave_rest();
       return !is_last;
     });
-  }
-
-  // A token under a wrong key is just as readable there, base64 or not.
-  void look_for_secrets() {
-    const auto& now = config_map_.request.object;
-    const auto& before = config_map_.request.old_object;
-    look_for_secrets(now.data(), before.data(), false);
-    look_for_secrets(now.binary_data(), before.binary_data(), true);
   }
 
   void look_for_secrets(const kube::StringMap& now, const kube::StringMap& before, bool is_base64) {
@@ -148,7 +134,7 @@ class DeclaredJudge {
       diff.unread = FileDiff::Unread::removed;
     else
       diff.unread = FileDiff::Unread::replaced;
-    judge_diff(config_map_, diff, findings_, decision_);
+    config_map_.judge_diff(diff);
     note_leaving(is_known ? diff.removed : before.tenants, is_known);
   }
 
@@ -173,10 +159,7 @@ class DeclaredJudge {
     const bool is_readable = is_known && std::ranges::none_of(old_texts_, [](const auto* text) {
                                return text->fault.has_value();
                              });
-    findings_.note_all(
-        config_map_.rule.keys.front(),
-        check_leaving(config_map_.rule, *way, is_readable ? std::optional(removed) : std::nullopt,
-                      config_map_.request, config_map_.announced()));
+    config_map_.judge_leaving(*way, is_readable ? std::optional(removed) : std::nullopt);
   }
 
   // A pod can mount any key under any name. What we cannot read may be any tenant, which counts if
@@ -198,9 +181,8 @@ class DeclaredJudge {
     return kept_under({}, {}, beyond_limits, rule);
   }
 
-  const ConfigMapUnderRule& config_map_;
-  TenantFindings& findings_;
-  Decision& decision_;
+  ConfigMapUnderRule& config_map_;
+  TenantFindings& findings_ = config_map_.findings;
   Texts new_texts_;
   Texts old_texts_;
   bool is_same_ = false;
@@ -209,9 +191,8 @@ class DeclaredJudge {
 }  // namespace
 
 // Tempo does not read this file, so it has no verdict on it.
-void judge_declared_rule(const ConfigMapUnderRule& config_map, TenantFindings& findings,
-                         TempoVerdict& /*verdict*/, Decision& decision) {
-  DeclaredJudge(config_map, findings, decision).judge();
+void judge_declared_rule(ConfigMapUnderRule& config_map) {
+  DeclaredJudge(config_map).judge();
 }
 
 }  // namespace tempo_admission::policy

@@ -9,82 +9,58 @@
 namespace tempo_admission::policy {
 namespace {
 
-class OtherKeys {
- public:
-  OtherKeys(const ConfigMapUnderRule& config_map, const VersionsUnderRule& versions,
-            const LostTenants& lost)
-      : config_map_(config_map),
-        versions_(versions),
-        lost_(lost),
-        is_protected_(protects_tenants(config_map.rule)),
-        is_known_(are_names_known()) {}
+// True if the names of all lost tenants are known.
+bool are_all_known(const ConfigMapUnderRule& config_map, const LostTenants& lost) {
+  const Readings& before = config_map.readings.before;
+  const auto hides_some = [&](const ConfigMapText& old) {
+    const auto& judgement = config_map.read_stored(old);
+    return !judgement.is_complete || judgement.hides_tenants;
+  };
+  const auto is_from_env = [&](std::string_view name) {
+    return before.expands_variables() && name.find("${") != std::string_view::npos;
+  };
+  return !before.effort().is_spent() && std::ranges::none_of(lost.stored, hides_some) &&
+         std::ranges::none_of(lost.names, is_from_env);
+}
 
-  std::optional<WayOfLeaving> find() {
-    const auto& rule = config_map_.rule;
-    Readings& after = config_map_.readings.after;
-    for (const auto& other : after.other_texts(with_twins(rule.keys))) {
-      auto way = look_into(other);
-      if (way && (is_protected_ || !names_key(config_map_, versions_.now, other.key))) return way;
-    }
-    if (!is_protected_ || !after.effort().is_spent()) return std::nullopt;
-    return kept_under({}, any_tenant(), beyond_limits, rule);
-  }
+std::string_view any_of_them(const LostTenants& lost, bool are_known) {
+  return are_known && !lost.names.empty() ? *lost.names.begin() : std::string_view();
+}
 
- private:
-  [[nodiscard]] bool is_from_env(std::string_view name) const {
-    return config_map_.readings.before.expands_variables() &&
-           name.find("${") != std::string_view::npos;
-  }
-
-  [[nodiscard]] bool are_names_known() const {
-    Readings& before = config_map_.readings.before;
-    return !before.effort().is_spent() && std::ranges::none_of(lost_.stored, [&](const auto& old) {
-      const auto& judgement = before.overrides(old, config_map_.rule, versions_.before);
-      return !judgement.is_complete || judgement.hides_tenants;
-    }) && std::ranges::none_of(lost_.names, [&](auto name) { return is_from_env(name); });
-  }
-
-  [[nodiscard]] std::string_view any_tenant() const {
-    return is_known_ && !lost_.names.empty() ? *lost_.names.begin() : std::string_view();
-  }
-
+std::optional<WayOfLeaving> look_into(const ConfigMapUnderRule& config_map,
+                                      const ConfigMapText& other, const LostTenants& lost,
+                                      bool are_known) {
+  const auto& rule = config_map.rule;
+  const auto any = any_of_them(lost, are_known);
   // What Tempo refused before may be corrected there.
-  [[nodiscard]] bool is_stored_file(const ConfigMapText& other) const {
-    return std::ranges::any_of(lost_.stored, [&](const auto& old) {
-      return old.is_same(other) &&
-             config_map_.readings.before.may_hold_tenants(old, config_map_.rule, versions_.before);
-    });
-  }
-
-  std::optional<WayOfLeaving> look_into(const ConfigMapText& other) {
-    const auto& rule = config_map_.rule;
-    if (is_stored_file(other)) return kept_under(other.key, any_tenant(), {}, rule);
-    const auto& judgement = config_map_.readings.after.overrides(other, rule, versions_.now);
-    const bool may_be_read = judgement.tempo_accepts.value_or(is_protected_);
-    if (!may_be_read) return std::nullopt;
-    if (!judgement.is_complete) return kept_under(other.key, any_tenant(), beyond_limits, rule);
-    if (judgement.hides_tenants)
-      return kept_under(other.key, any_tenant(), "its tenants depend on the environment", rule);
-    if (!is_known_ && !judgement.tenants.empty())
-      return kept_under(other.key, {}, stored_unknown, rule);
-    for (const auto& tenant : judgement.tenants)
-      if (lost_.names.contains(tenant.name)) return kept_under(other.key, tenant.name, {}, rule);
-    return std::nullopt;
-  }
-
-  const ConfigMapUnderRule& config_map_;
-  const VersionsUnderRule& versions_;
-  const LostTenants& lost_;
-  bool is_protected_;
-  bool is_known_;  // the names of all that are lost
-};
+  for (const auto& old : lost.stored)
+    if (old.is_same(other) && may_hold_tenants(config_map.read_stored(old)))
+      return kept_under(other.key, any, {}, rule);
+  const auto& judgement = config_map.read_new(other);
+  if (!judgement.tempo_accepts.value_or(protects_tenants(rule))) return std::nullopt;
+  if (!judgement.is_complete) return kept_under(other.key, any, beyond_limits, rule);
+  if (judgement.hides_tenants)
+    return kept_under(other.key, any, "its tenants depend on the environment", rule);
+  if (!are_known && !judgement.tenants.empty())
+    return kept_under(other.key, {}, stored_unknown, rule);
+  for (const auto& tenant : judgement.tenants)
+    if (lost.names.contains(tenant.name)) return kept_under(other.key, tenant.name, {}, rule);
+  return std::nullopt;
+}
 
 }  // namespace
 
 std::optional<WayOfLeaving> find_elsewhere(const ConfigMapUnderRule& config_map,
-                                           const VersionsUnderRule& versions,
                                            const LostTenants& lost) {
-  return OtherKeys(config_map, versions, lost).find();
+  const bool is_protected = protects_tenants(config_map.rule);
+  const bool are_known = are_all_known(config_map, lost);
+  Readings& after = config_map.readings.after;
+  for (const auto& other : after.other_texts(with_twins(config_map.rule.keys))) {
+    auto way = look_into(config_map, other, lost, are_known);
+    if (way && (is_protected || !names_key(config_map, other.key))) return way;
+  }
+  if (!is_protected || !after.effort().is_spent()) return std::nullopt;
+  return kept_under({}, any_of_them(lost, are_known), beyond_limits, config_map.rule);
 }
 
 WayOfLeaving kept_under(std::string_view key, std::string_view tenant, std::string_view doubt,

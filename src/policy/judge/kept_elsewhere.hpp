@@ -9,7 +9,6 @@
 
 #include "policy/judge/config_map_text.hpp"
 #include "policy/judge/config_map_under_rule.hpp"
-#include "policy/judge/versions_under_rule.hpp"
 #include "policy/tenants/change_control.hpp"
 
 namespace tempo_admission::policy {
@@ -28,7 +27,6 @@ struct LostTenants {
 // counts only if the rule protects tenants. Without that, the key that tempo.yaml now names may
 // have them, too: file and path were changed together.
 [[nodiscard]] std::optional<WayOfLeaving> find_elsewhere(const ConfigMapUnderRule& config_map,
-                                                         const VersionsUnderRule& versions,
                                                          const LostTenants& lost);
 
 // The same in words. Empty: the tenant or the key is not known; `doubt` is empty if it is certain.

@@ -1,4 +1,4 @@
-#include "policy/judge/text_judges.hpp"
+#include "policy/judge/config_map_under_rule.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -7,11 +7,8 @@
 
 #include "policy/judge/comparison_cost.hpp"
 #include "policy/judge/config_beside.hpp"
-#include "policy/judge/config_map_text.hpp"
 #include "policy/judge/kept_elsewhere.hpp"
 #include "policy/judge/tenant_diff.hpp"
-#include "policy/judge/versions_under_rule.hpp"
-#include "policy/model/model.hpp"
 #include "policy/tenants/change_control.hpp"
 #include "policy/tenants/field_limits.hpp"
 #include "policy/tenants/ratchet.hpp"
@@ -39,7 +36,7 @@ bool is_near(std::size_t bytes, std::size_t limit) {
   return bytes > limit / 10 * 9;
 }
 
-void check_size(const ConfigMapUnderRule& config_map, TenantFindings& findings) {
+void check_size(ConfigMapUnderRule& config_map) {
   const auto& object = config_map.request.object;
   const auto bytes = object.data().total_bytes() + object.binary_data().total_bytes() * 3 / 4;
   const auto& key = config_map.rule.keys.front();
@@ -47,7 +44,7 @@ void check_size(const ConfigMapUnderRule& config_map, TenantFindings& findings) 
     auto what = tenant_fault(info, "the data takes " + std::to_string(bytes) + " bytes; " + limit,
                              {}, {}, std::move(hint));
     what.severity = Severity::warning;
-    findings.note(key, std::move(what));
+    config_map.findings.note(key, std::move(what));
   };
   if (is_near(bytes, data_limit_bytes))
     note(code::overrides_configmap_limit, "a ConfigMap can hold 1048576",
@@ -59,26 +56,20 @@ void check_size(const ConfigMapUnderRule& config_map, TenantFindings& findings) 
 
 class OverridesJudge {
  public:
-  OverridesJudge(const ConfigMapUnderRule& config_map, TenantFindings& findings,
-                 TempoVerdict& verdict, Decision& decision)
-      : config_map_(config_map),
-        findings_(findings),
-        verdict_(verdict),
-        decision_(decision),
-        after_(config_map.readings.after) {}
+  explicit OverridesJudge(ConfigMapUnderRule& config_map) : config_map_(config_map) {}
 
   void judge() {
-    if (config_map_.is_selected) check_size(config_map_, findings_);
-    versions_ =
-        with_legacy_setting(config_map_, choose_versions(config_map_, findings_, decision_));
+    if (config_map_.is_selected) check_size(config_map_);
+    config_map_.choose_versions();
+    read_legacy_setting(config_map_);
     const auto& rule = config_map_.rule;
     std::vector<TenantDiff> diffs;
     std::optional<WayOfLeaving> leaving;
     for (const auto& key : rule.keys) {
       for (const auto& text : config_map_.new_texts(key))
         judge_text(text, read_as(text.key, config_map_.stored_texts(key)));
-      TenantDiff& diff = diffs.emplace_back(diff_tenants(config_map_, versions_, key));
-      for (FileDiff& file : diff.files) judge_diff(config_map_, file, findings_, decision_);
+      TenantDiff& diff = diffs.emplace_back(diff_tenants(config_map_, key));
+      for (FileDiff& file : diff.files) config_map_.judge_diff(file);
       if (!diff.too_costly.empty())
         findings_.note(diff.too_costly, yaml::too_costly(after_.effort(), {}));
       if (auto way = find_leaving(key, diff); !leaving) leaving = std::move(way);
@@ -89,21 +80,16 @@ class OverridesJudge {
  private:
   void judge_keys_together(const std::vector<TenantDiff>& diffs,
                            const std::optional<WayOfLeaving>& leaving) {
-    const auto& rule = config_map_.rule;
-    if (diffs.size() > 1 && protects_fields(rule))
-      for (FileDiff& file : moved_between(diffs))
-        judge_diff(config_map_, file, findings_, decision_);
-    if (std::ranges::any_of(diffs, &TenantDiff::has_new_content))
-      note_lowered(config_map_, versions_, findings_);
-    const auto& key = rule.keys.front();
-    if (!leaving) return findings_.note_all(key, check_still_read(config_map_, versions_));
+    if (diffs.size() > 1 && protects_fields(config_map_.rule))
+      for (FileDiff& file : moved_between(diffs)) config_map_.judge_diff(file);
+    if (std::ranges::any_of(diffs, &TenantDiff::has_new_content)) config_map_.note_lowered();
+    if (!leaving) return check_still_read(config_map_);
     std::optional<std::vector<std::string>> lost;
     if (std::ranges::all_of(diffs, &TenantDiff::are_lost_known)) {
       lost.emplace();
       for (const auto& diff : diffs) lost->insert(lost->end(), diff.lost.begin(), diff.lost.end());
     }
-    findings_.note_all(
-        key, check_leaving(rule, *leaving, lost, config_map_.request, config_map_.announced()));
+    config_map_.judge_leaving(*leaving, lost);
   }
 
   // How the update takes tenants out of the rule while the ConfigMap keeps them, if it does.
@@ -114,9 +100,8 @@ class OverridesJudge {
     if (config_map_.request.operation != kube::Operation::update || !is_any_lost)
       return std::nullopt;
     const bool had_effort = !after_.effort().is_spent();
-    auto way = find_elsewhere(
-        config_map_, versions_,
-        {.names = {diff.lost.begin(), diff.lost.end()}, .stored = config_map_.stored_texts(key)});
+    auto way = find_elsewhere(config_map_, {.names = {diff.lost.begin(), diff.lost.end()},
+                                            .stored = config_map_.stored_texts(key)});
     if (had_effort && after_.effort().is_spent()) findings_.excuse_spent_effort();
     return way;
   }
@@ -125,11 +110,10 @@ class OverridesJudge {
   void judge_text(const ConfigMapText& text, const ConfigMapText* old) {
     const bool is_same_text = old && old->is_same(text);
     if (text.fault) return note_unreadable(text, is_same_text);
-    const auto& judgement = after_.overrides(text, config_map_.rule, versions_.now);
-    const bool is_same_version = versions_.now.is_same(versions_.before);
+    const auto& judgement = config_map_.read_new(text);
+    const bool is_same_version = config_map_.keeps_version();
     const tempo::OverridesJudgement* before = nullptr;
-    if (old && !(is_same_text && is_same_version))
-      before = &config_map_.readings.before.overrides(*old, config_map_.rule, versions_.before);
+    if (old && !(is_same_text && is_same_version)) before = &config_map_.read_stored(*old);
 
     // A stored file that was not read to the end leaves nothing to compare with.
     const bool is_comparable = is_same_text || !before || before->is_complete;
@@ -177,7 +161,7 @@ class OverridesJudge {
     if (judgement.hides_tenants)
       for (const auto& what : check_hidden_tenants(config_map_.rule)) note(what, nullptr);
     for (const auto& [what, was_there] :
-         check_beside_config(config_map_, versions_, text.key, judgement.tenants))
+         check_beside_config(config_map_, text.key, judgement.tenants))
       findings_.note_old_if(was_there && ratchet.is_old(what, nullptr), text.key, what);
     const auto names = names_of(judgement.tenants);
     if (!can_afford_checks(names, judgement))
@@ -207,19 +191,16 @@ class OverridesJudge {
     return !is_last;
   }
 
-  const ConfigMapUnderRule& config_map_;
-  TenantFindings& findings_;
-  TempoVerdict& verdict_;
-  Decision& decision_;
-  Readings& after_;
-  VersionsUnderRule versions_;
+  ConfigMapUnderRule& config_map_;
+  TenantFindings& findings_ = config_map_.findings;
+  TempoVerdict& verdict_ = config_map_.verdict;
+  Readings& after_ = config_map_.readings.after;
 };
 
 }  // namespace
 
-void judge_overrides_rule(const ConfigMapUnderRule& config_map, TenantFindings& findings,
-                          TempoVerdict& verdict, Decision& decision) {
-  OverridesJudge(config_map, findings, verdict, decision).judge();
+void judge_overrides_rule(ConfigMapUnderRule& config_map) {
+  OverridesJudge(config_map).judge();
 }
 
 }  // namespace tempo_admission::policy

@@ -92,9 +92,7 @@ const tempo::OverridesJudgement& Readings::overrides(const ConfigMapText& text,
   return entries.emplace_back(version, &forwarders, std::move(judgement)).judgement;
 }
 
-bool Readings::may_hold_tenants(const ConfigMapText& text, const TextRule& rule,
-                                const ChosenVersion& version) {
-  const auto& judgement = overrides(text, rule, version);
+bool may_hold_tenants(const tempo::OverridesJudgement& judgement) {
   return judgement.tempo_accepts != true || judgement.hides_tenants || !judgement.tenants.empty();
 }
 

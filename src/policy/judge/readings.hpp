@@ -39,6 +39,9 @@ struct ReadConfig {
 // environment hides are gone.
 [[nodiscard]] bool is_readable(const tempo::OverridesJudgement& judgement);
 
+// False if the file was read to its end, and Tempo loads it and finds no tenant.
+[[nodiscard]] bool may_hold_tenants(const tempo::OverridesJudgement& judgement);
+
 // Whether Tempo replaces ${NAME} before it decodes a file: its flag -config.expand-env.
 enum class Variables : bool { literal, expanded };
 
@@ -67,9 +70,6 @@ class Readings {
   [[nodiscard]] const tempo::OverridesJudgement& overrides(const ConfigMapText& text,
                                                            const TextRule& rule,
                                                            const ChosenVersion& version);
-  // False if such a file was read to its end, and Tempo loads it and finds no tenant.
-  [[nodiscard]] bool may_hold_tenants(const ConfigMapText& text, const TextRule& rule,
-                                      const ChosenVersion& version);
   // Where the object says that its declaration is provisioned; empty if it does not say.
   [[nodiscard]] std::string_view backend() const {
     return object_.annotations().find(tempo::backend_annotation).value_or("");

@@ -33,10 +33,8 @@ void add_moved(const std::vector<TenantPair>& pairs, const TenantsByName& elsewh
 
 class KeyComparison {
  public:
-  KeyComparison(const ConfigMapUnderRule& config_map, const VersionsUnderRule& versions,
-                const std::string& key)
+  KeyComparison(const ConfigMapUnderRule& config_map, const std::string& key)
       : config_map_(config_map),
-        versions_(versions),
         key_(key),
         new_texts_(config_map.new_texts(key)),
         stored_texts_(config_map.stored_texts(key)) {}
@@ -46,7 +44,7 @@ class KeyComparison {
     if (config_map_.is_removed() || new_texts_.empty())
       for (const auto& old : stored_texts_) add_removal(old);
     if (config_map_.is_left())
-      diff_.leaves_by_labels = !new_texts_.empty() && may_hold_tenants();
+      diff_.leaves_by_labels = !new_texts_.empty() && concerns_tenants();
     else
       keep_in_other_form();
     return std::move(diff_);
@@ -55,25 +53,17 @@ class KeyComparison {
  private:
   [[nodiscard]] Readings& after() const { return config_map_.readings.after; }
   [[nodiscard]] Readings& before() const { return config_map_.readings.before; }
-  [[nodiscard]] const OverridesJudgement& read_new(const ConfigMapText& text) const {
-    return after().overrides(text, config_map_.rule, versions_.now);
-  }
-  [[nodiscard]] const OverridesJudgement& read_stored(const ConfigMapText& text) const {
-    return before().overrides(text, config_map_.rule, versions_.before);
-  }
   [[nodiscard]] std::uint64_t steps_for(const OverridesJudgement& judgement) const {
     return steps_to_compare(judgement, config_map_.rule.changes);
   }
 
   // False if the file has no tenants in either form, neither stored nor new.
-  [[nodiscard]] bool may_hold_tenants() const {
-    const auto may_hold = [&](Readings& readings, const ChosenVersion& version) {
-      return [&](const ConfigMapText& text) {
-        return readings.may_hold_tenants(text, config_map_.rule, version);
-      };
-    };
-    return std::ranges::any_of(new_texts_, may_hold(after(), versions_.now)) ||
-           std::ranges::any_of(stored_texts_, may_hold(before(), versions_.before));
+  [[nodiscard]] bool concerns_tenants() const {
+    for (const auto& text : new_texts_)
+      if (may_hold_tenants(config_map_.read_new(text))) return true;
+    return std::ranges::any_of(stored_texts_, [&](const ConfigMapText& old) {
+      return may_hold_tenants(config_map_.read_stored(old));
+    });
   }
 
   // Each form is compared with what a Tempo that reads this form got before, so that no tenant is
@@ -90,16 +80,16 @@ class KeyComparison {
   void add_write(const ConfigMapText* old, const ConfigMapText& text) {
     const bool is_same_text = old && old->is_same(text);
     if (is_same_text && old->key == text.key) return;
-    const auto& updated = read_new(text);
+    const auto& updated = config_map_.read_new(text);
     // A broken file that may stay as it is keeps nothing of the form that is removed.
     if (!config_map_.is_left() && old && !is_same_text && !is_readable(updated) &&
         read_as(text.key, stored_texts_)->is_same(text))
       return add_removal(*old);
     FileDiff& file = diff_.files.emplace_back(FileDiff{.key = text.key});
-    file.needs_changer = !config_map_.is_left() && may_hold_tenants();
+    file.needs_changer = !config_map_.is_left() && concerns_tenants();
     if (is_same_text) return;
     diff_.has_new_content = true;
-    compare(old ? &read_stored(*old) : nullptr, updated, file);
+    compare(old ? &config_map_.read_stored(*old) : nullptr, updated, file);
   }
 
   void compare(const OverridesJudgement* stored, const OverridesJudgement& updated,
@@ -162,17 +152,17 @@ class KeyComparison {
     if (stored_texts_.size() < 2 || new_texts_.size() < 2 || !protects_fields(config_map_.rule) ||
         std::ranges::all_of(file.pairs, &TenantPair::before))
       return;
-    const auto& first = read_stored(stored_texts_.front());
-    const auto& other = &first == stored ? read_stored(stored_texts_.back()) : first;
+    const auto& first = config_map_.read_stored(stored_texts_.front());
+    const auto& other = &first == stored ? config_map_.read_stored(stored_texts_.back()) : first;
     if (after().effort().spend(steps_for(other), comparing))
       add_moved(file.pairs, by_name(other.tenants), file.moved);
   }
 
   // The key, the label or the whole object is removed.
   void add_removal(const ConfigMapText& old) {
-    const auto& stored = read_stored(old);
+    const auto& stored = config_map_.read_stored(old);
     FileDiff& file = diff_.files.emplace_back(FileDiff{.key = old.key, .removes_all = true});
-    file.needs_changer = may_hold_tenants();
+    file.needs_changer = concerns_tenants();
     if (!stored.is_complete || !before().effort().spend(steps_for(stored), comparing)) {
       file.unread = FileDiff::Unread::removed;
       diff_.are_lost_known = false;
@@ -199,7 +189,7 @@ class KeyComparison {
   void keep_in_other_form() {
     if (new_texts_.size() < 2 || diff_.lost.empty()) return;
     for (const auto& text : new_texts_) {
-      const auto kept = by_name(read_new(text).tenants);
+      const auto kept = by_name(config_map_.read_new(text).tenants);
       std::erase_if(diff_.lost, [&](const std::string& name) { return kept.contains(name); });
     }
   }
@@ -210,7 +200,6 @@ class KeyComparison {
   }
 
   const ConfigMapUnderRule& config_map_;
-  const VersionsUnderRule& versions_;
   const std::string& key_;
   std::span<const ConfigMapText> new_texts_;
   std::span<const ConfigMapText> stored_texts_;
@@ -220,9 +209,8 @@ class KeyComparison {
 
 }  // namespace
 
-TenantDiff diff_tenants(const ConfigMapUnderRule& config_map, const VersionsUnderRule& versions,
-                        const std::string& key) {
-  return KeyComparison(config_map, versions, key).run();
+TenantDiff diff_tenants(const ConfigMapUnderRule& config_map, const std::string& key) {
+  return KeyComparison(config_map, key).run();
 }
 
 std::vector<FileDiff> moved_between(const std::vector<TenantDiff>& diffs) {

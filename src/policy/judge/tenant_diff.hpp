@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "policy/judge/config_map_under_rule.hpp"
-#include "policy/judge/versions_under_rule.hpp"
 #include "policy/tenants/tenant_changes.hpp"
 
 namespace tempo_admission::policy {
@@ -26,8 +25,7 @@ struct TenantDiff {
 };
 
 // Charges the comparison to the effort of the readings.
-[[nodiscard]] TenantDiff diff_tenants(const ConfigMapUnderRule& config_map,
-                                      const VersionsUnderRule& versions, const std::string& key);
+[[nodiscard]] TenantDiff diff_tenants(const ConfigMapUnderRule& config_map, const std::string& key);
 
 // The tenants that go from one of the rule's keys to another, by the key that they arrive in.
 [[nodiscard]] std::vector<FileDiff> moved_between(const std::vector<TenantDiff>& diffs);

@@ -7,9 +7,6 @@
 #include <string_view>
 
 #include "policy/judge/config_map_under_rule.hpp"
-#include "policy/judge/text_judges.hpp"
-#include "policy/tenants/tenant_findings.hpp"
-#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 
 namespace tempo_admission::policy {
@@ -24,14 +21,10 @@ struct WebhookForm {
   bool only_validates = false;     // it is left out of the mutating configuration
 };
 
-// Adds what one rule finds in one ConfigMap.
-using TextJudge = void (*)(const ConfigMapUnderRule& config_map, TenantFindings& findings,
-                           TempoVerdict& verdict, Decision& decision);
-
 struct TextKind {
   std::string_view section;  // of the policy file
   WebhookForm webhook;
-  TextJudge judge;
+  void (*judge)(ConfigMapUnderRule& config_map);
   // Of the same files in Secrets, for rules that ask for it; without a name, none is judged there.
   WebhookForm secrets_webhook = {};
 };

@@ -49,5 +49,50 @@ TEST_F(NoLongerSelected, AfterADeletionThereIsNothingNewToJudge) {
   EXPECT_EQ(&config_map.announced(), &readings_->announced_before);
 }
 
+std::optional<bool> joint(std::initializer_list<std::optional<bool>> answers) {
+  TempoVerdict verdict;
+  for (const auto answer : answers) verdict.add(answer, answer);
+  return verdict.accepts;
+}
+
+TEST(TempoVerdict, IsTheWorstOfAll) {
+  EXPECT_EQ(joint({true, true}), true);
+  EXPECT_EQ(joint({true, std::nullopt}), std::nullopt);
+  EXPECT_EQ(joint({false, std::nullopt, true}), false);
+}
+
+constexpr const char* good =
+    "overrides:\n  a: {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}}\n";
+
+Policy only_3_0(const std::string& more = "") {
+  return policy_of(
+      policy_text("mode: enforce\ntempo: {versions: [\"3.0\"]}\ntenants:\n- name: r\n"
+                  "  selector: {}\n  key: overrides.yaml\n  format: overrides\n" +
+                  more));
+}
+
+bool is_allowed(const Policy& policy, const std::string& label, const std::string& label_before) {
+  return validate(policy, update(overrides_map(good, label), overrides_map(good, label_before)))
+      .allowed;
+}
+
+TEST(VersionsUnderRule, MayStayWhatTheyWere) {
+  EXPECT_TRUE(is_allowed(only_3_0(), "2.9.0", "2.9.0"));
+  EXPECT_FALSE(is_allowed(only_3_0(), "2.10.0", "2.9.0"));
+}
+
+TEST(VersionsUnderRule, MayNotStayWithoutTheRatchet) {
+  EXPECT_FALSE(is_allowed(only_3_0("  ratchet: false\n"), "2.9.0", "2.9.0"));
+}
+
+TEST(VersionsUnderRule, OfADeletionAreThoseOfTheStoredObject) {
+  const auto policy = policy_of(
+      policy_text("mode: enforce\ntenants:\n- name: r\n  selector: {}\n  key: overrides.yaml\n"
+                  "  format: overrides\n  deleteProtection: true\n"));
+  const auto decision = validate(policy, removal(overrides_map(good, "2.10.1")));
+  EXPECT_EQ(decision.tempo_version, tempo::Version::v2_10);
+  EXPECT_EQ(decision.tempo_version_from, "label");
+}
+
 }  // namespace
 }  // namespace tempo_admission::policy::config_map_under_rule_test

@@ -1,4 +1,4 @@
-#include "policy/judge/text_judges.hpp"
+#include "policy/judge/config_map_under_rule.hpp"
 
 #include <gmock/gmock.h>
 

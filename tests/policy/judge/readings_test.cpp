@@ -47,7 +47,7 @@ TEST_F(ReadingsTest, ShareTheBytesOfThePolicyAmongAllTexts) {
 TEST_F(ReadingsTest, SayThatAFileHasNoTenantsOnlyIfItWasRead) {
   use({{"empty", "overrides:\n"}, {"broken", "overrides: [\n"}, {"full", tenant}});
   const auto may_hold = [&](const std::string& key) {
-    return readings_->may_hold_tenants(readings_->texts(key).front(), rule_, {});
+    return may_hold_tenants(readings_->overrides(readings_->texts(key).front(), rule_, {}));
   };
   EXPECT_FALSE(may_hold("empty"));
   EXPECT_TRUE(may_hold("broken"));
