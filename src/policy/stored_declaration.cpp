@@ -5,7 +5,6 @@
 
 #include "policy/judge/readings.hpp"
 #include "policy/model/model.hpp"
-#include "policy/model/text_effort.hpp"
 #include "tempo_admission/policy/decide.hpp"
 
 namespace tempo_admission::policy {
@@ -44,8 +43,8 @@ StoredDeclaration read_stored_declaration(const Policy& policy, const kube::Obje
   // Who stored it is unknown here, and was judged by the webhook.
   std::erase_if(stored.findings,
                 [](const Finding& each) { return each.what.cause == Cause::caller; });
-  TextEffort effort(policy.model());
-  Readings readings(policy.model(), config_map, effort.for_new);
+  Effort effort(policy.model().text_steps);
+  Readings readings(policy.model(), config_map, effort);
   std::vector<tempo::DeclaredTenantsPart> parts;
   bool has_error = std::ranges::any_of(
       stored.findings, [](const Finding& each) { return each.what.severity == Severity::error; });

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "tempo_admission/base/base64.hpp"
+#include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/document.hpp"
 
@@ -27,27 +28,26 @@ constexpr std::uint64_t for_byte = 40;
 constexpr std::uint64_t for_other_text = 50'000;
 
 // Looks at the start of the text before it has it read: nothing but blanks and comments there.
-bool holds_no_document(std::string_view text, const TextAllowance& allowance) {
-  std::size_t at = 0;
-  while (at < text.size() && (text[at] == '#' || text[at] == '\n' || text[at] == ' ' ||
-                              text[at] == '\r' || text[at] == '\t'))
-    at = text[at] == '#' ? std::min(text.find('\n', at), text.size()) : at + 1;
+bool holds_no_document(std::string_view text, const yaml::Limits& allowance) {
+  auto at = text.find_first_not_of(all_blanks);
+  while (at != text.npos && text[at] == '#')
+    at = text.find_first_not_of(all_blanks, text.find('\n', at));
   if (at < text.size() && static_cast<unsigned char>(text[at]) < 0x80) return false;
-  const auto document = yaml::read(text, allowance.limits());
+  const auto document = yaml::read(text, allowance);
   return document && !document->root();
 }
 
-void unpack(ConfigMapText& found, const TextAllowance& allowance) {
-  const std::size_t max_bytes = allowance.limits().max_bytes;
-  auto text = gunzip(found.text(), max_bytes, allowance.effort());
+void unpack(ConfigMapText& found, const yaml::Limits& allowance) {
+  const std::size_t max_bytes = allowance.max_bytes;
+  auto text = gunzip(found.text(), max_bytes, *allowance.effort);
   if (text)
     found.content = std::move(*text);
   else
-    found.fault = gzip_fault(text.error(), max_bytes, allowance.effort());
+    found.fault = gzip_fault(text.error(), max_bytes, *allowance.effort);
 }
 
-void decode(ConfigMapText& found, const TextAllowance& allowance) {
-  Effort& effort = allowance.effort();
+void decode(ConfigMapText& found, const yaml::Limits& allowance) {
+  Effort& effort = *allowance.effort;
   if (!effort.spend(steps_of(found.written.size() * for_byte), "unpacking it")) {
     found.fault = yaml::too_costly(effort, {});
     return;
@@ -60,7 +60,7 @@ void decode(ConfigMapText& found, const TextAllowance& allowance) {
 }
 
 std::optional<ConfigMapText> find_text(const kube::Object& config_map, const std::string& key,
-                                       const TextAllowance& allowance) {
+                                       const yaml::Limits& allowance) {
   ConfigMapText found{.key = key, .written = {}, .content = std::string_view{}, .fault = {}};
   if (const auto text = config_map.data().find(key)) {
     found.written = *text;
@@ -71,8 +71,9 @@ std::optional<ConfigMapText> find_text(const kube::Object& config_map, const std
   } else {
     return std::nullopt;
   }
-  if (!found.fault && key.ends_with(packed_suffix)) unpack(found, allowance);
-  if (!found.fault && key.ends_with(packed_suffix) && holds_no_document(found.text(), allowance)) {
+  if (found.fault || !key.ends_with(packed_suffix)) return found;
+  unpack(found, allowance);
+  if (!found.fault && holds_no_document(found.text(), allowance)) {
     found.fault = diagnostic(code::configmap_empty_gzip, {},
                              "the gzip file contains no YAML, which Tempo refuses",
                              "write overrides: {}, or leave out the .gz key");
@@ -112,7 +113,7 @@ std::vector<std::string> with_twins(const std::vector<std::string>& keys) {
 }
 
 std::vector<ConfigMapText> find_texts(const kube::Object& config_map, const std::string& key,
-                                      const TextAllowance& allowance) {
+                                      const yaml::Limits& allowance) {
   std::vector<ConfigMapText> texts;
   for (const auto& form : with_twins({key}))
     if (auto found = find_text(config_map, form, allowance)) texts.push_back(std::move(*found));
@@ -121,12 +122,12 @@ std::vector<ConfigMapText> find_texts(const kube::Object& config_map, const std:
 
 std::vector<ConfigMapText> find_other_texts(const kube::Object& config_map,
                                             const std::vector<std::string>& keys,
-                                            const TextAllowance& allowance) {
+                                            const yaml::Limits& allowance) {
   std::vector<ConfigMapText> texts;
   const auto add = [&](const kube::StringMap& map, bool is_base64) {
     for (const auto& [key, value] : map.entries()) {
       if (std::find(keys.begin(), keys.end(), key) != keys.end()) continue;
-      if (!allowance.effort().spend(steps_of(for_other_text), "reading the other keys")) return;
+      if (!allowance.effort->spend(steps_of(for_other_text), "reading the other keys")) return;
       const auto written = value.string_or_empty();
       ConfigMapText found{
           .key = std::string(key), .written = written, .content = written, .fault = {}};

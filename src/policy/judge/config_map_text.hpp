@@ -10,11 +10,11 @@
 #include <variant>
 #include <vector>
 
-#include "policy/model/text_effort.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/yaml/limits.hpp"
 
 namespace tempo_admission::policy {
 
@@ -34,16 +34,16 @@ struct ConfigMapText {
 
 // Returns the values of `key` and of `key`.gz, which Tempo unpacks; for each, data takes precedence
 // over binaryData. The allowance bounds the unpacked size, and decoding and unpacking are charged
-// to its effort.
+// to its effort, which must not be null.
 [[nodiscard]] std::vector<ConfigMapText> find_texts(const kube::Object& config_map,
                                                     const std::string& key,
-                                                    const TextAllowance& allowance);
+                                                    const yaml::Limits& allowance);
 
 // Returns the values under other keys than these, unpacked if they are gzip. What is neither base64
 // nor gzip is left out; what exceeds the allowance has a fault. Charged like find_texts().
 [[nodiscard]] std::vector<ConfigMapText> find_other_texts(const kube::Object& config_map,
                                                           const std::vector<std::string>& keys,
-                                                          const TextAllowance& allowance);
+                                                          const yaml::Limits& allowance);
 
 // Returns true if find_texts() would return a value; decodes nothing.
 [[nodiscard]] bool holds_key(const kube::Object& config_map, const std::string& key);

@@ -46,9 +46,7 @@ bool is_readable(const tempo::OverridesJudgement& judgement) {
 
 const std::vector<ConfigMapText>& Readings::texts(const std::string& key) {
   const auto [known, is_new] = texts_.try_emplace(key);
-  if (!is_new) return known->second;
-  known->second = find_texts(object_, key, allowance_);
-  take(known->second);
+  if (is_new) take(known->second = find_texts(object_, key, left_));
   return known->second;
 }
 
@@ -60,36 +58,40 @@ const ConfigMapText* Readings::plain_text(const std::string& key) {
 
 const std::vector<ConfigMapText>& Readings::other_texts(const std::vector<std::string>& keys) {
   const auto [known, is_new] = other_texts_.try_emplace(keys);
-  if (!is_new) return known->second;
-  known->second = find_other_texts(object_, keys, allowance_);
-  take(known->second);
+  if (is_new) take(known->second = find_other_texts(object_, keys, left_));
   return known->second;
 }
 
 void Readings::take(const std::vector<ConfigMapText>& texts) {
   for (const auto& text : texts) {
-    limits_.emplace(&text, allowance_.limits());
-    allowance_.take(text.text().size(), 0);
+    limits_.emplace(&text, left_);
+    left_.max_bytes -= std::min(text.text().size(), left_.max_bytes);
     const auto has = [&](char c) { return text.text().find(c) != std::string_view::npos; };
     depends_on_variables_ = depends_on_variables_ || has('$') || has('\\');
   }
 }
 
-const std::vector<std::string>& Readings::forwarders_of(const TextRule& rule) const {
-  return rule.forwarders.empty() ? model_.tempo.forwarders : rule.forwarders;
-}
-
 const tempo::OverridesJudgement& Readings::overrides(const ConfigMapText& text,
                                                      const TextRule& rule,
                                                      const ChosenVersion& version) {
-  const auto& forwarders = forwarders_of(rule);
+  const auto& forwarders = rule.forwarders.empty() ? model_.tempo.forwarders : rule.forwarders;
   auto& entries = overrides_[&text];
   const auto known = std::ranges::find_if(entries, [&](const auto& entry) {
     return entry.version.is_same(version) && *entry.forwarders == forwarders;
   });
   if (known != entries.end()) return known->judgement;
-  auto judgement = judge(text, rule, version, entries.empty());
-  return entries.emplace_back(version, &forwarders, std::move(judgement)).judgement;
+  const bool is_first = entries.empty();
+  auto& judgement =
+      entries.emplace_back(version, &forwarders, tempo::OverridesJudgement{}).judgement;
+  judgement.is_complete = !is_limited(text.fault);
+  if (text.fault) return judgement;
+  if (is_first) limits_.at(&text).max_nodes = left_.max_nodes;
+  tempo::OverridesSettings settings{process_of(text, version), model_.tempo.replication_factor,
+                                    forwarders, text.key.ends_with(".gz")};
+  settings.legacy_overrides = model_.tempo.legacy_overrides.value_or(version.enables_legacy);
+  judgement = tempo::judge_overrides_of_any(text.text(), settings, version.others);
+  if (is_first) take_nodes(judgement.node_count);
+  return judgement;
 }
 
 bool may_hold_tenants(const tempo::OverridesJudgement& judgement) {
@@ -109,20 +111,6 @@ tempo::TempoProcess Readings::process_of(const ConfigMapText& text,
   return process;
 }
 
-tempo::OverridesJudgement Readings::judge(const ConfigMapText& text, const TextRule& rule,
-                                          const ChosenVersion& version, bool is_first) {
-  tempo::OverridesJudgement judgement;
-  judgement.is_complete = !is_limited(text.fault);
-  if (text.fault) return judgement;
-  if (is_first) limits_.at(&text).max_nodes = allowance_.limits().max_nodes;
-  tempo::OverridesSettings settings{process_of(text, version), model_.tempo.replication_factor,
-                                    forwarders_of(rule), text.key.ends_with(".gz")};
-  settings.legacy_overrides = model_.tempo.legacy_overrides.value_or(version.enables_legacy);
-  judgement = tempo::judge_overrides_of_any(text.text(), settings, version.others);
-  if (is_first) allowance_.take(0, judgement.node_count);
-  return judgement;
-}
-
 tempo::ConfigSettings Readings::config_settings(const ConfigMapText& text,
                                                 const ChosenVersion& version) const {
   return {process_of(text, version), model_.tempo.targets, model_.tempo.upgraded_from,
@@ -137,10 +125,10 @@ Readings::Config& Readings::config_entry(const ConfigMapText& text, const Chosen
   const bool is_first = entries.empty();
   auto& entry = entries.emplace_back(version, tempo::FileResult{}, std::nullopt);
   if (text.fault) return entry;
-  if (is_first) limits_.at(&text).max_nodes = allowance_.limits().max_nodes;
+  if (is_first) limits_.at(&text).max_nodes = left_.max_nodes;
   entry.judgement =
       tempo::judge_config_of_any(text.text(), config_settings(text, version), version.others);
-  if (is_first) allowance_.take(0, entry.judgement.node_count);
+  if (is_first) take_nodes(entry.judgement.node_count);
   return entry;
 }
 
@@ -174,9 +162,9 @@ const tempo::DeclaredTenantsJudgement& Readings::declared(
   // Nodes that are read again, under other settings, are counted once.
   const auto twin = std::ranges::find_if(declared_, shares_a_key);
   const bool is_first = twin == declared_.end();
-  const auto max_nodes = is_first ? allowance_.limits().max_nodes : twin->max_nodes;
+  const auto max_nodes = is_first ? left_.max_nodes : twin->max_nodes;
   const auto& entry = declared_.emplace_back(&rule, max_nodes, judge(rule, now, max_nodes));
-  if (is_first) allowance_.take(0, entry.judgement.node_count);
+  if (is_first) take_nodes(entry.judgement.node_count);
   return entry.judgement;
 }
 
@@ -186,7 +174,7 @@ tempo::DeclaredTenantsJudgement Readings::judge(const TextRule& rule,
   std::vector<tempo::DeclaredTenantsPart> parts;
   bool is_complete = true;
   bool are_all_read = true;
-  auto limits = allowance_.limits();
+  auto limits = left_;
   limits.max_bytes = 0;
   limits.max_nodes = max_nodes;
   for (const auto& key : rule.keys)
@@ -218,7 +206,8 @@ const tempo::DeclaredTenantsJudgement& Readings::declared_elsewhere(const TextRu
     if (!text.fault) parts.push_back({text.key, text.text()});
   }
   auto settings = rule.declared;
-  settings.yaml = TextAllowance(model_, effort()).limits();
+  settings.yaml = model_.text_limits;
+  settings.yaml.effort = &effort();
   known->second = tempo::judge_declared_tenants(parts, settings);
   known->second.is_complete = known->second.is_complete && is_complete;
   return known->second;

@@ -2,6 +2,7 @@
 // judged once for each Tempo version and setting that changes the reading, however many rules ask.
 #pragma once
 
+#include <algorithm>
 #include <chrono>
 #include <deque>
 #include <functional>
@@ -16,7 +17,6 @@
 #include "policy/judge/config_map_text.hpp"
 #include "policy/judge/tempo_version.hpp"
 #include "policy/model/model.hpp"
-#include "policy/model/text_effort.hpp"
 #include "policy/tenants/change_control.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/tempo/config.hpp"
@@ -51,11 +51,13 @@ class Readings {
  public:
   Readings(const Model& model, const kube::Object& object, Effort& effort,
            Variables variables = Variables::literal)
-      : model_(model), object_(object), allowance_(model, effort), variables_(variables) {}
+      : model_(model), object_(object), left_(model.text_limits), variables_(variables) {
+    left_.effort = &effort;
+  }
   Readings(const Readings&) = delete;
   Readings& operator=(const Readings&) = delete;
 
-  [[nodiscard]] Effort& effort() const { return allowance_.effort(); }
+  [[nodiscard]] Effort& effort() const { return *left_.effort; }
   [[nodiscard]] bool expands_variables() const { return variables_ == Variables::expanded; }
   // True once a text was read that expansion may change: it has a reference or an escape.
   [[nodiscard]] bool depends_on_variables() const { return depends_on_variables_; }
@@ -109,11 +111,9 @@ class Readings {
 
   // Charges the bytes of texts that are read for the first time.
   void take(const std::vector<ConfigMapText>& texts);
-  [[nodiscard]] const std::vector<std::string>& forwarders_of(const TextRule& rule) const;
+  void take_nodes(std::size_t nodes) { left_.max_nodes -= std::min(nodes, left_.max_nodes); }
   [[nodiscard]] tempo::TempoProcess process_of(const ConfigMapText& text,
                                                const ChosenVersion& version) const;
-  [[nodiscard]] tempo::OverridesJudgement judge(const ConfigMapText& text, const TextRule& rule,
-                                                const ChosenVersion& version, bool is_first);
   [[nodiscard]] Config& config_entry(const ConfigMapText& text, const ChosenVersion& version);
   [[nodiscard]] tempo::ConfigSettings config_settings(const ConfigMapText& text,
                                                       const ChosenVersion& version) const;
@@ -123,7 +123,7 @@ class Readings {
 
   const Model& model_;
   const kube::Object& object_;
-  TextAllowance allowance_;
+  yaml::Limits left_;  // the bytes and nodes that remain for the files of the object
   Variables variables_;
   bool depends_on_variables_ = false;
   std::map<std::string, std::vector<ConfigMapText>> texts_;
@@ -134,6 +134,16 @@ class Readings {
   std::deque<Declared> declared_;
   std::map<std::vector<std::string>, tempo::DeclaredTenantsJudgement> declared_elsewhere_;
   std::map<std::string, Diagnostics, std::less<>> secrets_;
+};
+
+// The work budget of one review. New and stored files have separate budgets of the same size: what
+// was accepted can be read again as the stored file, and a costly stored file never prevents
+// judging a new one.
+struct TextEffort {
+  explicit TextEffort(const Model& model)
+      : for_new(model.text_steps), for_stored(model.text_steps) {}
+  Effort for_new;
+  Effort for_stored;
 };
 
 // What one review reads in one way, new and stored. `effort` must outlive it.

@@ -14,16 +14,9 @@ class FindTexts : public testing::Test {
     json_ = object.dump();
     const auto value = reader_.read({.bytes = json_, .slack = 0});
     object_ = kube::Object(*value);
-    return find_texts(object_, "overrides.yaml", TextAllowance(model_, effort_));
+    return find_texts(object_, "overrides.yaml", {.max_bytes = 1 << 20, .effort = &effort_});
   }
 
-  static Model model_of_a_mebibyte() {
-    Model model;
-    model.text_limits.max_bytes = 1 << 20;
-    return model;
-  }
-
-  Model model_ = model_of_a_mebibyte();
   Effort effort_{1'000'000};
   kube::JsonReader reader_;
   std::string json_;
