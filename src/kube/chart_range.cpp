@@ -13,12 +13,7 @@
 namespace tempo_admission::kube {
 namespace {
 
-using Comparison = ChartRange::Comparison;
-
-struct ParsedVersion {
-  SemanticVersion version;
-  std::uint8_t precision = 0;  // how many numbers were written
-};
+using Term = VersionBound;
 
 bool is_identifier_character(char c) {
   return is_letter_or_digit(c) || c == '-';
@@ -51,12 +46,12 @@ bool is_prerelease(std::string_view text) {
 }
 
 // "1", "v1.2", "1.2.3-rc.1+build": build metadata is dropped.
-std::optional<ParsedVersion> parse_version(std::string_view text) {
+std::optional<VersionBound> parse_version(std::string_view text) {
   if (text.starts_with('v')) text.remove_prefix(1);
   text = text.substr(0, text.find('+'));
   const bool has_prerelease = text.find('-') != std::string_view::npos;
   auto numbers = take_until(text, '-');
-  ParsedVersion parsed;
+  VersionBound parsed;
   while (true) {
     const bool last = numbers.find('.') == std::string_view::npos;
     const auto number = parse_number(take_until(numbers, '.'));
@@ -90,63 +85,30 @@ std::strong_ordering compare_prereleases(std::string_view a, std::string_view b)
   return b.empty() <=> a.empty();
 }
 
-// "<4" compares only the first number: 4.0.0-rc.1 is not below it.
-std::strong_ordering compare_to_bound(const SemanticVersion& version,
-                                      const ChartRange::Bound& bound) {
-  if (bound.precision == bound.version.numbers.size()) return version <=> bound.version;
-  for (std::size_t i = 0; i < bound.precision; ++i) {
-    const auto order = version.numbers[i] <=> bound.version.numbers[i];
-    if (order != 0) return order;
-  }
+// Compares so many numbers; with all three, the pre-releases too.
+std::strong_ordering compare_first(std::size_t numbers, const SemanticVersion& version,
+                                   const VersionBound& bound) {
+  if (numbers == version.numbers.size()) return version <=> bound.version;
+  for (std::size_t i = 0; i < numbers; ++i)
+    if (const auto order = version.numbers[i] <=> bound.version.numbers[i]; order != 0)
+      return order;
   return std::strong_ordering::equal;
 }
 
-bool holds(const ChartRange::Bound& bound, const SemanticVersion& version) {
-  const auto order = compare_to_bound(version, bound);
-  switch (bound.comparison) {
-    case Comparison::less:
-      return order < 0;
-    case Comparison::less_equal:
-      return order <= 0;
-    case Comparison::equal:
-      return order == 0;
-    case Comparison::not_equal:
-      return order != 0;
-    case Comparison::greater_equal:
-      return order >= 0;
-    case Comparison::greater:
-      return order > 0;
-  }
-  return false;
+bool is_within(const VersionBound& bound, const SemanticVersion& version) {
+  const auto order = compare_first(bound.precision, version, bound);
+  if (bound.sign == "!=") return order != 0;
+  if (order == 0) return bound.sign.empty() || bound.sign.ends_with('=');
+  return bound.sign.starts_with(order < 0 ? '<' : '>');
 }
 
-Comparison take_comparison(std::string_view& text) {
-  // Longer operators first: "<=" begins with "<".
-  constexpr std::array<std::pair<std::string_view, Comparison>, 6> signs = {
-      {{"<=", Comparison::less_equal},
-       {">=", Comparison::greater_equal},
-       {"!=", Comparison::not_equal},
-       {"<", Comparison::less},
-       {">", Comparison::greater},
-       {"=", Comparison::equal}}};
-  for (const auto& [sign, comparison] : signs) {
-    if (!text.starts_with(sign)) continue;
-    text.remove_prefix(sign.size());
-    return comparison;
-  }
-  return Comparison::equal;
+// Removes and returns the first of the signs that the text starts with; empty if there is none.
+std::string_view take_sign(std::string_view& text, std::initializer_list<std::string_view> signs) {
+  const auto* sign = std::ranges::find_if(signs, [&](auto one) { return text.starts_with(one); });
+  if (sign == signs.end()) return {};
+  text.remove_prefix(sign->size());
+  return *sign;
 }
-
-std::vector<std::string_view> words(std::string_view text) {
-  std::vector<std::string_view> result;
-  while (!text.empty()) {
-    const auto word = take_until(text, ' ');
-    if (!word.empty()) result.push_back(word);
-  }
-  return result;
-}
-
-using Term = VersionConstraint::Term;
 
 // Removes and returns the characters at the start that are in `set`.
 std::string_view take_any(std::string_view& text, std::string_view set) {
@@ -179,11 +141,8 @@ bool is_padded_number(std::string_view word) {
 }
 
 std::optional<Term> take_term(std::string_view& text) {
-  constexpr auto signs = std::to_array<std::string_view>(
-      {"!=", ">=", "=>", "<=", "=<", "~>", "=", ">", "<", "~", "^", ""});
   Term term;
-  term.sign = *std::ranges::find_if(signs, [text](auto sign) { return text.starts_with(sign); });
-  text.remove_prefix(term.sign.size());
+  term.sign = take_sign(text, {"!=", ">=", "=>", "<=", "=<", "~>", "=", ">", "<", "~", "^"});
   take_any(text, constraint_blanks);
   if (text.starts_with('v')) text.remove_prefix(1);
   if (!take_numbers(text, term)) return std::nullopt;
@@ -232,12 +191,6 @@ std::optional<std::vector<Term>> parse_terms(std::string_view text) {
   return std::nullopt;
 }
 
-std::strong_ordering compare_first(std::size_t numbers, const SemanticVersion& release,
-                                   const Term& term) {
-  return compare_to_bound(
-      release, {.version = term.version, .precision = static_cast<std::uint8_t>(numbers)});
-}
-
 // How many of its numbers a release must share with a term that has "^", "~" or a wildcard.
 std::size_t fixed_numbers(const Term& term) {
   const auto [major, minor, patch] = term.version.numbers;
@@ -275,21 +228,21 @@ std::strong_ordering operator<=>(const SemanticVersion& a, const SemanticVersion
 }
 
 Result<ChartRange> parse_chart_range(std::string_view text) {
-  const auto parts = words(text);
-  if (parts.empty()) return failure("must start with the name of a chart");
+  take_any(text, " ");
+  if (text.empty()) return failure("must start with the name of a chart");
   ChartRange range;
-  range.chart = parts.front();
+  range.chart = take_until(text, ' ');
   if (!std::all_of(range.chart.begin(), range.chart.end(), is_identifier_character))
     return failure("\"" + range.chart +
                    "\" is not a chart name; write the name first, then \">=1.2\"");
-  for (std::size_t i = 1; i < parts.size(); ++i) {
-    auto written = parts[i];
-    const auto comparison = take_comparison(written);
-    const auto parsed = parse_version(written);
-    if (!parsed)
-      return failure("\"" + std::string(parts[i]) +
-                     "\" is not a version bound such as \">=1.21.1\"");
-    range.bounds.push_back({comparison, parsed->version, parsed->precision});
+  for (take_any(text, " "); !text.empty(); take_any(text, " ")) {
+    const auto word = take_until(text, ' ');
+    auto version = word;
+    const auto sign = take_sign(version, {"<=", ">=", "!=", "<", ">", "="});
+    const auto bound = parse_version(version);
+    if (!bound)
+      return failure(in_quotes(word, '"') + " is not a version bound such as \">=1.21.1\"");
+    range.bounds.push_back({sign, bound->version, bound->precision});
   }
   return range;
 }
@@ -301,9 +254,8 @@ bool matches(const ChartRange& range, std::string_view chart_label) {
   std::string written(chart_label.substr(1));
   std::replace(written.begin(), written.end(), '_', '+');
   const auto parsed = parse_version(written);
-  if (!parsed) return false;
-  return std::all_of(range.bounds.begin(), range.bounds.end(),
-                     [&](const ChartRange::Bound& bound) { return holds(bound, parsed->version); });
+  const auto is_met = [&](const VersionBound& bound) { return is_within(bound, parsed->version); };
+  return parsed && std::ranges::all_of(range.bounds, is_met);
 }
 
 std::optional<VersionConstraint> parse_constraint(std::string_view text) {

@@ -22,25 +22,19 @@ struct SemanticVersion {
   friend bool operator==(const SemanticVersion& a, const SemanticVersion& b) = default;
 };
 
+// ">=1.21": a version as far as it is written, and how others must compare with it.
+struct VersionBound {
+  std::string_view sign;  // a literal: ">=", "~>", "^"; empty if there is none
+  SemanticVersion version;
+  // How many numbers are written before any wildcard. "<4" compares only the first number, so it
+  // excludes 4.0.0-rc.1.
+  std::size_t precision = 0;
+};
+
 // One chart and the versions of it that match.
 struct ChartRange {
-  enum class Comparison : std::uint8_t {
-    less,
-    less_equal,
-    equal,
-    not_equal,
-    greater_equal,
-    greater
-  };
-  struct Bound {
-    Comparison comparison = Comparison::equal;
-    SemanticVersion version;
-    // How many numbers were written. "<4" compares only the first number, so it excludes
-    // 4.0.0-rc.1.
-    std::uint8_t precision = 3;
-  };
   std::string chart;
-  std::vector<Bound> bounds;  // all must hold; none: every version
+  std::vector<VersionBound> bounds;  // all must hold; none: every version
 };
 
 // "NAME [OP]VERSION ..." with OP one of < <= = != >= > (none: =) and VERSION "1", "1.2", "1.2.3" or
@@ -52,12 +46,7 @@ struct ChartRange {
 
 // The `version` of a dependency, or of `helm --version`: "~1.20", "1.2 - 1.4 || >=2, !=2.1.x".
 struct VersionConstraint {
-  struct Term {
-    std::string_view sign;  // ">=", "~>", "^"; empty if there is none
-    SemanticVersion version;
-    std::size_t precision = 0;  // how many numbers precede the first wildcard
-  };
-  std::vector<std::vector<Term>> alternatives;  // all terms of one of them must hold
+  std::vector<std::vector<VersionBound>> alternatives;  // all terms of one of them must hold
 };
 
 // Reads it as Helm does (github.com/Masterminds/semver 3.4, constraints.go); nullopt if Helm
