@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "kube/qualified_name.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/kube/label_selector.hpp"
 
 namespace tempo_admission::kube {
 namespace {
@@ -14,7 +14,7 @@ constexpr std::string_view last_applied_key = "kubectl.kubernetes.io/last-applie
 }  // namespace
 
 Result<void> check_annotation_key(std::string_view key) {
-  return check_qualified_name(lower_case(key));
+  return check_label_key(lower_case(key));
 }
 
 std::vector<PatchOp> add_missing(const StringMap& present, Annotations wanted) {

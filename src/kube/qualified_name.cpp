@@ -1,4 +1,7 @@
-#include "kube/qualified_name.hpp"
+// "[prefix/]name": the form of label and annotation keys, and of label values.
+// Source: k8s.io/apimachinery/pkg/util/validation (IsQualifiedName, IsDNS1123Subdomain,
+// IsValidLabelValue).
+#include "tempo_admission/kube/label_selector.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -23,26 +26,27 @@ bool is_dns_subdomain(std::string_view text) {
 
 }  // namespace
 
-Result<void> check_name_part(std::string_view name) {
-  if (name.empty()) return failure("is empty");
-  if (name.size() > max_name_bytes)
+Result<void> check_label_value(std::string_view value) {
+  if (value.empty()) return {};
+  if (value.size() > max_name_bytes)
     return failure("is longer than " + std::to_string(max_name_bytes) + " characters");
-  const bool good = std::all_of(name.begin(), name.end(), [](char c) {
+  const bool good = std::all_of(value.begin(), value.end(), [](char c) {
     return is_letter_or_digit(c) || c == '-' || c == '_' || c == '.';
   });
   if (!good) return failure("contains a character other than A-Z a-z 0-9 - _ .");
-  if (!is_letter_or_digit(name.front()) || !is_letter_or_digit(name.back()))
+  if (!is_letter_or_digit(value.front()) || !is_letter_or_digit(value.back()))
     return failure("does not start and end with a letter or digit");
   return {};
 }
 
-Result<void> check_qualified_name(std::string_view key) {
+Result<void> check_label_key(std::string_view key) {
   const auto slash = key.find('/');
   const auto name = slash == std::string_view::npos ? key : key.substr(slash + 1);
   if (name.find('/') != std::string_view::npos) return failure("contains more than one '/'");
   if (slash != std::string_view::npos && !is_dns_subdomain(key.substr(0, slash)))
     return failure("has a prefix that is not a DNS subdomain");
-  if (auto checked = check_name_part(name); !checked)
+  if (name.empty()) return failure("has a name part that is empty");
+  if (auto checked = check_label_value(name); !checked)
     return failure("has a name part that " + checked.error().message);
   return {};
 }

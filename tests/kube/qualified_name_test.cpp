@@ -1,4 +1,4 @@
-#include "kube/qualified_name.hpp"
+#include "tempo_admission/kube/label_selector.hpp"
 
 #include <gtest/gtest.h>
 
@@ -11,10 +11,10 @@ class QualifiedName : public testing::TestWithParam<std::string> {};
 class NotQualifiedName : public testing::TestWithParam<std::string> {};
 
 TEST_P(QualifiedName, IsTaken) {
-  EXPECT_TRUE(check_qualified_name(GetParam())) << GetParam();
+  EXPECT_TRUE(check_label_key(GetParam())) << GetParam();
 }
 TEST_P(NotQualifiedName, IsRefused) {
-  EXPECT_FALSE(check_qualified_name(GetParam())) << GetParam();
+  EXPECT_FALSE(check_label_key(GetParam())) << GetParam();
 }
 
 const std::string max_label(63, 'a');
@@ -30,8 +30,8 @@ INSTANTIATE_TEST_SUITE_P(Table, NotQualifiedName,
                                          max_label + "a", max_prefix + "a/a"));
 
 TEST(NamePart, HasNoPrefix) {
-  EXPECT_TRUE(check_name_part("a.b_c-D"));
-  EXPECT_FALSE(check_name_part("a/b"));
+  EXPECT_TRUE(check_label_value("a.b_c-D"));
+  EXPECT_FALSE(check_label_value("a/b"));
 }
 
 }  // namespace

@@ -1,7 +1,5 @@
 #include "policy/webhooks/label_domain.hpp"
 
-#include <algorithm>
-#include <iterator>
 #include <utility>
 
 namespace tempo_admission::policy {
@@ -14,37 +12,27 @@ using kube::SelectorOperator;
 // A configuration must stay small enough for the API server to store.
 constexpr std::size_t max_label_values = 1000;
 
-Set in_either(const Set& a, const Set& b) {
-  Set all = a;
-  all.insert(b.begin(), b.end());
-  return all;
-}
-
-Set in_both(const Set& a, const Set& b) {
-  Set both;
-  std::ranges::set_intersection(a, b, std::inserter(both, both.end()));
-  return both;
-}
-
-Set without(const Set& a, const Set& b) {
-  Set rest;
-  std::ranges::set_difference(a, b, std::inserter(rest, rest.end()));
-  return rest;
+// Accepts what `join` makes of the answers of both. Only the values that they name can get another
+// answer than the rest.
+template <class Join>
+LabelDomain combined(const LabelDomain& a, const LabelDomain& b, Join join) {
+  const auto accepts = [](const LabelDomain& domain, const std::string& value) {
+    return domain.values.contains(value) == (domain.kind == Values::only);
+  };
+  const bool has_rest = join(a.kind == Values::all_but, b.kind == Values::all_but);
+  LabelDomain result{has_rest ? Values::all_but : Values::only, {}, join(a.absent, b.absent)};
+  for (const Set* values : {&a.values, &b.values})
+    for (const auto& value : *values)
+      if (join(accepts(a, value), accepts(b, value)) != has_rest) result.values.insert(value);
+  return result;
 }
 
 LabelDomain domain_of(const kube::SelectorRequirement& requirement) {
-  Set values(requirement.values.begin(), requirement.values.end());
-  switch (requirement.op) {
-    case SelectorOperator::in:
-      return only(std::move(values));
-    case SelectorOperator::not_in:
-      return all_but(std::move(values));
-    case SelectorOperator::exists:
-      return {.kind = Values::all_but, .absent = false};
-    case SelectorOperator::does_not_exist:
-      return {.kind = Values::only, .absent = true};
-  }
-  return {};
+  const auto& [key, op, values] = requirement;
+  if (op == SelectorOperator::in) return only({values.begin(), values.end()});
+  if (op == SelectorOperator::not_in) return all_but({values.begin(), values.end()});
+  if (op == SelectorOperator::exists) return {.kind = Values::all_but, .absent = false};
+  return {.kind = Values::only, .absent = true};
 }
 
 void require(kube::LabelSelector& selector, const std::string& key, SelectorOperator op,
@@ -82,21 +70,11 @@ LabelDomain all_but(Set values) {
 }
 
 LabelDomain unite(const LabelDomain& a, const LabelDomain& b) {
-  const bool absent = a.absent || b.absent;
-  if (a.kind == Values::only && b.kind == Values::only)
-    return {Values::only, in_either(a.values, b.values), absent};
-  if (a.kind == Values::only) return {Values::all_but, without(b.values, a.values), absent};
-  if (b.kind == Values::only) return {Values::all_but, without(a.values, b.values), absent};
-  return {Values::all_but, in_both(a.values, b.values), absent};
+  return combined(a, b, std::logical_or());
 }
 
 LabelDomain intersect(const LabelDomain& a, const LabelDomain& b) {
-  const bool absent = a.absent && b.absent;
-  if (a.kind == Values::only && b.kind == Values::only)
-    return {Values::only, in_both(a.values, b.values), absent};
-  if (a.kind == Values::only) return {Values::only, without(a.values, b.values), absent};
-  if (b.kind == Values::only) return {Values::only, without(b.values, a.values), absent};
-  return {Values::all_but, in_either(a.values, b.values), absent};
+  return combined(a, b, std::logical_and());
 }
 
 bool contains(const LabelDomain& whole, const LabelDomain& part) {
