@@ -3,6 +3,7 @@
 #pragma once
 
 #include <compare>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -18,6 +19,9 @@ using FieldReader = Result<tempo::FieldValue> (*)(std::string_view path, std::st
 // version of Tempo accepts it.
 [[nodiscard]] Result<tempo::FieldValue> read_limit_value(
     std::string_view path, std::string_view scalar, FieldReader reader = tempo::read_field_text);
+
+// Exact for every 64-bit integer; nullopt for a boolean, a string or a list.
+[[nodiscard]] std::optional<long double> number_in(const tempo::FieldValue& value);
 
 // Compares numbers by value and everything else as strings; unordered if the kinds differ.
 [[nodiscard]] std::partial_ordering compare(const tempo::FieldValue& a, const tempo::FieldValue& b);

@@ -85,16 +85,7 @@ bool differ(const FieldsPair& pair, std::string_view path) {
 }
 
 std::optional<double> number_of(const tempo::Field* field) {
-  if (!field) return std::nullopt;
-  return std::visit(
-      [](const auto& value) -> std::optional<double> {
-        using Value = std::decay_t<decltype(value)>;
-        if constexpr (std::is_arithmetic_v<Value> && !std::is_same_v<Value, bool>)
-          return static_cast<double>(value);
-        else
-          return std::nullopt;
-      },
-      field->value.value);
+  return field ? std::optional<double>(number_in(field->value)) : std::nullopt;
 }
 
 // False for what Tempo takes for "no limit", or for the value in its own configuration.
@@ -130,23 +121,6 @@ std::string protections_of(const ChangeRules& rules) {
   if (!rules.maximum.empty()) names.emplace_back("maxChange");
   if (!rules.removal_annotation.empty()) names.emplace_back("removalAnnotation");
   return name_list(names);
-}
-
-// The tenant's name is that of the stored file.
-Diagnostic hidden_fault(const FindingInfo& info, const tempo::Tenant& tenant,
-                        const std::string& path) {
-  return tenant_fault(
-      info, path + " may change: tenant '" + tenant.name + "' depends on the environment (${...})",
-      tenant.name + "." + path, {}, "write the tenant's name and fields themselves");
-}
-
-void check_hidden(const ChangeRules& rules, const tempo::Tenant& tenant, Diagnostics& faults) {
-  if (!rules.immutable.empty())
-    faults.push_back(hidden_fault(code::tenants_immutable_field, tenant, rules.immutable.front()));
-  const TenantFields fields(tenant);
-  for (const auto& most : rules.maximum)
-    if (is_meant(most, tenant) && number_of(fields.find(most.path)))
-      return faults.push_back(hidden_fault(code::tenants_change_too_large, tenant, most.path));
 }
 
 // We must not block the deletion of a namespace. The review does not carry the namespace; who
@@ -201,7 +175,20 @@ Diagnostics check_hidden_changes(const ChangeRules& rules, const std::vector<Ten
   Diagnostics faults;
   for (const auto& pair : pairs) {
     if (faults.size() > 2 * max_findings) break;
-    if (pair.before && !pair.after) check_hidden(rules, *pair.before, faults);
+    if (!pair.before || pair.after) continue;
+    const tempo::Tenant& stored = *pair.before;
+    const auto add = [&](const FindingInfo& info, const std::string& path) {
+      faults.push_back(tenant_fault(
+          info,
+          path + " may change: tenant '" + stored.name + "' depends on the environment (${...})",
+          stored.name + "." + path, {}, "write the tenant's name and fields themselves"));
+    };
+    if (!rules.immutable.empty()) add(code::tenants_immutable_field, rules.immutable.front());
+    const TenantFields fields(stored);
+    const auto bounded = std::ranges::find_if(rules.maximum, [&](const MaximumChange& most) {
+      return is_meant(most, stored) && number_of(fields.find(most.path));
+    });
+    if (bounded != rules.maximum.end()) add(code::tenants_change_too_large, bounded->path);
   }
   return faults;
 }

@@ -4,19 +4,19 @@
 #include <array>
 #include <compare>
 #include <optional>
-#include <type_traits>
 #include <utility>
 #include <variant>
 
 #include "policy/model/limit_value.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "policy/tenants/tenant_findings.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::policy {
 namespace {
 
-constexpr std::string_view not_checkable =
+constexpr const char* not_checkable =
     "depends on the environment (${...}), so the limit cannot be checked";
 
 constexpr std::array<std::pair<std::string_view, ZeroMeans>, 23> meanings = {{
@@ -49,15 +49,8 @@ constexpr std::array<std::pair<std::string_view, ZeroMeans>, 23> meanings = {{
 
 // How a number compares with 0; any other value is unordered.
 std::partial_ordering sign_of(const tempo::FieldValue& value) {
-  return std::visit(
-      [](const auto& held) -> std::partial_ordering {
-        using Value = std::decay_t<decltype(held)>;
-        if constexpr (std::is_arithmetic_v<Value> && !std::is_same_v<Value, bool>)
-          return held <=> Value{0};
-        else
-          return std::partial_ordering::unordered;
-      },
-      value.value);
+  const auto number = number_in(value);
+  return number ? *number <=> 0.0L : std::partial_ordering::unordered;
 }
 
 std::string supported_values(const Limit& limit) {
@@ -71,150 +64,100 @@ bool allows_zero(const Limit& limit) {
   return limit.allowed.empty() || std::ranges::any_of(limit.allowed, equals_zero);
 }
 
-// Hands findings on until no more are wanted.
-class Faults {
- public:
-  explicit Faults(const LimitReport& report) : report_(report) {}
-  [[nodiscard]] bool is_done() const { return is_done_; }
-  void add(Diagnostic what) {
-    if (!is_done_) is_done_ = !report_(std::move(what));
+// What is wrong with a value that is set: findings, and the rest of their sentences about it.
+using Complaints = std::vector<std::pair<const FindingInfo*, std::string>>;
+
+// NaN is outside every range.
+void check_range(const Limit& limit, const tempo::FieldValue& value, Complaints& out) {
+  const auto sign = sign_of(value);
+  const auto meaning = sign <= 0 ? zero_means(limit.path) : ZeroMeans::zero;
+  if (meaning == ZeroMeans::unlimited || meaning == ZeroMeans::unlimited_if_written) {
+    if (limit.max)
+      out.emplace_back(&code::tenants_unlimited, "is " + value.text +
+                                                     ", which means unlimited; at most " +
+                                                     limit.max->text + " is allowed");
+    if (limit.max || sign == 0) return;
   }
+  if (limit.min && !(compare(value, *limit.min) >= 0))
+    out.emplace_back(&code::tenants_below_minimum,
+                     "is " + value.text + "; at least " + limit.min->text + " is required");
+  if (limit.max && !(compare(value, *limit.max) <= 0))
+    out.emplace_back(&code::tenants_above_maximum,
+                     "is " + value.text + "; at most " + limit.max->text + " is allowed");
+}
 
- private:
-  const LimitReport& report_;
-  bool is_done_ = false;
-};
+const std::vector<std::string>* list_in(const tempo::FieldValue& value) {
+  return std::get_if<std::vector<std::string>>(&value.value);
+}
 
-// Judges one value that is set.
-class ValueCheck {
- public:
-  ValueCheck(const Limit& limit, const std::string& tenant, const std::string& path,
-             const tempo::FieldValue& value, Faults& out)
-      : limit_(limit), tenant_(tenant), path_(path), value_(value), out_(out) {}
+// "contains x, y": the items of the list that are not good; empty if all are.
+template <class IsGood>
+std::string bad_items(const tempo::FieldValue& list, const IsGood& is_good) {
+  std::string bad;
+  for (const auto& item : *list_in(list))
+    if (!is_good(item)) bad += (bad.empty() ? "contains " : ", ") + item;
+  return bad.empty() || !list.secret ? bad : "is " + list.text;
+}
 
-  void run() {
-    if (limit_.forbidden) return note(code::tenants_forbidden_field, "must not be set");
-    if (value_.has_placeholder)
-      check_placeholder();
-    else
-      check_range_and_list();
-    check_pattern();
-  }
-
- private:
-  // The value is unknown, so no bound holds for it. A pattern is about the text as written.
-  void check_placeholder() {
-    if (limit_.refuses_placeholder(value_))
-      note(code::tenants_placeholder, std::string(not_checkable));
-  }
-
-  // A 0 that selects Tempo's own setting is not the tenant's choice.
-  void check_range_and_list() {
-    if (sign_of(value_) == 0 && zero_means(limit_.path) == ZeroMeans::global) return;
-    if (!is_without_limit()) check_range();
-    check_allowed();
-  }
-
-  // True if the number means "no limit", and the range has been judged for that.
-  bool is_without_limit() {
-    const auto sign = sign_of(value_);
-    if (!(sign <= 0)) return false;
-    const auto meaning = zero_means(limit_.path);
-    if (meaning != ZeroMeans::unlimited && meaning != ZeroMeans::unlimited_if_written) return false;
-    if (limit_.max) {
-      note(code::tenants_unlimited, "is " + value_.text + ", which means unlimited; at most " +
-                                        limit_.max->text + " is allowed");
-      return true;
-    }
-    return sign == 0;
-  }
-
-  // NaN is outside every range.
-  void check_range() {
-    if (limit_.min && !(compare(value_, *limit_.min) >= 0))
-      note(code::tenants_below_minimum,
-           "is " + value_.text + "; at least " + limit_.min->text + " is required");
-    if (limit_.max && !(compare(value_, *limit_.max) <= 0))
-      note(code::tenants_above_maximum,
-           "is " + value_.text + "; at most " + limit_.max->text + " is allowed");
-  }
-
-  [[nodiscard]] bool is_allowed(const tempo::FieldValue& value) const {
-    return std::any_of(limit_.allowed.begin(), limit_.allowed.end(),
-                       [&](const auto& allowed) { return compare(allowed, value) == 0; });
-  }
-
-  [[nodiscard]] bool is_allowed_item(const std::string& item) const {
-    return std::any_of(limit_.allowed.begin(), limit_.allowed.end(), [&](const auto& allowed) {
-      const auto* list = std::get_if<std::vector<std::string>>(&allowed.value);
-      return list && std::find(list->begin(), list->end(), item) != list->end();
+void check_allowed(const Limit& limit, const tempo::FieldValue& value, Complaints& out) {
+  if (limit.allowed.empty()) return;
+  const auto is_allowed_item = [&](const std::string& item) {
+    return std::ranges::any_of(limit.allowed, [&](const auto& allowed) {
+      const auto* list = list_in(allowed);
+      return list && is_one_of(item, *list);
     });
-  }
+  };
+  const auto is_it = [&](const auto& allowed) { return compare(allowed, value) == 0; };
+  std::string wrong;
+  if (list_in(value))
+    wrong = bad_items(value, is_allowed_item);
+  else if (std::ranges::none_of(limit.allowed, is_it))
+    wrong = "is " + value.text;
+  if (!wrong.empty())
+    out.emplace_back(&code::tenants_value_not_allowed, wrong + "; " + supported_values(limit));
+}
 
-  void check_allowed() {
-    if (limit_.allowed.empty()) return;
-    std::string wrong;
-    if (const auto* items = list_items())
-      wrong = holds_but_for(*items, [&](const auto& item) { return is_allowed_item(item); });
-    else if (!is_allowed(value_))
-      wrong = "is " + value_.text;
-    if (!wrong.empty())
-      note(code::tenants_value_not_allowed, wrong + "; " + supported_values(limit_));
-  }
+void check_pattern(const re2::RE2& pattern, const tempo::FieldValue& value, Complaints& out) {
+  const auto fits = [&](const std::string& text) { return re2::RE2::FullMatch(text, pattern); };
+  std::string wrong;
+  const auto* text = std::get_if<std::string>(&value.value);
+  if (list_in(value))
+    wrong = bad_items(value, fits);
+  else if (!fits(text ? *text : value.text))
+    wrong = value.has_placeholder && !value.secret ? "has ${...}" : "is " + value.text;
+  if (!wrong.empty())
+    out.emplace_back(&code::tenants_pattern_mismatch,
+                     wrong + ", which does not match " + pattern.pattern());
+}
 
-  [[nodiscard]] const std::vector<std::string>* list_items() const {
-    return std::get_if<std::vector<std::string>>(&value_.value);
+// No bound holds for a value from the environment; a pattern is about the text as written. A 0 that
+// selects Tempo's own setting is not the tenant's choice.
+Complaints check_value(const Limit& limit, const tempo::FieldValue& value) {
+  if (limit.forbidden) return {{&code::tenants_forbidden_field, "must not be set"}};
+  Complaints out;
+  if (value.has_placeholder) {
+    if (limit.refuses_placeholder(value))
+      out.emplace_back(&code::tenants_placeholder, not_checkable);
+  } else if (sign_of(value) != 0 || zero_means(limit.path) != ZeroMeans::global) {
+    check_range(limit, value, out);
+    check_allowed(limit, value, out);
   }
-
-  // "contains x, y": the items that are not allowed; empty if all are.
-  template <class IsGood>
-  [[nodiscard]] std::string holds_but_for(const std::vector<std::string>& items,
-                                          IsGood&& is_good) const {
-    std::string bad;
-    for (const auto& item : items)
-      if (!is_good(item)) bad += (bad.empty() ? "contains " : ", ") + item;
-    return bad.empty() || !value_.secret ? bad : "is " + value_.text;
-  }
-
-  [[nodiscard]] bool fits_pattern(std::string_view text) const {
-    return re2::RE2::FullMatch(re2::StringPiece(text.data(), text.size()), *limit_.pattern);
-  }
-
-  void check_pattern() {
-    if (!limit_.pattern) return;
-    std::string wrong;
-    const auto* text = std::get_if<std::string>(&value_.value);
-    if (const auto* items = list_items())
-      wrong = holds_but_for(*items, [&](const auto& item) { return fits_pattern(item); });
-    else if (!fits_pattern(text ? *text : value_.text))
-      wrong = value_.has_placeholder && !value_.secret ? "has ${...}" : "is " + value_.text;
-    if (!wrong.empty())
-      note(code::tenants_pattern_mismatch,
-           wrong + ", which does not match " + limit_.pattern->pattern());
-  }
-
-  void note(const FindingInfo& info, const std::string& what) {
-    out_.add(tenant_fault(info, path_ + " " + what, tenant_ + "." + path_, value_.position,
-                          limit_.reason));
-  }
-
-  const Limit& limit_;
-  const std::string& tenant_;
-  const std::string& path_;
-  const tempo::FieldValue& value_;
-  Faults& out_;
-};
+  if (limit.pattern) check_pattern(*limit.pattern, value, out);
+  return out;
+}
 
 // Judges one tenant by one limit.
 class LimitCheck {
  public:
   LimitCheck(const Limit& limit, const tempo::Tenant& tenant, const TenantFields& fields,
-             Faults& out)
-      : limit_(limit), tenant_(tenant), fields_(fields), out_(out) {}
+             const LimitReport& report)
+      : limit_(limit), tenant_(tenant), fields_(fields), report_(report) {}
 
-  void run() {
+  // Returns false if no more findings are wanted.
+  bool run() {
     is_set_ = limit_.is_section ? check_section() : check_values();
     if (!check_placeholders() && !is_set_) check_absent();
+    return goes_on_;
   }
 
  private:
@@ -238,7 +181,8 @@ class LimitCheck {
   }
 
   void check(const tempo::Field& field) {
-    ValueCheck(limit_, tenant_.name, field.path, field.value, out_).run();
+    for (const auto& [info, what] : check_value(limit_, field.value))
+      note(field.path, field.value.position, *info, what);
   }
 
   // True if the environment provides the field, or may. A section that is set stays so, whatever
@@ -246,13 +190,13 @@ class LimitCheck {
   bool check_placeholders() {
     const auto placeholders = fields_.placeholders_of(limit_.path);
     for (const auto* placeholder : placeholders) {
-      if (out_.is_done()) return true;
+      if (!goes_on_) return true;
       const bool is_inside = placeholder->path.size() >= limit_.path.size();
       if (is_inside && limit_.is_section && is_set_) continue;
       if (is_inside && (limit_.forbidden || !limit_.is_section)) {
         check(*placeholder);
       } else if (!limit_.placeholders_allowed) {
-        note_at(placeholder->value.position, code::tenants_placeholder, std::string(not_checkable));
+        note(limit_.path, placeholder->value.position, code::tenants_placeholder, not_checkable);
       }
     }
     return !placeholders.empty();
@@ -284,18 +228,21 @@ class LimitCheck {
 
   // A field whose value could not be read is not absent.
   void note_absent(const FindingInfo& info, const std::string& what) {
-    if (!fields_.is_unread(limit_.path)) note_at(fields_.nearest_key(limit_.path), info, what);
+    if (!fields_.is_unread(limit_.path))
+      note(limit_.path, fields_.nearest_key(limit_.path), info, what);
   }
 
-  void note_at(Position position, const FindingInfo& info, const std::string& what) {
-    out_.add(tenant_fault(info, limit_.path + " " + what, tenant_.name + "." + limit_.path,
-                          position, limit_.reason));
+  void note(const std::string& path, Position position, const FindingInfo& info,
+            const std::string& what) {
+    goes_on_ = goes_on_ && report_(tenant_fault(info, path + " " + what, tenant_.name + "." + path,
+                                                position, limit_.reason));
   }
 
   const Limit& limit_;
   const tempo::Tenant& tenant_;
   const TenantFields& fields_;
-  Faults& out_;
+  const LimitReport& report_;
+  bool goes_on_ = true;
   bool is_set_ = false;
 };
 
@@ -343,12 +290,9 @@ bool check_limits(const std::vector<Limit>& limits, const tempo::Tenant& tenant,
                   const LimitReport& report) {
   if (tenant.is_null || limits.empty()) return true;  // already reported as empty
   const TenantFields fields(tenant);
-  Faults faults(report);
-  for (const auto& limit : limits) {
-    if (is_for(limit, tenant)) LimitCheck(limit, tenant, fields, faults).run();
-    if (faults.is_done()) return false;
-  }
-  return true;
+  return std::ranges::all_of(limits, [&](const Limit& limit) {
+    return !is_for(limit, tenant) || LimitCheck(limit, tenant, fields, report).run();
+  });
 }
 
 }  // namespace tempo_admission::policy
