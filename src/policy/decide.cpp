@@ -1,8 +1,6 @@
 #include "tempo_admission/policy/decide.hpp"
 
 #include <algorithm>
-#include <array>
-#include <string_view>
 
 #include "policy/answer/answer.hpp"
 #include "policy/judge/review.hpp"
@@ -14,22 +12,17 @@ namespace {
 
 // Findings are collected per object, but people read them per rule.
 void order_findings(const Policy& policy, Decision& decision) {
-  const auto& names = policy.rules();
-  const auto rank = [&](const Finding& finding) {
-    return std::find_if(names.begin(), names.end(),
-                        [&](const auto& rule) { return rule.name == finding.rule; });
-  };
-  std::stable_sort(decision.findings.begin(), decision.findings.end(),
-                   [&](const Finding& a, const Finding& b) { return rank(a) < rank(b); });
+  std::ranges::stable_sort(decision.findings, {}, [&](const Finding& finding) {
+    return std::ranges::find(policy.rules(), finding.rule, &Policy::RuleName::name);
+  });
 }
 
 void note_would_deny(const Policy& policy, Decision& decision) {
   for (auto& hit : decision.rules)
-    hit.would_deny = std::any_of(decision.findings.begin(), decision.findings.end(),
-                                 [&](const Finding& finding) {
-                                   return finding.what.severity == Severity::error &&
-                                          finding.rule == policy.rules()[hit.rule].name;
-                                 });
+    hit.would_deny = std::ranges::any_of(decision.findings, [&](const Finding& finding) {
+      return finding.what.severity == Severity::error &&
+             finding.rule == policy.rules()[hit.rule].name;
+    });
 }
 
 // Whoever made the message: denials, warnings, the audit record, the log and reports repeat it.
@@ -55,14 +48,6 @@ void conclude(const Policy& policy, kube::Phase phase, const kube::AdmissionRequ
   decision.audit_annotations = audit_annotations(decision, policy, phase, request);
 }
 
-// The judge of each kind of object; all of them are of the core group.
-struct ObjectJudge {
-  std::string_view kind;
-  void (*judge)(const Review& review, Decision& decision);
-};
-constexpr std::array<ObjectJudge, 3> object_judges{
-    {{"Service", judge_service}, {"ConfigMap", judge_config_map}, {"Secret", judge_secret}}};
-
 }  // namespace
 
 Decision decide(const Policy& policy, kube::Phase phase, const kube::AdmissionRequest& request,
@@ -70,11 +55,10 @@ Decision decide(const Policy& policy, kube::Phase phase, const kube::AdmissionRe
   Decision decision;
   const Model& model = policy.model();
   if (!request.sub_resource.empty() || is_exempt(model.exempt, request)) return decision;
-  const auto* const judge =
-      std::find_if(object_judges.begin(), object_judges.end(),
-                   [&](const auto& row) { return request.is_core(row.kind); });
-  if (judge == object_judges.end()) return decision;
-  judge->judge({model, phase, request, now}, decision);
+  const Review review{model, phase, request, now};
+  if (request.is_core("Service")) judge_service(review, decision);
+  if (request.is_core("ConfigMap")) judge_config_map(review, decision);
+  if (request.is_core("Secret")) judge_secret(review, decision);
   conclude(policy, phase, request, decision);
   return decision;
 }

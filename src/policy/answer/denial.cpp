@@ -1,6 +1,7 @@
 #include "policy/answer/answer.hpp"
 
 #include <algorithm>
+#include <array>
 
 #include "policy/answer/finding_text.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -15,23 +16,10 @@ constexpr std::size_t max_field_bytes = 300;
 
 using Denying = std::vector<const Finding*>;
 
-// metav1.CauseType.
-std::string cause_reason(Cause cause) {
-  switch (cause) {
-    case Cause::missing:
-      return "FieldValueRequired";
-    case Cause::duplicate:
-      return "FieldValueDuplicate";
-    case Cause::forbidden:
-    case Cause::caller:
-      return "FieldValueForbidden";
-    case Cause::not_allowed:
-      return "FieldValueNotSupported";
-    case Cause::invalid:
-      break;
-  }
-  return "FieldValueInvalid";
-}
+// metav1.CauseType, by Cause.
+constexpr std::array cause_reasons{"FieldValueInvalid",      "FieldValueRequired",
+                                   "FieldValueDuplicate",    "FieldValueForbidden",
+                                   "FieldValueNotSupported", "FieldValueForbidden"};
 
 std::string field_of(const Finding& finding, const kube::AdmissionRequest& request) {
   if (finding.key.empty()) return finding.what.path;
@@ -118,7 +106,7 @@ std::optional<kube::Status> denial_of(const Decision& decision,
   status.message = without_deleting_phrases(message_of(denying, decision, request));
   for (std::size_t i = 0; i < std::min(denying.size(), max_causes); ++i)
     status.causes.push_back(
-        {cause_reason(denying[i]->what.cause),
+        {cause_reasons.at(static_cast<std::size_t>(denying[i]->what.cause)),
          without_deleting_phrases(describe_without_path(*denying[i], max_line_bytes)),
          without_deleting_phrases(field_of(*denying[i], request))});
   status.kind = one_line(request.kind.kind, max_field_bytes);

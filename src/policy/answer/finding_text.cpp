@@ -27,20 +27,6 @@ std::string place(const Finding& finding) {
   return finding.key + ":" + std::to_string(position.line) + ":" + std::to_string(position.column);
 }
 
-// "line 4"; without a position the key, for a Service the name of its rule.
-std::string short_place(const Finding& finding) {
-  if (finding.key.empty()) return shortened(finding.rule, short_name);
-  const auto& position = finding.what.position;
-  return position.known() ? "line " + std::to_string(position.line)
-                          : shortened(finding.key, short_name);
-}
-
-// The last part of a path, without the indices of list items.
-std::string_view field_of(std::string_view path) {
-  path.remove_prefix(path.rfind('.') + 1);
-  return path.substr(0, path.find('['));
-}
-
 std::string followed_by_colon(const std::string& text) {
   return text.empty() ? "" : text + ": ";
 }
@@ -81,10 +67,15 @@ std::string location(const Finding& finding) {
 }
 
 std::string short_location(const Finding& finding) {
-  std::string text = short_place(finding);
-  const auto field = field_of(finding.what.path);
+  if (finding.key.empty()) return followed_by_colon(shortened(finding.rule, short_name));
+  const auto& position = finding.what.position;
+  auto text = position.known() ? "line " + std::to_string(position.line)
+                               : shortened(finding.key, short_name);
+  // The last part of the path, without the indices of list items.
+  auto field = std::string_view(finding.what.path).substr(finding.what.path.rfind('.') + 1);
+  field = field.substr(0, field.find('['));
   const bool says_field = finding.what.message.find(field) != std::string::npos;
-  if (!finding.key.empty() && !says_field) text += " " + shortened(field, short_name);
+  if (!says_field) text += " " + shortened(field, short_name);
   return followed_by_colon(text);
 }
 

@@ -1,11 +1,8 @@
-// One request under one policy, and the judges of objects: one for each kind. decide() has their
-// table.
+// One request under one policy, and the judges of objects: one for each kind.
 #pragma once
 
 #include <chrono>
 #include <optional>
-#include <string>
-#include <string_view>
 
 #include "policy/model/model.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
@@ -37,8 +34,5 @@ void judge_secret(const Review& review, Decision& decision);
 // A Service: adds hits, findings, the patch and the patch that was not sent to the decision. Does
 // nothing for operations other than CREATE and UPDATE.
 void judge_service(const Review& review, Decision& decision);
-
-// The path of an annotation, for messages: "metadata.annotations[prometheus.io/port]".
-[[nodiscard]] std::string annotation_path(std::string_view key);
 
 }  // namespace tempo_admission::policy

@@ -19,6 +19,10 @@ constexpr std::string_view scrape_key = "prometheus.io/scrape";
 constexpr std::string_view memberlist_port = "7946";
 constexpr std::int64_t memberlist_port_number = 7946;
 
+std::string annotation_path(std::string_view key) {
+  return "metadata.annotations[" + std::string(key) + "]";
+}
+
 std::string for_shell(std::string_view word) {
   const auto is_plain = [](char c) {
     return is_letter_or_digit(c) || std::string_view("-_./=:,").find(c) != std::string_view::npos;
@@ -324,10 +328,6 @@ class ServiceJudge {
 };
 
 }  // namespace
-
-std::string annotation_path(std::string_view key) {
-  return "metadata.annotations[" + std::string(key) + "]";
-}
 
 void judge_service(const Review& review, Decision& decision) {
   const auto operation = review.request.operation;
