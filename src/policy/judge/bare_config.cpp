@@ -1,7 +1,6 @@
 #include "tempo_admission/policy/bare_config.hpp"
 
 #include "policy/judge/tempo_version.hpp"
-#include "policy/model/suppression.hpp"
 
 namespace tempo_admission::policy {
 

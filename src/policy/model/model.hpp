@@ -1,6 +1,7 @@
 // Everything that a policy says, compiled. Immutable once loaded, so threads may share it.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -9,10 +10,10 @@
 #include <vector>
 
 #include "policy/model/service_rule.hpp"
-#include "policy/model/suppression.hpp"
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/suppression.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 #include "tempo_admission/yaml/document.hpp"
 
@@ -67,10 +68,22 @@ struct Model {
   std::vector<Policy::RuleName> rule_names;  // of `services`, then of `texts`
 };
 
-// The policy's severity for a code, else the given one.
-[[nodiscard]] Severity severity_of(const Model& model, std::string_view code, Severity otherwise);
-// The policy's severity for its code, but always error if Tempo rejects the file or crashes.
-[[nodiscard]] Severity severity_of(const Model& model, const Diagnostic& what);
-[[nodiscard]] Severity severity_of(const Model& model, const tempo::UnlistedFinding& finding);
+// The policy's severity for the code of a Diagnostic or a tempo::UnlistedFinding, but always error
+// if Tempo rejects the file or crashes.
+template <class What>
+[[nodiscard]] Severity severity_of(const Model& model, const What& what) {
+  if (what.stops_tempo()) return Severity::error;
+  const auto chosen = model.severities.find(what.code);
+  return chosen == model.severities.end() ? what.severity : chosen->second;
+}
+
+// The first suppression that holds for a finding with this code about this tenant; `tenant` is
+// empty if the finding concerns none. nullptr if none does.
+[[nodiscard]] const Suppression* find_suppression(const std::vector<Suppression>& all,
+                                                  std::string_view code, std::string_view tenant,
+                                                  std::optional<std::chrono::sys_seconds> now);
+
+// Instructions that find_suppression() takes at most.
+[[nodiscard]] std::uint64_t cost_of(const std::vector<Suppression>& all);
 
 }  // namespace tempo_admission::policy

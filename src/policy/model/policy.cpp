@@ -69,19 +69,4 @@ Policy with_flags(const Policy& policy, const TempoFlags& flags) {
   return Policy(std::make_shared<const Model>(std::move(model)));
 }
 
-Severity severity_of(const Model& model, std::string_view code, Severity otherwise) {
-  const auto chosen = model.severities.find(code);
-  return chosen == model.severities.end() ? otherwise : chosen->second;
-}
-
-Severity severity_of(const Model& model, const Diagnostic& what) {
-  if (what.stops_tempo()) return Severity::error;
-  return severity_of(model, what.code, what.severity);
-}
-
-Severity severity_of(const Model& model, const tempo::UnlistedFinding& finding) {
-  if (finding.stops_tempo()) return Severity::error;
-  return severity_of(model, finding.code, finding.severity);
-}
-
 }  // namespace tempo_admission::policy

@@ -1,4 +1,4 @@
-#include "policy/model/suppression.hpp"
+#include "tempo_admission/policy/suppression.hpp"
 
 #include <algorithm>
 

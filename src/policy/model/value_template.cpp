@@ -1,31 +1,22 @@
 #include "policy/model/value_template.hpp"
 
+#include <algorithm>
 #include <array>
 
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::policy {
 namespace {
 
 using Kind = ValueTemplate::Piece::Kind;
 
-struct Function {
-  std::string_view name;
-  Kind kind;
-  bool takes_argument;
-};
-constexpr std::array<Function, 4> functions = {{{"port", Kind::port, true},
-                                                {"label", Kind::label, true},
-                                                {"namespace", Kind::namespace_name, false},
-                                                {"name", Kind::name, false}}};
+// By Kind, after `text`.
+constexpr std::array<std::string_view, 4> functions{"port", "label", "namespace", "name"};
 
 std::string_view trimmed_action(std::string_view text) {
   return without_blanks_around(text, " \t");
-}
-
-std::string in_braces(std::string_view action) {
-  return "{{ " + std::string(action) + " }}";
 }
 
 // A string in double quotes (with \" and \\) or in backquotes (raw).
@@ -49,12 +40,10 @@ Result<std::string> parse_quoted(std::string_view text) {
 }
 
 std::string unknown_function(std::string_view name) {
-  std::array<std::string_view, functions.size()> names;
-  for (std::size_t i = 0; i < functions.size(); ++i) names[i] = functions[i].name;
   std::string message = "unknown function '" + std::string(name) + "' in a template";
-  if (const auto near = nearest_name(name, names))
+  if (const auto near = nearest_name(name, functions))
     return message + "; did you mean '" + std::string(*near) + "'?";
-  return message + "; supported functions: port, label, namespace, name";
+  return message + "; supported functions: " + joined(functions);
 }
 
 Result<ValueTemplate::Piece> parse_action(std::string_view action) {
@@ -64,33 +53,27 @@ Result<ValueTemplate::Piece> parse_action(std::string_view action) {
     if (!text) return tl::unexpected(text.error());
     return ValueTemplate::Piece{Kind::text, std::move(*text)};
   }
-  const auto name = action.substr(0, action.find_first_of(" \t\"`"));
+  const std::string name(action.substr(0, action.find_first_of(" \t\"`")));
+  const auto* const function = std::ranges::find(functions, name);
+  if (function == functions.end()) return failure(unknown_function(name));
+  const auto kind = static_cast<Kind>(function - functions.begin() + 1);
   const auto rest = trimmed_action(action.substr(name.size()));
-  for (const auto& function : functions) {
-    if (function.name != name) continue;
-    if (!function.takes_argument) {
-      if (!rest.empty())
-        return failure(in_braces(action) + ": " + std::string(name) + " takes no argument");
-      return ValueTemplate::Piece{function.kind, {}};
-    }
-    auto argument = parse_quoted(rest);
-    if (!argument || argument->empty())
-      return failure(in_braces(action) + ": " + std::string(name) +
-                     " takes one quoted name, as in {{ " + std::string(name) + " \"x\" }}");
-    return ValueTemplate::Piece{function.kind, std::move(*argument)};
+  const auto takes = "{{ " + std::string(action) + " }}: " + name + " takes ";
+  if (kind == Kind::namespace_name || kind == Kind::name) {
+    if (!rest.empty()) return failure(takes + "no argument");
+    return ValueTemplate::Piece{kind, {}};
   }
-  return failure(unknown_function(name));
+  auto argument = parse_quoted(rest).value_or("");
+  if (argument.empty()) return failure(takes + "one quoted name, as in {{ " + name + " \"x\" }}");
+  return ValueTemplate::Piece{kind, std::move(argument)};
 }
 
 void append(ValueTemplate& value, ValueTemplate::Piece piece) {
-  if (piece.kind == Kind::text) {
-    if (piece.argument.empty()) return;
-    if (!value.pieces.empty() && value.pieces.back().kind == Kind::text) {
-      value.pieces.back().argument += piece.argument;
-      return;
-    }
-  }
-  value.pieces.push_back(std::move(piece));
+  const bool is_text = piece.kind == Kind::text;
+  if (is_text && !value.pieces.empty() && value.pieces.back().kind == Kind::text)
+    value.pieces.back().argument += piece.argument;
+  else if (!is_text || !piece.argument.empty())
+    value.pieces.push_back(std::move(piece));
 }
 
 // What Tempo's containers listen on, in older charts 3100; their Services may name it in

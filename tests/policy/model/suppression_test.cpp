@@ -1,4 +1,4 @@
-#include "policy/model/suppression.hpp"
+#include "policy/model/model.hpp"
 
 #include <gmock/gmock.h>
 
