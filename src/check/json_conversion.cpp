@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstdint>
 #include <string>
-#include <type_traits>
 #include <utility>
 #include <variant>
 
@@ -21,35 +20,6 @@ tl::unexpected<Diagnostic> fault_at(Position position, std::string message) {
   return tl::unexpected(diagnostic(code::manifest_not_json, position, std::move(message)));
 }
 
-Json json_of(yaml::Scalar&& scalar) {
-  if (auto* text = std::get_if<std::string>(&scalar)) return std::move(*text);
-  return std::visit(
-      [](const auto& held) -> Json {
-        using Held = std::decay_t<decltype(held)>;
-        if constexpr (std::is_same_v<Held, yaml::Null>) {
-          return {};
-        } else if constexpr (std::is_same_v<Held, yaml::Timestamp>) {
-          return held.text;
-        } else {
-          return held;
-        }
-      },
-      scalar);
-}
-
-Json json_of(yaml::Value&& value) {
-  if (value.kind == yaml::NodeKind::scalar) return json_of(std::move(value.scalar));
-  if (value.kind == yaml::NodeKind::sequence) {
-    Json array = Json::array();
-    for (yaml::Value& item : value.items) array.push_back(json_of(std::move(item)));
-    return array;
-  }
-  Json object = Json::object();
-  for (yaml::Member& member : value.members)
-    object[std::move(member.key)] = json_of(std::move(member.value));
-  return object;
-}
-
 void add_json(JsonWriter& json, const yaml::Value& value) {
   if (value.kind == yaml::NodeKind::sequence) {
     json.begin_list();
@@ -63,8 +33,14 @@ void add_json(JsonWriter& json, const yaml::Value& value) {
     json.item(*text);
   } else if (const auto* const number = std::get_if<std::int64_t>(&value.scalar)) {
     json.raw(std::to_string(*number));
+  } else if (const auto* const large = std::get_if<std::uint64_t>(&value.scalar)) {
+    json.raw(std::to_string(*large));
+  } else if (const auto* const real = std::get_if<double>(&value.scalar)) {
+    json.raw(Json(*real).dump());
+  } else if (const auto* const truth = std::get_if<bool>(&value.scalar)) {
+    json.raw(*truth ? "true" : "false");
   } else {
-    json.raw(json_of(yaml::Scalar(value.scalar)).dump());
+    json.raw("null");
   }
 }
 
@@ -146,12 +122,6 @@ std::string json_text(const yaml::Value& value) {
   JsonWriter json(text);
   add_json(json, value);
   return text.take();
-}
-
-Result<nlohmann::json, Diagnostic> to_json(const yaml::Node& node, yaml::ConversionLimits limits) {
-  auto value = value_of(node, limits);
-  if (!value) return tl::unexpected(std::move(value.error()));
-  return json_of(*std::move(value));
 }
 
 Result<nlohmann::json, Diagnostic> parse_json(std::string_view text,

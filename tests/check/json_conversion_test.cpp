@@ -11,7 +11,9 @@ Result<nlohmann::json, Diagnostic> convert(const std::string& text,
                                            yaml::ConversionLimits limits = {}) {
   const auto document = yaml::read(text);
   if (!document) return tl::unexpected(document.error());
-  return to_json(document->root(), limits);
+  return value_of(document->root(), limits).map([](const yaml::Value& value) {
+    return nlohmann::json::parse(json_text(value));
+  });
 }
 
 struct Conversion {

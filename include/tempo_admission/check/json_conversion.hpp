@@ -23,10 +23,6 @@ namespace tempo_admission::check {
 // Valid JSON whatever the strings hold: what is not UTF-8 is replaced.
 [[nodiscard]] std::string json_text(const yaml::Value& value);
 
-// value_of(), for those who need nlohmann's type.
-[[nodiscard]] Result<nlohmann::json, Diagnostic> to_json(const yaml::Node& node,
-                                                         yaml::ConversionLimits limits = {});
-
 // Reads JSON that the YAML reader cannot: surrogate pairs, keys of more than 1024 bytes. The same
 // limits hold, checked before anything is built. Error: where a limit is exceeded or the JSON ends.
 [[nodiscard]] Result<nlohmann::json, Diagnostic> parse_json(std::string_view text,

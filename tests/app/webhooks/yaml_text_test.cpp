@@ -29,10 +29,9 @@ TEST(YamlText, IsReadBackAsTheSame) {
     const auto yaml = yaml_text(value);
     const auto document = yaml::read(yaml);
     ASSERT_TRUE(document) << yaml;
-    const auto back = check::to_json(document->root());
+    const auto back = check::value_of(document->root());
     ASSERT_TRUE(back) << yaml;
-    EXPECT_EQ(Json::parse(back->dump()).dump(), Json::parse(nlohmann::json(value).dump()).dump())
-        << yaml;
+    EXPECT_EQ(nlohmann::json::parse(check::json_text(*back)), nlohmann::json(value)) << yaml;
   }
 }
 
