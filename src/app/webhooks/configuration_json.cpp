@@ -53,13 +53,6 @@ OrderedJson client_json(kube::Phase phase, const WebhookTarget& target) {
   return client;
 }
 
-OrderedJson conditions_json(const policy::Webhook& webhook) {
-  OrderedJson conditions = OrderedJson::array();
-  for (const auto& [name, expression] : webhook.conditions)
-    conditions.push_back({{"name", name}, {"expression", expression}});
-  return conditions;
-}
-
 OrderedJson webhook_json(const policy::Webhook& webhook, kube::Phase phase,
                          const WebhookTarget& target) {
   const bool for_services = webhook.resource == "services";
@@ -77,7 +70,8 @@ OrderedJson webhook_json(const policy::Webhook& webhook, kube::Phase phase,
   json["rules"] = rules_json(webhook);
   json["namespaceSelector"] = selector_json(webhook.namespaces);
   json["objectSelector"] = selector_json(webhook.objects);
-  if (!webhook.conditions.empty()) json["matchConditions"] = conditions_json(webhook);
+  for (const auto& [name, expression] : webhook.conditions)
+    json["matchConditions"].push_back({{"name", name}, {"expression", expression}});
   return json;
 }
 

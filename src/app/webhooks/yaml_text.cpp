@@ -1,10 +1,10 @@
 #include "app/webhooks/configuration.hpp"
 
 #include <algorithm>
-#include <array>
 #include <string_view>
 
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -13,9 +13,7 @@ using OrderedJson = nlohmann::ordered_json;
 
 // Words that YAML 1.1 reads as booleans or null, in any case.
 bool is_reserved(std::string_view text) {
-  constexpr std::array<std::string_view, 9> words{"true", "false", "null", "yes", "no",
-                                                  "on",   "off",   "y",    "n"};
-  return std::ranges::find(words, lower_case(text)) != words.end();
+  return is_one_of(lower_case(text), {"true", "false", "null", "yes", "no", "on", "off", "y", "n"});
 }
 
 bool is_plain(std::string_view text) {
@@ -66,8 +64,6 @@ void append_value(std::string& text, const OrderedJson& value, const std::string
   } else if (value.is_object() && !value.empty()) {
     text += '\n';
     append_object(text, value, indent + "  ");
-  } else if (value.is_object()) {
-    text += " {}\n";
   } else if (value.is_array()) {
     text += ' ' + flow_list(value) + '\n';
   } else if (is_block_text(value)) {

@@ -24,8 +24,9 @@ constexpr std::size_t max_list_depth = 8;
 // The dump of a cluster may be far larger than one object.
 constexpr yaml::Limits file_limits{256U << 20, 16'000'000, 10'000};
 
-bool is_mapping(const Value* value) {
-  return value != nullptr && value->kind == yaml::NodeKind::mapping;
+bool is_empty(const Value& document) {
+  return document.kind == yaml::NodeKind::scalar &&
+         std::holds_alternative<yaml::Null>(document.scalar);
 }
 
 bool is_review(const Value& object) {
@@ -49,78 +50,8 @@ void add_annotations(Subject& subject, const yaml::Node& annotations) {
   }
 }
 
-class ManifestReader {
- public:
-  ManifestReader(const LineIndex& lines, const std::string& namespace_name)
-      : lines_(lines), namespace_name_(namespace_name) {}
-
-  Result<void, Diagnostic> add_document(const yaml::Node& root);
-  Result<void, Diagnostic> add_object(Value object, const yaml::Node& node, std::size_t list_depth);
-  [[nodiscard]] std::vector<Subject> take() { return std::move(subjects_); }
-
- private:
-  Result<void, Diagnostic> add_items(Value& list, const yaml::Node& node, std::size_t list_depth);
-  void add_origins(Subject& subject, std::string_view kind, const yaml::Node& object) const;
-
-  const LineIndex& lines_;
-  const std::string& namespace_name_;
-  std::vector<Subject> subjects_;
-};
-
-Result<void, Diagnostic> ManifestReader::add_document(const yaml::Node& root) {
-  if (!root) return {};
-  auto object = value_of(root);
-  if (!object) return tl::unexpected(object.error());
-  if (object->kind == yaml::NodeKind::scalar && std::holds_alternative<yaml::Null>(object->scalar))
-    return {};
-  return add_object(*std::move(object), root, 0);
-}
-
-Result<void, Diagnostic> ManifestReader::add_object(Value object, const yaml::Node& node,
-                                                    std::size_t list_depth) {
-  const Position start = node ? node.position() : Position{1, 1};
-  if (!is_mapping(&object)) return unreadable(start, "a Kubernetes object must be a mapping");
-  if (text_of(object, "kind").empty() || text_of(object, "apiVersion").empty()) {
-    return unreadable(start, "a Kubernetes object must have an apiVersion and a kind" +
-                                 std::string(find_member(object, "metadata") ? "" : what_else));
-  }
-  if (list_depth > max_list_depth) return unreadable(start, "Lists are nested too deeply");
-  if (is_list(object)) return add_items(object, node, list_depth);
-
-  Subject subject;
-  subject.line = start.line;
-  if (is_review(object)) {
-    subject.asked = json_text(object);
-  } else {
-    subject.refusals = correct_spelling(object, lines_);
-    const std::string kind = text_of(object, "kind");
-    add_origins(subject, kind, node);
-    if (kind == "Service") subject.annotations = annotation_place(node, lines_);
-    std::ranges::move(make_strings(object, node, lines_), std::back_inserter(subject.refusals));
-    std::ranges::move(unquote_ports(object, lines_), std::back_inserter(subject.refusals));
-    if (auto error = refuse_size(data_bytes(object), start))
-      subject.refusals.push_back(*std::move(error));
-    subject.asked = creation_of(std::move(object), namespace_name_);
-  }
-  subjects_.push_back(std::move(subject));
-  return {};
-}
-
-Result<void, Diagnostic> ManifestReader::add_items(Value& list, const yaml::Node& node,
-                                                   std::size_t list_depth) {
-  const yaml::Node items = find_value(node, "items");
-  auto& objects = find_member(list, "items")->items;
-  for (std::size_t index = 0; index < objects.size(); ++index) {
-    const yaml::Node item = items ? items.item(index) : yaml::Node();
-    if (auto added = add_object(std::move(objects[index]), item, list_depth + 1); !added) {
-      return added;
-    }
-  }
-  return {};
-}
-
-void ManifestReader::add_origins(Subject& subject, std::string_view kind,
-                                 const yaml::Node& object) const {
+void add_origins(Subject& subject, std::string_view kind, const yaml::Node& object,
+                 const LineIndex& lines) {
   // The data of a Secret is base64: no position in it is one of the file.
   const bool is_secret = kind == "Secret";
   add_annotations(subject, find_value(find_value(object, "metadata"), "annotations"));
@@ -132,7 +63,49 @@ void ManifestReader::add_origins(Subject& subject, std::string_view kind,
     const std::string key(entry.key.text());
     subject.origins.erase(key);  // the last of two equal keys wins
     subject.keys[key] = entry.key.written_at();
-    if (const auto origin = origin_of(entry.value, lines_)) subject.origins[key] = *origin;
+    if (const auto origin = origin_of(entry.value, lines)) subject.origins[key] = *origin;
+  }
+}
+
+Subject subject_of(Value object, const yaml::Node& node, Position start, const LineIndex& lines,
+                   const std::string& namespace_name) {
+  Subject subject;
+  subject.line = start.line;
+  if (is_review(object)) {
+    subject.asked = json_text(object);
+    return subject;
+  }
+  subject.refusals = correct_spelling(object, lines);
+  const std::string kind = text_of(object, "kind");
+  add_origins(subject, kind, node, lines);
+  if (kind == "Service") subject.annotations = annotation_place(node, lines);
+  std::ranges::move(make_strings(object, node, lines), std::back_inserter(subject.refusals));
+  std::ranges::move(unquote_ports(object, lines), std::back_inserter(subject.refusals));
+  if (auto error = refuse_size(data_bytes(object), start))
+    subject.refusals.push_back(*std::move(error));
+  subject.asked = creation_of(std::move(object), namespace_name);
+  return subject;
+}
+
+// Adds the subjects of an object or a List, or replaces all by an error. `node` may be empty.
+void add_object(Value object, const yaml::Node& node, const LineIndex& lines,
+                const std::string& namespace_name, Subjects& subjects, std::size_t list_depth = 0) {
+  const Position start = node ? node.position() : Position{1, 1};
+  if (object.kind != yaml::NodeKind::mapping) {
+    subjects = unreadable(start, "a Kubernetes object must be a mapping");
+  } else if (text_of(object, "kind").empty() || text_of(object, "apiVersion").empty()) {
+    subjects = unreadable(start, "a Kubernetes object must have an apiVersion and a kind" +
+                                     std::string(find_member(object, "metadata") ? "" : what_else));
+  } else if (list_depth > max_list_depth) {
+    subjects = unreadable(start, "Lists are nested too deeply");
+  } else if (is_list(object)) {
+    const yaml::Node items = find_value(node, "items");
+    auto& objects = find_member(object, "items")->items;
+    for (std::size_t i = 0; i < objects.size() && subjects; ++i)
+      add_object(std::move(objects[i]), items ? items.item(i) : yaml::Node(), lines, namespace_name,
+                 subjects, list_depth + 1);
+  } else {
+    subjects->push_back(subject_of(std::move(object), node, start, lines, namespace_name));
   }
 }
 
@@ -146,16 +119,27 @@ bool looks_like_json(std::string_view text) {
   return first != std::string_view::npos && (text[first] == '{' || text[first] == '[');
 }
 
-// What libyaml cannot read of JSON: surrogate pairs, keys of more than 1024 bytes.
-Subjects read_json(const std::string& text, const LineIndex& lines,
-                   const std::string& namespace_name, const Diagnostic& yaml_fault) {
-  auto object = parse_json(text);
-  if (!object) return tl::unexpected(object.error().position.known() ? object.error() : yaml_fault);
-  ManifestReader reader(lines, namespace_name);
-  if (auto added = reader.add_object(value_of(*object), {}, 0); !added) {
-    return tl::unexpected(added.error());
+Subjects subjects_in(const std::string& text, const LineIndex& lines,
+                     const std::string& namespace_name, Strays strays) {
+  const auto documents = yaml::read_all(text, file_limits);
+  Subjects subjects;
+  if (!documents) {
+    if (!looks_like_json(text)) return tl::unexpected(documents.error());
+    // What libyaml cannot read of JSON: surrogate pairs, keys of more than 1024 bytes.
+    const auto json = parse_json(text);
+    if (!json)
+      return tl::unexpected(json.error().position.known() ? json.error() : documents.error());
+    add_object(value_of(*json), {}, lines, namespace_name, subjects);
+    return subjects;
   }
-  return reader.take();
+  for (const yaml::Document& document : *documents) {
+    const yaml::Node root = document.root();
+    if (!subjects || !root || (strays == Strays::skipped && is_stray(root))) continue;
+    auto object = value_of(root);
+    if (!object) return tl::unexpected(object.error());
+    if (!is_empty(*object)) add_object(*std::move(object), root, lines, namespace_name, subjects);
+  }
+  return subjects;
 }
 
 // If the file is an AdmissionReview, its bytes are passed on unchanged, as the server would see
@@ -179,23 +163,7 @@ Subjects read_manifests(const std::string& text, const LineIndex& lines,
                         const std::string& namespace_name, Strays strays) {
   if (auto refusal = yaml::refusal_by_count(text, file_limits.max_nodes))
     return tl::unexpected(*std::move(refusal));
-  const auto documents = yaml::read_all(text, file_limits);
-  Subjects subjects;
-  if (documents) {
-    ManifestReader reader(lines, namespace_name);
-    for (const yaml::Document& document : *documents) {
-      if (strays == Strays::skipped && is_stray(document.root())) continue;
-      if (auto added = reader.add_document(document.root()); !added) {
-        subjects = tl::unexpected(added.error());
-        break;
-      }
-    }
-    if (subjects) subjects = reader.take();
-  } else if (looks_like_json(text)) {
-    subjects = read_json(text, lines, namespace_name, documents.error());
-  } else {
-    subjects = tl::unexpected(documents.error());
-  }
+  Subjects subjects = subjects_in(text, lines, namespace_name, strays);
   if (subjects) keep_very_bytes(*subjects, text);
   return subjects.map_error([&](Diagnostic fault) {
     if (is_template(fault, lines))
