@@ -1,6 +1,7 @@
 #include "helm/chart_config.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <string>
 #include <utility>
 
@@ -52,6 +53,28 @@ const Member* switch_of(const ChartField& field, const Value& users) {
 std::string_view source_of(const Value& field) {
   const auto text = string_of(&field);
   return text.starts_with('=') ? text.substr(text.find_first_not_of('=')) : std::string_view();
+}
+
+// Later fields are merged over earlier ones.
+ValuesKey key_for(std::string_view path, const ChartValues& values,
+                  std::span<const ChartField> fields) {
+  const std::string structured = std::string(structured_config) + '.' + std::string(path);
+  ValuesKey otherwise{values.release->reads(structured) ? structured : ""};
+  if (member_at(*values.users, otherwise.path) != nullptr) return otherwise;
+  for (const ChartField& field : std::views::reverse(fields)) {
+    if (!(std::string(path) + '.').starts_with(std::string(field.path) + '.')) continue;
+    const auto source = source_of(*field.value);
+    const auto unmet = std::ranges::find_if(field.conditions, [&](std::string_view condition) {
+      return condition != source && !values.hold({condition});
+    });
+    const auto key = std::string(source).append(path.substr(field.path.size()));
+    if (unmet == field.conditions.end()) {
+      if (!source.empty() && values.release->reads(key)) return {key};
+    } else if (unmet->ends_with(".enabled") && !unmet->starts_with('!')) {
+      otherwise = {std::string(*unmet), true};
+    }
+  }
+  return otherwise;
 }
 
 Value chart_config(const ChartValues& values, std::span<const ChartField> fields,

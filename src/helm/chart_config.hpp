@@ -7,9 +7,17 @@
 #include "helm/chart_data.hpp"
 #include "helm/chart_values.hpp"
 #include "helm/passage.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
+
+inline constexpr std::string_view structured_config = "tempo.structuredConfig";
+
+// The key that decides the field at `path`, from the top of the values and without a position. It
+// is below `structured_config` if the user has set the field there, or none of `fields` copies it.
+[[nodiscard]] ValuesKey key_for(std::string_view path, const ChartValues& values,
+                                std::span<const ChartField> fields);
 
 // Returns those of `fields` whose conditions hold. Only what the user wrote has a source; a block
 // that the user switched on counts as written at the switch. `passage` notes what Helm changes.

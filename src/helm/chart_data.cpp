@@ -53,10 +53,6 @@ const RecordedChart& recorded_chart(std::string_view name_or_label) {
   return name_or_label.starts_with(distributed.name) ? distributed : single;
 }
 
-bool is_in_range(std::string_view label, std::string_view range) {
-  return kube::matches(kube::parse_chart_range(range).value(), label);
-}
-
 std::span<const ChartRelease> releases_up_to(std::string_view label) {
   const auto& releases = recorded_chart(label).releases;
   return {releases.begin(), std::ranges::partition_point(releases, [label](const auto& release) {
@@ -137,6 +133,16 @@ bool ChartRelease::ignores(std::string_view parent, std::string_view key) const 
   return found != keys.end() && std::ranges::find(found->second, key) == found->second.end();
 }
 
+bool ChartRelease::reads(std::string_view path) const {
+  const auto dot = path.rfind('.');
+  if (dot == std::string_view::npos) return !ignores("", path);
+  return !ignores(path.substr(0, dot), path.substr(dot + 1)) && reads(path.substr(0, dot));
+}
+
+bool is_in_range(std::string_view label, std::string_view range) {
+  return kube::matches(kube::parse_chart_range(range).value(), label);
+}
+
 SharedRelease nearest_release(std::string_view label) {
   if (const auto releases = releases_up_to(label); !releases.empty())
     return with_data(releases.back());
@@ -166,6 +172,12 @@ std::span<const SharedRelease> newest_releases() {
     return found;
   }();
   return newest;
+}
+
+SharedRelease release_for(std::string_view name, std::string_view minor) {
+  for (const SharedRelease& release : newest_releases())
+    if (release->name == name && release->installs(minor)) return release;
+  return with_data(recorded_releases(name).back());
 }
 
 SharedRelease release_with_template(std::string_view name, std::string_view config) {

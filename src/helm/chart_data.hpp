@@ -53,7 +53,15 @@ struct ChartRelease {
   [[nodiscard]] std::string label() const { return std::string(name) + '-' + std::string(version); }
   // Whether the mapping at `parent` has a fixed set of keys, and this is not one of them.
   [[nodiscard]] bool ignores(std::string_view parent, std::string_view key) const;
+  // Whether it ignores neither the key at this path nor one above it.
+  [[nodiscard]] bool reads(std::string_view path) const;
+  [[nodiscard]] bool installs(std::string_view minor) const {
+    return tempo.substr(0, tempo.rfind('.')) == minor;
+  }
 };
+
+// Whether the label is in a range such as "tempo >=1.8.0 <2.0.0", which must be valid.
+[[nodiscard]] bool is_in_range(std::string_view label, std::string_view range);
 
 // The Tempo of a chart that is older than the records. tempo::parse_version() reads it.
 inline constexpr std::string_view tempo_before_records = "older than 2.4";
@@ -72,6 +80,9 @@ using SharedRelease = std::shared_ptr<const ChartRelease>;
 
 // The newest release of each chart for each minor version of Tempo; those of a chart ascend.
 [[nodiscard]] std::span<const SharedRelease> newest_releases();
+
+// The newest release of the chart for the Tempo `minor` ("3.0"), or else its newest of all.
+[[nodiscard]] SharedRelease release_for(std::string_view name, std::string_view minor);
 
 // The newest release of this chart whose own `config` is this template, apart from blanks; null if
 // there is none.

@@ -6,6 +6,7 @@
 #include <span>
 
 #include "helm/chart_data.hpp"
+#include "helm/value_trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/helm/password_secret.hpp"
@@ -29,10 +30,6 @@ constexpr auto settings_of_job = std::to_array<std::string_view>(
 
 std::string_view name_in(std::string_view charts) {
   return charts.substr(0, charts.find(' '));
-}
-
-bool is_text(const Value* value) {
-  return value != nullptr && std::holds_alternative<std::string>(value->scalar);
 }
 
 bool has_any(const Value& values, std::span<const std::string_view> paths) {
@@ -116,7 +113,7 @@ std::optional<std::string> chosen_release(const ChartVersion& chart) {
   // A digit more makes the patch or the major number one that no recorded release has.
   const std::string last(releases.front().version);
   const bool is_open = is_allowed(last + '9') || is_allowed('9' + last);
-  return found->label() + (is_open ? "+or-later" : "");
+  return found->label().append(is_open ? or_later : "");
 }
 
 std::optional<std::string> label_of(const ChartVersion& chart) {
@@ -130,11 +127,20 @@ std::optional<std::string> label_of(const ChartVersion& chart) {
   return std::string(base_name(chart.name)) + '-' + version;
 }
 
+std::string advice_on_chart(std::string_view name, std::string_view minor) {
+  const SharedRelease own = release_for(name, minor);
+  if (own->installs(minor))
+    return "use the chart " + own->label() + ", which installs Tempo " + std::string(own->tempo);
+  const SharedRelease other = release_for(distributed, minor);
+  return "no known version of the chart " + std::string(name) + " installs Tempo " +
+         std::string(minor) + "; stay with the Tempo that the chart installs" +
+         (other->installs(minor) ? ", or move to the chart " + other->label() : "");
+}
+
 const ChartKey* find_key(std::string_view label, std::string_view holder, std::string_view key) {
   for (const ChartKey& row : chart_keys) {
     const bool is_there = row.holder.empty() || row.holder == holder;
-    if (row.key == key && is_there && kube::matches(*kube::parse_chart_range(row.charts), label))
-      return &row;
+    if (row.key == key && is_there && is_in_range(label, row.charts)) return &row;
   }
   return nullptr;
 }

@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "helm/chart_config.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
@@ -34,6 +35,19 @@ constexpr std::array<MovedSetting, 1> moved_settings = {{
      "backendScheduler.config.provider.compaction.compaction.block_retention",
      "the retention is lost, and traces are deleted after"},
 }};
+
+// Names that people write at any level for one field of tempo.yaml.
+constexpr auto other_names = std::to_array<std::pair<std::string_view, std::string_view>>({
+    {"retention", "compactor.compaction.block_retention"},
+    {"retention", "backend_worker.compaction.block_retention"},
+    {"processors", "overrides.defaults.metrics_generator.processors"},
+});
+
+// Levels that only group keys, in the order of preference. Any other level names another thing:
+// `ingress` is not `networkPolicy.ingress`.
+constexpr auto grouping_levels = std::to_array<std::string_view>(
+    {"tempo", "defaults", "global", "config", "compaction", "storage", "trace", "traces", "server",
+     "image", "monitoring", "metamonitoring", "singlebinary"});
 
 // Adds the path after each "Values" in a template: "a.b." of ".Values.a.b", and "" where the
 // template takes all values.
@@ -98,41 +112,58 @@ std::string folded(std::string_view name) {
   return text;
 }
 
-bool contains_in_order(std::span<const std::string_view> all,
-                       std::span<const std::string_view> some) {
-  for (const std::string_view name : all)
-    if (!some.empty() && name == some.front()) some = some.subspan(1);
-  return some.empty();
+// "querier" of "querier.config".
+std::string without_grouping(std::string_view path) {
+  const std::string all = folded(path);
+  auto levels = names_in_path(all);
+  std::erase_if(levels, [](std::string_view name) { return is_one_of(name, grouping_levels); });
+  return joined(levels, ".");
 }
 
-// The key of the same name whose path has only more levels, or only fewer. Of several, the one that
-// has the most keys of the block, then the nearest, then the one of the likeliest component.
+// The key of the same name whose path differs only in levels that group keys. Of several, the one
+// that has the most keys of the block, then the shortest. Settings of pods are likeliest meant for
+// the component that holds the traces.
 std::optional<std::string> same_key_elsewhere(const IgnoredKey& key, const ChartRelease& release) {
-  constexpr std::array<std::string_view, 5> likeliest{"tempo", "defaults", "ingester", "liveStore",
-                                                      "distributor"};
   const std::string name = folded(key.member->key);
-  const std::string written = folded(key.parent);
-  const auto levels = names_in_path(written);
-  std::optional<std::tuple<std::ptrdiff_t, std::size_t, std::ptrdiff_t, std::string>> best;
+  const std::string owner = without_grouping(key.parent);
+  const bool is_of_pods = owner.empty() && is_one_of(name, {"resources", "persistence"});
+  std::optional<std::tuple<std::ptrdiff_t, std::size_t, std::string>> best;
   for (const auto& [parent, keys] : release.keys) {
-    const std::string other = folded(parent);
-    const auto others = names_in_path(other);
-    if (!contains_in_order(others, levels) && !contains_in_order(levels, others)) continue;
     const auto same = std::ranges::find(keys, name, folded);
-    if (same == keys.end()) continue;
-    const std::string path = std::string(parent) + (parent.empty() ? "" : ".") + std::string(*same);
+    if (same == keys.end() || (without_grouping(parent) != owner &&
+                               !(is_of_pods && is_one_of(parent, {"ingester", "liveStore"}))))
+      continue;
+    const std::string path = path_below(parent, *same);
     const auto unread = std::ranges::count_if(key.member->value.members, [&](const Member& member) {
       return release.ignores(path, member.key);
     });
-    const auto distance =
-        std::max(others.size(), levels.size()) - std::min(others.size(), levels.size());
-    const std::tuple rank(unread, distance,
-                          std::ranges::find(likeliest, parent) - likeliest.begin(), path);
-    if (!best || rank < *best) best = rank;
+    if (const std::tuple rank(unread, path.size(), path); !best || rank < *best) best = rank;
   }
   const auto size = std::ssize(key.member->value.members);
   if (!best || (size > 0 && std::get<0>(*best) == size)) return std::nullopt;
-  return std::get<3>(*best);
+  return std::get<2>(*best);
+}
+
+// The key that sets a field of tempo.yaml; empty if this Tempo or this chart has none.
+std::string key_of_field(std::string_view field, const KeyReader& reader) {
+  if (!reader.has_field(field, reader.values.release->tempo)) return {};
+  ValuesKey key = key_for(field, reader.values, reader.values.release->fields);
+  return key.is_switch ? "" : std::move(key.path);
+}
+
+// For the first key at or below `key` that is written as a field of tempo.yaml.
+std::string advice_for_field(const IgnoredKey& key, const KeyReader& reader) {
+  const std::string path = key.path();
+  auto levels = names_in_path(path);
+  std::erase_if(levels, [](std::string_view name) { return name == "tempo" || name == "config"; });
+  std::string field;
+  for (const char c : joined(levels, "."))
+    field += is_upper(c) ? '_' + lower_case({&c, 1}) : std::string(1, c);
+  if (const auto meant = key_of_field(field, reader); !meant.empty())
+    return "move '" + reader.root + path + "' to '" + reader.root + meant + "'";
+  for (const Member& below : key.member->value.members)
+    if (auto advice = advice_for_field({path, &below}, reader); !advice.empty()) return advice;
+  return {};
 }
 
 std::optional<std::string> key_of_tenants_like(const IgnoredKey& key, const ChartRelease& release) {
@@ -143,25 +174,29 @@ std::optional<std::string> key_of_tenants_like(const IgnoredKey& key, const Char
     if (!holds_tenants(row.meaning) || find_key(label, row.holder, row.key) != &row ||
         !nearest_name(folded(key.member->key), names))
       continue;
-    return std::string(row.holder) + (row.holder.empty() ? "" : ".") + std::string(row.key);
+    return path_below(row.holder, row.key);
   }
   return std::nullopt;
 }
 
-std::string advice_for(const IgnoredKey& key, const ChartRelease& release,
-                       const std::string& root) {
-  auto meant = same_key_elsewhere(key, release);
-  if (const auto versions = versions_that_read(release, key.parent, key.member->key);
-      versions && !meant)
+std::string advice_for(const IgnoredKey& key, const KeyReader& reader) {
+  const ChartRelease& release = *reader.values.release;
+  const auto ask = [&](const std::string& path) {
+    return "did you mean '" + reader.root + path + "'?";
+  };
+  if (const auto same = same_key_elsewhere(key, release)) return ask(*same);
+  if (const auto versions = versions_that_read(release, key.parent, key.member->key))
     return "only versions " + *versions + " read it";
-  if (const auto beside = nearest_name(key.member->key, release.keys.at(key.parent));
-      beside && !meant)
-    meant = key.parent + (key.parent.empty() ? "" : ".") + std::string(*beside);
+  for (const auto& [name, field] : other_names)
+    if (name == key.member->key && key.member->value.members.empty())
+      if (const auto meant = key_of_field(field, reader); !meant.empty()) return ask(meant);
+  if (auto advice = advice_for_field(key, reader); !advice.empty()) return advice;
+  if (const auto beside = nearest_name(key.member->key, release.keys.at(key.parent)))
+    return ask(path_below(key.parent, *beside));
   for (const Member& below : key.member->value.members)
-    if (!meant) meant = same_key_elsewhere({key.path(), &below}, release);
-  if (meant) return "did you mean '" + root + *meant + "'?";
-  if (key.parent.empty() || release.ignores("tempo", "structuredConfig")) return "remove it";
-  return "remove it; fields of tempo.yaml belong in '" + root + "tempo.structuredConfig'";
+    if (const auto same = same_key_elsewhere({key.path(), &below}, release))
+      return ask(*same) + " it takes the value of '" + below.key + "'";
+  return "remove it";
 }
 
 }  // namespace
@@ -182,23 +217,31 @@ bool is_read_by_template(const Value& values, std::string_view path) {
   return is_read(path, paths);
 }
 
-Diagnostics describe_ignored(const IgnoredKey& key, const ChartValues& values,
-                             const std::string& root, const Texts& texts) {
-  const ChartRelease& release = *values.release;
+bool is_never_read(const IgnoredKey& key, const ChartRelease& release) {
+  return !versions_that_read(release, key.parent, key.member->key) &&
+         std::ranges::none_of(newest_releases(), [&](const SharedRelease& other) {
+           return other->name == release.name && other->reads(key.path());
+         });
+}
+
+Diagnostics describe_ignored(const IgnoredKey& key, const KeyReader& reader) {
+  const ChartValues& values = reader.values;
+  const std::string& root = reader.root;
   const auto about = [&](const Member& member, std::string_view path, const std::string& more,
                          std::string hint) {
     const std::string whole = root + std::string(path);
-    return diagnostic(code::values_ignored_key, texts.place(member.written, member.value.text),
-                      "the chart " + release.label() + " does not read '" + whole + "'" + more,
+    return diagnostic(code::values_ignored_key,
+                      reader.texts.place(member.written, member.value.text),
+                      "the chart " + reader.chart + " does not read '" + whole + "'" + more,
                       std::move(hint), whole);
   };
-  if (const auto tenants = key_of_tenants_like(key, release)) {
+  if (const auto tenants = key_of_tenants_like(key, *values.release)) {
     auto error = about(*key.member, key.path(), ": these tenants are not rendered",
                        "did you mean '" + root + *tenants + "'?");
     error.severity = Severity::error;
     return {error};
   }
-  Diagnostics found{about(*key.member, key.path(), "", advice_for(key, release, root))};
+  Diagnostics found{about(*key.member, key.path(), "", advice_for(key, reader))};
   for (const auto& [from, to, consequence] : moved_settings) {
     const Member* written = member_at(*values.users, from);
     const Value instead = values.at(to);

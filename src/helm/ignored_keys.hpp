@@ -7,7 +7,9 @@
 #include <vector>
 
 #include "helm/chart_values.hpp"
+#include "helm/value_trees.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/helm/rendering.hpp"
 #include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
@@ -17,9 +19,7 @@ struct IgnoredKey {
   std::string parent;  // its path; empty at the top
   const yaml::Member* member = nullptr;
 
-  [[nodiscard]] std::string path() const {
-    return parent.empty() ? member->key : parent + '.' + member->key;
-  }
+  [[nodiscard]] std::string path() const { return path_below(parent, member->key); }
 };
 
 // Only the highest key of a block. Leaves out keys that are empty, that hold an anchor, that come
@@ -29,8 +29,18 @@ struct IgnoredKey {
 // Whether a template in the values may read the key at `path`.
 [[nodiscard]] bool is_read_by_template(const yaml::Value& values, std::string_view path);
 
-// The findings about one key. `root` is the path of the values in their file.
-[[nodiscard]] Diagnostics describe_ignored(const IgnoredKey& key, const ChartValues& values,
-                                           const std::string& root, const Texts& texts);
+// Whether no recorded release of this chart reads the key.
+[[nodiscard]] bool is_never_read(const IgnoredKey& key, const ChartRelease& release);
+
+// The release that ignores keys, and what a finding about them needs.
+struct KeyReader {
+  const ChartValues& values;
+  const std::string& chart;  // as a message names it
+  const std::string& root;   // the path of the values in their file
+  const Texts& texts;
+  HasField has_field;
+};
+
+[[nodiscard]] Diagnostics describe_ignored(const IgnoredKey& key, const KeyReader& reader);
 
 }  // namespace tempo_admission::helm

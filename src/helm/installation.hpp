@@ -24,6 +24,7 @@ struct Installation {
   Position start = {};         // of the release
   bool is_secret = false;
   bool is_complete = true;  // false if the chart gets more values, which could not be read
+  bool is_named = false;    // `chart` is what the release or the caller says, and not a guess
   // The ranges of chart versions for which its tenants are read.
   std::vector<std::string_view> ranges = {};
   // The keys that are reported with the tenants, because the chart does not read them there.

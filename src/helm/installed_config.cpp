@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <iterator>
 #include <limits>
 #include <utility>
 
@@ -13,7 +12,6 @@
 #include "helm/value_trees.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/helm/charts.hpp"
-#include "tempo_admission/kube/chart_range.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 
 namespace tempo_admission::helm {
@@ -21,8 +19,6 @@ namespace {
 
 using yaml::Member;
 using yaml::Value;
-
-constexpr std::string_view structured_config = "tempo.structuredConfig";
 
 // Values with which a chart does not write a tempo.yaml that can be judged.
 struct OtherConfig {
@@ -61,10 +57,6 @@ constexpr std::array<Refusal, 3> refusals = {{
      "install the object store separately, and set 'storage.trace.s3'"},
 }};
 
-bool is_release_in(const ChartRelease& release, std::string_view range) {
-  return kube::matches(kube::parse_chart_range(range).value(), release.label());
-}
-
 std::size_t size_of(const Value& value) {
   std::size_t size = 1;
   for (const Member& member : value.members) size += size_of(member.value);
@@ -75,17 +67,6 @@ std::size_t count_ignored(const ChartValues& values) {
   std::size_t count = 0;
   for (const IgnoredKey& key : ignored_keys(values)) count += size_of(key.member->value);
   return count;
-}
-
-// The newest release of the chart for the Tempo `minor`, or else the newest of all.
-SharedRelease release_for(std::string_view chart, const std::string& minor) {
-  SharedRelease newest;
-  for (const SharedRelease& release : newest_releases()) {
-    if (release->name != chart) continue;
-    newest = release;
-    if (release->tempo.starts_with(minor + '.')) break;
-  }
-  return newest;
 }
 
 // Makes the files of one installation.
@@ -106,6 +87,8 @@ class ConfigWriter {
   [[nodiscard]] Position place_of(const Member& member) const {
     return texts_.place(member.written, member.value.text);
   }
+  [[nodiscard]] std::function<ValuesKey(std::string_view)> keys_of(
+      const ChartValues& values, std::vector<ChartField> fields) const;
 
   const Installation& installation_;
   const Value& users_;
@@ -122,7 +105,21 @@ TenantFile ConfigWriter::empty_file(const ChartValues& values) const {
   file.text = "{}\n";
   file.is_secret = installation_.is_secret;
   file.is_exact = installation_.label && is_recorded(*installation_.label);
+  file.is_whole = installation_.is_complete && (installation_.is_named || file.is_exact);
+  file.is_config_map = string_of(find_path(users_, "configStorageType")) != "Secret";
   return file;
+}
+
+std::function<ValuesKey(std::string_view)> ConfigWriter::keys_of(
+    const ChartValues& values, std::vector<ChartField> fields) const {
+  return [values, fields = std::move(fields), root = installation_.root,
+          &texts = texts_](std::string_view field) {
+    ValuesKey key = key_for(field, values, fields);
+    if (const Member* written = nearest_member(*values.users, key.path))
+      key.position = texts.place(written->written, written->value.text);
+    if (!key.path.empty()) key.path.insert(0, root);
+    return key;
+  };
 }
 
 TenantFile ConfigWriter::from_fields(const ChartValues& values, const ChartRelease& of_template,
@@ -132,13 +129,10 @@ TenantFile ConfigWriter::from_fields(const ChartValues& values, const ChartRelea
   std::vector<ChartField> fields;
   for (const ChartField& field : of_template.fields) {
     const std::string source(source_of(*field.value));
-    if (field.path == "overrides") {
-      file.overrides_key = installation_.root + source;
-      // A string in place of that block is reported with the tenants.
-      if (!string_of(find_path(users_, source)).empty()) {
-        file.is_exact = false;
-        continue;
-      }
+    // A string in place of that block is reported with the tenants.
+    if (field.path == "overrides" && !string_of(find_path(users_, source)).empty()) {
+      file.is_exact = file.is_whole = false;
+      continue;
     }
     if (users_template.empty() ||
         users_template.find(".Values." + source + ' ') != std::string::npos)
@@ -147,10 +141,10 @@ TenantFile ConfigWriter::from_fields(const ChartValues& values, const ChartRelea
   Passage passage(texts_, nobody);
   Value config = chart_config(values, fields, passage);
   if (Value part = values.at(structured_config);
-      !values.release->ignores("tempo", "structuredConfig") && !is_null(part) &&
-      passage.pass(part, ""))
+      values.release->reads(structured_config) && !is_null(part) && passage.pass(part, ""))
     overlay(config, std::move(part), Nulls::replace);
   file.changes = passage.take_changes();
+  file.key_of = keys_of(values, std::move(fields));
   if (users_template.empty()) file.kind = TenantFile::Kind::config;
   const auto written = yaml::write_as_go(config);
   file.text = written.text;
@@ -205,7 +199,8 @@ void add_files(const ConfigWriter& writer, const std::vector<ChartValues>& relea
 
 std::optional<Diagnostic> refusal_of(const ChartValues& values, Position position) {
   for (const auto& [charts, conditions, message, hint] : refusals) {
-    if (!is_release_in(*values.release, charts) || !values.hold({conditions[0], conditions[1]}))
+    if (!is_in_range(values.release->label(), charts) ||
+        !values.hold({conditions[0], conditions[1]}))
       continue;
     auto refusal = diagnostic(code::values_not_rendered, position,
                               "the chart " + values.release->label() + ' ' + std::string(message),
@@ -217,15 +212,22 @@ std::optional<Diagnostic> refusal_of(const ChartValues& values, Position positio
   return std::nullopt;
 }
 
-// Reports keys that the target chart ignores; if today's chart is a guess, only keys that it reads.
+// Reports keys that the target chart ignores. If today's release is a guess, these are the keys
+// that it reads, and those that no release reads, where any release of a named chart may be
+// installed.
 void add_ignored_keys(const Installation& installation, const ChartValues& today,
-                      const ChartValues& read, const Texts& texts, Diagnostics& found) {
+                      const KeyReader& reader, Diagnostics& found) {
   const bool is_known = installation.label && is_recorded(*installation.label);
-  for (const IgnoredKey& key : ignored_keys(read)) {
-    const bool is_left_out = !is_known || std::ranges::count(installation.reported, key.member) > 0;
+  const bool may_be_any =
+      installation.is_named && (!installation.label || installation.label->ends_with(or_later));
+  for (const IgnoredKey& key : ignored_keys(reader.values)) {
+    const bool is_certain = is_known || (may_be_any && is_never_read(key, *today.release));
+    const bool is_left_out = !is_certain || std::ranges::count(installation.reported, key.member);
     if (is_left_out && today.release->ignores(key.parent, key.member->key)) continue;
-    std::ranges::move(describe_ignored(key, read, installation.root, texts),
-                      std::back_inserter(found));
+    for (Diagnostic& one : describe_ignored(key, reader)) {
+      if (!is_known && is_certain) one.severity = Severity::warning;
+      found.push_back(std::move(one));
+    }
   }
 }
 
@@ -239,7 +241,7 @@ std::vector<ChartValues> possible_releases(const Installation& installation) {
     if (!installation.chart.empty() && release->name != installation.chart) continue;
     const ChartValues values{release, installation.values};
     const auto outside = std::ranges::count_if(installation.ranges, [&](std::string_view range) {
-      return !is_release_in(*release, range);
+      return !is_in_range(release->label(), range);
     });
     const std::pair misfit(outside, count_ignored(values));
     if (misfit > best_misfit) continue;
@@ -260,7 +262,6 @@ void add_config(const Installation& installation, const std::vector<ChartValues>
       today.users};
   add_files(writer, is_upgrade ? std::vector{read} : releases, result);
   TenantFile& file = result.configs.back().back();
-  const bool is_known = installation.label && is_recorded(*installation.label);
   auto refusal = refusal_of(read, file.position);
   if (is_upgrade) {
     file.tempo.of_chart = today.release->tempo;
@@ -268,8 +269,12 @@ void add_config(const Installation& installation, const std::vector<ChartValues>
     if (refusal) file.changes.push_back(*std::move(refusal));
   } else if (refusal) {
     file.is_exact = false;  // values that are in use have what the chart needs in another file
+    file.is_whole = file.is_whole && !installation.label;
   }
-  if (is_known || is_upgrade) add_ignored_keys(installation, today, read, texts, file.changes);
+  const std::string chart =
+      installation.label || is_upgrade ? read.release->label() : std::string(read.release->name);
+  add_ignored_keys(installation, today, {read, chart, installation.root, texts, settings.has_field},
+                   file.changes);
 }
 
 }  // namespace tempo_admission::helm

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "helm/value_trees.hpp"
-#include "tempo_admission/kube/chart_range.hpp"
 
 namespace tempo_admission::helm {
 namespace {
@@ -94,7 +93,8 @@ bool is_doubtful(const ChartContainer& container, const Installation& installati
 
 RunningTempo running_tempo(const Installation& installation, const ChartValues& values,
                            const Texts& texts) {
-  RunningTempo tempo{.of_chart = std::string(values.release->tempo),
+  RunningTempo tempo{.chart = values.release->name,
+                     .of_chart = std::string(values.release->tempo),
                      .image_tag = installation.image_tag,
                      .expands_env = true};
   const bool has_other_image = values.hold({"enterprise.enabled"});
@@ -111,7 +111,7 @@ RunningTempo running_tempo(const Installation& installation, const ChartValues& 
   }
   // Nothing says that an old chart was made for another Tempo than this old image.
   if (tempo.of_chart == tempo_before_records &&
-      kube::matches(kube::parse_chart_range("image <2.4").value(), "image-" + tempo.image_tag))
+      is_in_range("image-" + tempo.image_tag, "image <2.4"))
     tempo.of_chart.clear();
   return tempo;
 }

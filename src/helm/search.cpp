@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "helm/value_trees.hpp"
 #include "tempo_admission/helm/operator_files.hpp"
 
 namespace tempo_admission::helm {
@@ -30,7 +31,7 @@ bool is_block(std::string_view holder) {
 
 // Many charts have a `config`.
 bool is_config_text(const Member& member) {
-  return member.key == "config" && std::holds_alternative<std::string>(member.value.scalar);
+  return member.key == "config" && is_text(&member.value);
 }
 
 bool is_in_family(std::string_view key, std::string_view holder) {
@@ -82,6 +83,7 @@ void Search::run(const ReleaseValues& values) {
   if (own == nullptr) own = &none;
   if (!release.subchart.empty()) context.path += release.subchart + '.';
   const auto first = installations_.size();
+  const auto name = base_name((has_chart ? release.chart : chart_).name);
   visit(*own, std::move(context));
   // Values around those of a chart belong to an umbrella, unless they have tenants of their own.
   if (installations_.size() > first + 1 && installations_[first].values == own &&
@@ -89,6 +91,7 @@ void Search::run(const ReleaseValues& values) {
     installations_.erase(installations_.begin() + static_cast<std::ptrdiff_t>(first));
   for (Installation& one : std::span(installations_).subspan(first)) {
     one.is_complete = release.is_complete;
+    one.is_named = one.values == own && !release.is_chart_unknown && is_in_table(name);
     one.start = values.start;
   }
 }

@@ -39,12 +39,8 @@ std::string below(const std::string& key, std::string_view written) {
   return text + '\n';
 }
 
-bool is_text(const Value& value) {
-  return std::holds_alternative<std::string>(value.scalar);
-}
-
 bool is_empty(const Value& value) {
-  return value.members.empty() && value.items.empty() && !is_text(value);
+  return value.members.empty() && value.items.empty() && !is_text(&value);
 }
 
 // Tenants are lost for certain only where the chart's release is known.
@@ -105,6 +101,7 @@ void Renderer::render_key(const Found& found, const RunningTempo& tempo) {
   const ChartKey* const row = found.row;
   TenantFile file;
   file.text = "overrides: {}\n";  // where the tenants do not get into the file
+  file.is_empty = row == nullptr || is_empty(value);
   file.path = found.path;
   file.tempo = tempo;
   file.is_secret = found.is_secret;
@@ -114,7 +111,7 @@ void Renderer::render_key(const Found& found, const RunningTempo& tempo) {
     if (is_empty(value) || is_read_by_template(*found.values, found.path.substr(found.root.size())))
       return;
     report_ignored(found, file);
-  } else if (row->meaning == Meaning::config && is_text(value)) {
+  } else if (row->meaning == Meaning::config && is_text(&value)) {
     report_string(found, file);
   } else if (row->meaning == Meaning::file && string_of(&value).find("{{") != std::string::npos) {
     return leave_template(file);
@@ -144,7 +141,7 @@ void Renderer::leave_template(const TenantFile& file) {
 
 void Renderer::render_template(const Found& found, TenantFile& file) {
   const Value& value = found.member->value;
-  if (!is_text(value)) {
+  if (!is_text(&value)) {
     file.changes.push_back(
         diagnostic(code::values_not_rendered, file.position,
                    "Helm fails: the chart needs a string as '" + found.member->key + "'",
@@ -168,7 +165,7 @@ void Renderer::render_value(const Found& found, TenantFile& file) {
   yaml::WrittenValue written;
   if (passage.pass(value, "")) written = yaml::write_as_go(value);
   file.changes = passage.take_changes();
-  if (has_tenants && is_text(value))
+  if (has_tenants && is_text(&value))
     file.changes.push_back(diagnostic(code::values_one_string, file.position,
                                       "the chart renders these tenants as one string",
                                       "remove the '|' and the 'overrides:' below it"));
@@ -199,8 +196,7 @@ void Renderer::report_ignored(const Found& found, TenantFile& file) {
   std::string hint;
   if (reads != chart_keys.end() && found.member->key != "structuredConfig")
     hint = "write the " + std::string(has_defaults ? "defaults" : "tenants") + " as " + found.root +
-           (reads->holder.empty() ? "" : std::string(reads->holder) + '.') +
-           std::string(reads->key);
+           path_below(reads->holder, reads->key);
   file.changes.push_back(diagnostic(code::values_ignored_key, file.position,
                                     "this version of the chart does not read '" + found.path + "'",
                                     std::move(hint)));

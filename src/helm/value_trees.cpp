@@ -21,6 +21,10 @@ std::string_view string_of(const Value* value) {
   return text == nullptr ? std::string_view() : *text;
 }
 
+bool is_text(const Value* value) {
+  return value != nullptr && std::holds_alternative<std::string>(value->scalar);
+}
+
 bool is_true(const Value* value) {
   if (value == nullptr) return false;
   if (value->kind != NodeKind::scalar) return !value->members.empty() || !value->items.empty();
@@ -36,6 +40,12 @@ const Member* member_at(const Value& value, std::string_view path) {
     member = &*found;
   }
   return member;
+}
+
+const Member* nearest_member(const Value& value, std::string_view path) {
+  const Member* member = member_at(value, path);
+  if (member != nullptr || path.find('.') == std::string_view::npos) return member;
+  return nearest_member(value, path.substr(0, path.rfind('.')));
 }
 
 Member& make_member(Value& value, std::string_view path, const Member* cause) {

@@ -2,6 +2,7 @@
 // written. Knows nothing of charts.
 #pragma once
 
+#include <string>
 #include <string_view>
 
 #include "tempo_admission/yaml/value.hpp"
@@ -11,11 +12,20 @@ namespace tempo_admission::helm {
 // Empty if the value is null or not a string.
 [[nodiscard]] std::string_view string_of(const yaml::Value* value);
 
+[[nodiscard]] bool is_text(const yaml::Value* value);
+
 // As the `if` of a template decides. A null pointer is false.
 [[nodiscard]] bool is_true(const yaml::Value* value);
 
+[[nodiscard]] inline std::string path_below(std::string_view parent, std::string_view key) {
+  return std::string(parent).append(parent.empty() ? "" : ".").append(key);
+}
+
 // The member at a path ("tempo.retention"); null if there is none.
 [[nodiscard]] const yaml::Member* member_at(const yaml::Value& value, std::string_view path);
+
+// The same, or else the member at the longest start of the path.
+[[nodiscard]] const yaml::Member* nearest_member(const yaml::Value& value, std::string_view path);
 
 // The same, but missing members are added, and count as written at the key of `cause`, if given.
 yaml::Member& make_member(yaml::Value& value, std::string_view path,

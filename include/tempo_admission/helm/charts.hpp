@@ -67,8 +67,12 @@ inline constexpr std::string_view tenants_chart = "tempo-tenants";
 [[nodiscard]] std::optional<std::string> label_of(const ChartVersion& chart);
 
 // The label of the newest recorded release that Helm would install; nullopt if there is none. It
-// ends in "+or-later" if Helm would prefer a release after the records, and is then not recorded.
+// ends in `or_later` if Helm would prefer a release after the records, and is then not recorded.
+inline constexpr std::string_view or_later = "+or-later";
 [[nodiscard]] std::optional<std::string> chosen_release(const ChartVersion& chart);
+
+// The hint for values whose chart writes what the Tempo `minor` ("3.0") refuses.
+[[nodiscard]] std::string advice_on_chart(std::string_view name, std::string_view minor);
 
 // The row for a key below `holder` in this chart; null if this version does not read it there.
 [[nodiscard]] const ChartKey* find_key(std::string_view label, std::string_view holder,

@@ -23,11 +23,15 @@ struct ReleaseValues {
   std::optional<Position> ignored_document = {};  // where Helm 3 stops reading a layer
 };
 
+// Whether a version of Tempo ("2.9.0") has this field in tempo.yaml. A block is not a field.
+using HasField = bool (*)(std::string_view path, std::string_view version);
+
 struct Settings {
   ChartVersion chart = {};      // used where no file says which it is
   std::string upgrade_to = {};  // "3.0": tempo.yaml is that of the newest chart for this Tempo
   // Whether a field of a tenant ("ingestion.rate_limit_bytes") takes strings.
   std::function<bool(std::string_view field)> takes_text = {};
+  HasField has_field = [](std::string_view, std::string_view) { return false; };
   bool is_search = false;      // nobody named the values, so they need not declare anything
   std::string image_tag = {};  // that the user says it runs, whatever the values say
 };

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -16,13 +17,21 @@ namespace tempo_admission::helm {
 
 // What values say about the Tempo that reads their files.
 struct RunningTempo {
-  std::string of_chart = {};   // "2.9.0": the version that the chart installs and labels
-  std::string image_tag = {};  // empty: the chart's own
+  std::string_view chart = {};  // "tempo-distributed"; it may be a guess
+  std::string of_chart = {};    // "2.9.0": the version that the chart installs and labels
+  std::string image_tag = {};   // empty: the chart's own
   Position tag_position = {};
   bool expands_env = false;      // every process has -config.expand-env
   bool some_expand_env = false;  // at least one has
   std::vector<std::string> targets = {};
   std::vector<TempoContainer> containers = {};
+};
+
+// The key of the values that sets a field of tempo.yaml.
+struct ValuesKey {
+  std::string path = {};   // "spec.values.tempo.retention"; empty if the chart has none
+  bool is_switch = false;  // it is false, and the chart writes the field only if it is true
+  Position position = {};  // of the longest start of the path that the user wrote, if any
 };
 
 struct TenantFile {
@@ -39,10 +48,14 @@ struct TenantFile {
   Diagnostics changes;                     // what Helm changes or cannot render
   bool is_secret = false;                  // values of a Secret: nothing of them may be shown
   std::string backend;                     // of declared tenants; empty: not said
+  bool is_empty = false;                   // no tenant gets into the file
   // The rest is only for tempo.yaml.
-  bool is_exact = false;      // the chart's release is known
-  bool is_written = false;    // the user wrote all of `text`; otherwise only what `origin` has
-  std::string overrides_key;  // the path of the value that becomes `overrides`
+  bool is_exact = false;       // the chart's release is known
+  bool is_whole = false;       // the chart is named, and gets no other values than these
+  bool is_written = false;     // the user wrote all of `text`; otherwise only what `origin` has
+  bool is_config_map = false;  // the chart puts it into a ConfigMap
+  // By the path of a field. It borrows the values, and is null unless the chart writes the text.
+  std::function<ValuesKey(std::string_view)> key_of;
 };
 
 // One tempo.yaml: a file for each release that the chart may be, oldest first. Never empty. Only

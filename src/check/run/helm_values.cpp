@@ -14,6 +14,7 @@
 #include "check/input/joined_files.hpp"
 #include "check/input/subject.hpp"
 #include "check/run/open_gateways.hpp"
+#include "check/run/release.hpp"
 #include "check/run/shared_files.hpp"
 #include "check/run/values_config.hpp"
 #include "tempo_admission/base/utf16.hpp"
@@ -22,6 +23,7 @@
 #include "tempo_admission/helm/operator_files.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"
+#include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
 #include "tempo_admission/tempo/field.hpp"
 #include "tempo_admission/tempo/version.hpp"
@@ -37,6 +39,11 @@ bool takes_text(std::string_view field) {
   const auto value = tempo::read_field_text(field, "name");
   return value && (std::holds_alternative<std::string>(value->value) ||
                    std::holds_alternative<std::vector<std::string>>(value->value));
+}
+
+bool has_field(std::string_view path, std::string_view version) {
+  const auto parsed = tempo::parse_version(version);
+  return parsed && tempo::is_config_field(path, parsed->version);
 }
 
 JoinedFiles join(const std::vector<NamedText>& texts) {
@@ -127,6 +134,8 @@ class ValuesCheck {
   std::deque<std::vector<discovery::Gap>> gaps_;  // of each judgement
   std::vector<Judgement> judgements_;             // the last is that of the current release
   bool has_tenants_ = false;                      // in the current release
+  bool has_limits_ = false;                       // a tenant gets into a file of it
+  const TenantFile* config_ = nullptr;            // its tempo.yaml, if all of that is known
   bool is_operators_ = false;
   std::string why_empty_ = "no tenants in these values: nothing to judge";
 };
@@ -158,7 +167,15 @@ Result<CheckResult> ValuesCheck::check_as(const policy::ExampleObject& example,
   if (!checked) return failure("the webhook cannot process it: " + checked.error().message);
   if (!checked->result)
     return failure("the policy exempts this namespace, or its rule selects nothing");
-  return *std::move(checked->result);
+  CheckResult& result = *checked->result;
+  if (config_ == nullptr || file.kind != TenantFile::Kind::overrides || file.is_empty)
+    return std::move(result);
+  const auto own = result.findings.size();
+  for (const auto& config : example_objects(checker_.policy_in_use(), policy::TextFormat::config))
+    add_warnings_of_both(subject, config.key, config_->text, checker_, lines_, result);
+  for (ReportedFinding& found : std::span(result.findings).subspan(own))
+    name_keys(found.finding.what, *config_);
+  return std::move(result);
 }
 
 Result<void> ValuesCheck::judge(const TenantFile& file) {
@@ -180,14 +197,14 @@ void ValuesCheck::judge_config(std::span<const TenantFile> files) {
   const TenantFile& file = files.back();
   CheckOptions options = options_;
   options.gaps = judgements_.back().gaps;
-  if (!has_tenants_ && file.is_exact)  // where the two charts mount them
+  if (!has_limits_ && (file.is_exact || file.is_whole))  // where the two charts mount them
     options.tempo.files_without_tenants = {"/runtime-config/overrides.yaml",
                                            "/conf/overrides.yaml"};
   auto result = check_config_of_values(std::move(options), checker_.policy_in_use(), files, lines_);
-  const bool is_whole = file.kind == TenantFile::Kind::config;
+  const bool is_part = file.kind != TenantFile::Kind::config;
   const bool is_untouched =
       !file.origin && !file.is_written && (has_tenants_ || !judgements_.back().gaps.empty());
-  if (result.findings.empty() && (!is_whole || is_untouched)) return;
+  if (result.findings.empty() && (is_part || is_untouched)) return;
   result.namespace_name = namespace_of(file);
   add(std::move(result), file);
 }
@@ -254,6 +271,10 @@ void ValuesCheck::list(const Installation& installation, const helm::TenantFiles
 
 void ValuesCheck::judge_files(const helm::TenantFiles& rendered) {
   has_tenants_ = !rendered.files.empty();
+  has_limits_ = !std::ranges::all_of(rendered.files, &TenantFile::is_empty);
+  config_ = rendered.configs.size() == 1 ? &rendered.configs.front().back() : nullptr;
+  if (config_ != nullptr && (config_->kind != TenantFile::Kind::config || !config_->is_whole))
+    config_ = nullptr;
   for (const TenantFile& file : rendered.files) {
     if (file.kind == TenantFile::Kind::config_part)
       judge_config({&file, 1});
@@ -283,6 +304,7 @@ void ValuesCheck::judge_release(const Installation& installation, bool is_shared
   }
   helm::Settings settings{.chart = options_.chart,
                           .takes_text = takes_text,
+                          .has_field = has_field,
                           .is_search = options_.is_search,
                           .image_tag = installation.tempo_version};
   if (options_.tempo.upgraded_from && options_.tempo.version)

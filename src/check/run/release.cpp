@@ -32,30 +32,6 @@ Data::const_iterator find_any(const Data& data, const std::vector<std::string>& 
       data, [&](const auto& entry) { return std::ranges::find(keys, entry.first) != keys.end(); });
 }
 
-Subject with_file(const Subject& subject, const std::string& key, const std::string& text) {
-  Subject both = subject;
-  const auto& creation = std::get<Creation>(subject.asked);
-  Json object = Json::parse(creation.object);
-  object["data"][key] = text;
-  both.asked = creation_of(object, creation.namespace_name);
-  return both;
-}
-
-// Those that are not about the file that was added.
-void add_warnings(std::vector<ReportedFinding> findings, const std::string& added_key,
-                  CheckResult& result) {
-  std::set<std::pair<std::string, std::string>> known;
-  const auto is_first = [&known](const ReportedFinding& found) {
-    return known.emplace(found.finding.what.code, found.finding.what.path).second;
-  };
-  std::ranges::for_each(result.findings, is_first);
-  for (ReportedFinding& found : findings) {
-    const bool is_of_both = found.finding.what.severity == Severity::warning &&
-                            found.finding.key != added_key && is_first(found);
-    if (is_of_both) result.findings.push_back(std::move(found));
-  }
-}
-
 policy::Finding tenant_twice(const tempo::Tenant& tenant, const std::string& key,
                              const std::string& other) {
   return {.rule = "check",
@@ -68,6 +44,25 @@ policy::Finding tenant_twice(const tempo::Tenant& tenant, const std::string& key
 }
 
 }  // namespace
+
+void add_warnings_of_both(Subject tenants, const std::string& key, const std::string& config,
+                          Checker& checker, const LineIndex& lines, CheckResult& result) {
+  const Creation creation = std::get<Creation>(tenants.asked);
+  Json object = Json::parse(creation.object);
+  object["data"][key] = config;
+  tenants.asked = creation_of(object, creation.namespace_name);
+  auto checked = checker.check(tenants, lines);
+  if (!checked || !checked->result) return;
+  std::set<std::pair<std::string, std::string>> known;
+  const auto is_first = [&known](const ReportedFinding& found) {
+    return known.emplace(found.finding.what.code, found.finding.what.path).second;
+  };
+  std::ranges::for_each(result.findings, is_first);
+  for (ReportedFinding& found : checked->result->findings)
+    if (found.finding.what.severity == Severity::warning && found.finding.key != key &&
+        is_first(found))
+      result.findings.push_back(std::move(found));
+}
 
 void Releases::add(const Subject& subject, std::shared_ptr<const SourceFile> file,
                    std::size_t result) {
@@ -102,8 +97,6 @@ void Releases::check(Checker& checker, CheckReport& report) const {
   }
 }
 
-// Judges each file of tenants once more, with the tempo.yaml beside it. Errors are those of one
-// file, or of reading both at once, which no webhook does.
 void Releases::check_together(const std::vector<Member>& members, Checker& checker,
                               CheckReport& report) {
   const auto configs = keys_for(checker.policy_in_use(), policy::TextFormat::config);
@@ -117,9 +110,8 @@ void Releases::check_together(const std::vector<Member>& members, Checker& check
   const auto& [key, text] = *find_any(*config, configs);
   for (const Member& member : members) {
     if (&member.data == config || find_any(member.data, tenants) == member.data.end()) continue;
-    auto checked = checker.check(with_file(member.subject, key, text), member.file->lines);
-    if (!checked || !checked->result) continue;
-    add_warnings(std::move(checked->result->findings), key, report.results[member.result]);
+    add_warnings_of_both(member.subject, key, text, checker, member.file->lines,
+                         report.results[member.result]);
   }
 }
 

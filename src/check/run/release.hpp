@@ -26,6 +26,12 @@ struct SourceFile {
   const LineIndex lines{text};
 };
 
+// Judges a ConfigMap of tenants once more, with a tempo.yaml under `key`, and adds the warnings
+// that only both files show. Errors are those of one file, or of reading both at once, which no
+// webhook does.
+void add_warnings_of_both(Subject tenants, const std::string& key, const std::string& config,
+                          Checker& checker, const LineIndex& lines, CheckResult& result);
+
 // A release is what has one namespace and one label app.kubernetes.io/instance.
 class Releases {
  public:

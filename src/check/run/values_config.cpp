@@ -1,7 +1,6 @@
 #include "check/run/values_config.hpp"
 
 #include <algorithm>
-#include <iterator>
 #include <optional>
 #include <tuple>
 #include <utility>
@@ -12,14 +11,20 @@
 #include "check/run/partial.hpp"
 #include "check/run/source_map.hpp"
 #include "check/run/upgrade_start.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/policy/bare_config.hpp"
+#include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
 namespace {
 
 using helm::TenantFile;
+
+constexpr std::string_view without_key =
+    "; the chart has no key for this, but takes your own 'config'";
 
 // The version that the values install: that of the image, or else that of a known chart.
 std::optional<tempo::ParsedVersion> installed_version(const TenantFile& file) {
@@ -64,35 +69,59 @@ const TenantFile& file_for(std::span<const TenantFile> files, tempo::Version ver
 bool is_certain(const Diagnostic& what, const TenantFile& file, const LineIndex& text) {
   if (what.position.known() && text.line(what.position.line).find("{{") != std::string_view::npos)
     return false;
+  if (what.code == code::configmap_plaintext_credential.code) return true;
   if (file.kind == TenantFile::Kind::config_part) return what.tempo_rejects;
   return file.is_exact || file.is_written || !is_about_absence(what);
 }
 
-// Hints name a block of tempo.yaml that has another name in the values, and promise edits that may
-// be impossible there.
-void adapt_hint(ReportedFinding& found, const TenantFile& file) {
-  constexpr std::string_view block = "'overrides.";
-  constexpr std::string_view promise = "; check --fix does";
-  std::string& hint = found.finding.what.hint;
-  if (found.finding.what.code == code::config_dies_on_null.code && !file.is_written)
-    hint = "give this block its settings in the values";
-  if (found.finding.what.path == "-mem-ballast-size-mbs" && file.chart == "tempo")
-    hint = "this chart always passes it; use a version of the chart that is made for this Tempo";
-  if (!found.is_fixable() && hint.ends_with(promise)) hint.erase(hint.size() - promise.size());
-  if (const auto at = hint.find(block); at != std::string::npos && !file.overrides_key.empty())
-    hint.replace(at + 1, block.size() - 2, file.overrides_key);
+bool is_about_default(const Diagnostic& what) {
+  return is_about_absence(what) || what.code == code::config_changed_default.code;
 }
 
-// For what the chart writes itself. The user can only choose another chart or image.
+// Whether a name that a hint quotes is a path from the top of tempo.yaml, and not the name of a
+// field beside the one that the finding is about.
+bool is_path(std::string_view name, const Diagnostic& what) {
+  const auto is_known = [](std::string_view path) {
+    return tempo::is_config_field(path) || tempo::is_config_section(path);
+  };
+  const auto dot = name.find('.');
+  if (dot != std::string_view::npos)
+    return name.starts_with("overrides.") || is_known(name.substr(0, name.find('.', dot + 1)));
+  const auto block = what.path.substr(0, what.path.rfind('.') + 1);
+  return is_known(name) && (block.empty() || !is_known(block + std::string(name)));
+}
+
+// Gives a hint the keys of the values. One without a path gets the key of the finding's own field,
+// unless the finding is at that key.
+void adapt_hint(ReportedFinding& found, const TenantFile& file, bool is_at_key) {
+  constexpr std::string_view promise = "; check --fix does";
+  Diagnostic& what = found.finding.what;
+  if (!found.is_fixable() && what.hint.ends_with(promise))
+    what.hint.erase(what.hint.size() - promise.size());
+  if (!file.key_of) return;
+  if (what.code == code::config_dies_on_null.code) what.hint = "give this block its settings";
+  if (name_keys(what, file) || is_at_key || what.hint.empty() || !is_path(what.path, what)) return;
+  const helm::ValuesKey key = file.key_of(what.path);
+  if (key.path.empty())
+    what.hint += without_key;
+  else if (!key.is_switch)
+    what.hint += "; the key in the values is " + in_quotes(key.path);
+}
+
+// For what the chart writes itself: at the key that changes it. If Tempo refuses it, the user can
+// only choose another chart or image.
 policy::Finding as_of_chart(policy::Finding finding, const TenantFile& file) {
   Diagnostic& what = finding.what;
-  what.position = file.tempo.tag_position.known() ? file.tempo.tag_position : file.position;
+  const bool blames_tag = what.stops_tempo() && file.tempo.tag_position.known();
+  what.position = blames_tag ? file.tempo.tag_position : Position();
+  if (!what.stops_tempo() && file.key_of) what.position = file.key_of(what.path).position;
+  if (!what.position.known()) what.position = file.position;
   what.cause = Cause::missing;  // other values may replace the chart's own
   what.edits.clear();
   what.no_edits_because.clear();
   if (what.stops_tempo() && what.code != code::manifest_unknown_flag.code)
     what.message = "in the tempo.yaml of the chart: " + what.message;
-  if (what.tempo_rejects) what.hint = "use a version of the chart that is made for this Tempo";
+  if (what.tempo_rejects) what.hint.clear();
   return finding;
 }
 
@@ -108,28 +137,26 @@ struct Opinion {
   }
 };
 
-// Whether findings in the chart's own fields count: only if this Tempo surely reads them.
-bool runs_chart(const CheckOptions& options, tempo::Version version, const TenantFile& file) {
+// Whether a finding in the chart's own fields counts. An error does if this Tempo surely reads
+// them, unless Helm refuses the values, which is then its cause. A warning does unless other values
+// may replace the field.
+bool counts_in_chart(const Diagnostic& what, const CheckOptions& options, tempo::Version version,
+                     const TenantFile& file) {
   const auto installed = installed_version(file);
-  return file.is_exact &&
-         (options.tempo.upgraded_from || (installed && installed->version == version));
-}
-
-// The user can act on few warnings about the chart's own fields. If Helm refuses the values, that
-// is the cause of its errors.
-bool matters_in_chart(const Diagnostic& what, const TenantFile& file) {
+  const bool runs_chart =
+      file.is_exact && (options.tempo.version || (installed && installed->version == version));
+  if (what.stops_tempo())
+    return runs_chart && std::ranges::none_of(file.changes, &Diagnostic::stops_tempo);
   // The new chart writes these blocks for components that the old one did not run.
   if (what.code == code::config_changed_default.code)
     return !what.path.starts_with("live_store.") && !what.path.starts_with("block_builder.");
-  return what.code == code::config_broken_ring.code ||
-         what.code == code::config_idle_generator.code ||
-         what.code == code::config_udp_without_tenant.code ||
-         (what.stops_tempo() && std::ranges::none_of(file.changes, &Diagnostic::stops_tempo));
+  return file.is_whole || (runs_chart && what.code == code::config_broken_ring.code);
 }
 
-Opinion opinion_of(const CheckOptions& options, const policy::ChosenVersion& chosen,
+Opinion opinion_of(CheckOptions options, const policy::ChosenVersion& chosen,
                    const TenantFile& file, const LineIndex& lines) {
   const LineIndex text(file.text);
+  options.is_config_map = file.is_config_map;
   CheckResult result = config_findings(options, chosen, file.text, text);
   const bool loads = result.tempo_accepts.value_or(true);
   const auto forget_verdict = [&result] {
@@ -138,18 +165,23 @@ Opinion opinion_of(const CheckOptions& options, const policy::ChosenVersion& cho
   if (!file.is_exact || file.kind != TenantFile::Kind::config) forget_verdict();
   Subject subject;
   SourceMap map(subject, lines);
+  bool has_advice = false;
   for (const ReportedFinding& whole : std::exchange(result.findings, {})) {
     const Diagnostic& what = whole.finding.what;
     if (file.origin) subject.origins.try_emplace(whole.finding.key, *file.origin);
     auto found = map.locate(whole.finding, file.text);
     const bool is_users = found.in_file || file.is_written;
+    if (!is_certain(what, file, text) ||
+        !(is_users || counts_in_chart(what, options, chosen.version, file))) {
+      if (what.stops_tempo()) forget_verdict();
+      continue;
+    }
     if (!is_users) found = map.in_file(as_of_chart(whole.finding, file));
-    adapt_hint(found, file);
-    if (is_certain(what, file, text) &&
-        (is_users || (runs_chart(options, chosen.version, file) && matters_in_chart(what, file))))
-      result.findings.push_back(std::move(found));
-    else if (what.stops_tempo())
-      forget_verdict();
+    adapt_hint(found, file, is_users && !is_about_default(what));
+    const bool is_charts_flag = file.chart == "tempo" && what.path == "-mem-ballast-size-mbs";
+    if (!is_users && (what.tempo_rejects || is_charts_flag) && !std::exchange(has_advice, true))
+      found.finding.what.hint = helm::advice_on_chart(file.tempo.chart, to_string(chosen.version));
+    result.findings.push_back(std::move(found));
   }
   return {std::move(result), loads};
 }
@@ -214,6 +246,26 @@ Diagnostics chart_findings(const TenantFile& file, const CheckResult& result) {
 std::string deciding_label(const TenantFile& file) {
   const bool has_label = !file.chart.empty() && !tempo::parse_version(file.tempo.image_tag);
   return has_label ? file.tempo.of_chart : std::string();
+}
+
+bool name_keys(Diagnostic& what, const TenantFile& file) {
+  std::string& hint = what.hint;
+  bool has_path = false;
+  bool lacks_key = false;
+  for (auto at = hint.find(" '"); at != std::string::npos; at = hint.find(" '", at + 1)) {
+    const auto name = hint.substr(at + 2, hint.find('\'', at + 2) - at - 2);
+    if (!is_path(name, what)) continue;
+    has_path = true;
+    const helm::ValuesKey key = file.key_of(name);
+    if (key.is_switch) {
+      hint = "set " + in_quotes(key.path) + " to true";
+      return true;
+    }
+    lacks_key = lacks_key || key.path.empty();
+    if (!key.path.empty()) hint.replace(at + 2, name.size(), key.path);
+  }
+  if (lacks_key) hint += without_key;
+  return has_path;
 }
 
 CheckResult check_config_of_values(CheckOptions options, const policy::Policy& policy,

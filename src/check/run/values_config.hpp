@@ -17,6 +17,10 @@ namespace tempo_admission::check {
 // or if the image's tag names the version, which wins.
 [[nodiscard]] std::string deciding_label(const helm::TenantFile& file);
 
+// A hint marks a field of tempo.yaml by quoting its whole path. Replaces each with the key that the
+// chart of `file` reads, and returns whether there was one. `file.key_of` must be set.
+bool name_keys(Diagnostic& what, const helm::TenantFile& file);
+
 // `files` are the possible forms of one tempo.yaml, and `lines` indexes the values. The result has
 // positions in the values, and no file name yet.
 [[nodiscard]] CheckResult check_config_of_values(CheckOptions options, const policy::Policy& policy,
