@@ -48,6 +48,15 @@ const Member* switch_of(const ChartField& field, const Value& users) {
   return nullptr;
 }
 
+// Tempo refuses `defaults` beside the limit in the flat format that old charts write.
+bool is_blocked(std::string_view path, const ChartValues& values,
+                std::span<const ChartField> fields) {
+  const auto flat =
+      std::ranges::find(fields, "overrides.metrics_generator_processors", &ChartField::path);
+  return path.starts_with("overrides.defaults") && flat != fields.end() &&
+         values.hold(flat->conditions);
+}
+
 }  // namespace
 
 std::string_view source_of(const Value& field) {
@@ -58,6 +67,7 @@ std::string_view source_of(const Value& field) {
 // Later fields are merged over earlier ones.
 ValuesKey key_for(std::string_view path, const ChartValues& values,
                   std::span<const ChartField> fields) {
+  if (is_blocked(path, values, fields)) return {};
   const std::string structured = std::string(structured_config) + '.' + std::string(path);
   ValuesKey otherwise{values.release->reads(structured) ? structured : ""};
   if (member_at(*values.users, otherwise.path) != nullptr) return otherwise;

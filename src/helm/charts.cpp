@@ -128,6 +128,7 @@ std::optional<std::string> label_of(const ChartVersion& chart) {
 }
 
 std::string advice_on_chart(std::string_view name, std::string_view minor) {
+  if (name.empty()) return {};
   const SharedRelease own = release_for(name, minor);
   if (own->installs(minor))
     return "use the chart " + own->label() + ", which installs Tempo " + std::string(own->tempo);

@@ -23,27 +23,20 @@ using yaml::Member;
 using yaml::Value;
 using PathSet = std::set<std::string, std::less<>>;
 
-// Settings that a later chart reads elsewhere, and what happens if they stay where they are.
-struct MovedSetting {
-  std::string_view from;
-  std::string_view to;
-  std::string_view consequence;
-};
+// Where charts before 3.0 read the retention, and where later ones do.
+constexpr std::string_view old_retention = "compactor.config.compaction.block_retention";
+constexpr std::string_view new_retention =
+    "backendScheduler.config.provider.compaction.compaction.block_retention";
 
-constexpr std::array<MovedSetting, 1> moved_settings = {{
-    {"compactor.config.compaction.block_retention",
-     "backendScheduler.config.provider.compaction.compaction.block_retention",
-     "the retention is lost, and traces are deleted after"},
-}};
-
-// Names that people write at any level for one field of tempo.yaml.
+// What people write for a field of tempo.yaml.
 constexpr auto other_names = std::to_array<std::pair<std::string_view, std::string_view>>({
     {"retention", "compactor.compaction.block_retention"},
     {"retention", "backend_worker.compaction.block_retention"},
-    {"processors", "overrides.defaults.metrics_generator.processors"},
+    {"compactor.compaction.block_retention", "backend_worker.compaction.block_retention"},
+    {"metrics_generator.processors", "overrides.defaults.metrics_generator.processors"},
 });
 
-// Levels that only group keys, in the order of preference. Any other level names another thing:
+// Levels that only group keys. Any other level names another thing:
 // `ingress` is not `networkPolicy.ingress`.
 constexpr auto grouping_levels = std::to_array<std::string_view>(
     {"tempo", "defaults", "global", "config", "compaction", "storage", "trace", "traces", "server",
@@ -159,8 +152,11 @@ std::string advice_for_field(const IgnoredKey& key, const KeyReader& reader) {
   std::string field;
   for (const char c : joined(levels, "."))
     field += is_upper(c) ? '_' + lower_case({&c, 1}) : std::string(1, c);
-  if (const auto meant = key_of_field(field, reader); !meant.empty())
-    return "move '" + reader.root + path + "' to '" + reader.root + meant + "'";
+  std::string meant = key_of_field(field, reader);
+  for (const auto& [written, other] : other_names)
+    if (meant.empty() && written == field && key.member->value.members.empty())
+      meant = key_of_field(other, reader);
+  if (!meant.empty()) return "move '" + reader.root + path + "' to '" + reader.root + meant + "'";
   for (const Member& below : key.member->value.members)
     if (auto advice = advice_for_field({path, &below}, reader); !advice.empty()) return advice;
   return {};
@@ -187,15 +183,12 @@ std::string advice_for(const IgnoredKey& key, const KeyReader& reader) {
   if (const auto same = same_key_elsewhere(key, release)) return ask(*same);
   if (const auto versions = versions_that_read(release, key.parent, key.member->key))
     return "only versions " + *versions + " read it";
-  for (const auto& [name, field] : other_names)
-    if (name == key.member->key && key.member->value.members.empty())
-      if (const auto meant = key_of_field(field, reader); !meant.empty()) return ask(meant);
   if (auto advice = advice_for_field(key, reader); !advice.empty()) return advice;
   if (const auto beside = nearest_name(key.member->key, release.keys.at(key.parent)))
     return ask(path_below(key.parent, *beside));
   for (const Member& below : key.member->value.members)
     if (const auto same = same_key_elsewhere({key.path(), &below}, release))
-      return ask(*same) + " it takes the value of '" + below.key + "'";
+      return ask(*same) + " move '" + reader.root + path_below(key.path(), below.key) + "' there";
   return "remove it";
 }
 
@@ -242,14 +235,14 @@ Diagnostics describe_ignored(const IgnoredKey& key, const KeyReader& reader) {
     return {error};
   }
   Diagnostics found{about(*key.member, key.path(), "", advice_for(key, reader))};
-  for (const auto& [from, to, consequence] : moved_settings) {
-    const Member* written = member_at(*values.users, from);
-    const Value instead = values.at(to);
-    if (written != nullptr && from.starts_with(key.path() + '.') && !instead.source)
-      found.push_back(about(
-          *written, from, ": " + std::string(consequence) + ' ' + std::string(string_of(&instead)),
-          "move it to '" + root + std::string(to) + "'"));
-  }
+  const Member* written = member_at(*values.users, old_retention);
+  const Value instead = values.at(new_retention);
+  if (written != nullptr && old_retention.starts_with(key.path() + '.') && !instead.source &&
+      is_text(&instead))
+    found.push_back(about(
+        *written, old_retention,
+        ": the retention is lost, and traces are deleted after " + std::string(string_of(&instead)),
+        "move it to '" + root + std::string(new_retention) + "'"));
   return found;
 }
 

@@ -3,15 +3,23 @@
 
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "helm/chart_values.hpp"
+#include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/helm/rendering.hpp"
 #include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
+
+// A key that holds tenants or a part of tempo.yaml in some version of a chart.
+struct Found {
+  const yaml::Member* member = nullptr;
+  std::string path;               // "spec.values.tempo.per_tenant_overrides"
+  std::string label;              // the chart's
+  const ChartKey* row = nullptr;  // null: this version of the chart does not read it
+};
 
 struct Installation {
   const yaml::Value* values = nullptr;    // all that the chart gets, merged
@@ -22,13 +30,9 @@ struct Installation {
   const yaml::Value* global_args = nullptr;
   std::string image_tag = {};  // as in Settings
   Position start = {};         // of the release
-  bool is_secret = false;
-  bool is_complete = true;  // false if the chart gets more values, which could not be read
-  bool is_named = false;    // `chart` is what the release or the caller says, and not a guess
-  // The ranges of chart versions for which its tenants are read.
-  std::vector<std::string_view> ranges = {};
-  // The keys that are reported with the tenants, because the chart does not read them there.
-  std::vector<const yaml::Member*> reported = {};
+  bool is_complete = true;     // false if the chart gets more values, which could not be read
+  bool is_named = false;       // `chart` is what the release or the caller says, and not a guess
+  std::vector<Found> keys = {};
 };
 
 }  // namespace tempo_admission::helm

@@ -103,7 +103,6 @@ TenantFile ConfigWriter::empty_file(const ChartValues& values) const {
   file.chart = installation_.label.value_or("");
   file.tempo = running_tempo(installation_, values, texts_);
   file.text = "{}\n";
-  file.is_secret = installation_.is_secret;
   file.is_exact = installation_.label && is_recorded(*installation_.label);
   file.is_whole = installation_.is_complete && (installation_.is_named || file.is_exact);
   file.is_config_map = string_of(find_path(users_, "configStorageType")) != "Secret";
@@ -124,7 +123,6 @@ std::function<ValuesKey(std::string_view)> ConfigWriter::keys_of(
 
 TenantFile ConfigWriter::from_fields(const ChartValues& values, const ChartRelease& of_template,
                                      std::string_view users_template) const {
-  static const std::function<bool(std::string_view)> nobody;
   TenantFile file = empty_file(values);
   std::vector<ChartField> fields;
   for (const ChartField& field : of_template.fields) {
@@ -138,7 +136,7 @@ TenantFile ConfigWriter::from_fields(const ChartValues& values, const ChartRelea
         users_template.find(".Values." + source + ' ') != std::string::npos)
       fields.push_back(field);
   }
-  Passage passage(texts_, nobody);
+  Passage passage(texts_);
   Value config = chart_config(values, fields, passage);
   if (Value part = values.at(structured_config);
       values.release->reads(structured_config) && !is_null(part) && passage.pass(part, ""))
@@ -168,8 +166,7 @@ TenantFile ConfigWriter::from_string(const ChartValues& values, const Member& co
 UnreadValue ConfigWriter::unread(std::string_view path, std::string_view reason) const {
   return {.path = installation_.root + std::string(path),
           .position = place_of(*member_at(users_, path)),
-          .reason = std::string(reason),
-          .is_secret = installation_.is_secret};
+          .reason = std::string(reason)};
 }
 
 // The last file is the one for the findings about the values as a whole.
@@ -212,20 +209,23 @@ std::optional<Diagnostic> refusal_of(const ChartValues& values, Position positio
   return std::nullopt;
 }
 
+// Whether any release of a named chart may be installed.
+bool is_unpinned(const Installation& installation) {
+  return installation.is_named && (!installation.label || installation.label->ends_with(or_later));
+}
+
 // Reports keys that the target chart ignores. If today's release is a guess, these are the keys
-// that it reads, and those that no release reads, where any release of a named chart may be
-// installed.
+// that it reads, and those that no release of an unpinned chart reads.
 void add_ignored_keys(const Installation& installation, const ChartValues& today,
                       const KeyReader& reader, Diagnostics& found) {
   const bool is_known = installation.label && is_recorded(*installation.label);
-  const bool may_be_any =
-      installation.is_named && (!installation.label || installation.label->ends_with(or_later));
   for (const IgnoredKey& key : ignored_keys(reader.values)) {
-    const bool is_certain = is_known || (may_be_any && is_never_read(key, *today.release));
-    const bool is_left_out = !is_certain || std::ranges::count(installation.reported, key.member);
+    const bool is_unread = is_unpinned(installation) && is_never_read(key, *today.release);
+    const bool is_left_out = !(is_known || is_unread) ||
+                             std::ranges::count(installation.keys, key.member, &Found::member) > 0;
     if (is_left_out && today.release->ignores(key.parent, key.member->key)) continue;
     for (Diagnostic& one : describe_ignored(key, reader)) {
-      if (!is_known && is_certain) one.severity = Severity::warning;
+      if (is_unread) one.severity = Severity::warning;
       found.push_back(std::move(one));
     }
   }
@@ -240,8 +240,8 @@ std::vector<ChartValues> possible_releases(const Installation& installation) {
   for (const SharedRelease& release : newest_releases()) {
     if (!installation.chart.empty() && release->name != installation.chart) continue;
     const ChartValues values{release, installation.values};
-    const auto outside = std::ranges::count_if(installation.ranges, [&](std::string_view range) {
-      return !is_in_range(release->label(), range);
+    const auto outside = std::ranges::count_if(installation.keys, [&](const Found& key) {
+      return key.row != nullptr && !is_in_range(release->label(), key.row->charts);
     });
     const std::pair misfit(outside, count_ignored(values));
     if (misfit > best_misfit) continue;

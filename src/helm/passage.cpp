@@ -197,7 +197,7 @@ void Passage::compare_keys_of_one_name(const Member& member) {
 
 // The value itself may be a credential, so only words are shown.
 void Passage::compare_text(const Value& value, const std::string& field) {
-  if (!is_plain(value.source) || field.empty() || !takes_text_) return;
+  if (!is_plain(value.source) || field.empty() || takes_text_ == nullptr) return;
   if (std::holds_alternative<yaml::Null>(value.scalar)) return;
   std::string written = yaml::write_as_go(value).text;
   written.pop_back();

@@ -2,7 +2,6 @@
 // writes JSON that go-yaml reads again. Knows nothing of charts.
 #pragma once
 
-#include <functional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -17,8 +16,8 @@ namespace tempo_admission::helm {
 
 class Passage {
  public:
-  // `takes_text` may be empty: then no field is known to take strings.
-  Passage(const Texts& texts, const std::function<bool(std::string_view)>& takes_text)
+  // `takes_text` may be null: then no field is known to take strings.
+  explicit Passage(const Texts& texts, bool (*takes_text)(std::string_view) = nullptr)
       : texts_(texts), takes_text_(takes_text) {}
 
   // Changes the value as Helm does. Returns false if toYaml cannot write it and gives "" instead.
@@ -39,7 +38,7 @@ class Passage {
   void add(Diagnostic change);
 
   const Texts& texts_;
-  const std::function<bool(std::string_view)>& takes_text_;
+  bool (*takes_text_)(std::string_view);
   Diagnostics changes_;
   std::set<std::tuple<Position, std::string>> known_;  // by code: aliases lead here again
 };

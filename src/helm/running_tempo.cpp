@@ -9,11 +9,14 @@
 #include <vector>
 
 #include "helm/value_trees.hpp"
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::helm {
 namespace {
 
 using yaml::Value;
+
+constexpr std::string_view global_args = "global.extraArgs";
 
 // The chart `tempo` has a mapping, and writes "-KEY=VALUE", or only "-KEY" for an empty value,
 // which includes false.
@@ -59,7 +62,7 @@ TempoContainer described(const ChartContainer& container, const Installation& in
     tempo.arguments = {"-mem-ballast-size-mbs=1024"};
   for (const std::string_view path : container.arguments) {
     const Value* written = find_path(*installation.values, path);
-    if (path == "global.extraArgs" && installation.global_args != nullptr)
+    if (path == global_args && installation.global_args != nullptr)
       written = installation.global_args;
     if (written != nullptr) add_arguments(*written, tempo.arguments);
   }
@@ -82,6 +85,14 @@ void read_tag(const ChartContainer& container, const Value& values, const Texts&
   }
 }
 
+std::string how_to_expand(const ChartContainer& container, const std::string& root) {
+  if (container.name == "tempo")
+    return "add config.expand-env: true to '" + root + "tempo.extraArgs'";
+  const auto key =
+      is_one_of(global_args, container.arguments) ? global_args : container.arguments.front();
+  return "add -config.expand-env=true to " + in_quotes(root + std::string(key));
+}
+
 // Where the release is only assumed, nobody knows which of these its defaults switch on.
 bool is_doubtful(const ChartContainer& container, const Installation& installation) {
   const auto own = container.arguments.back();
@@ -102,6 +113,7 @@ RunningTempo running_tempo(const Installation& installation, const ChartValues& 
     if (!values.hold(container.conditions) || is_doubtful(container, installation)) continue;
     const auto& one = tempo.containers.emplace_back(described(container, installation, values));
     const bool expands_env = one.enables("config.expand-env");
+    if (!expands_env) tempo.how_to_expand = how_to_expand(container, installation.root);
     tempo.expands_env = tempo.expands_env && expands_env;
     tempo.some_expand_env = tempo.some_expand_env || expands_env;
     if (const auto target = one.value_of("target"); !target.empty())

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <optional>
-#include <span>
 #include <string_view>
 #include <utility>
 
@@ -29,22 +28,19 @@ bool is_block(std::string_view holder) {
   return holder == block_name || holder == provisioner;
 }
 
-// Many charts have a `config`.
-bool is_config_text(const Member& member) {
-  return member.key == "config" && is_text(&member.value);
-}
-
 bool is_in_family(std::string_view key, std::string_view holder) {
   if (holder == provisioner) return key == "additionalTenants";
   if (holder == block_name && key == "structuredConfig") return true;
   return std::ranges::find(family, key) != family.end();
 }
 
+// Many charts have a `config`.
 std::vector<const Member*> keys_of_table(const Value& values, std::string_view holder,
                                          bool is_of_tempo) {
   std::vector<const Member*> keys;
   for (const Member& member : values.members)
-    if (is_in_family(member.key, holder) || (is_of_tempo && is_config_text(member)))
+    if (is_in_family(member.key, holder) ||
+        (is_of_tempo && member.key == "config" && is_text(&member.value)))
       keys.push_back(&member);
   return keys;
 }
@@ -65,42 +61,75 @@ bool is_of_other_database(std::string_view place) {
          (mentions(place, "loki") || mentions(place, "mimir") || mentions(place, "pyroscope"));
 }
 
-}  // namespace
-
-void Search::run(const ReleaseValues& values) {
-  const Release& release = values.release;
-  const bool has_chart = !release.chart.name.empty();
-  Context context{.path = values.root,
-                  .is_root = true,
-                  .is_secret = values.is_secret,
-                  .names_chart = has_chart && !release.is_chart_unknown,
-                  .is_chart_unknown = release.is_chart_unknown,
-                  .global_args = find_path(values.merged, "global.extraArgs"),
-                  .chart = has_chart ? release.chart : chart_,
-                  .ignored_document = values.ignored_document};
-  static const Value none;
-  const Value* own = find_path(values.merged, release.subchart);
-  if (own == nullptr) own = &none;
-  if (!release.subchart.empty()) context.path += release.subchart + '.';
-  const auto first = installations_.size();
-  const auto name = base_name((has_chart ? release.chart : chart_).name);
-  visit(*own, std::move(context));
-  // Values around those of a chart belong to an umbrella, unless they have tenants of their own.
-  if (installations_.size() > first + 1 && installations_[first].values == own &&
-      std::ranges::count(found_, own, &Found::values) == 0)
-    installations_.erase(installations_.begin() + static_cast<std::ptrdiff_t>(first));
-  for (Installation& one : std::span(installations_).subspan(first)) {
-    one.is_complete = release.is_complete;
-    one.is_named = one.values == own && !release.is_chart_unknown && is_in_table(name);
-    one.start = values.start;
-  }
+Diagnostic duplicate_remark(const Member& member, const Texts& texts) {
+  Diagnostic remark;
+  remark.severity = Severity::warning;
+  remark.position = texts.place(member.written, member.value.text);
+  remark.message = "duplicate key '" + member.key + "': Helm keeps one of the two";
+  return remark;
 }
 
-// What the mapping says about itself and what is below it.
-void Search::recognize(const Value& value, Context& context) {
-  recognize_chart(value, context);
-  if (!is_block(context.holder)) context.chart_values = &value;
-  if (context.global_args == nullptr) context.global_args = find_path(value, "global.extraArgs");
+class Search {
+ public:
+  Search(const Release& release, const ChartVersion& chart, const Texts& texts, TenantFiles& result)
+      : release_(release), chart_(chart), texts_(texts), result_(result) {}
+
+  std::vector<Installation> run(const ReleaseValues& values);
+
+ private:
+  struct Context {
+    std::string path = {};         // ends with '.', if not empty
+    std::string_view holder = {};  // the key of the mapping
+    bool is_root = false;          // of a chart's values
+    bool is_below_root = false;
+    bool names_chart = false;                   // the file itself says which chart it is
+    const yaml::Value* chart_values = nullptr;  // the mapping itself; in a block, the one above
+    const yaml::Value* global_args = nullptr;
+    ChartVersion chart = {};
+  };
+
+  void visit(const Value& value, Context context);
+  static void recognize_chart(const Value& value, Context& context);
+  static bool are_tempos(const Value& values, const Context& context);
+  static bool is_below_other_database(const Context& context);
+  [[nodiscard]] std::optional<std::string> known_label(const ChartVersion& chart) const;
+  bool add_keys(const Value& values, const Context& context);
+  static const ChartKey* row_of(const Member& member, const Value& values, const std::string& label,
+                                const Context& context);
+  static bool is_installation(const Value& values, const Context& context);
+  Installation& installation_of(const Context& context);
+  void note_unclaimed(const Value& values, const std::vector<const Member*>& keys,
+                      const Context& context);
+
+  const Release& release_;
+  const ChartVersion& chart_;
+  const Texts& texts_;
+  TenantFiles& result_;
+  std::vector<Installation> installations_;
+};
+
+std::vector<Installation> Search::run(const ReleaseValues& values) {
+  const bool has_chart = !release_.chart.name.empty();
+  const ChartVersion& chart = has_chart ? release_.chart : chart_;
+  static const Value none;
+  const Value* own = find_path(values.merged, release_.subchart);
+  if (own == nullptr) own = &none;
+  visit(*own, {.path = values.root + release_.subchart + (release_.subchart.empty() ? "" : "."),
+               .is_root = true,
+               .names_chart = has_chart && !release_.is_chart_unknown,
+               .global_args = find_path(values.merged, "global.extraArgs"),
+               .chart = chart});
+  // Values around those of a chart belong to an umbrella, unless they have tenants of their own.
+  if (installations_.size() > 1 && installations_[0].values == own &&
+      installations_[0].keys.empty())
+    installations_.erase(installations_.begin());
+  for (Installation& one : installations_) {
+    one.is_complete = release_.is_complete;
+    one.is_named =
+        one.values == own && !release_.is_chart_unknown && is_in_table(base_name(chart.name));
+    one.start = values.start;
+  }
+  return std::move(installations_);
 }
 
 // Where nobody says which chart it is, the keys do. An umbrella chart often calls tempo-distributed
@@ -120,13 +149,22 @@ void Search::recognize_chart(const Value& value, Context& context) {
 }
 
 void Search::visit(const Value& value, Context context) {
-  visit_items(value, context);
+  for (std::size_t i = 0; i < value.items.size(); ++i) {
+    Context item = context;
+    item.path += std::to_string(i) + '.';
+    item.holder = {};
+    item.is_root = false;
+    visit(value.items[i], std::move(item));
+  }
   if ((value.members.empty() && !context.is_root) || is_for_operator(value)) return;
-  recognize(value, context);
+  recognize_chart(value, context);
+  if (!is_block(context.holder)) context.chart_values = &value;
+  if (context.global_args == nullptr) context.global_args = find_path(value, "global.extraArgs");
   const bool has_keys = add_keys(value, context);
   for (const Member& member : value.members) {
     if (has_keys && is_in_family(member.key, context.holder)) continue;
-    if (member.loss != yaml::Loss::none) duplicates_.push_back(&member);
+    if (member.loss != yaml::Loss::none)
+      result_.remarks.push_back(duplicate_remark(member, texts_));
     Context below = context;
     below.path += member.key + '.';
     below.holder = member.key;
@@ -136,37 +174,22 @@ void Search::visit(const Value& value, Context context) {
   }
 }
 
-void Search::visit_items(const Value& value, const Context& context) {
-  for (std::size_t i = 0; i < value.items.size(); ++i) {
-    Context item = context;
-    item.path += std::to_string(i) + '.';
-    item.holder = {};
-    item.is_root = false;
-    visit(value.items[i], std::move(item));
-  }
-}
-
 // Whoever wrote it may think that it was checked.
-void Search::note_config(const Value& values, const Context& context) {
-  const auto config = std::ranges::find_if(values.members, is_config_text);
-  const bool is_own_root = context.is_root && context.chart.name.empty();
-  if (config == values.members.end() || !is_own_root) return;
-  if (std::get<std::string>(config->value.scalar).find(':') == std::string::npos) return;
-  note_unclaimed(*config, "name the chart with --chart", context);
-}
-
-// A typo can hide the one setting that would show them to be Tempo's.
-void Search::note_overrides(const Member& overrides, const Context& context) {
-  if (!context.is_root || !context.is_chart_unknown || is_below_other_database(context)) return;
-  note_unclaimed(overrides, "check what helm template prints", context);
-}
-
-void Search::note_unclaimed(const Member& member, const std::string& advice,
+void Search::note_unclaimed(const Value& values, const std::vector<const Member*>& keys,
                             const Context& context) {
-  unread_.push_back({.path = context.path + member.key,
-                     .position = texts_.place(member.written, member.value.text),
-                     .reason = "nothing says that it is Tempo's; " + advice,
-                     .is_secret = context.is_secret});
+  if (!context.is_root) return;
+  const auto note = [&](const Member& member, const std::string& advice) {
+    result_.unread.push_back({context.path + member.key,
+                              texts_.place(member.written, member.value.text),
+                              "nothing says that it is Tempo's; " + advice});
+  };
+  if (context.chart.name.empty()) {
+    if (mentions(string_of(find_member(values, "config")), ":"))
+      note(*member_at(values, "config"), "name the chart with --chart");
+  } else if (!keys.empty() && release_.is_chart_unknown && !is_below_other_database(context)) {
+    // A typo can hide the one setting that would show them to be Tempo's.
+    note(*keys.front(), "check what helm template prints");
+  }
 }
 
 bool Search::are_tempos(const Value& values, const Context& context) {
@@ -192,24 +215,20 @@ std::optional<std::string> Search::known_label(const ChartVersion& chart) const 
 
 // Returns whether the mapping has keys of the table.
 bool Search::add_keys(const Value& values, const Context& context) {
-  const auto name = base_name(context.chart.name);
   const bool is_of_tempo = are_tempos(values, context);
-  if (!is_of_tempo) note_config(values, context);
   const auto keys = keys_of_table(values, context.holder, is_of_tempo);
   const bool is_own_root = context.is_root && context.chart.name.empty();
   const bool is_provisioner = context.holder == provisioner && !is_below_other_database(context);
-  const bool may_be_tempos = is_of_tempo || is_own_root || is_provisioner;
-  if (is_installation(values, context)) add_installation(context);
-  if (keys.empty()) return false;
-  if (!may_be_tempos) {
-    note_overrides(*keys.front(), context);
-    return false;
-  }
-  const auto known = known_label(context.chart);
-  const std::string label = known ? *known : assumed_label(values, context.holder, name);
+  if (is_installation(values, context)) installation_of(context);
+  if (!is_of_tempo) note_unclaimed(values, keys, context);
+  if (keys.empty() || !(is_of_tempo || is_own_root || is_provisioner)) return false;
+  const std::string label =
+      known_label(context.chart)
+          .value_or(assumed_label(values, context.holder, base_name(context.chart.name)));
   for (const Member* member : keys)
-    add(*member, context,
-        {.label = label, .is_assumed = !known, .row = row_of(*member, values, label, context)});
+    if (const auto* row = row_of(*member, values, label, context);
+        row != nullptr || member->key != "config")
+      installation_of(context).keys.push_back({member, context.path + member->key, label, row});
   return true;
 }
 
@@ -223,18 +242,6 @@ const ChartKey* Search::row_of(const Member& member, const Value& values, const 
   return find_key(label, context.holder, member.key);
 }
 
-void Search::add(const Member& member, const Context& context, Found found) {
-  if (found.row == nullptr && member.key == "config") return;
-  found.member = &member;
-  found.path = context.path + member.key;
-  found.root = root_of(context);
-  found.values = context.chart_values;
-  add_installation(context);
-  found.is_secret = context.is_secret;
-  found.ignored_document = context.ignored_document;
-  found_.push_back(std::move(found));
-}
-
 bool Search::is_installation(const Value& values, const Context& context) {
   if (!context.is_root) return context.holder == distributed_chart;
   const bool has_storage =
@@ -242,20 +249,27 @@ bool Search::is_installation(const Value& values, const Context& context) {
   return has_storage || are_tempos(values, context);
 }
 
-std::string Search::root_of(const Context& context) {
-  const auto own = is_block(context.holder) ? context.holder.size() + 1 : 0;
-  return context.path.substr(0, context.path.size() - own);
+// It is added if it is new.
+Installation& Search::installation_of(const Context& context) {
+  const auto known = std::ranges::find(installations_, context.chart_values, &Installation::values);
+  if (known != installations_.end()) return *known;
+  const auto name = base_name(context.chart.name);
+  const auto block = is_block(context.holder) ? context.holder.size() + 1 : 0;
+  return installations_.emplace_back(
+      Installation{.values = context.chart_values,
+                   .root = context.path.substr(0, context.path.size() - block),
+                   .chart = std::string(is_in_table(name) ? name : ""),
+                   .label = known_label(context.chart),
+                   .global_args = context.global_args});
 }
 
-void Search::add_installation(const Context& context) {
-  if (std::ranges::count(installations_, context.chart_values, &Installation::values) > 0) return;
-  const auto name = base_name(context.chart.name);
-  installations_.push_back({.values = context.chart_values,
-                            .root = root_of(context),
-                            .chart = std::string(is_in_table(name) ? name : ""),
-                            .label = known_label(context.chart),
-                            .global_args = context.global_args,
-                            .is_secret = context.is_secret});
+}  // namespace
+
+std::vector<Installation> installations_in(const ReleaseValues& values, const ChartVersion& chart,
+                                           const Texts& texts, TenantFiles& result) {
+  if (base_name(values.release.chart.name) == tenants_chart) return {};
+  return Search(values.release, chart.name == tenants_chart ? ChartVersion() : chart, texts, result)
+      .run(values);
 }
 
 }  // namespace tempo_admission::helm

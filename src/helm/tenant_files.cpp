@@ -2,10 +2,6 @@
 #include "helm/installed_config.hpp"
 
 #include <algorithm>
-#include <iterator>
-#include <map>
-#include <optional>
-#include <set>
 #include <utility>
 #include <variant>
 
@@ -43,56 +39,41 @@ bool is_empty(const Value& value) {
   return value.members.empty() && value.items.empty() && !is_text(&value);
 }
 
-// Tenants are lost for certain only where the chart's release is known.
-Severity severity_of_ignored(const Found& found) {
-  const bool is_certain = !found.is_assumed && is_recorded(found.label);
-  return is_certain && found.member->key != "structuredConfig" ? Severity::error
-                                                               : Severity::warning;
-}
-
+// Renders the files of one installation.
 class Renderer {
  public:
-  Renderer(const Texts& texts, const Settings& settings) : texts_(texts), settings_(settings) {}
+  Renderer(const Installation& installation, const Texts& texts, const Settings& settings,
+           TenantFiles& result)
+      : installation_(installation), texts_(texts), settings_(settings), result_(result) {}
 
-  // `keys` are those that the search found in its values.
-  void render(Installation installation, std::span<const Found* const> keys);
-  [[nodiscard]] TenantFiles take() { return std::move(result_); }
+  void render();
 
  private:
   void render_key(const Found& found, const RunningTempo& tempo);
   void render_template(const Found& found, TenantFile& file);
   void render_value(const Found& found, TenantFile& file);
-  static void report_string(const Found& found, TenantFile& file);
-  void leave_template(const TenantFile& file);
   void report_ignored(const Found& found, TenantFile& file);
-  void report_documents(const Found& found, TenantFile& file);
   void assume(const ChartKey& row) {
-    if (row.key == "global_overrides" || row.key == "config" || row.meaning == Meaning::part)
+    if (installation_.label || row.key == "global_overrides" || row.key == "config" ||
+        row.meaning == Meaning::part)
       return;
     const std::string charts(row.charts);
     if (std::ranges::find(result_.assumed, charts) == result_.assumed.end())
       result_.assumed.push_back(charts);
   }
 
+  const Installation& installation_;
   const Texts& texts_;
   const Settings& settings_;
-  TenantFiles result_;
-  std::set<Position> ignored_documents_;  // reported
+  TenantFiles& result_;
 };
 
-void Renderer::render(Installation installation, std::span<const Found* const> keys) {
-  for (const Found* found : keys) {
-    if (found->row == nullptr)
-      installation.reported.push_back(found->member);
-    else
-      installation.ranges.push_back(found->row->charts);
-  }
-  installation.image_tag = settings_.image_tag;
-  const auto releases = possible_releases(installation);
-  const auto tempo = running_tempo(installation, releases.back(), texts_);
-  for (const Found* found : keys) render_key(*found, tempo);
-  add_config(installation, releases, texts_, settings_, result_);
-  if (auto open = check_gateway_values(installation, texts_))
+void Renderer::render() {
+  const auto releases = possible_releases(installation_);
+  const auto tempo = running_tempo(installation_, releases.back(), texts_);
+  for (const Found& found : installation_.keys) render_key(found, tempo);
+  add_config(installation_, releases, texts_, settings_, result_);
+  if (auto open = check_gateway_values(installation_, texts_))
     result_.open_gateways.push_back(*std::move(open));
 }
 
@@ -104,39 +85,27 @@ void Renderer::render_key(const Found& found, const RunningTempo& tempo) {
   file.is_empty = row == nullptr || is_empty(value);
   file.path = found.path;
   file.tempo = tempo;
-  file.is_secret = found.is_secret;
-  if (!found.is_assumed) file.chart = found.label;
+  file.chart = installation_.label.value_or("");
   file.position = texts_.place(found.member->written, value.text);
   if (row == nullptr) {
-    if (is_empty(value) || is_read_by_template(*found.values, found.path.substr(found.root.size())))
+    if (is_empty(value) ||
+        is_read_by_template(*installation_.values, found.path.substr(installation_.root.size())))
       return;
     report_ignored(found, file);
   } else if (row->meaning == Meaning::config && is_text(&value)) {
-    report_string(found, file);
+    file.changes.push_back(diagnostic(code::values_not_rendered, file.position,
+                                      "this chart writes '" + found.member->key +
+                                          "' into tempo.yaml as one string, which Tempo refuses",
+                                      "write the tenants as a mapping in 'per_tenant_overrides'"));
   } else if (row->meaning == Meaning::file && string_of(&value).find("{{") != std::string::npos) {
-    return leave_template(file);
+    return result_.unread.push_back(
+        {file.path, file.position, "is a template; check what helm template prints"});
   } else {
-    if (found.is_assumed) assume(*row);
+    assume(*row);
     if (!holds_tenants(row->meaning)) return;
     row->meaning == Meaning::file ? render_template(found, file) : render_value(found, file);
   }
-  report_documents(found, file);
   result_.files.push_back(std::move(file));
-}
-
-// Tempo refuses a tempo.yaml with a string in place of the block.
-void Renderer::report_string(const Found& found, TenantFile& file) {
-  file.changes.push_back(diagnostic(code::values_not_rendered, file.position,
-                                    "this chart writes '" + found.member->key +
-                                        "' into tempo.yaml as one string, which Tempo refuses",
-                                    "write the tenants as a mapping in 'per_tenant_overrides'"));
-}
-
-void Renderer::leave_template(const TenantFile& file) {
-  result_.unread.push_back({.path = file.path,
-                            .position = file.position,
-                            .reason = "is a template; check what helm template prints",
-                            .is_secret = file.is_secret});
 }
 
 void Renderer::render_template(const Found& found, TenantFile& file) {
@@ -150,7 +119,7 @@ void Renderer::render_template(const Found& found, TenantFile& file) {
   }
   file.text = std::get<std::string>(value.scalar);
   file.origin = texts_.origin_of(value);
-  if (found.is_assumed)
+  if (!installation_.label)
     file.changes.push_back(diagnostic(
         code::values_one_string, file.position,
         "charts since tempo-distributed 1.15.2 render this as one string, which Tempo refuses",
@@ -158,10 +127,9 @@ void Renderer::render_template(const Found& found, TenantFile& file) {
 }
 
 void Renderer::render_value(const Found& found, TenantFile& file) {
-  static const std::function<bool(std::string_view)> nobody;
   Value value = found.member->value;
   const bool has_tenants = found.row->meaning == Meaning::tenants;
-  Passage passage(texts_, has_tenants ? settings_.takes_text : nobody);
+  Passage passage(texts_, has_tenants ? settings_.takes_text : nullptr);
   yaml::WrittenValue written;
   if (passage.pass(value, "")) written = yaml::write_as_go(value);
   file.changes = passage.take_changes();
@@ -176,15 +144,6 @@ void Renderer::render_value(const Found& found, TenantFile& file) {
     file.origin->spots[{position.line + 1, position.column + 2}] = texts_.place(source, text);
 }
 
-// Once for each text, with the first tenants that are in it.
-void Renderer::report_documents(const Found& found, TenantFile& file) {
-  if (!found.ignored_document) return;
-  if (!ignored_documents_.insert(*found.ignored_document).second) return;
-  file.changes.push_back(diagnostic(
-      code::values_second_document, *found.ignored_document,
-      "Helm 3 ignores everything from this '---' on; Helm 4 merges it", "write one document"));
-}
-
 void Renderer::report_ignored(const Found& found, TenantFile& file) {
   const bool has_defaults = found.member->key == "global_overrides" ||
                             yaml::find_member(found.member->value, "defaults") != nullptr;
@@ -192,45 +151,34 @@ void Renderer::report_ignored(const Found& found, TenantFile& file) {
   const auto reads = std::ranges::find_if(chart_keys, [&](const ChartKey& row) {
     return row.meaning == meaning && find_key(found.label, row.holder, row.key) == &row;
   });
-  if (reads != chart_keys.end() && found.is_assumed) assume(*reads);
+  if (reads != chart_keys.end()) assume(*reads);
   std::string hint;
   if (reads != chart_keys.end() && found.member->key != "structuredConfig")
-    hint = "write the " + std::string(has_defaults ? "defaults" : "tenants") + " as " + found.root +
-           path_below(reads->holder, reads->key);
+    hint = "write the " + std::string(has_defaults ? "defaults" : "tenants") + " as " +
+           installation_.root + path_below(reads->holder, reads->key);
   file.changes.push_back(diagnostic(code::values_ignored_key, file.position,
                                     "this version of the chart does not read '" + found.path + "'",
                                     std::move(hint)));
-  if (!has_defaults) file.changes.back().severity = severity_of_ignored(found);
-}
-
-Diagnostic duplicate_remark(const Member& member, const Texts& texts) {
-  Diagnostic remark;
-  remark.severity = Severity::warning;
-  remark.position = texts.place(member.written, member.value.text);
-  remark.message = "duplicate key '" + member.key + "': Helm keeps one of the two";
-  return remark;
+  // Tenants are lost for certain only where the chart's release is known.
+  if (!has_defaults && installation_.label && is_recorded(found.label) &&
+      found.member->key != "structuredConfig")
+    file.changes.back().severity = Severity::error;
 }
 
 }  // namespace
 
 TenantFiles tenant_files(const ReleaseValues& values, Texts& texts, const Settings& settings) {
-  Search search(texts, settings.chart.name == tenants_chart ? ChartVersion() : settings.chart);
-  if (base_name(values.release.chart.name) != tenants_chart) search.run(values);
-
-  Renderer renderer(texts, settings);
-  std::map<const Value*, std::vector<const Found*>> keys;
-  for (const Found& found : search.found()) keys[found.values].push_back(&found);
-  for (const Installation& one : search.installations()) renderer.render(one, keys[one.values]);
-  TenantFiles result = renderer.take();
+  TenantFiles result;
+  for (Installation& one : installations_in(values, settings.chart, texts, result)) {
+    one.image_tag = settings.image_tag;
+    Renderer(one, texts, settings, result).render();
+  }
+  if (values.ignored_document && !result.files.empty())
+    result.files.front().changes.push_back(diagnostic(
+        code::values_second_document, *values.ignored_document,
+        "Helm 3 ignores everything from this '---' on; Helm 4 merges it", "write one document"));
   add_declaration(values, settings, texts, result);
-  std::ranges::copy(search.unread(), std::back_inserter(result.unread));
-  for (const Member* member : search.duplicates())
-    result.remarks.push_back(duplicate_remark(*member, texts));
   return result;
-}
-
-bool is_known_chart(std::string_view name) {
-  return is_in_table(name);
 }
 
 bool is_version_known(const ChartVersion& chart) {

@@ -44,8 +44,7 @@ TenantFile rendered_declaration(Value values, const Texts& texts) {
   file.backend = text_at(values, "backend");
   if (file.backend.empty()) file.backend = "gateway";
   std::erase_if(values.members, std::not_fn(is_declared_list));
-  const std::function<bool(std::string_view)> no_field;
-  Passage passage(texts, no_field);
+  Passage passage(texts);
   yaml::WrittenValue written;
   if (passage.pass(values, "")) written = yaml::write_as_go(values);
   file.changes = passage.take_changes();
@@ -70,11 +69,9 @@ void add_declaration(const ReleaseValues& values, const Settings& settings, cons
   if ((may_lack_lists || settings.is_search) && !declares_something(*own)) return;
   TenantFile file = rendered_declaration(*own, texts);
   file.path = values.root + (holder.empty() ? "tenants" : holder);
-  file.is_secret = values.is_secret;
   if (may_lack_lists && items_at(*own, "tenants").empty())
-    result.unread.push_back({file.path, file.position,
-                             "has no tenants; name all its values files with --values",
-                             file.is_secret});
+    result.unread.push_back(
+        {file.path, file.position, "has no tenants; name all its values files with --values"});
   else
     result.files.push_back(std::move(file));
 }

@@ -95,7 +95,6 @@ std::optional<TenantFile> check_gateway_values(const Installation& installation,
   TenantFile result;
   result.path = installation.root + "gateway";
   result.position = found->position = texts.place(cause->written, cause->value.text);
-  result.is_secret = installation.is_secret;
   found->path.clear();
   result.changes.push_back(*std::move(found));
   return result;

@@ -71,7 +71,8 @@ inline constexpr std::string_view tenants_chart = "tempo-tenants";
 inline constexpr std::string_view or_later = "+or-later";
 [[nodiscard]] std::optional<std::string> chosen_release(const ChartVersion& chart);
 
-// The hint for values whose chart writes what the Tempo `minor` ("3.0") refuses.
+// The hint for values whose chart writes what the Tempo `minor` ("3.0") refuses; empty without a
+// chart.
 [[nodiscard]] std::string advice_on_chart(std::string_view name, std::string_view minor);
 
 // The row for a key below `holder` in this chart; null if this version does not read it there.

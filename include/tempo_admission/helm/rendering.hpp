@@ -1,7 +1,6 @@
 // What the rendering of Helm values is told, and what it gives.
 #pragma once
 
-#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -30,7 +29,7 @@ struct Settings {
   ChartVersion chart = {};      // used where no file says which it is
   std::string upgrade_to = {};  // "3.0": tempo.yaml is that of the newest chart for this Tempo
   // Whether a field of a tenant ("ingestion.rate_limit_bytes") takes strings.
-  std::function<bool(std::string_view field)> takes_text = {};
+  bool (*takes_text)(std::string_view field) = nullptr;
   HasField has_field = [](std::string_view, std::string_view) { return false; };
   bool is_search = false;      // nobody named the values, so they need not declare anything
   std::string image_tag = {};  // that the user says it runs, whatever the values say

@@ -21,8 +21,9 @@ struct RunningTempo {
   std::string of_chart = {};    // "2.9.0": the version that the chart installs and labels
   std::string image_tag = {};   // empty: the chart's own
   Position tag_position = {};
-  bool expands_env = false;      // every process has -config.expand-env
-  bool some_expand_env = false;  // at least one has
+  bool expands_env = false;        // every process has -config.expand-env
+  bool some_expand_env = false;    // at least one has
+  std::string how_to_expand = {};  // a hint with the key, for a process that has not
   std::vector<std::string> targets = {};
   std::vector<TempoContainer> containers = {};
 };
@@ -46,7 +47,6 @@ struct TenantFile {
   std::string text;
   std::optional<yaml::TextOrigin> origin;  // of `text`; nullopt: positions in it are unknown
   Diagnostics changes;                     // what Helm changes or cannot render
-  bool is_secret = false;                  // values of a Secret: nothing of them may be shown
   std::string backend;                     // of declared tenants; empty: not said
   bool is_empty = false;                   // no tenant gets into the file
   // The rest is only for tempo.yaml.
@@ -67,7 +67,6 @@ struct UnreadValue {
   std::string path;
   Position position;
   std::string reason;  // never quotes the value
-  bool is_secret = false;
 };
 
 // The text with the fields of a tenant as tempo-operator's resources call them:

@@ -3,20 +3,8 @@
 // Tempo says about the files. Pure: any thread may call this.
 #pragma once
 
-#include <cstdint>
-#include <functional>
-#include <optional>
-#include <span>
-#include <string>
-#include <string_view>
-#include <vector>
-
-#include "tempo_admission/base/diagnostic.hpp"
-#include "tempo_admission/base/position.hpp"
-#include "tempo_admission/base/result.hpp"
 #include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/helm/rendering.hpp"
-#include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/texts.hpp"
 
 namespace tempo_admission::helm {
@@ -24,9 +12,6 @@ namespace tempo_admission::helm {
 // `texts` are those that the values were read from.
 [[nodiscard]] TenantFiles tenant_files(const ReleaseValues& values, Texts& texts,
                                        const Settings& settings);
-
-// Whether `name` is a chart whose values are known here.
-[[nodiscard]] bool is_known_chart(std::string_view name);
 
 // Whether a recorded release in the chart's repository meets its version. False without a version,
 // and for a constraint that Helm refuses, a template, and a release older or newer than the

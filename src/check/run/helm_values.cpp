@@ -109,6 +109,7 @@ class ValuesCheck {
   void judge_files(const helm::TenantFiles& rendered);
   Result<void> judge(const TenantFile& file);
   Result<CheckResult> check_as(const policy::ExampleObject& example, const TenantFile& file);
+  void judge_beside_config(const Subject& tenants, const TenantFile& file, CheckResult& result);
   void add(CheckResult result, const TenantFile& file);
   void judge_config(std::span<const TenantFile> files);
   [[nodiscard]] const std::string& namespace_of(const TenantFile& file) const {
@@ -136,6 +137,7 @@ class ValuesCheck {
   bool has_tenants_ = false;                      // in the current release
   bool has_limits_ = false;                       // a tenant gets into a file of it
   const TenantFile* config_ = nullptr;            // its tempo.yaml, if all of that is known
+  bool is_secret_ = false;  // its values are in a Secret: nothing of them may be shown
   bool is_operators_ = false;
   std::string why_empty_ = "no tenants in these values: nothing to judge";
 };
@@ -167,15 +169,18 @@ Result<CheckResult> ValuesCheck::check_as(const policy::ExampleObject& example,
   if (!checked) return failure("the webhook cannot process it: " + checked.error().message);
   if (!checked->result)
     return failure("the policy exempts this namespace, or its rule selects nothing");
-  CheckResult& result = *checked->result;
-  if (config_ == nullptr || file.kind != TenantFile::Kind::overrides || file.is_empty)
-    return std::move(result);
+  judge_beside_config(subject, file, *checked->result);
+  return *std::move(checked->result);
+}
+
+void ValuesCheck::judge_beside_config(const Subject& tenants, const TenantFile& file,
+                                      CheckResult& result) {
+  if (config_ == nullptr || file.kind != TenantFile::Kind::overrides || file.is_empty) return;
   const auto own = result.findings.size();
   for (const auto& config : example_objects(checker_.policy_in_use(), policy::TextFormat::config))
-    add_warnings_of_both(subject, config.key, config_->text, checker_, lines_, result);
+    add_warnings_of_both(tenants, config.key, config_->text, checker_, lines_, result);
   for (ReportedFinding& found : std::span(result.findings).subspan(own))
     name_keys(found.finding.what, *config_);
-  return std::move(result);
 }
 
 Result<void> ValuesCheck::judge(const TenantFile& file) {
@@ -212,7 +217,7 @@ void ValuesCheck::judge_config(std::span<const TenantFile> files) {
 // The resource is counted as an object already, and has fields of its own.
 void ValuesCheck::add(CheckResult result, const TenantFile& file) {
   soften(result, judgements_.back().gaps);
-  if (file.is_secret) hide_values(result);
+  if (is_secret_) hide_values(result);
   result.written = Written::part_of_file;
   files_.locate(result);
   for (ReportedFinding& found : result.findings) {
@@ -228,7 +233,7 @@ void ValuesCheck::add_not_judged(const helm::UnreadValue& value) {
   const auto& file = files_.file_at(value.position.line);
   report_.not_judged.push_back({.file = file.name,
                                 .line = value.position.line - file.lines_before,
-                                .kind = value.is_secret ? "Secret" : "ConfigMap",
+                                .kind = is_secret_ ? "Secret" : "ConfigMap",
                                 .namespace_name = options_.namespace_name,
                                 .name = value.path,
                                 .key = {},
@@ -295,6 +300,7 @@ void ValuesCheck::judge_release(const Installation& installation, bool is_shared
   // Values that a search finds on their own may be one file of several.
   values.release.is_complete =
       gaps.empty() && !(options_.is_search && installation.tool == discovery::Tool::values);
+  is_secret_ = values.is_secret;
   values.start = documents_.position(installation.place.file, installation.place.line);
   Judgement& judgement =
       judgements_.emplace_back(Judgement{{&installation}, gaps_.emplace_back(std::move(gaps))});
@@ -348,6 +354,7 @@ void ValuesCheck::judge_resources() {
                               std::back_inserter(made.files));
   if (made.files.empty()) return;
   is_operators_ = true;
+  is_secret_ = false;
   why_empty_.clear();
   judgements_.emplace_back();
   judge_files(made);

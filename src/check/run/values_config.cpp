@@ -24,7 +24,7 @@ namespace {
 using helm::TenantFile;
 
 constexpr std::string_view without_key =
-    "; the chart has no key for this, but takes your own 'config'";
+    "; this version of the chart has no key for it, except a whole 'config'";
 
 // The version that the values install: that of the image, or else that of a known chart.
 std::optional<tempo::ParsedVersion> installed_version(const TenantFile& file) {
@@ -74,10 +74,6 @@ bool is_certain(const Diagnostic& what, const TenantFile& file, const LineIndex&
   return file.is_exact || file.is_written || !is_about_absence(what);
 }
 
-bool is_about_default(const Diagnostic& what) {
-  return is_about_absence(what) || what.code == code::config_changed_default.code;
-}
-
 // Whether a name that a hint quotes is a path from the top of tempo.yaml, and not the name of a
 // field beside the one that the finding is about.
 bool is_path(std::string_view name, const Diagnostic& what) {
@@ -91,26 +87,34 @@ bool is_path(std::string_view name, const Diagnostic& what) {
   return is_known(name) && (block.empty() || !is_known(block + std::string(name)));
 }
 
-// Gives a hint the keys of the values. One without a path gets the key of the finding's own field,
-// unless the finding is at that key.
-void adapt_hint(ReportedFinding& found, const TenantFile& file, bool is_at_key) {
+// For a hint that names no path, and whose finding is not at the key that it is about.
+void add_own_key(Diagnostic& what, const TenantFile& file) {
+  const bool needs_other_chart = what.tempo_rejects && what.code != code::config_dies_on_null.code;
+  if (what.hint.empty() || needs_other_chart || !is_path(what.path, what)) return;
+  const helm::ValuesKey key = file.key_of(what.path);
+  if (key.is_switch) return;
+  what.hint += key.path.empty() ? std::string(without_key)
+                                : "; the key in the values is " + in_quotes(key.path);
+}
+
+// Hints are written for tempo.yaml, and promise edits that may be impossible in the values.
+void adapt_hint(ReportedFinding& found, const TenantFile& file) {
   constexpr std::string_view promise = "; check --fix does";
   Diagnostic& what = found.finding.what;
   if (!found.is_fixable() && what.hint.ends_with(promise))
     what.hint.erase(what.hint.size() - promise.size());
+  if (what.code == code::config_unexpanded_env.code && !file.tempo.how_to_expand.empty())
+    what.hint = file.tempo.how_to_expand + ", unless your deployment tool replaces the variable";
   if (!file.key_of) return;
   if (what.code == code::config_dies_on_null.code) what.hint = "give this block its settings";
-  if (name_keys(what, file) || is_at_key || what.hint.empty() || !is_path(what.path, what)) return;
-  const helm::ValuesKey key = file.key_of(what.path);
-  if (key.path.empty())
-    what.hint += without_key;
-  else if (!key.is_switch)
-    what.hint += "; the key in the values is " + in_quotes(key.path);
+  if (!name_keys(what, file) &&
+      (is_about_absence(what) || what.code == code::config_changed_default.code))
+    add_own_key(what, file);
 }
 
 // For what the chart writes itself: at the key that changes it. If Tempo refuses it, the user can
-// only choose another chart or image.
-policy::Finding as_of_chart(policy::Finding finding, const TenantFile& file) {
+// only choose another chart or image; the first such finding takes that `advice`.
+policy::Finding as_of_chart(policy::Finding finding, const TenantFile& file, std::string& advice) {
   Diagnostic& what = finding.what;
   const bool blames_tag = what.stops_tempo() && file.tempo.tag_position.known();
   what.position = blames_tag ? file.tempo.tag_position : Position();
@@ -119,9 +123,10 @@ policy::Finding as_of_chart(policy::Finding finding, const TenantFile& file) {
   what.cause = Cause::missing;  // other values may replace the chart's own
   what.edits.clear();
   what.no_edits_because.clear();
-  if (what.stops_tempo() && what.code != code::manifest_unknown_flag.code)
+  if (what.tempo_rejects || (what.stops_tempo() && is_path(what.path, what)))
     what.message = "in the tempo.yaml of the chart: " + what.message;
-  if (what.tempo_rejects) what.hint.clear();
+  const bool is_charts_flag = file.chart == "tempo" && what.path == "-mem-ballast-size-mbs";
+  if (what.tempo_rejects || is_charts_flag) what.hint = std::exchange(advice, {});
   return finding;
 }
 
@@ -165,23 +170,19 @@ Opinion opinion_of(CheckOptions options, const policy::ChosenVersion& chosen,
   if (!file.is_exact || file.kind != TenantFile::Kind::config) forget_verdict();
   Subject subject;
   SourceMap map(subject, lines);
-  bool has_advice = false;
+  std::string advice = helm::advice_on_chart(file.tempo.chart, to_string(chosen.version));
   for (const ReportedFinding& whole : std::exchange(result.findings, {})) {
     const Diagnostic& what = whole.finding.what;
     if (file.origin) subject.origins.try_emplace(whole.finding.key, *file.origin);
     auto found = map.locate(whole.finding, file.text);
     const bool is_users = found.in_file || file.is_written;
-    if (!is_certain(what, file, text) ||
-        !(is_users || counts_in_chart(what, options, chosen.version, file))) {
-      if (what.stops_tempo()) forget_verdict();
-      continue;
-    }
-    if (!is_users) found = map.in_file(as_of_chart(whole.finding, file));
-    adapt_hint(found, file, is_users && !is_about_default(what));
-    const bool is_charts_flag = file.chart == "tempo" && what.path == "-mem-ballast-size-mbs";
-    if (!is_users && (what.tempo_rejects || is_charts_flag) && !std::exchange(has_advice, true))
-      found.finding.what.hint = helm::advice_on_chart(file.tempo.chart, to_string(chosen.version));
-    result.findings.push_back(std::move(found));
+    if (!is_users) found = map.in_file(as_of_chart(whole.finding, file, advice));
+    adapt_hint(found, file);
+    if (is_certain(what, file, text) &&
+        (is_users || counts_in_chart(what, options, chosen.version, file)))
+      result.findings.push_back(std::move(found));
+    else if (what.stops_tempo())
+      forget_verdict();
   }
   return {std::move(result), loads};
 }

@@ -96,7 +96,9 @@ TEST(HelmValues, InASecretAreJudged) {
 TEST(HelmValues, HavePartsThatTheChartsOwnTempoRefuses) {
   using Found = std::pair<std::string, Position>;
   const std::string values = "chart: {name: tempo-distributed, version: ";
-  const std::string part = "}\nvalues: {tempo: {structuredConfig: {compactor: {}}}}\n";
+  const std::string part =
+      "}\nvalues: {tempo: {structuredConfig: {compactor: {}}},\n"
+      "  storage: {trace: {backend: gcs, gcs: {bucket_name: spans}}}}\n";
   EXPECT_THAT(findings_in(values + "3.3.0" + part),
               UnorderedElementsAre(Found("config/unknown-field", {2, 37})));
   EXPECT_THAT(findings_in(values + "2.26.2" + part), IsEmpty());
