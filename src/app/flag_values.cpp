@@ -16,6 +16,7 @@
 
 #include "tempo_admission/base/ip_address.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
+#include "tempo_admission/helm/charts.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -189,7 +190,7 @@ CLI::Option* add_chart(CLI::App& app, helm::ChartVersion& chart) {
   const auto parse = [&chart](const std::string& text) {
     const auto at = text.find('@');
     chart = {text.substr(0, at), at == std::string::npos ? "" : text.substr(at + 1)};
-    if (!helm::is_known_chart(chart.name))
+    if (!helm::is_in_table(chart.name))
       throw CLI::ValidationError(
           "--chart", "unknown chart '" + chart.name +
                          "'; write tempo-distributed@2.26.2, tempo@2.2.4 or tempo-tenants");

@@ -126,7 +126,9 @@ void ReaderSurvey::add_store(const Store& store, Installation& installation) {
 void ReaderSurvey::add_file(const Mounted& mounted, Content kind, Installation& installation) {
   TempoFile file = mounted.file.empty() ? mounted.entry->written : TempoFile{.file = mounted.file};
   file.kind = kind;
-  file.is_secret = !mounted.file.empty() && mounted.source.starts_with("Secret/");
+  const std::string generated = mounted.file.empty() ? "" : mounted.source;
+  file.is_secret = generated.starts_with("Secret/");
+  file.is_config_map = generated.starts_with("ConfigMap/");
   if (std::ranges::count(installation.files, file) > 0) return;
   const Place place = mounted.file.empty() ? mounted.entry->place : Place{mounted.file};
   if (mounted.store != nullptr) {

@@ -24,7 +24,8 @@ std::map<std::string, const Entry*> generated_files(const Repository& repository
 }
 
 // Nothing says how Tempo reads it, so whoever writes variables is assumed to expand them.
-Installation lone_installation(const FileFacts& facts, bool is_secret) {
+Installation lone_installation(const FileFacts& facts, const Entry* generated) {
+  const bool is_secret = generated != nullptr && generated->layer.holder != Layer::Holder::plain;
   Installation alone{.place = {facts.file}, .name = std::string(name_of(facts.file))};
   if (facts.content == Content::values) {
     alone.tool = Tool::values;
@@ -35,6 +36,7 @@ Installation lone_installation(const FileFacts& facts, bool is_secret) {
   }
   alone.tool = facts.content == Content::config ? Tool::config : Tool::overrides;
   alone.files = {{.kind = facts.content, .file = facts.file, .is_secret = is_secret}};
+  alone.files.back().is_config_map = generated != nullptr && !is_secret;
   alone.has_variables = facts.has_variables;
   return alone;
 }
@@ -82,8 +84,8 @@ void add_lone_files(const Repository& repository, const std::set<std::string>& u
     else if (is_for_other_chart(facts, repository))
       unread.push_back({{facts.file}, other_chart, Lack::file});
     else
-      found.push_back({lone_installation(
-          facts, entry != generated.end() && entry->second->layer.holder != Layer::Holder::plain)});
+      found.push_back(
+          {lone_installation(facts, entry == generated.end() ? nullptr : entry->second)});
   }
 }
 

@@ -1,6 +1,7 @@
 """`check .` gives a release the values, the chart and the version that its tool gives it."""
 
 import json
+import re
 
 import pytest
 from repositories import (
@@ -307,7 +308,7 @@ def test_a_file_beside_a_releases_values_is_for_the_same_chart(tmp_path, flags):
              "tempo/prod.yaml": {"tempo": {"retention": "99h", "ingester": {"max_block_duration": "9m"}, "compactor": {}}}}
     done = run(tmp_path, files, *flags, ".")
     assert "tempo/prod.yaml" in done.stdout
-    assert "kafka" not in done.stdout.lower() and "tempo-distributed" not in done.stdout
+    assert "kafka" not in done.stdout.lower() and not re.search("(?<!move to the chart )tempo-distributed", done.stdout)
 
 
 COLUMNS = {"storage": {"trace": {"block": {"dedicated_columns": [{"name": "team", "type": "string", "scope": "span"}]}}}}

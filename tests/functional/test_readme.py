@@ -19,6 +19,7 @@ spec:
           ingestion:
             rate_limit_bytes: 15MB
             burst_size_bytes: 20000000
+      multitenancyEnabled: true
 """
 
 

@@ -127,9 +127,9 @@ def test_values_of_receivers_are_never_shown(output):
 
 
 @pytest.mark.parametrize(("chart", "values", "expected"), [
-    ("tempo-distributed@2.26.2", "ingester: {replicas: 1}\n", ["config/broken-ring"]),
-    ("tempo-distributed@2.26.2", "ingester: {replicas: 1, config: {replication_factor: 1}}\n", []),
-    ("tempo-distributed@2.26.2", "metricsGenerator: {enabled: true}\n", ["config/idle-generator"]),
+    ("tempo-distributed@2.26.2", "ingester: {replicas: 1}\n", ["config/broken-ring", "config/local-backend"]),
+    ("tempo-distributed@2.26.2", "ingester: {replicas: 1, config: {replication_factor: 1}}\n", ["config/local-backend"]),
+    ("tempo-distributed@2.26.2", "metricsGenerator: {enabled: true}\n", ["config/idle-generator", "config/local-backend"]),
     ("tempo@2.2.4", "tempo: {server: {http_listen_port: 3100}}\n", ["config/closed-port"]),
     ("tempo@1.18.0", "tempo: {server: {http_listen_port: 3100}}\n", []),
     ("tempo@2.2.4", "tempo: {receivers: {zipkin: {}}}\n", ["config/unreachable-receiver"]),

@@ -43,6 +43,7 @@ struct CheckOptions {
   // they are merged, and other files have only the flags above.
   std::span<const discovery::Installation* const> installations = {};
   std::span<const discovery::Gap> gaps = {};  // of the one that is being judged
+  bool is_config_map = false;  // Helm or kustomize puts the tempo.yaml being judged into one
   // The files were not named, so documents and objects in them that are not Tempo's are skipped.
   bool is_search = false;
   // The file that each secret annotation value came from. Results have its name in the value's

@@ -119,8 +119,9 @@ struct TempoFile {
   std::string object = {};          // as written there: "ConfigMap/tempo"; empty: the whole file
   std::string namespace_name = {};  // as written there
   std::string key = {};
-  bool is_secret = false;    // kustomize makes a Secret of the file
-  bool is_replaced = false;  // an overlay has another text for the key, so this one is not read
+  bool is_secret = false;      // kustomize makes a Secret of the file
+  bool is_replaced = false;    // an overlay has another text for the key, so this one is not read
+  bool is_config_map = false;  // kustomize makes a ConfigMap of the file
 
   friend bool operator==(const TempoFile&, const TempoFile&) = default;
 };

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/tempo/field.hpp"
@@ -19,6 +20,8 @@ namespace tempo_admission::tempo {
 struct PlainCredential {
   std::string path;  // of the field; it may be deeper in a list or map
   Position position;
+
+  [[nodiscard]] Diagnostic in_config_map() const;  // the finding, which does not show the value
 };
 
 struct ConfigContents {
@@ -60,6 +63,7 @@ struct ConfigContents {
 
 // True if some known version has the field; of a block of fields, is_config_section() is.
 [[nodiscard]] bool is_config_field(std::string_view path);
+[[nodiscard]] bool is_config_field(std::string_view path, Version version);
 [[nodiscard]] bool is_config_section(std::string_view path);
 // Of every known version, in the order of Tempo's own; not what is in lists and maps.
 [[nodiscard]] std::vector<std::string> config_paths();

@@ -8,6 +8,7 @@
 #include "check/run/upgrade_start.hpp"
 #include "tempo_admission/policy/bare_config.hpp"
 #include "tempo_admission/tempo/config.hpp"
+#include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/fixing.hpp"
 
 namespace tempo_admission::check {
@@ -37,6 +38,9 @@ CheckResult config_findings(const CheckOptions& options, const policy::ChosenVer
   const auto settings = settings_of(options, chosen);
   auto judgement = tempo::judge_config_of_any(text, settings, chosen.others);
   if (chosen.is_foreign) std::ranges::for_each(judgement.diagnostics, tempo::withhold_edits);
+  if (options.is_config_map)
+    for (const auto& credential : tempo::config_contents(text, settings, chosen.others).credentials)
+      judgement.diagnostics.push_back(credential.in_config_map());
   CheckResult result;
   result.kind = "ConfigMap";
   result.namespace_name = options.namespace_name;

@@ -40,6 +40,7 @@ void add_reading(Reading reading, std::vector<Reading>& readings) {
   if (same == readings.end()) return readings.push_back(std::move(reading));
   same->installations.push_back(reading.installations.front());
   same->is_secret = same->is_secret || reading.is_secret;
+  same->is_config_map = same->is_config_map || reading.is_config_map;
 }
 
 }  // namespace
@@ -63,12 +64,13 @@ void place_at_readers(std::span<const Installation* const> installations,
 Readings::Readings(const CheckOptions& options) : given_(options.tempo) {
   for (const Installation* installation : options.installations) {
     std::map<std::array<std::string, 3>, Reading> own;
-    for (const auto& [kind, file, object, namespace_name, key, is_secret, is_replaced] :
-         installation->files) {
+    for (const auto& [kind, file, object, namespace_name, key, is_secret, is_replaced,
+                      is_config_map] : installation->files) {
       const bool takes_default = !object.empty() && namespace_name.empty();
       Reading& reading =
           own[{file, object, takes_default ? options.namespace_name : namespace_name}];
       reading.is_secret = is_secret;
+      reading.is_config_map = is_config_map;
       if (is_replaced)
         reading.replaced.insert(key);
       else if (!key.empty())
@@ -78,9 +80,13 @@ Readings::Readings(const CheckOptions& options) : given_(options.tempo) {
     for (policy::TempoFlags& flags : flags_of(*installation)) {
       for (const auto& [name, reading] : own) {
         flags.mounted = reading.flags.mounted;
-        add_reading(
-            {flags, {installation}, installation->gaps, reading.is_secret, reading.replaced},
-            readings_[name]);
+        add_reading({flags,
+                     {installation},
+                     installation->gaps,
+                     reading.is_secret,
+                     reading.replaced,
+                     reading.is_config_map},
+                    readings_[name]);
       }
     }
   }

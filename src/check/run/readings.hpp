@@ -21,6 +21,7 @@ struct Reading {
   std::span<const discovery::Gap> gaps = {};
   bool is_secret = false;               // kustomize makes a Secret of the file
   std::set<std::string> replaced = {};  // keys whose text here is not the one that is read
+  bool is_config_map = false;           // kustomize makes a ConfigMap of the file
 };
 
 // The engine knows only Tempo's files. This moves a finding about a flag to the workload or service

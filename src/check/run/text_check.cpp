@@ -122,6 +122,7 @@ Result<void> check_config_file(const CheckOptions& options, const ReadText& read
     CheckOptions own = options;
     own.tempo = reading.flags;
     own.gaps = reading.gaps;
+    own.is_config_map = reading.is_config_map;
     CheckResult result =
         check_config(own, checker.policy_in_use(), read.source->text, read.source->lines);
     result.file = read.file;

@@ -81,7 +81,8 @@ void check_multitenancy(const BothFiles& files, Diagnostics& found) {
   found.push_back(warning_of(code::configmap_single_tenant,
                              "multitenancy is off in tempo.yaml: every span belongs to the tenant "
                              "'single-tenant', and this one is never used",
-                             &*first, "set multitenancy_enabled: true, or name it single-tenant"));
+                             &*first,
+                             "set 'multitenancy_enabled' to true, or name it single-tenant"));
 }
 
 // The last part of a path; "" of a value that only the environment knows.
@@ -99,7 +100,8 @@ void check_file_name(const BothFiles& files, Diagnostics& found) {
             "read these tenants"
           : "tempo.yaml does not set overrides.per_tenant_override_config: Tempo does not read "
             "these tenants",
-      nullptr, "set it to the path at which " + key + " is mounted"));
+      nullptr,
+      "set 'overrides.per_tenant_override_config' to the path at which " + key + " is mounted"));
 }
 
 const std::vector<std::string>* items_of(const tempo::Field* list) {
@@ -129,7 +131,7 @@ void check_processors(const BothFiles& files, Diagnostics& found) {
       "the metrics-generator makes no metrics: neither the defaults nor a tenant has processors",
       nullptr,
       "set metrics_generator.processors to [service-graphs, span-metrics] in each tenant, and in "
-      "overrides.defaults of tempo.yaml"));
+      "'overrides.defaults'"));
 }
 
 bool are_forwarders_known(const ReadConfig& config) {
@@ -145,7 +147,7 @@ void check_forwarders(const BothFiles& files, const tempo::Tenant& tenant, Diagn
     if (is_from_env || files.config.contents.forwarders.contains(name)) continue;
     auto what = warning_of(code::configmap_missing_forwarder,
                            "distributor.forwarders in tempo.yaml has no '" + name + "'", &tenant,
-                           "add it there, or remove it here");
+                           "add it to 'distributor.forwarders', or remove it here");
     what.path += ".forwarders";
     what.position = field->value.position;
     return found.push_back(std::move(what));

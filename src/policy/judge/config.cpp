@@ -152,14 +152,9 @@ class ConfigJudge {
   }
 
   void check_credentials() {
-    for (const auto& [path, position] : new_config().contents.credentials) {
-      auto what = tenant_fault(
-          code::configmap_plaintext_credential,
-          "plaintext credential in '" + path + "', readable by anyone who can read ConfigMaps",
-          path, position,
-          "write ${NAME} and run Tempo with -config.expand-env, name a file, or "
-          "use workload identity");
-      what.severity = Severity::warning;
+    for (const auto& credential : new_config().contents.credentials) {
+      auto what = credential.in_config_map();
+      what.from_policy = true;
       note(what, is_old(what));
     }
   }

@@ -17,6 +17,7 @@
 #include "tempo/strict/types/block_fields.hpp"
 #include "tempo/strict/types/type_reader.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 
@@ -461,6 +462,18 @@ Result<FieldValue> read_config_text(std::string_view path, std::string_view scal
 bool is_config_field(std::string_view path) {
   const auto* const row = find_in_any(path);
   return row != nullptr && !is_section(*row);
+}
+
+bool is_config_field(std::string_view path, Version version) {
+  return is_config_field(path) && find_config_field(path, version) != nullptr;
+}
+
+Diagnostic PlainCredential::in_config_map() const {
+  return diagnostic(
+      code::configmap_plaintext_credential, position,
+      "plaintext credential in '" + path + "', readable by anyone who can read ConfigMaps",
+      "write ${NAME} and run Tempo with -config.expand-env, name a file, or use workload identity",
+      path);
 }
 
 bool is_config_section(std::string_view path) {

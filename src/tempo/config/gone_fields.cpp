@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::string_view for_v2_blocks = "remove it; v2 blocks are no longer supported";
 constexpr std::string_view one_block =
-    "write it in storage.trace.block, which all components use now";
+    "write it in 'storage.trace.block', which all components use now";
 constexpr std::string_view no_local_blocks = "remove it; live-stores keep recent traces";
 constexpr std::string_view no_ingesters = "remove it; distributors no longer write to ingesters";
 constexpr std::string_view no_serverless = "remove it; serverless search was removed";
@@ -22,8 +22,8 @@ constexpr std::string_view always_on = "remove it; it is always on";
 constexpr auto gone_rows = std::to_array<GoneField>({
     // Blocks that went with 3.0's new architecture.
     {"compactor", "3.0", "",
-     "remove the block; write its 'compaction' in backend_scheduler.provider.compaction and in "
-     "backend_worker"},
+     "remove the block; write its 'compaction' in 'backend_scheduler.provider.compaction' and in "
+     "'backend_worker'"},
     {"ingester", "3.0", "",
      "remove the block; live_store and block_builder replace it, with their own defaults"},
     {"ingester_client", "3.0", "",
@@ -82,7 +82,7 @@ constexpr auto gone_rows = std::to_array<GoneField>({
     {"metrics_generator_enabled", "2.0", "", always_on},
     {"query_frontend.query_shards", "2.0", "query_frontend.trace_by_id.query_shards", ""},
     {"querier.query_timeout", "2.0", "",
-     "write 'query_timeout' in querier.search and in querier.trace_by_id"},
+     "write 'query_timeout' in 'querier.search' and in 'querier.trace_by_id'"},
     {"ingester.use_flatbuffer_search", "2.0", "", "remove it"},
     {"compactor.compaction.chunk_size_bytes", "2.0", "compactor.compaction.v2_in_buffer_bytes", ""},
     {"compactor.compaction.flush_size_bytes", "2.0", "compactor.compaction.v2_out_buffer_bytes",

@@ -198,10 +198,10 @@ std::optional<Message> overrides_words(const ConfigFault& fault, Version version
 // Where a limit of tenants is set for all of them; "" if this version has no such limit.
 std::string place_of_limit(const FieldSpec* limit, Version version) {
   if (limit == nullptr || !limit->known_to(version)) return {};
-  std::string text = "it belongs to the limits of tenants: set ";
-  text.append(defaults_prefix).append(limit->path);
+  std::string text = "it belongs to the limits of tenants: set '";
+  text.append(defaults_prefix).append(limit->path).append("'");
   if (version < Version::v3_0 && !limit->legacy_path.empty())
-    text.append(", or in the old flat format overrides.").append(limit->legacy_path);
+    text.append(", or in the old flat format 'overrides.").append(limit->legacy_path).append("'");
   return text;
 }
 

@@ -22,7 +22,7 @@ std::string words(std::string_view text, Version version = Version::v3_0) {
 TEST(UnknownKey, OfAnOlderReleaseSaysWhatToDo) {
   EXPECT_EQ(words("compactor: {compaction: {block_retention: 336h}}\n"),
             "Tempo 3.0 has no field 'compactor' (removed in 3.0) | remove the block; write its "
-            "'compaction' in backend_scheduler.provider.compaction and in backend_worker\n");
+            "'compaction' in 'backend_scheduler.provider.compaction' and in 'backend_worker'\n");
   EXPECT_EQ(words("storage: {trace: {wal: {v2_encoding: snappy}}}\n"),
             "Tempo 3.0 has no field 'v2_encoding' (removed in 3.0) | remove it; v2 blocks are no "
             "longer supported\n");
@@ -83,16 +83,16 @@ TEST(UnknownKey, InTheOverridesMayBeALimitInTheWrongPlace) {
 }
 
 TEST(UnknownKey, MayBeALimitOfTenants) {
-  const std::string hint = " | it belongs to the limits of tenants: set overrides.defaults.";
+  const std::string hint = " | it belongs to the limits of tenants: set 'overrides.defaults.";
   EXPECT_EQ(words("metrics_generator: {processors: [span-metrics]}\n"),
             "unknown field 'processors' in 'metrics_generator'" + hint +
-                "metrics_generator.processors\n");
+                "metrics_generator.processors'\n");
   EXPECT_EQ(words("ingestion: {rate_limit_bytes: 5}\n"),
-            "unknown field 'ingestion' at the top" + hint + "ingestion\n");
+            "unknown field 'ingestion' at the top" + hint + "ingestion'\n");
   EXPECT_EQ(words("distributor: {max_bytes_per_trace: 5}\n", Version::v2_10),
             "unknown field 'max_bytes_per_trace' in 'distributor'" + hint +
-                "global.max_bytes_per_trace, or in the old flat format "
-                "overrides.max_bytes_per_trace\n");
+                "global.max_bytes_per_trace', or in the old flat format "
+                "'overrides.max_bytes_per_trace'\n");
 }
 
 // What is near to them may do the opposite, or count something else.

@@ -38,7 +38,8 @@ void check_metrics_window(const ConfigReading& reading) {
   reading.warn(code::config_metrics_window, {after, timeout},
                {"metrics queries fail: they ask live-stores for the last " + duration_text(*asked) +
                     ", which keep " + duration_text(*kept),
-                "set " + in_quotes(timeout) + " to " + duration_text(*asked) + " or more"});
+                "set " + in_quotes(timeout) + " to " + duration_text(*asked) + " or more, or " +
+                    in_quotes(after) + " to " + duration_text(*kept) + " or less"});
 }
 
 void check_not_zero(const ConfigReading& reading, std::string_view path) {
@@ -58,7 +59,7 @@ void check_local_backend(const ConfigReading& reading) {
   reading.warn(code::config_local_backend, {backend},
                {"local storage with target " + quoted_or_redacted(*part) +
                     ": traces are not found unless all pods share one disk",
-                "use object storage, or target: all"});
+                "set " + named(backend) + " to an object store, or run a single binary"});
 }
 
 constexpr std::string_view out_buffer = "compactor.compaction.v2_out_buffer_bytes";

@@ -45,17 +45,17 @@ constexpr auto idle_rows = std::to_array<IdleRow>({
      "add a workload with -target=metrics-generator (metricsGenerator.enabled in the chart)"},
     {setup::started, any_processor | setup::remote_write, setup::path | setup::alone,
      generator_path, "the metrics-generator is off and makes no metrics: it has no storage.path",
-     "set metrics_generator.storage.path to a directory, such as /var/tempo/generator/wal"},
+     "set 'metrics_generator.storage.path' to a directory, such as /var/tempo/generator/wal"},
     {setup::started, setup::path, any_processor | setup::tenants, generator_path,
      "the metrics-generator makes no metrics: no processors are enabled",
-     "set overrides.defaults.metrics_generator.processors to [service-graphs, span-metrics]"},
+     "set 'overrides.defaults.metrics_generator.processors' to [service-graphs, span-metrics]"},
     {setup::started | setup::path, setup::local_blocks, setup::traces_path, "",
      "the metrics-generator makes no metrics: 'local-blocks' needs traces_storage.path",
-     "set metrics_generator.traces_storage.path to a directory, such as "
+     "set 'metrics_generator.traces_storage.path' to a directory, such as "
      "/var/tempo/generator/traces"},
     {setup::started | setup::path, setup::series, setup::remote_write, generator_path,
      "the metrics-generator sends its metrics nowhere: it has no remote_write",
-     "add the url of Prometheus to metrics_generator.storage.remote_write"},
+     "add the url of Prometheus to 'metrics_generator.storage.remote_write'"},
 });
 
 // A variable in place of a list may have any items.

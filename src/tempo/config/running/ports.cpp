@@ -184,7 +184,7 @@ class PortCheck {
               {port.by + " targets port " + wanted + ", but Tempo listens on " +
                    std::to_string(*http) + ": queries and scrapes are refused",
                "target port " + std::to_string(*http) + ", or set " +
-                   std::string(has_flag ? flag : http_port_path) + " to " + wanted},
+                   in_quotes(has_flag ? flag : http_port_path) + " to " + wanted},
               report_);
   }
 

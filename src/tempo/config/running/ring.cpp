@@ -3,6 +3,7 @@
 
 #include "tempo/config/running/running_rule.hpp"
 #include "tempo/schema/field_value.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
@@ -42,7 +43,7 @@ void check_members(const StartReport& report) {
   if (may_have_flag("memberlist.host-port", reading)) return;
   report_at(code::config_broken_ring, join_members,
             {"no join_members: the pods do not find each other, and traces are refused",
-             "list a headless Service of all pods in memberlist.join_members, as dns+NAME:7946"},
+             "list a headless Service of all pods in 'memberlist.join_members', as dns+NAME:7946"},
             report);
 }
 
@@ -65,7 +66,7 @@ void check_quorum(const StartReport& report) {
             {"every trace is refused: replication factor " + std::to_string(*factor) + " needs " +
                  std::to_string(needed) + " ingesters, and the workloads have " +
                  std::to_string(ingesters),
-             "run " + std::to_string(*factor) + " ingesters, or write replication_factor: 1"},
+             "run " + std::to_string(*factor) + " ingesters, or set " + in_quotes(path) + " to 1"},
             report);
 }
 
