@@ -46,18 +46,22 @@ void describe_object(CheckResult& result, const kube::AdmissionRequest& request)
   result.name = name_of(request);
 }
 
+NotJudgedObject part_of(const kube::AdmissionRequest& request, std::uint32_t line,
+                        const std::string& key, const std::string& reason) {
+  const auto shown = [](std::string_view name) {
+    return std::string(name.starts_with(encrypted_value) ? "<encrypted>" : name);
+  };
+  return {
+      {},  line,  shown(request.kind.kind), shown(request.namespace_name), shown(name_of(request)),
+      key, reason};
+}
+
 std::vector<NotJudgedObject> not_judged_of(const policy::Policy& policy,
                                            const kube::AdmissionRequest& request,
                                            std::uint32_t line) {
   std::vector<NotJudgedObject> found;
   for (auto& part : policy::not_judged(policy, request))
-    found.push_back({.file = {},
-                     .line = line,
-                     .kind = std::string(request.kind.kind),
-                     .namespace_name = std::string(request.namespace_name),
-                     .name = name_of(request),
-                     .key = std::move(part.key),
-                     .reason = std::move(part.reason)});
+    found.push_back(part_of(request, line, part.key, part.reason));
   return found;
 }
 
@@ -85,10 +89,6 @@ std::vector<std::string> encrypted_keys_of(const policy::Policy& policy,
   return keys;
 }
 
-std::string name_or_encrypted(std::string_view name) {
-  return std::string(name.starts_with(encrypted_value) ? "<encrypted>" : name);
-}
-
 // `is_selected`: there is a rule for the object, or should be.
 std::vector<NotJudgedObject> encrypted_parts_of(const policy::Policy& policy,
                                                 const kube::AdmissionRequest& request,
@@ -100,13 +100,8 @@ std::vector<NotJudgedObject> encrypted_parts_of(const policy::Policy& policy,
     keys.emplace_back();  // the whole object
   std::vector<NotJudgedObject> found;
   for (std::string& key : keys)
-    found.push_back({.file = {},
-                     .line = line,
-                     .kind = name_or_encrypted(request.kind.kind),
-                     .namespace_name = name_or_encrypted(request.namespace_name),
-                     .name = name_or_encrypted(name_of(request)),
-                     .key = std::move(key),
-                     .reason = "encrypted with SOPS; check the decrypted manifest"});
+    found.push_back(
+        part_of(request, line, key, "encrypted with SOPS; check the decrypted manifest"));
   return found;
 }
 
