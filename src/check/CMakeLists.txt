@@ -28,6 +28,7 @@ add_room(check
     run/config_file.cpp
     run/helm_values.cpp
     run/hidden_errors.cpp
+    run/neighbours.cpp
     run/open_gateways.cpp
     run/partial.cpp
     run/readings.cpp

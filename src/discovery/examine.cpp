@@ -7,6 +7,7 @@
 #include "discovery/declare.hpp"
 #include "discovery/deployments.hpp"
 #include "discovery/file_names.hpp"
+#include "discovery/mentions.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/tempo/recognition.hpp"
@@ -228,7 +229,8 @@ bool may_concern_tempo(std::string_view path, std::string_view text,
              text, {" trace:", "overrides:", "overrides\"", "overrides'",
                     "etricsGenerator:", "metrics_generator:", "\ntraces:", "kind: ServiceMonitor",
                     "lgtm-dist", "access_policies:", "kustomize.toolkit.", "secretGenerator",
-                    " kustomize:", "grafana.github.io/helm"}) ||
+                    " kustomize:", "grafana.github.io/helm", "exporters:", "join_members",
+                    "-memberlist.cluster-label"}) ||
          std::ranges::any_of(words, [&](const auto& word) { return has_any_word(text, {word}); });
 }
 
@@ -265,6 +267,7 @@ FileFacts examine(const FileText& file) {
     add_documents(*parsed, file, facts);
   else
     facts.content = content_of_lines(file);
+  facts.mentions = mentions_in(name, documents);
   facts.has_variables = has_any_word(file.text, {"${"});
   if (!is_filled_in(file, facts)) return facts;
   const bool is_tempos =

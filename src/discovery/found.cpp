@@ -100,20 +100,18 @@ void describe_chart(Installation& installation) {
 }  // namespace
 
 // Two clusters that deploy one directory are told apart by their own kustomizations.
-std::vector<Installation> finished(std::vector<Found> found, const Repository& repository,
-                                   std::vector<Gap>& unread) {
+void finish(std::vector<Found>& found, const Repository& repository, std::vector<Gap>& unread) {
   apply_corrections(repository, found, unread);
   std::erase_if(found, [](const Found& one) { return !one.is_tempos; });
   std::map<std::string, std::set<const Scope*>> scopes;  // by place
   for (const Found& one : found) scopes[one.installation.place.text()].insert(one.scope);
-  std::vector<Installation> all;
   for (Found& one : found) {
-    Installation& installation = all.emplace_back(std::move(one.installation));
+    Installation& installation = one.installation;
+    one.declared = installation.place;
     if (scopes[installation.place.text()].size() > 1 && one.scope && one.scope->root)
       installation.place = *one.scope->root;
     describe_chart(installation);
   }
-  return all;
 }
 
 }  // namespace tempo_admission::discovery

@@ -8,6 +8,8 @@
 
 namespace tempo_admission::discovery {
 
+struct Survey;
+
 inline constexpr const char* other_chart =
     "its chart or its values cannot be read; render it first, with helm template";
 
@@ -15,12 +17,22 @@ struct Found {
   Installation installation;
   const Scope* scope = nullptr;
   bool is_tempos = true;  // by its chart, or by settings that only Tempo has
+  std::vector<Door> doors = {};
+  Address config = {};  // of the tempo.yaml of its readers
+  Place declared = {};  // its place before finish()
 };
 
 // Applies the comments that correct a guess, keeps Tempo's installations, gives each its place and
 // notes unknown charts. A comment that is for none is added to `unread`.
-[[nodiscard]] std::vector<Installation> finished(std::vector<Found> found,
-                                                 const Repository& repository,
-                                                 std::vector<Gap>& unread);
+void finish(std::vector<Found>& found, const Repository& repository, std::vector<Gap>& unread);
+
+// Adds the Services that its chart makes, and describes the installation in each of its doors.
+// Returns its own addresses, and its ring if that has no label.
+[[nodiscard]] std::vector<Mention> describe_doors(Found& found, Documents& documents);
+
+// Finishes the installations and adds them to `result`, with the addresses in all files that lead
+// to them, and the rings that may meet.
+void conclude(std::vector<Found> found, const Scopes& scopes, Repository& repository,
+              Survey& result);
 
 }  // namespace tempo_admission::discovery

@@ -218,8 +218,11 @@ void ReaderSurvey::add_container(const Container& container, const Origin& origi
   Tempo& tempo = tempo_of(container, config, origin, scope);
   Installation& installation = tempo.found.installation;
   tempo.containers.push_back(&container);
-  append(installation.readers.emplace_back(container.reader).process.ports,
-         ports_.of(container, scope));
+  Reader& reader = installation.readers.emplace_back(container.reader);
+  append(tempo.found.doors, ports_.of(container, scope, reader.process.ports));
+  if (config)
+    tempo.found.config =
+        config.file.empty() ? config.entry->layer.address.below("0") : Address{config.file};
   append(installation.gaps, container.origin.gaps);
   if (!container.release.empty()) by_release_[&scope].add(container.release, origin.place, tempo);
   if (config)

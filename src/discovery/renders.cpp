@@ -87,7 +87,7 @@ void add_own_charts(OwnCharts& charts, const Repository& repository, std::vector
   for (const auto& [chart, files] : alone) add_environments(chart, files, repository, found);
 }
 
-// finished() forgets the values and the gaps of a chart that is not known.
+// finish() forgets the values and the gaps of a chart that is not known.
 void complete_recipe(Installation& one) {
   ChartRecipe& recipe = *one.recipe;
   recipe.release = *one.release;
@@ -233,10 +233,9 @@ std::string shell_word(std::string_view path) {
   return std::ranges::all_of(word, is_plain) ? word : in_quotes(word);
 }
 
-std::vector<Installation> finished_with_renders(std::vector<Found> found, Repository& repository,
-                                                std::vector<Gap>& unread,
-                                                std::vector<Render>& renders) {
-  OwnCharts charts = own_charts(unread, repository);
+void conclude_with_renders(std::vector<Found> found, const Scopes& scopes, Repository& repository,
+                           Survey& result) {
+  OwnCharts charts = own_charts(result.unread, repository);
   add_own_charts(charts, repository, found);
   InflatedCharts inflated;
   for (Found& one : found) {
@@ -245,10 +244,10 @@ std::vector<Installation> finished_with_renders(std::vector<Found> found, Reposi
     if (installation.recipe && is_kustomization(installation.recipe->place.file))
       inflated[installation.build.get()].push_back(installation);
   }
-  auto all = finished(std::move(found), repository, unread);
-  add_files_left_to_user(repository, unread);
-  renders = with_installations(renders_for(all, charts, inflated, repository), all);
-  return all;
+  conclude(std::move(found), scopes, repository, result);
+  add_files_left_to_user(repository, result.unread);
+  auto& all = result.installations;
+  result.renders = with_installations(renders_for(all, charts, inflated, repository), all);
 }
 
 }  // namespace tempo_admission::discovery

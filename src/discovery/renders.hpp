@@ -6,16 +6,14 @@
 #include <vector>
 
 #include "discovery/found.hpp"
-#include "tempo_admission/discovery/render.hpp"
+#include "tempo_admission/discovery/survey.hpp"
 
 namespace tempo_admission::discovery {
 
-// As finished(), but a chart of the user's own that has Tempo is an installation, too. One that
+// As conclude(), but a chart of the user's own that has Tempo is an installation, too. One that
 // cannot be rendered gets a gap that says why, or what to run instead.
-[[nodiscard]] std::vector<Installation> finished_with_renders(std::vector<Found> found,
-                                                              Repository& repository,
-                                                              std::vector<Gap>& unread,
-                                                              std::vector<Render>& renders);
+void conclude_with_renders(std::vector<Found> found, const Scopes& scopes, Repository& repository,
+                           Survey& result);
 
 // These add to a render. An error is the reason of a gap. `charts` are the build's `helmCharts`.
 [[nodiscard]] Result<void> add_helm_runs(const ChartRecipe& recipe, Repository& repository,

@@ -8,15 +8,11 @@
 namespace tempo_admission::discovery {
 namespace {
 
-std::set<std::int64_t> numbers_of(const Service& service, const Container& container) {
-  std::set<std::int64_t> numbers;
+// 0 if the target may be another container's.
+std::int64_t number_of(const std::string& target, const Container& container) {
   for (const auto& [name, number] : container.ports)
-    if (service.targets.contains(name) || service.targets.contains(std::to_string(number)))
-      numbers.insert(number);
-  for (const std::string& target : service.targets)
-    if (const auto number = index_of(target); number && container.is_alone)
-      numbers.insert(static_cast<std::int64_t>(*number));
-  return numbers;
+    if (target == name || target == std::to_string(number)) return number;
+  return container.is_alone ? static_cast<std::int64_t>(index_of(target).value_or(0)) : 0;
 }
 
 }  // namespace
@@ -32,21 +28,32 @@ ServicePorts::ServicePorts(const Scopes& scopes) {
   });
 }
 
-std::vector<ExposedPort> ServicePorts::of(const Container& container, const Scope& scope) const {
+std::vector<Door> ServicePorts::of(const Container& container, const Scope& scope,
+                                   std::vector<ExposedPort>& ports) const {
+  if (container.tool == Tool::compose) return {{Door::Kind::compose, container.name}};
   std::set<std::string> names;
   for (const std::string& label : container.labels)
     if (const auto found = selecting_.find({&scope, label}); found != selecting_.end())
       names.insert(found->second.begin(), found->second.end());
-  std::vector<ExposedPort> ports;
+  std::vector<Door> doors;
   for (const std::string& name : names) {
     const Service* service = services_.at(&scope).find(name, container.origin.place);
     if (service == nullptr || !std::ranges::includes(container.labels, service->selector) ||
         (!scope.root && has_nearer_twin(container, service->origin.place)))
       continue;
-    for (const auto number : numbers_of(*service, container))
-      ports.push_back({number, "Service " + in_quotes(name)});
+    Door& door = doors.emplace_back(
+        Door{.kind = service->is_headless ? Door::Kind::headless : Door::Kind::cluster_ip,
+             .name = service->origin.prefix + name + service->origin.suffix,
+             .namespace_name = service->origin.place.namespace_name,
+             .pods = container.reader.process.replicas.value_or(1)});
+    std::set<std::int64_t> numbers;
+    for (const auto& [port, target] : service->targets)
+      numbers.insert(door.targets[static_cast<std::int64_t>(index_of(port).value_or(0))] =
+                         number_of(target, container));
+    numbers.erase(0);
+    for (const auto number : numbers) ports.push_back({number, "Service " + in_quotes(name)});
   }
-  return ports;
+  return doors;
 }
 
 bool ServicePorts::has_nearer_twin(const Container& container, const Place& place) const {

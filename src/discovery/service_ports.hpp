@@ -15,7 +15,9 @@ class ServicePorts {
  public:
   explicit ServicePorts(const Scopes& scopes);
 
-  [[nodiscard]] std::vector<ExposedPort> of(const Container& container, const Scope& scope) const;
+  // Adds the ports to which these Services lead to `ports`.
+  [[nodiscard]] std::vector<Door> of(const Container& container, const Scope& scope,
+                                     std::vector<ExposedPort>& ports) const;
 
   // Whether a file outside of kustomize that is closer to the place defines the same workload.
   [[nodiscard]] bool has_nearer_twin(const Container& container, const Place& place) const;

@@ -19,6 +19,7 @@ struct Survey {
   std::vector<Installation> installations;
   std::vector<Gap> unread;  // files that look like Tempo's and belong to no installation
   std::vector<Render> renders = {};
+  std::vector<Link> links = {};
 };
 
 // `files` are the names of all files, whether or not they were examined. `read` is asked only for

@@ -1,0 +1,50 @@
+// What surrounds an installation: the addresses that files name, and the names under which a Tempo
+// is reached. Borrows nothing from the files, and knows nothing of how they are judged.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "tempo_admission/discovery/installation.hpp"
+
+namespace tempo_admission::discovery {
+
+// What an address is for. The first three are those of clients, and the next two Tempo's own. A
+// ring has no cluster label, unless a ring_flag gives it one.
+enum class Use : std::uint8_t { query, otlp_grpc, otlp_http, frontends, members, ring, ring_flag };
+
+struct Mention {
+  Use use = Use::query;
+  Place place;  // with the namespace in which the name is looked up
+  std::uint32_t column = 1;
+  std::string name = {};        // the first label of the host; empty if it cannot be a Service
+  std::int64_t port = 0;        // 0: not known
+  bool is_in_cluster = false;   // by the host or by the object that names it, and so not in Compose
+  bool may_be_outside = false;  // "tempo.internal" has the form of "SERVICE.NAMESPACE"
+  bool may_name_tenant = false;
+};
+
+// A Service of Kubernetes or of Compose, in front of one container of Tempo.
+struct Door {
+  enum class Kind : std::uint8_t { cluster_ip, of_chart, headless, compose };
+  Kind kind = Kind::cluster_ip;
+  std::string name = {};
+  std::string namespace_name = {};
+  std::map<std::int64_t, std::int64_t> targets = {};  // by its ports; 0: not a port of Tempo's
+  std::int64_t pods = 1;
+  // The rest describes the installation.
+  Place place = {};
+  bool is_known = false;                     // false: what is missing may change anything here
+  std::map<std::int64_t, Use> listens = {};  // by port, as far as it is known
+  bool needs_tenant = false;
+};
+
+// An address with all that it may lead to, or a ring with the place of another one.
+struct Link {
+  Mention mention;
+  std::vector<Door> doors;  // never empty
+};
+
+}  // namespace tempo_admission::discovery
