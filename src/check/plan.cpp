@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "check/run/neighbours.hpp"
 #include "check/run/partial.hpp"
 #include "tempo_admission/base/utf16.hpp"
 #include "tempo_admission/base/utf8.hpp"
@@ -154,6 +155,7 @@ Plan Planner::plan(std::vector<std::string_view> files, const discovery::ReadFil
   describe_groups(plan);
   for (const Installation& one : plan.installations)
     if (!one.release) list_installation(one, one.gaps, namespace_name_, plan.report);
+  judge_links(survey.links, namespace_name_, plan.report);
   for (const discovery::Gap& gap : survey.unread)
     plan.report.not_judged.push_back({.file = gap.place.file,
                                       .line = gap.place.line,

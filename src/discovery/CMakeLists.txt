@@ -5,6 +5,7 @@ add_room(discovery
     compose.cpp
     deployments.cpp
     documents.cpp
+    doors.cpp
     examine.cpp
     file_facts.cpp
     file_groups.cpp
@@ -14,7 +15,9 @@ add_room(discovery
     helm_runs.cpp
     kustomize.cpp
     layers.cpp
+    links.cpp
     local_charts.cpp
+    mentions.cpp
     named_values.cpp
     nearest.cpp
     object.cpp

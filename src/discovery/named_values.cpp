@@ -94,7 +94,8 @@ NamedValues survey_values(std::span<const std::string> files, Documents& documen
     found.insert(found.begin(), std::move(others));
   }
   std::vector<Gap> unread;
-  named.installations = finished(std::move(found), repository, unread);
+  finish(found, repository, unread);
+  for (Found& one : found) named.installations.push_back(std::move(one.installation));
   return named;
 }
 

@@ -185,8 +185,10 @@ Service service_of(const Object& object) {
   Service service{object.origin, object.name, pairs_at(*object.tree, "spec.selector")};
   for (const Value& port : items_at(*object.tree, "spec.ports")) {
     const auto target = text_at(port, "targetPort");
-    service.targets.insert(target.empty() || target == "0" ? text_at(port, "port") : target);
+    const auto own = text_at(port, "port");
+    service.targets.emplace(own, target.empty() || target == "0" ? own : target);
   }
+  service.is_headless = text_at(*object.tree, "spec.clusterIP") == "None";
   return service;
 }
 

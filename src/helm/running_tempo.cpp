@@ -69,6 +69,12 @@ TempoContainer described(const ChartContainer& container, const Installation& in
   if (container.name == "ingester" && !values.hold({"ingester.autoscaling.enabled"}) &&
       !values.hold({"ingester.zoneAwareReplication.enabled"}))
     tempo.replicas = number_of(find_path(*installation.values, "ingester.replicas"));
+  if (is_one_of(container.name, {"live-store", "block-builder"})) {  // 3 in every release
+    const auto own = container.arguments.back();
+    const Value* written =
+        find_path(*installation.values, std::string(own.substr(0, own.find('.'))) + ".replicas");
+    tempo.replicas = written ? number_of(written) : 3;
+  }
   return tempo;
 }
 

@@ -12,6 +12,7 @@
 #include "check/input/subject.hpp"
 #include "check/installations.hpp"
 #include "check/run/checker.hpp"
+#include "check/run/neighbours.hpp"
 #include "check/run/release.hpp"
 #include "check/run/scraped_twice.hpp"
 #include "check/run/unfinished_fixes.hpp"
@@ -121,6 +122,7 @@ std::string codes_found(const FindingExample& example) {
   note_unfinished_fixes(lines, report.results);
   note_double_scrapes(rendered.endpoints(), report);
   releases.check(checker, report);
+  judge_links(installations.links, "default", report);
   std::string codes;
   for (const auto& result : report.results)
     for (const auto& found : result.findings) codes += found.finding.what.code + "\n";

@@ -1,6 +1,7 @@
 // The installations that discovery finds in some manifests, for the options of a test.
 #pragma once
 
+#include <algorithm>
 #include <vector>
 
 #include "tempo_admission/check/plan.hpp"
@@ -13,11 +14,16 @@ class InstallationsIn {
     std::vector<discovery::FileFacts> facts;
     for (const NamedText& text : texts)
       facts.push_back(look_at(text, {}, discovery::Chosen::by_name).value());
-    found_ = discovery::survey(facts, {}, {});
+    found_ = discovery::survey(facts, {}, [&](const std::string& file) {
+      const auto found = std::ranges::find(texts, file, &NamedText::file);
+      return found == texts.end() ? std::nullopt : std::optional(found->text);
+    });
+    links = found_.links;
     for (const discovery::Installation& one : found_.installations) all.push_back(&one);
   }
 
   std::vector<const discovery::Installation*> all;
+  std::vector<discovery::Link> links;
 
  private:
   discovery::Survey found_;

@@ -28,6 +28,8 @@ FileResult judged(const FindingExample& example) {
   if (const auto port = option(example, "exposed"); !port.empty())
     settings.containers = {{.name = "tempo", .ports = {{std::stoi(port), "a Service"}}}};
   if (has_flag(example, "container")) settings.containers = {{.name = "tempo"}};
+  if (const auto pods = option(example, "live-stores"); !pods.empty())
+    settings.containers = {{"pods", {"-target=live-store"}, std::stoi(pods)}};
   return judge_config(example.text, settings);
 }
 

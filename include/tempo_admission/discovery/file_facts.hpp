@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
 
 namespace tempo_admission::discovery {
 
@@ -109,8 +110,9 @@ struct Container {
 struct Service {
   Origin origin;
   std::string name;
-  std::set<std::string> selector = {};  // "KEY=VALUE"
-  std::set<std::string> targets = {};   // numbers and names of ports
+  std::set<std::string> selector = {};                   // "KEY=VALUE"
+  std::multimap<std::string, std::string> targets = {};  // numbers and names, by its own ports
+  bool is_headless = false;
 };
 
 // What the objects of a file, or of one run of kustomize, say.
@@ -158,6 +160,7 @@ struct FileFacts {
   std::vector<std::string> keys = {};     // of mappings at the top, if it is not an object
   std::vector<ObjectMark> objects = {};
   std::vector<Correction> corrections = {};
+  std::vector<Mention> mentions = {};
   Declarations declared = {};
 };
 

@@ -1,4 +1,6 @@
 // Rings that cannot form: their members do not find each other, or are too few.
+#include <algorithm>
+#include <map>
 #include <string>
 
 #include "tempo/config/running/running_rule.hpp"
@@ -70,11 +72,49 @@ void check_quorum(const StartReport& report) {
             report);
 }
 
+// A live-store reads the partition of its ordinal, so those of several zones count once. A
+// block-builder reads partitions_per_instance of them (modules/blockbuilder/config.go).
+void check_partitions(const StartReport& report) {
+  constexpr std::string_view of_topic = "ingest.kafka.auto_create_topic_default_partitions";
+  constexpr std::string_view of_builder = "block_builder.partitions_per_instance";
+  const auto& reading = report.reading();
+  std::map<std::string_view, std::int64_t> pods;  // by target
+  for (const TempoContainer& container : reading.settings().containers)
+    pods[target_of(container, reading)] =
+        std::max(pods[target_of(container, reading)], container.replicas.value_or(0));
+  const auto stores = pods["live-store"];
+  const auto partitions = reading.number(of_topic).value_or(0);
+  const auto used = std::to_string(stores);
+  if (partitions > 0 && partitions < stores &&
+      reading.flag("ingest.kafka.auto_create_topic_enabled"))
+    report_at(code::config_kafka_partitions, of_topic,
+              {used + " live-stores need " + used + " partitions, but the topic is created with " +
+                   std::to_string(partitions) + ": traces for the others are refused",
+               "set " + in_quotes(of_topic) + " to " + used +
+                   ", and add partitions to a topic that exists"},
+              report);
+  const auto each = std::min(reading.number(of_builder).value_or(0), stores);
+  const auto assigned = reading.node("block_builder.assigned_partitions");
+  const auto builders = pods["block-builder"];
+  if (each <= 0 || builders == 0 || (assigned && assigned.size() > 0) ||
+      may_have_flag("block-builder.partitions-per-instance", reading))
+    return;
+  if (const auto needed = (stores + each - 1) / each; builders != needed)
+    report_at(code::config_kafka_partitions, of_builder,
+              {used + " live-stores need " + std::to_string(needed) + " block-builders, not " +
+                   std::to_string(builders) +
+                   (builders < needed ? ": some traces are never stored"
+                                      : ": the others fail in every cycle"),
+               "set the block-builder's replicas to " + std::to_string(needed)},
+              report);
+}
+
 }  // namespace
 
 void check_ring(const StartReport& report) {
   check_members(report);
   check_quorum(report);
+  check_partitions(report);
 }
 
 }  // namespace tempo_admission::tempo
