@@ -59,7 +59,7 @@ void check_local_backend(const ConfigReading& reading) {
   reading.warn(code::config_local_backend, {backend},
                {"local storage with target " + quoted_or_redacted(*part) +
                     ": traces are not found unless all pods share one disk",
-                "set " + named(backend) + " to an object store, or run a single binary"});
+                "set " + in_quotes(backend) + " to an object store, or run a single binary"});
 }
 
 constexpr std::string_view out_buffer = "compactor.compaction.v2_out_buffer_bytes";
