@@ -292,10 +292,12 @@ struct Section {
 std::string_view way_to_verdict(discovery::Tool tool) {
   using discovery::Tool;
   if (tool == Tool::kustomize || tool == Tool::tempo_operator)
-    return "for a full verdict, pipe the objects as they are deployed into 'check -'";
+    return "for a full verdict, pipe the objects as they are deployed into 'check -'; --render "
+           "does that where it can";
   if (tool == Tool::compose || tool == Tool::manifests || tool >= Tool::config)
     return "for a full verdict, check the files as Tempo gets them, with --config and --overrides";
-  return "for a full verdict, pipe 'helm template' with all its values into 'check -'";
+  return "for a full verdict, pipe 'helm template' with all its values into 'check -'; --render "
+         "does that where it can";
 }
 
 // Lists each installation, then its findings.
@@ -350,9 +352,10 @@ class SearchWriter : public ReportWriter {
       put_patch(text.put(" lacks these annotations; check --fix writes them").end_line(), result);
       own.text += text.take();
     }
-    for (const ReportedFinding& found : result.findings) {
+    for (ReportedFinding found : result.findings) {
       const auto places =
           found.installations.empty() ? std::vector{result.installation} : found.installations;
+      if (places.size() == 1) found.installations.clear();  // the heading names it
       put_finding(text, result, found, Rule::left_out);
       sections_[places.front()].text += text.take();
       for (const std::string& place : places) {

@@ -125,7 +125,7 @@ policy::Finding as_of_chart(policy::Finding finding, const TenantFile& file, std
   what.no_edits_because.clear();
   if (what.tempo_rejects || (what.stops_tempo() && is_path(what.path, what)))
     what.message = "in the tempo.yaml of the chart: " + what.message;
-  const bool is_charts_flag = file.chart == "tempo" && what.path == "-mem-ballast-size-mbs";
+  const bool is_charts_flag = file.tempo.chart == "tempo" && what.path == "-mem-ballast-size-mbs";
   if (what.tempo_rejects || is_charts_flag) what.hint = std::exchange(advice, {});
   return finding;
 }

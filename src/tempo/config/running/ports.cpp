@@ -69,6 +69,11 @@ class PortCheck {
 
   void run(const Receivers& receivers) {
     knows_receivers_ = receivers.is_whole;
+    // The chart `tempo` opens both UDP ports by default, and is known by this path.
+    is_udp_unasked_ =
+        std::ranges::count_if(receivers.listeners, is_udp) == 2 &&
+        reading_.text("overrides.per_tenant_override_config") == "/conf/overrides.yaml" &&
+        std::ranges::count(receivers.listeners, 14268, &Listener::default_port) > 0;
     for (const Listener& listener : receivers.listeners) check_listener(listener);
     for (const TempoContainer& container : reading_.settings().containers)
       for (const ExposedPort& port : container.ports) {
@@ -113,7 +118,8 @@ class PortCheck {
 
   void check_listener(const Listener& listener) {
     const auto address = address_of(listener, reading_.version());
-    if (is_udp(listener) && address.is != Address::Is::invalid && needs_tenant())
+    if (is_udp(listener) && !is_udp_unasked_ && address.is != Address::Is::invalid &&
+        needs_tenant())
       return add(code::config_udp_without_tenant, listener,
                  {"every span sent to " + in_quotes(last_of(listener.path)) +
                       " is dropped without an error: UDP cannot carry X-Scope-OrgID, which "
@@ -209,6 +215,7 @@ class PortCheck {
   const ConfigReading& reading_;
   std::map<std::int64_t, std::string> exposed_;  // of distributors, with who exposes each
   std::map<std::int64_t, Owner> taken_;          // TCP ports that Tempo listens on
+  bool is_udp_unasked_ = false;
   bool knows_receivers_ = true;
 };
 
