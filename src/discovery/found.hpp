@@ -5,10 +5,9 @@
 
 #include "discovery/repository.hpp"
 #include "discovery/scopes.hpp"
+#include "tempo_admission/discovery/survey_result.hpp"
 
 namespace tempo_admission::discovery {
-
-struct Survey;
 
 inline constexpr const char* other_chart =
     "its chart or its values cannot be read; render it first, with helm template";

@@ -6,7 +6,6 @@
 
 #include "discovery/found.hpp"
 #include "discovery/trees.hpp"
-#include "tempo_admission/discovery/survey.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "discovery/found.hpp"
-#include "tempo_admission/discovery/survey.hpp"
 
 namespace tempo_admission::discovery {
 

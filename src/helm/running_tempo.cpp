@@ -52,9 +52,22 @@ std::vector<ExposedPort> ports_of(const Installation& installation, const ChartV
   return ports;
 }
 
+// Only of the components whose number a rule needs.
+std::optional<std::int64_t> replicas_of(const ChartContainer& container, const Value& written,
+                                        const ChartValues& values) {
+  if (container.name == "ingester" && !values.hold({"ingester.autoscaling.enabled"}) &&
+      !values.hold({"ingester.zoneAwareReplication.enabled"}))
+    return number_of(find_path(written, "ingester.replicas"));
+  if (!is_one_of(container.name, {"live-store", "block-builder"})) return std::nullopt;
+  const auto own = container.arguments.back();
+  const Value* number = find_path(written, std::string(own.substr(0, own.find('.'))) + ".replicas");
+  return number ? number_of(number) : 3;  // in every release
+}
+
 TempoContainer described(const ChartContainer& container, const Installation& installation,
                          const ChartValues& values) {
   TempoContainer tempo{.name = "the chart's " + std::string(container.name),
+                       .replicas = replicas_of(container, *installation.values, values),
                        .ports = ports_of(installation, values)};
   if (container.name != "tempo") tempo.arguments = {"-target=" + std::string(container.name)};
   // Every recorded release of the chart `tempo` passes this, whatever the values say.
@@ -65,15 +78,6 @@ TempoContainer described(const ChartContainer& container, const Installation& in
     if (path == global_args && installation.global_args != nullptr)
       written = installation.global_args;
     if (written != nullptr) add_arguments(*written, tempo.arguments);
-  }
-  if (container.name == "ingester" && !values.hold({"ingester.autoscaling.enabled"}) &&
-      !values.hold({"ingester.zoneAwareReplication.enabled"}))
-    tempo.replicas = number_of(find_path(*installation.values, "ingester.replicas"));
-  if (is_one_of(container.name, {"live-store", "block-builder"})) {  // 3 in every release
-    const auto own = container.arguments.back();
-    const Value* written =
-        find_path(*installation.values, std::string(own.substr(0, own.find('.'))) + ".replicas");
-    tempo.replicas = written ? number_of(written) : 3;
   }
   return tempo;
 }

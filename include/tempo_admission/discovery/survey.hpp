@@ -10,17 +10,9 @@
 
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
-#include "tempo_admission/discovery/installation.hpp"
-#include "tempo_admission/discovery/render.hpp"
+#include "tempo_admission/discovery/survey_result.hpp"
 
 namespace tempo_admission::discovery {
-
-struct Survey {
-  std::vector<Installation> installations;
-  std::vector<Gap> unread;  // files that look like Tempo's and belong to no installation
-  std::vector<Render> renders = {};
-  std::vector<Link> links = {};
-};
 
 // `files` are the names of all files, whether or not they were examined. `read` is asked only for
 // those that something refers to, and for kustomizations and Terraform's files.

@@ -1,0 +1,16 @@
+// All that the search of a repository finds.
+#pragma once
+
+#include "tempo_admission/discovery/neighbours.hpp"
+#include "tempo_admission/discovery/render.hpp"
+
+namespace tempo_admission::discovery {
+
+struct Survey {
+  std::vector<Installation> installations;
+  std::vector<Gap> unread;  // files that look like Tempo's and belong to no installation
+  std::vector<Render> renders = {};
+  std::vector<Link> links = {};
+};
+
+}  // namespace tempo_admission::discovery
