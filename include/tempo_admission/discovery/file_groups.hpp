@@ -13,19 +13,15 @@
 namespace tempo_admission::discovery {
 
 // What is kept of a file until the groups are known.
-class FileTraits {
- public:
-  FileTraits(std::string file, const std::vector<ObjectMark>& marks);
+struct FileTraits {
+  FileTraits(std::string name, const std::vector<ObjectMark>& marks);
 
- private:
-  friend class Grouping;
-
-  std::string file_;
-  std::set<std::string> releases_;    // "NAMESPACE/INSTANCE"
-  std::vector<std::uint64_t> names_;  // hashes of what its objects are called, sorted
-  bool reaches_further_ = false;
-  bool has_texts_ = false;   // that Tempo may read
-  bool runs_tempo_ = false;  // and so says how it reads them
+  std::string file;
+  std::set<std::string> releases;    // "NAMESPACE/INSTANCE"
+  std::vector<std::uint64_t> names;  // hashes of what its objects are called, sorted
+  bool reaches_further = false;
+  bool has_texts = false;   // that Tempo may read
+  bool runs_tempo = false;  // and so says how it reads them
 };
 
 // Files belong together if they have objects of one release: of one namespace, and with one label
