@@ -16,6 +16,7 @@
 
 #include "app/input_file.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 
 namespace tempo_admission::app {
@@ -26,11 +27,9 @@ namespace fs = std::filesystem;
 constexpr std::string_view wildcards = "*?[";
 
 bool has_searched_ending(std::string_view name) {
-  constexpr std::array<std::string_view, 3> endings = {".yaml", ".yml", ".json"};
   const auto ending = lower_case(name.substr(std::min(name.rfind('.'), name.size())));
-  return std::ranges::find(endings, ending) != endings.end() ||
-         discovery::has_template_ending(name) || discovery::may_have_commands(name) ||
-         name == "Kustomization";
+  return is_one_of(ending, {".yaml", ".yml", ".json"}) || discovery::has_template_ending(name) ||
+         discovery::may_have_commands(name) || name == "Kustomization";
 }
 
 bool may_be_referred_to(std::string_view name) {
@@ -61,10 +60,6 @@ std::string prefix_of(const fs::path& directory) {
   return prefix.empty() || prefix.ends_with('/') ? prefix : prefix + '/';
 }
 
-bool is_hidden(const fs::path& path) {
-  return path.filename().native().starts_with('.');
-}
-
 bool is_link(const fs::path& path) {
   std::error_code ignored;
   return fs::is_symlink(fs::symlink_status(path, ignored));
@@ -85,13 +80,51 @@ bool is_readable_folder(const fs::path& path) {
   return path.empty() || is_folder(path);
 }
 
+// A directory listing has the type of its entries, except on some file systems.
+int type_of(const dirent& entry, const std::string& path) {
+  struct stat status{};
+  if (entry.d_type != DT_UNKNOWN || ::lstat(path.c_str(), &status) != 0) return entry.d_type;
+  return static_cast<int>(IFTODT(status.st_mode));
+}
+
 class Search {
  public:
   explicit Search(FoundFiles& found) : found_(found) {}
 
   // Everything below `root`, which is read even if it is hidden or a link.
-  void directory(const fs::path& root);
-  void pattern(const std::string& text);
+  // std::filesystem would take longer for the paths than it takes to read the files.
+  void directory(const fs::path& root) {
+    struct Close {
+      void operator()(DIR* listing) const { ::closedir(listing); }
+    };
+    std::vector<std::string> todo{prefix_of(root)};
+    while (!todo.empty()) {
+      const std::string prefix = std::move(todo.back());
+      todo.pop_back();
+      if (!searched_.insert(prefix).second) continue;
+      const std::string name = prefix.empty() ? "." : prefix;
+      const std::unique_ptr<DIR, Close> listing(::opendir(name.c_str()));
+      if (!listing) {
+        found_.failures.push_back(name + ": " + std::generic_category().message(errno));
+        continue;
+      }
+      while (const dirent* entry = ::readdir(listing.get())) visit(prefix, *entry, todo);
+    }
+  }
+
+  void pattern(const std::string& text) {
+    const fs::path path(text);
+    std::vector<std::string> names;
+    for (const fs::path& name : path.relative_path())
+      if (!name.empty()) names.push_back(name.string());
+    todo_.emplace(path.root_path(), 0);
+    std::set<std::pair<fs::path, std::size_t>> done;
+    while (!todo_.empty()) {
+      const auto next = todo_.extract(todo_.begin());
+      if (done.insert(next.value()).second) match(next.value().first, names, next.value().second);
+    }
+  }
+
   // By name, so that the order of a report does not depend on the disk.
   std::vector<std::string> take() {
     std::ranges::sort(files_);
@@ -100,16 +133,64 @@ class Search {
   }
 
  private:
-  std::vector<fs::path> entries(const fs::path& directory);
-  void visit(const std::string& prefix, const dirent& entry, std::vector<std::string>& todo);
-  void match(const fs::path& base, const std::vector<std::string>& names, std::size_t index);
-  void descend(const fs::path& base, std::size_t index);
-  void skip(const fs::path& other) {
-    if (!searched_.contains(prefix_of(other.parent_path())) &&
-        others_.insert(other.lexically_normal()).second)
+  std::vector<fs::path> entries(const fs::path& directory) {
+    if (!is_readable_folder(directory)) return {};
+    std::error_code error;
+    std::vector<fs::path> list;
+    for (fs::directory_iterator at(directory.empty() ? "." : directory, error), end;
+         !error && at != end; at.increment(error))
+      list.push_back(directory / at->path().filename());
+    if (error) found_.failures.push_back(directory.string() + ": " + error.message());
+    return list;
+  }
+
+  void visit(const std::string& prefix, const dirent& entry, std::vector<std::string>& todo) {
+    const std::string_view name = entry.d_name;
+    if (name == "." || name == "..") return;
+    std::string path = prefix + entry.d_name;
+    const auto type = type_of(entry, path);
+    if (type == DT_REG && may_be_referred_to(name)) found_.others.push_back(path);
+    if (name.starts_with('.'))
+      ++found_.skipped.hidden;
+    else if (type == DT_LNK)
+      ++found_.skipped.links;
+    else if (type == DT_DIR)
+      todo.push_back(path + '/');
+    else if (type == DT_REG && has_searched_ending(name))
+      files_.push_back(std::move(path));
+    else if (others_.empty() || !others_.contains(path))
       ++found_.skipped.other;
   }
-  void match_entries(const fs::path& base, const std::string& name, std::size_t index);
+
+  // What the names from `index` on lead to, from `base`.
+  void match(const fs::path& base, const std::vector<std::string>& names, std::size_t index) {
+    if (index == names.size()) return add_match(base);
+    const std::string& name = names[index];
+    if (name == "**") {
+      todo_.emplace(base, index + 1);
+      if (index + 1 == names.size()) return;  // the directory itself has it all
+      for (const fs::path& entry : entries(base))
+        if (!is_link(entry) && !entry.filename().native().starts_with('.') && is_folder(entry))
+          todo_.emplace(entry, index);
+    } else if (name.find_first_of(wildcards) != std::string::npos) {
+      for (const fs::path& entry : entries(base))
+        if (::fnmatch(name.c_str(), entry.filename().c_str(), FNM_PERIOD) == 0)
+          todo_.emplace(entry, index + 1);
+    } else if (is_there(base / name)) {
+      todo_.emplace(base / name, index + 1);
+    }
+  }
+
+  void add_match(const fs::path& path) {
+    std::error_code ignored;
+    if (is_readable_folder(path))
+      directory(path);
+    else if (fs::is_regular_file(path, ignored))  // reading others might never end
+      files_.push_back(path.lexically_normal().string());
+    else if (!searched_.contains(prefix_of(path.parent_path())) &&
+             others_.insert(path.lexically_normal()).second)
+      ++found_.skipped.other;
+  }
 
   FoundFiles& found_;
   std::vector<std::string> files_;
@@ -118,176 +199,49 @@ class Search {
   std::set<std::pair<fs::path, std::size_t>> todo_;  // of a pattern: directories and what is left
 };
 
-std::vector<fs::path> Search::entries(const fs::path& directory) {
-  std::error_code error;
-  std::vector<fs::path> list;
-  for (fs::directory_iterator at(directory.empty() ? "." : directory, error), end;
-       !error && at != end; at.increment(error))
-    list.push_back(directory / at->path().filename());
-  if (error) found_.failures.push_back(directory.string() + ": " + error.message());
-  return list;
-}
-
-// A directory listing has the type of its entries, except on some file systems.
-int type_of(const dirent& entry, const std::string& path) {
-  struct stat status{};
-  if (entry.d_type != DT_UNKNOWN || ::lstat(path.c_str(), &status) != 0) return entry.d_type;
-  return static_cast<int>(IFTODT(status.st_mode));
-}
-
-void Search::visit(const std::string& prefix, const dirent& entry, std::vector<std::string>& todo) {
-  const std::string_view name = entry.d_name;
-  if (name == "." || name == "..") return;
-  std::string path = prefix + entry.d_name;
-  const auto type = type_of(entry, path);
-  if (type == DT_REG && may_be_referred_to(name)) found_.others.push_back(path);
-  if (name.starts_with('.'))
-    ++found_.skipped.hidden;
-  else if (type == DT_LNK)
-    ++found_.skipped.links;
-  else if (type == DT_DIR)
-    todo.push_back(path + '/');
-  else if (type == DT_REG && has_searched_ending(name))
-    files_.push_back(std::move(path));
-  else if (others_.empty() || !others_.contains(path))
-    ++found_.skipped.other;
-}
-
-// std::filesystem would take longer for the paths than it takes to read the files.
-void Search::directory(const fs::path& root) {
-  struct Close {
-    void operator()(DIR* listing) const { ::closedir(listing); }
-  };
-  std::vector<std::string> todo{prefix_of(root)};
-  while (!todo.empty()) {
-    const std::string prefix = std::move(todo.back());
-    todo.pop_back();
-    if (!searched_.insert(prefix).second) continue;
-    const std::string name = prefix.empty() ? "." : prefix;
-    const std::unique_ptr<DIR, Close> listing(::opendir(name.c_str()));
-    if (!listing) {
-      found_.failures.push_back(name + ": " + std::generic_category().message(errno));
-      continue;
-    }
-    while (const dirent* entry = ::readdir(listing.get())) visit(prefix, *entry, todo);
-  }
-}
-
-// What the names from `index` on lead to, from `base`.
-void Search::match(const fs::path& base, const std::vector<std::string>& names, std::size_t index) {
-  if (index == names.size()) {
-    std::error_code ignored;
-    if (is_readable_folder(base))
-      directory(base);
-    else if (fs::is_regular_file(base, ignored))  // reading others might never end
-      files_.push_back(base.lexically_normal().string());
-    else
-      skip(base);
-    return;
-  }
-  const std::string& name = names[index];
-  if (name == "**") {
-    todo_.emplace(base, index + 1);
-    if (index + 1 < names.size()) descend(base, index);  // else the directory itself has it all
-  } else if (name.find_first_of(wildcards) != std::string::npos) {
-    match_entries(base, name, index);
-  } else if (is_there(base / name)) {
-    todo_.emplace(base / name, index + 1);
-  }
-}
-
-void Search::descend(const fs::path& base, std::size_t index) {
-  if (!is_readable_folder(base)) return;
-  for (const fs::path& entry : entries(base))
-    if (!is_link(entry) && !is_hidden(entry) && is_folder(entry)) todo_.emplace(entry, index);
-}
-
-void Search::match_entries(const fs::path& base, const std::string& name, std::size_t index) {
-  if (!is_readable_folder(base)) return;
-  for (const fs::path& entry : entries(base))
-    if (::fnmatch(name.c_str(), entry.filename().c_str(), FNM_PERIOD) == 0)
-      todo_.emplace(entry, index + 1);
-}
-
-void Search::pattern(const std::string& text) {
-  const fs::path path(text);
-  std::vector<std::string> names;
-  for (const fs::path& name : path.relative_path())
-    if (!name.empty()) names.push_back(name.string());
-  todo_.emplace(path.root_path(), 0);
-  std::set<std::pair<fs::path, std::size_t>> done;
-  while (!todo_.empty()) {
-    const auto next = todo_.extract(todo_.begin());
-    if (done.insert(next.value()).second) match(next.value().first, names, next.value().second);
-  }
-}
-
 bool is_pattern(const std::string& argument) {
   return argument.find_first_of(wildcards) != std::string::npos && !is_there(argument);
 }
 
-class Finder {
- public:
-  Finder(Searched searched, const std::vector<std::string>& excluded)
-      : searched_(searched), excluded_(excluded) {}
-
-  void add(const std::string& argument) {
-    const bool is_searched = searched_ == Searched::directories && is_folder(argument);
-    if (!is_searched && (searched_ == Searched::nothing || !is_pattern(argument)))
-      return add_file({argument, true});
-    Search search(found_);
-    const std::size_t failures = found_.failures.size();
-    if (is_searched)
-      search.directory(argument);
-    else
-      search.pattern(argument);
-    auto files = search.take();
-    const auto root = static_cast<std::uint32_t>(is_searched ? prefix_of(argument).size() : 0);
-    for (std::string& file : files)
-      add_file({std::move(file), searched_ == Searched::patterns, root});
-    if (files.empty() && found_.failures.size() == failures)
-      found_.failures.push_back(
-          argument + (is_searched ? ": has no .yaml, .yml or .json file" : ": matches no file"));
-  }
-
-  FoundFiles take() {
-    std::erase_if(found_.others,
-                  [this](const auto& file) { return is_excluded({file}, excluded_); });
-    return std::move(found_);
-  }
-
-  // Several arguments may lead to one file.
-  void remove_repeated() {
-    std::set<std::string> names;
-    std::erase_if(found_.files, [&names](const FoundFile& file) {
-      return !names.insert(fs::path(file.name).lexically_normal().string()).second;
-    });
-  }
-
- private:
-  void add_file(FoundFile file) {
-    if (is_excluded(file, excluded_)) {
-      ++found_.skipped.excluded;
-      return;
-    }
-    if (auto why = file.is_named ? std::nullopt : why_unreadable(file.name))
-      found_.skipped.unread[file.name] = *std::move(why);
-    found_.files.push_back(std::move(file));
-  }
-
-  Searched searched_;
-  const std::vector<std::string>& excluded_;
-  FoundFiles found_;
-};
+// The files that an argument stands for. Notes in `found` what its search leaves out.
+std::vector<FoundFile> files_for(const std::string& argument, Searched searched,
+                                 FoundFiles& found) {
+  const bool is_searched = searched == Searched::directories && is_folder(argument);
+  if (!is_searched && (searched == Searched::nothing || !is_pattern(argument)))
+    return {{argument, true}};
+  Search search(found);
+  const std::size_t failures = found.failures.size();
+  is_searched ? search.directory(argument) : search.pattern(argument);
+  const auto root = static_cast<std::uint32_t>(is_searched ? prefix_of(argument).size() : 0);
+  std::vector<FoundFile> files;
+  for (std::string& file : search.take())
+    files.push_back({std::move(file), searched == Searched::patterns, root});
+  if (files.empty() && found.failures.size() == failures)
+    found.failures.push_back(
+        argument + (is_searched ? ": has no .yaml, .yml or .json file" : ": matches no file"));
+  return files;
+}
 
 }  // namespace
 
 FoundFiles find_files(const std::vector<std::string>& arguments, Searched searched,
                       const std::vector<std::string>& excluded) {
-  Finder finder(searched, excluded);
-  for (const std::string& argument : arguments) finder.add(argument);
-  if (arguments.size() > 1) finder.remove_repeated();
-  return finder.take();
+  FoundFiles found;
+  std::set<std::string> names;  // several arguments may lead to one file
+  for (const std::string& argument : arguments) {
+    for (FoundFile& file : files_for(argument, searched, found)) {
+      if (is_excluded(file, excluded)) {
+        ++found.skipped.excluded;
+        continue;
+      }
+      if (auto why = file.is_named ? std::nullopt : why_unreadable(file.name))
+        found.skipped.unread[file.name] = *std::move(why);
+      if (arguments.size() == 1 || names.insert(fs::path(file.name).lexically_normal()).second)
+        found.files.push_back(std::move(file));
+    }
+  }
+  std::erase_if(found.others, [&](const auto& file) { return is_excluded({file}, excluded); });
+  return found;
 }
 
 }  // namespace tempo_admission::app
