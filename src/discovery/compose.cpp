@@ -263,11 +263,6 @@ class Project {
   Variables variables_;
 };
 
-std::span<const Member> services_in(const std::string& file, Documents& documents) {
-  const Value* document = documents.find({file});
-  return document == nullptr ? std::span<const Member>() : members_at(*document, "services");
-}
-
 std::string main_file_beside(const std::string& file, const Repository& repository) {
   return repository.first_of(directory_of(file), {"compose.yaml", "compose.yml",
                                                   "docker-compose.yml", "docker-compose.yaml"});
@@ -294,9 +289,8 @@ std::vector<std::string> files_of_project(const std::string& file, const Member&
 // An included file is a project of its own, unless the including one has variables or files for it.
 void note_includes(const std::string& file, Repository& repository,
                    std::vector<Container>& containers) {
-  const Value* document = repository.documents.find({file});
   const auto here = directory_of(file);
-  for (const Value& item : document ? items_at(*document, "include") : std::span<const Value>()) {
+  for (const Value& item : items_at(repository.documents.top_of(file), "include")) {
     const bool has_more =
         mentions(item, {"env_file", "project_directory"}) || !items_at(item, "path").empty();
     for (Container& container : containers) {
@@ -321,7 +315,7 @@ std::vector<Container> containers_of_compose(std::span<const std::string> files,
   std::set<std::string> extended;
   std::set<std::string> done;
   for (const std::string& file : files) {
-    for (const Member& service : services_in(file, repository.documents)) {
+    for (const Member& service : members_at(repository.documents.top_of(file), "services")) {
       auto project = files_of_project(file, service, repository);
       if (!done.insert(joined(project) + ':' + service.key).second) continue;
       if (auto container = Project(std::move(project), repository, extended).container(service))

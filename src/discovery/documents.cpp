@@ -64,6 +64,12 @@ const Value* Documents::find(const Address& address) {
   return value;
 }
 
+const Value& Documents::top_of(const std::string& file) {
+  static const Value none;
+  const Value* top = find({file});
+  return top == nullptr ? none : *top;
+}
+
 const Value* Documents::patched(const Value& object, const Value& patch) {
   const auto [known, is_new] = patched_.try_emplace({&object, &patch});
   if (!is_new) return known->second;

@@ -27,10 +27,6 @@ class Pattern {
   RE2 expression_;
 };
 
-bool has_any_path(const Value& value, Words paths) {
-  return std::ranges::any_of(paths, [&](auto path) { return find_path(value, path) != nullptr; });
-}
-
 bool has_top_key(std::string_view text, const std::string& key) {
   return text.starts_with(key + ':') || has_any_word(text, {'\n' + key + ':', '\r' + key + ':'});
 }

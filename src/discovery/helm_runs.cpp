@@ -55,12 +55,6 @@ Result<std::string> add_download(helm::ChartVersion chart, std::vector<std::stri
   return failure("its chart is not among the files, and has no HTTP or OCI address there");
 }
 
-std::span<const Value> dependencies_in(std::string_view directory, Repository& repository) {
-  const Value* chart = repository.documents.find(
-      {repository.first_of(directory, {"requirements.yaml", "Chart.yaml"})});
-  return chart == nullptr ? std::span<const Value>() : items_at(*chart, "dependencies");
-}
-
 bool is_vendored(const std::string& name, const std::string& directory, const FileNames& names) {
   const auto start = directory + "charts/" + name;
   const RE2 rest(R"(/Chart\.yaml|-v?\d[^/]*\.tgz)");
@@ -80,7 +74,8 @@ Result<void> stage_chart(const std::string& directory, const std::string& staged
     for (const std::string_view file : repository.names.below(directory + part))
       render.covered.insert(render.sources.emplace_back(file));
   std::set<std::string> done;  // one chart may have several aliases
-  for (const Value& item : dependencies_in(directory, repository)) {
+  const auto list = repository.first_of(directory, {"requirements.yaml", "Chart.yaml"});
+  for (const Value& item : items_at(repository.documents.top_of(list), "dependencies")) {
     const helm::ChartVersion chart{text_at(item, "name"), text_at(item, "version"),
                                    text_at(item, "repository")};
     if (is_vendored(chart.name, directory, repository.names) ||

@@ -42,11 +42,8 @@ bool is_harmless(std::span<const std::string_view> path) {
 std::string typed_as_set(std::string_view text) {
   if (text.starts_with('{') && text.ends_with('}')) {
     std::vector<std::string> items;
-    for (text = text.substr(1, text.size() - 2); !text.empty();) {
-      const auto item = text.substr(0, text.find(','));
+    for (const auto item : split(text.substr(1, text.size() - 2), ','))
       items.push_back(typed_as_set(item));
-      text.remove_prefix(std::min(item.size() + 1, text.size()));
-    }
     return '[' + joined(items) + ']';
   }
   const auto word = lower_case(text);

@@ -120,11 +120,10 @@ class Linker {
       if (!path.empty()) mounted_[shortest_path(directory + path)].insert(directory);
     };
     mount(std::string(name_of(file)));
-    const Value* project = documents.find({file});
-    if (project == nullptr) return;
-    for (const Member& config : members_at(*project, "configs"))
+    const Value& project = documents.top_of(file);
+    for (const Member& config : members_at(project, "configs"))
       mount(text_at(config.value, "file"));
-    for (const Member& service : members_at(*project, "services"))
+    for (const Member& service : members_at(project, "services"))
       for (const Value& volume : items_at(service.value, "volumes"))
         if (const auto text = text_or(volume, "source", text_at(volume, "")); text.starts_with('.'))
           mount(text.substr(0, text.find(':')));

@@ -68,8 +68,7 @@ helm::ChartVersion locked_chart(const ReleaseReference& release, Repository& rep
   const bool is_exact = chart.version.find_first_not_of("0123456789.") == std::string::npos &&
                         std::ranges::count(chart.version, '.') == 2;
   if (file.empty() || !wanted || is_exact) return chart;
-  const Value* lock = repository.documents.find({file});
-  for (const Value& item : lock ? items_at(*lock, "dependencies") : std::span<const Value>())
+  for (const Value& item : items_at(repository.documents.top_of(file), "dependencies"))
     if (text_at(item, "name") == helm::base_name(chart.name) &&
         kube::allows(*wanted, text_at(item, "version")))
       return {chart.name, text_at(item, "version"), chart.repository};

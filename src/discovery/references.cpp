@@ -280,13 +280,11 @@ void ReferenceReader::add_chart(ReleaseReference release) {
 }  // namespace
 
 bool has_tempo_values(const Value& values) {
-  constexpr auto paths = std::to_array<std::string_view>(
-      {"per_tenant_overrides", "global_overrides", "traces.otlp.grpc.enabled",
-       "traces.otlp.http.enabled", "traces.jaeger", "storage.trace", "metricsGenerator",
-       "tempoQuery", "tempo.structuredConfig", "tempo.receivers", "tempo.overrides"});
   return helm::has_declaration(values) || helm::names_tokens_passwords(values) ||
-         std::ranges::any_of(paths,
-                             [&](auto path) { return find_path(values, path) != nullptr; }) ||
+         has_any_path(values, {"per_tenant_overrides", "global_overrides",
+                               "traces.otlp.grpc.enabled", "traces.otlp.http.enabled",
+                               "traces.jaeger", "storage.trace", "metricsGenerator", "tempoQuery",
+                               "tempo.structuredConfig", "tempo.receivers", "tempo.overrides"}) ||
          std::ranges::any_of(values.members, [](const yaml::Member& member) {
            return installs_tempo(member.key) && has_tempo_values(member.value);
          });

@@ -14,15 +14,6 @@ bool is_listed(std::string_view word, std::string_view list) {
          word.find(' ') == word.npos;
 }
 
-std::vector<std::string_view> split(std::string_view text, char separator) {
-  std::vector<std::string_view> parts;
-  while (!text.empty()) {
-    parts.push_back(text.substr(0, text.find(separator)));
-    text.remove_prefix(std::min(parts.back().size() + 1, text.size()));
-  }
-  return parts;
-}
-
 std::optional<std::string> without_surrogates(std::string_view json) {
   static const RE2 surrogate(R"(\\u[dD][89a-fA-F]\w\w)", RE2::Latin1);
   if (!without_blanks_around(json).starts_with('{') || !has_any_word(json, {"\\ud", "\\uD"}))
@@ -39,11 +30,6 @@ std::string yaml_string(std::string_view text) {
 std::string text_or(const Value& value, std::string_view path, std::string otherwise) {
   auto text = text_at(value, path);
   return text.empty() ? std::move(otherwise) : std::move(text);
-}
-
-std::span<const Member> members_at(const Value& value, std::string_view path) {
-  const Value* mapping = find_path(value, path);
-  return mapping == nullptr ? std::span<const Member>() : mapping->members;
 }
 
 bool mentions(const Value& value, Words words) {

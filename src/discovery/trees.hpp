@@ -16,14 +16,17 @@
 namespace tempo_admission::discovery {
 
 using helm::find_path;
+using helm::has_any_path;
 using helm::has_any_word;
 using helm::has_template;
 using helm::is_null;
 using helm::is_object;
 using helm::items_at;
 using helm::label_at;
+using helm::members_at;
 using helm::offset_of;
 using helm::Packing;
+using helm::split;
 using helm::text_at;
 using helm::Words;
 using yaml::Member;
@@ -38,15 +41,12 @@ using yaml::Value;
 
 // Whether a list that is written with a blank between its words has this one.
 [[nodiscard]] bool is_listed(std::string_view word, std::string_view list);
-[[nodiscard]] std::vector<std::string_view> split(std::string_view text, char separator);
 // JSON with the escapes of surrogates replaced, which the YAML reader refuses. nullopt without any.
 [[nodiscard]] std::optional<std::string> without_surrogates(std::string_view json);
 // As a YAML string.
 [[nodiscard]] std::string yaml_string(std::string_view text);
 
 [[nodiscard]] std::string text_or(const Value& value, std::string_view path, std::string otherwise);
-// The members of the mapping at a path; none if it is not a mapping.
-[[nodiscard]] std::span<const Member> members_at(const Value& value, std::string_view path);
 // Whether a key or a scalar in the value contains one of the words.
 [[nodiscard]] bool mentions(const Value& value, Words words);
 

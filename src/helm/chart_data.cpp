@@ -8,7 +8,9 @@
 #include <variant>
 
 #include "helm/value_trees.hpp"
+#include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/kube/chart_range.hpp"
 #include "tempo_admission/yaml/document.hpp"
 
@@ -60,37 +62,23 @@ std::span<const ChartRelease> releases_up_to(std::string_view label) {
           })};
 }
 
-std::span<const Member> section(const Member& range, std::string_view name) {
-  const Value* found = find_member(range.value, name);
-  return found == nullptr ? std::span<const Member>() : found->members;
-}
-
-std::vector<std::string_view> strings_of(const Value* list) {
+std::vector<std::string_view> strings_at(const Value& value, std::string_view path) {
   std::vector<std::string_view> strings;
-  if (list == nullptr) return strings;
-  for (const Value& item : list->items) strings.push_back(string_of(&item));
+  for (const Value& item : items_at(value, path)) strings.push_back(string_of(&item));
   return strings;
 }
 
-Conditions conditions_in(std::string_view text) {
-  Conditions conditions;
-  for (const auto word : std::views::split(text, ' '))
-    conditions.emplace_back(word.begin(), word.end());
-  return conditions;
-}
-
 void add_range(const Member& range, ChartRelease& release) {
-  for (const Member& mapping : section(range, "keys"))
+  for (const Member& mapping : members_at(range.value, "keys"))
     for (const Value& key : mapping.value.items)
       release.keys[mapping.key].push_back(string_of(&key));
-  for (const Member& group : section(range, "fields"))
+  for (const Member& group : members_at(range.value, "fields"))
     for (const Value& row : group.value.items)
-      release.fields.push_back({string_of(&row.items[0]), &row.items[1], conditions_in(group.key)});
-  for (const Member& one : section(range, "containers"))
-    release.containers.push_back({one.key, strings_of(find_member(one.value, "args")),
-                                  strings_of(find_member(one.value, "tag")),
-                                  strings_of(find_member(one.value, "if"))});
-  for (const Member& one : section(range, "defaults"))
+      release.fields.push_back({string_of(&row.items[0]), &row.items[1], split(group.key, ' ')});
+  for (const Member& one : members_at(range.value, "containers"))
+    release.containers.push_back({one.key, strings_at(one.value, "args"),
+                                  strings_at(one.value, "tag"), strings_at(one.value, "if")});
+  for (const Member& one : members_at(range.value, "defaults"))
     make_member(release.defaults, one.key).value = one.value;
 }
 
@@ -113,8 +101,7 @@ std::string_view without_patch(std::string_view version) {
 std::int64_t digest_of(std::string_view text) {
   std::uint32_t digest = 2166136261U;
   for (const char c : text)
-    if (std::string_view(" \t\r\n").find(c) == std::string_view::npos)
-      digest = (digest ^ static_cast<unsigned char>(c)) * 16777619U;
+    if (!is_blank_or_break(c)) digest = (digest ^ static_cast<unsigned char>(c)) * 16777619U;
   return digest;
 }
 
@@ -130,7 +117,7 @@ std::string_view bound_in(std::string_view range, char sign) {
 
 bool ChartRelease::ignores(std::string_view parent, std::string_view key) const {
   const auto found = keys.find(parent);
-  return found != keys.end() && std::ranges::find(found->second, key) == found->second.end();
+  return found != keys.end() && !is_one_of(key, found->second);
 }
 
 bool ChartRelease::reads(std::string_view path) const {
@@ -183,7 +170,7 @@ SharedRelease release_for(std::string_view name, std::string_view minor) {
 SharedRelease release_with_template(std::string_view name, std::string_view config) {
   const yaml::Scalar digest = digest_of(config);
   for (const Member& range : std::views::reverse(recorded_chart(name).ranges()))
-    for (const Member& own : section(range, "templates"))
+    for (const Member& own : members_at(range.value, "templates"))
       if (own.value.scalar == digest)
         return nearest_release(std::string(name) + '-' + std::string(bound_in(range.key, '=')));
   return nullptr;
@@ -192,9 +179,8 @@ SharedRelease release_with_template(std::string_view name, std::string_view conf
 std::optional<std::string> versions_that_read(const ChartRelease& release, std::string_view parent,
                                               std::string_view key) {
   for (const Member& range : std::views::reverse(recorded_chart(release.name).ranges()))
-    for (const Member& mapping : section(range, "keys")) {
-      if (mapping.key != parent || std::ranges::count(strings_of(&mapping.value), key) == 0)
-        continue;
+    for (const Member& mapping : members_at(range.value, "keys")) {
+      if (mapping.key != parent || !is_one_of(key, strings_at(mapping.value, ""))) continue;
       const bool is_past = is_in_range(release.label(), range.key.substr(0, range.key.find(" <")));
       return (is_past ? "before " : "since ") +
              std::string(bound_in(range.key, is_past ? '<' : '='));

@@ -9,6 +9,7 @@
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/password_secret.hpp"
 #include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/kube/chart_range.hpp"
@@ -32,17 +33,12 @@ std::string_view name_in(std::string_view charts) {
   return charts.substr(0, charts.find(' '));
 }
 
-bool has_any(const Value& values, std::span<const std::string_view> paths) {
-  return std::ranges::any_of(
-      paths, [&values](std::string_view path) { return find_path(values, path) != nullptr; });
-}
-
 // Keys of Tempo's own block: who writes them next to tenants means tempo.yaml.
 bool has_config_key(const Value* overrides) {
-  constexpr std::array<std::string_view, 5> keys{
-      "defaults", "per_tenant_override_config", "per_tenant_override_period",
-      "user_configurable_overrides", "enable_legacy_overrides"};
-  return overrides != nullptr && has_any(*overrides, keys);
+  return overrides != nullptr &&
+         has_any_path(*overrides,
+                      {"defaults", "per_tenant_override_config", "per_tenant_override_period",
+                       "user_configurable_overrides", "enable_legacy_overrides"});
 }
 
 // The charts have moved to grafana-community, and this repository keeps the releases up to their
@@ -61,16 +57,14 @@ std::optional<kube::VersionConstraint> constraint_of(const ChartVersion& chart) 
 // Settings of tempo-distributed's pods. The other chart has some of Tempo's own settings under
 // these names, below `tempo`.
 bool has_components(const Value& values) {
-  constexpr std::array<std::string_view, 8> components{
-      "ingester",  "querier",          "queryFrontend", "metricsGenerator",
-      "liveStore", "backendScheduler", "backendWorker", "blockBuilder"};
-  constexpr std::array<std::string_view, 9> of_pods{"replicas",    "resources",    "config",
-                                                    "autoscaling", "persistence",  "extraArgs",
-                                                    "extraEnv",    "nodeSelector", "tolerations"};
   return std::ranges::any_of(values.members, [&](const yaml::Member& member) {
     if (member.key == "distributor" || member.key == "compactor") return true;
-    return std::ranges::find(components, member.key) != components.end() &&
-           has_any(member.value, of_pods);
+    return is_one_of(member.key,
+                     {"ingester", "querier", "queryFrontend", "metricsGenerator", "liveStore",
+                      "backendScheduler", "backendWorker", "blockBuilder"}) &&
+           has_any_path(member.value,
+                        {"replicas", "resources", "config", "autoscaling", "persistence",
+                         "extraArgs", "extraEnv", "nodeSelector", "tolerations"});
   });
 }
 
@@ -147,8 +141,8 @@ const ChartKey* find_key(std::string_view label, std::string_view holder, std::s
 }
 
 std::string assumed_label(const Value& values, std::string_view holder, std::string_view name) {
-  if (holder == "provisioner") return "tempo-distributed-2.0.0";
-  if (find_member(values, "structuredConfig") != nullptr) return "tempo-distributed-2.0.0";
+  if (holder == "provisioner" || find_member(values, "structuredConfig"))
+    return "tempo-distributed-2.0.0";
   const Value* overrides = find_member(values, "overrides");
   const bool is_old = find_member(values, "global_overrides") != nullptr;
   const bool is_new = find_member(values, "per_tenant_overrides") != nullptr ||
@@ -160,51 +154,48 @@ std::string assumed_label(const Value& values, std::string_view holder, std::str
 }
 
 bool is_for_distributed(const Value& values) {
-  const Value* block = find_member(values, single);
-  return has_components(values) ||
-         (block != nullptr && find_member(*block, "structuredConfig") != nullptr);
+  return has_components(values) || has_any_path(values, {"tempo.structuredConfig"});
 }
 
 bool is_whole_chart(const Value& values) {
-  constexpr std::array<std::string_view, 4> others{"tempo", "traces", "gateway", "memcached"};
-  return has_components(values) || has_any(values, others);
+  return has_components(values) ||
+         has_any_path(values, {"tempo", "traces", "gateway", "memcached"});
 }
 
 bool is_tempo_config(const Value& values) {
-  constexpr auto of_tempo = std::to_array<std::string_view>({"auth_enabled",
-                                                             "backend_scheduler",
-                                                             "backend_worker",
-                                                             "block_builder",
-                                                             "compactor.compaction",
-                                                             "distributor.receivers",
-                                                             "ingester.lifecycler",
-                                                             "ingester.max_block_duration",
-                                                             "ingester.trace_idle_period",
-                                                             "live_store",
-                                                             "metrics_generator",
-                                                             "multitenancy_enabled",
-                                                             "querier.frontend_worker",
-                                                             "query_frontend",
-                                                             "server.grpc_listen_port",
-                                                             "server.http_listen_port",
-                                                             "server.log_level",
-                                                             "storage.trace.local.path",
-                                                             "storage.trace.wal.path",
-                                                             "stream_over_http_enabled",
-                                                             "target",
-                                                             "usage_report"});
-  constexpr auto of_charts = std::to_array<std::string_view>(
-      {"config", "gateway", "global", "global_overrides", "image", "memcached", "minio",
-       "per_tenant_overrides", "persistence", "provisioner", "replicas", "resources", "service",
-       "tempo", "traces"});
+  const Words of_tempo = {"auth_enabled",
+                          "backend_scheduler",
+                          "backend_worker",
+                          "block_builder",
+                          "compactor.compaction",
+                          "distributor.receivers",
+                          "ingester.lifecycler",
+                          "ingester.max_block_duration",
+                          "ingester.trace_idle_period",
+                          "live_store",
+                          "metrics_generator",
+                          "multitenancy_enabled",
+                          "querier.frontend_worker",
+                          "query_frontend",
+                          "server.grpc_listen_port",
+                          "server.http_listen_port",
+                          "server.log_level",
+                          "storage.trace.local.path",
+                          "storage.trace.wal.path",
+                          "stream_over_http_enabled",
+                          "target",
+                          "usage_report"};
   // Charts write their keys in camelCase, and Tempo never does.
-  const auto has_chart_key = [&of_charts](const Value& mapping) {
-    return has_any(mapping, of_charts) ||
+  const auto has_chart_key = [](const Value& mapping) {
+    return has_any_path(mapping,
+                        {"config", "gateway", "global", "global_overrides", "image", "memcached",
+                         "minio", "per_tenant_overrides", "persistence", "provisioner", "replicas",
+                         "resources", "service", "tempo", "traces"}) ||
            std::ranges::any_of(mapping.members, [](const yaml::Member& member) {
              return std::ranges::any_of(member.key, is_upper);
            });
   };
-  return has_any(values, of_tempo) && !has_chart_key(values) &&
+  return has_any_path(values, of_tempo) && !has_chart_key(values) &&
          std::ranges::none_of(values.members, [&](const yaml::Member& member) {
            return has_chart_key(member.value);
          });
@@ -213,31 +204,28 @@ bool is_tempo_config(const Value& values) {
 bool looks_like_tempo(const Value& values, std::string_view holder) {
   if (holder.find(single) != std::string_view::npos) return true;
   // No other chart of Grafana's has these.
-  constexpr std::array<std::string_view, 5> keys{"per_tenant_overrides", "global_overrides",
-                                                 "metricsGenerator", "multitenancyEnabled",
-                                                 "tempoQuery"};
+  const Words keys = {"per_tenant_overrides", "global_overrides", "metricsGenerator",
+                      "multitenancyEnabled", "tempoQuery"};
   // In the block that both of Tempo's charts have.
-  constexpr std::array<std::string_view, 6> in_block{
-      "structuredConfig", "storage", "receivers", "retention", "server", "multitenancyEnabled"};
+  const Words in_block = {"structuredConfig", "storage", "receivers",
+                          "retention",        "server",  "multitenancyEnabled"};
   const Value* block = find_member(values, single);
-  return has_any(values, keys) ||
-         (block != nullptr && (has_any(*block, keys) || has_any(*block, in_block)));
+  return has_any_path(values, keys) ||
+         (block != nullptr && (has_any_path(*block, keys) || has_any_path(*block, in_block)));
 }
 
 bool has_overrides_for_traces(const Value& values) {
-  constexpr std::array<std::string_view, 6> paths{"traces.otlp.grpc", "traces.otlp.http",
-                                                  "traces.jaeger",    "traces.zipkin",
-                                                  "storage.trace",    "liveStore"};
-  constexpr std::array<std::string_view, 10> limits{
-      "ingestion.rate_limit_bytes",  "ingestion.burst_size_bytes", "ingestion.max_traces_per_user",
-      "global.max_bytes_per_trace",  "compaction.block_retention", "metrics_generator",
-      "ingestion_rate_limit_bytes",  "max_traces_per_user",        "max_bytes_per_trace",
-      "metrics_generator_processors"};
   const Value* overrides = find_member(values, "overrides");
   if (overrides == nullptr) return false;
-  return has_any(values, paths) ||
-         std::ranges::any_of(overrides->members, [&limits](const yaml::Member& tenant) {
-           return has_any(tenant.value, limits);
+  return has_any_path(values, {"traces.otlp.grpc", "traces.otlp.http", "traces.jaeger",
+                               "traces.zipkin", "storage.trace", "liveStore"}) ||
+         std::ranges::any_of(overrides->members, [](const yaml::Member& tenant) {
+           return has_any_path(
+               tenant.value,
+               {"ingestion.rate_limit_bytes", "ingestion.burst_size_bytes",
+                "ingestion.max_traces_per_user", "global.max_bytes_per_trace",
+                "compaction.block_retention", "metrics_generator", "ingestion_rate_limit_bytes",
+                "max_traces_per_user", "max_bytes_per_trace", "metrics_generator_processors"});
          });
 }
 

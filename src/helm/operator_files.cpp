@@ -62,18 +62,15 @@ void add_fields(const Value& from, std::string_view section, Value& tenant) {
 
 Value tenants_of(const Value& object) {
   Value tenants;
-  if (const Value* limits = find_path(object, "spec.limits.perTenant"))
-    for (const Member& one : limits->members) {
-      Value& tenant = member_of(tenants, one.key, one.written);
-      // The template always writes these two.
-      member_of(tenant, "ingestion", one.written);
-      member_of(tenant, "read", one.written);
-      for (const Member& section : one.value.members)
-        add_fields(section.value, section.key, tenant);
-    }
-  if (const Value* retention = find_path(object, "spec.retention.perTenant"))
-    for (const Member& one : retention->members)
-      add_fields(one.value, "", member_of(tenants, one.key, one.written));
+  for (const Member& one : members_at(object, "spec.limits.perTenant")) {
+    Value& tenant = member_of(tenants, one.key, one.written);
+    // The template always writes these two.
+    member_of(tenant, "ingestion", one.written);
+    member_of(tenant, "read", one.written);
+    for (const Member& section : one.value.members) add_fields(section.value, section.key, tenant);
+  }
+  for (const Member& one : members_at(object, "spec.retention.perTenant"))
+    add_fields(one.value, "", member_of(tenants, one.key, one.written));
   return tenants;
 }
 

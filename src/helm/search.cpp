@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "helm/value_trees.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/operator_files.hpp"
 
 namespace tempo_admission::helm {
@@ -15,9 +16,6 @@ namespace {
 using yaml::find_member;
 using yaml::Member;
 using yaml::Value;
-
-constexpr std::array<std::string_view, 3> family = {"overrides", "global_overrides",
-                                                    "per_tenant_overrides"};
 
 constexpr std::string_view distributed_chart = "tempo-distributed";
 constexpr std::string_view block_name = "tempo";
@@ -31,7 +29,7 @@ bool is_block(std::string_view holder) {
 bool is_in_family(std::string_view key, std::string_view holder) {
   if (holder == provisioner) return key == "additionalTenants";
   if (holder == block_name && key == "structuredConfig") return true;
-  return std::ranges::find(family, key) != family.end();
+  return is_one_of(key, {"overrides", "global_overrides", "per_tenant_overrides"});
 }
 
 // Many charts have a `config`.
@@ -45,20 +43,9 @@ std::vector<const Member*> keys_of_table(const Value& values, std::string_view h
   return keys;
 }
 
-bool mentions(std::string_view text, std::string_view word) {
-  return text.find(word) != std::string_view::npos;
-}
-
-// Values that have these beside `tempo` are those of the chart itself, and not of an umbrella.
-bool has_own_settings(const Value* values) {
-  return values != nullptr && (find_path(*values, "traces.otlp") != nullptr ||
-                               find_path(*values, "storage.trace") != nullptr);
-}
-
 // Their charts have `overrides` and a `provisioner`, too.
 bool is_of_other_database(std::string_view place) {
-  return !mentions(place, block_name) &&
-         (mentions(place, "loki") || mentions(place, "mimir") || mentions(place, "pyroscope"));
+  return !has_any_word(place, {block_name}) && has_any_word(place, {"loki", "mimir", "pyroscope"});
 }
 
 Diagnostic duplicate_remark(const Member& member, const Texts& texts) {
@@ -139,7 +126,9 @@ void Search::recognize_chart(const Value& value, Context& context) {
   const bool may_be_subchart = context.holder == block_name &&
                                (name != block_name || find_member(value, block_name) != nullptr) &&
                                !(context.names_chart && is_in_table(name));
-  if (may_be_subchart && is_whole_chart(value) && !has_own_settings(context.chart_values)) {
+  // Values that have these beside `tempo` are those of the chart itself, and not of an umbrella.
+  if (may_be_subchart && is_whole_chart(value) &&
+      !has_any_path(*context.chart_values, {"traces.otlp", "storage.trace"})) {
     context.holder = {};
     context.is_root = true;
     if (!is_in_table(name)) context.chart = {};
@@ -184,7 +173,7 @@ void Search::note_unclaimed(const Value& values, const std::vector<const Member*
                               "nothing says that it is Tempo's; " + advice});
   };
   if (context.chart.name.empty()) {
-    if (mentions(string_of(find_member(values, "config")), ":"))
+    if (string_of(find_member(values, "config")).find(':') != std::string_view::npos)
       note(*member_at(values, "config"), "name the chart with --chart");
   } else if (!keys.empty() && release_.is_chart_unknown && !is_below_other_database(context)) {
     // A typo can hide the one setting that would show them to be Tempo's.
@@ -196,7 +185,7 @@ bool Search::are_tempos(const Value& values, const Context& context) {
   const auto name = base_name(context.chart.name);
   if (context.is_root && is_in_table(name)) return true;
   if (looks_like_tempo(values, context.holder) || names_tokens_passwords(values)) return true;
-  const bool is_config = mentions(context.holder, "config") || mentions(context.holder, "Config");
+  const bool is_config = has_any_word(std::string(context.holder), {"config", "Config"});
   return !is_config && has_overrides_for_traces(values) && !is_below_other_database(context);
 }
 

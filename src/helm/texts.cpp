@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "tempo_admission/base/base64.hpp"
+#include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/yaml/node_count.hpp"
 
 namespace tempo_admission::helm {
@@ -18,7 +19,6 @@ using Values = std::vector<Value>;
 // Dumps of a cluster can be handed in, too.
 constexpr yaml::Limits file_limits{256U << 20, 16'000'000, 10'000};
 constexpr int max_depth = 4;  // of strings in strings
-constexpr std::string_view separator = "---";
 
 bool has_text(const Value& value, std::string_view key) {
   const Value* found = find_member(value, key);
@@ -28,16 +28,10 @@ bool has_text(const Value& value, std::string_view key) {
 // Removes the first document from the text. As Helm 4 and kubectl do, whatever the lines mean: what
 // follows "..." belongs to the document, and is never read.
 std::string_view take_document(std::string_view& text) {
-  std::size_t end = text.find('\n');
-  while (end != std::string_view::npos) {
-    const auto next = text.substr(end + 1);
-    const bool is_separator =
-        next.starts_with(separator) &&
-        (next.size() == separator.size() ||
-         std::string_view(" \t\r\n").find(next[separator.size()]) != std::string_view::npos);
-    if (is_separator) break;
-    end = text.find('\n', end + 1);
-  }
+  constexpr std::string_view start = "\n---";
+  std::size_t end = text.find(start);
+  while (end != text.npos && text.substr(end + start.size(), 1).find_first_not_of(all_blanks) == 0)
+    end = text.find(start, end + 1);
   const auto document = text.substr(0, end == std::string_view::npos ? end : end + 1);
   text.remove_prefix(document.size());
   return document;
@@ -120,6 +114,15 @@ std::span<const Value> items_at(const Value& value, std::string_view path) {
   return list == nullptr ? std::span<const Value>() : list->items;
 }
 
+std::span<const Member> members_at(const Value& value, std::string_view path) {
+  const Value* mapping = find_path(value, path);
+  return mapping == nullptr ? std::span<const Member>() : mapping->members;
+}
+
+bool has_any_path(const Value& value, Words paths) {
+  return std::ranges::any_of(paths, [&](auto path) { return find_path(value, path) != nullptr; });
+}
+
 std::string label_at(const Value& object, std::string_view label) {
   const Value* labels = find_path(object, "metadata.labels");
   const Value* value = labels == nullptr ? nullptr : find_member(*labels, label);
@@ -194,8 +197,7 @@ Result<Values, Diagnostic> Texts::read_documents(std::string_view content, const
     const Text& text = texts_.back();
     documents.add(*std::move(value), text.source.in_file({1, 1}));
     lines += text.lines.line_count() - 1;
-    if (text.document.document().root() || document.starts_with(separator))
-      documents.is_first = false;
+    if (text.document.document().root() || document.starts_with("---")) documents.is_first = false;
   } while (!content.empty());
   auto& [values, layers, ignored, is_first] = documents;
   Value merged = merge(std::move(layers));

@@ -43,6 +43,8 @@ class Documents {
                                      helm::Packing packing = helm::Packing::none);
   // Null if there is no such value, or if a patch on the way cannot be applied.
   [[nodiscard]] const yaml::Value* find(const Address& address);
+  // What find() returns for the whole file, or else a null value.
+  [[nodiscard]] const yaml::Value& top_of(const std::string& file);
   // Null if the patch cannot be applied.
   [[nodiscard]] const yaml::Value* patched(const yaml::Value& object, const yaml::Value& patch);
   [[nodiscard]] const yaml::Value& keep(yaml::Value value) {

@@ -6,6 +6,7 @@
 #include <cstring>
 #include <initializer_list>
 #include <string_view>
+#include <vector>
 
 namespace tempo_admission::helm {
 
@@ -20,6 +21,15 @@ using Words = std::initializer_list<std::string_view>;
 
 [[nodiscard]] inline bool has_any_word(std::string_view text, Words words) {
   return std::ranges::any_of(words, [&](auto word) { return offset_of(text, word) != text.npos; });
+}
+
+[[nodiscard]] inline std::vector<std::string_view> split(std::string_view text, char separator) {
+  std::vector<std::string_view> parts;
+  while (!text.empty()) {
+    parts.push_back(text.substr(0, text.find(separator)));
+    text.remove_prefix(std::min(parts.back().size() + 1, text.size()));
+  }
+  return parts;
 }
 
 }  // namespace tempo_admission::helm

@@ -14,6 +14,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/helm/text_search.hpp"
 #include "tempo_admission/yaml/document.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 #include "tempo_admission/yaml/text_origin.hpp"
@@ -35,6 +36,10 @@ namespace tempo_admission::helm {
 // The items of the list at a path; none if it is not a list.
 [[nodiscard]] std::span<const yaml::Value> items_at(const yaml::Value& value,
                                                     std::string_view path);
+// The members of the mapping at a path; none if it is not a mapping.
+[[nodiscard]] std::span<const yaml::Member> members_at(const yaml::Value& value,
+                                                       std::string_view path);
+[[nodiscard]] bool has_any_path(const yaml::Value& value, Words paths);
 // The value of an object's label; empty if it has none.
 [[nodiscard]] std::string label_at(const yaml::Value& object, std::string_view label);
 
