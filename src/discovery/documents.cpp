@@ -93,8 +93,7 @@ Place Documents::place(Position position) const {
 }
 
 Place Documents::place(const Member& member) const {
-  return member.written ? place(texts_.place(member.written, member.value.text))
-                        : place(member.value);
+  return member.written ? place(texts_.place(member)) : place(member.value);
 }
 
 }  // namespace tempo_admission::discovery

@@ -11,9 +11,6 @@
 namespace tempo_admission::helm {
 namespace {
 
-using yaml::Member;
-using yaml::Value;
-
 // A template prints a string without its quotes, so "3200" becomes a number.
 void read_printed(Value& value) {
   const std::string text(string_of(&value));
@@ -89,7 +86,7 @@ ValuesKey key_for(std::string_view path, const ChartValues& values,
 
 Value chart_config(const ChartValues& values, std::span<const ChartField> fields,
                    Passage& passage) {
-  Value config{.kind = yaml::NodeKind::mapping, .members = {}};
+  Value config{.kind = NodeKind::mapping, .members = {}};
   for (const ChartField& field : fields) {
     if (!values.hold(field.conditions)) continue;
     Member& member = make_member(config, field.path, switch_of(field, *values.users));

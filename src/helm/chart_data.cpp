@@ -20,10 +20,6 @@ std::string_view embedded_text(std::string_view name);
 
 namespace {
 
-using yaml::find_member;
-using yaml::Member;
-using yaml::Value;
-
 // One file of charts/.
 struct RecordedChart {
   explicit RecordedChart(std::string_view chart)

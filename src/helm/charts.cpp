@@ -17,9 +17,6 @@
 namespace tempo_admission::helm {
 namespace {
 
-using yaml::find_member;
-using yaml::Value;
-
 constexpr std::string_view distributed = "tempo-distributed";
 constexpr std::string_view single = "tempo";
 
@@ -57,7 +54,7 @@ std::optional<kube::VersionConstraint> constraint_of(const ChartVersion& chart) 
 // Settings of tempo-distributed's pods. The other chart has some of Tempo's own settings under
 // these names, below `tempo`.
 bool has_components(const Value& values) {
-  return std::ranges::any_of(values.members, [&](const yaml::Member& member) {
+  return std::ranges::any_of(values.members, [&](const Member& member) {
     if (member.key == "distributor" || member.key == "compactor") return true;
     return is_one_of(member.key,
                      {"ingester", "querier", "queryFrontend", "metricsGenerator", "liveStore",
@@ -191,14 +188,13 @@ bool is_tempo_config(const Value& values) {
                         {"config", "gateway", "global", "global_overrides", "image", "memcached",
                          "minio", "per_tenant_overrides", "persistence", "provisioner", "replicas",
                          "resources", "service", "tempo", "traces"}) ||
-           std::ranges::any_of(mapping.members, [](const yaml::Member& member) {
+           std::ranges::any_of(mapping.members, [](const Member& member) {
              return std::ranges::any_of(member.key, is_upper);
            });
   };
   return has_any_path(values, of_tempo) && !has_chart_key(values) &&
-         std::ranges::none_of(values.members, [&](const yaml::Member& member) {
-           return has_chart_key(member.value);
-         });
+         std::ranges::none_of(values.members,
+                              [&](const Member& member) { return has_chart_key(member.value); });
 }
 
 bool looks_like_tempo(const Value& values, std::string_view holder) {
@@ -219,7 +215,7 @@ bool has_overrides_for_traces(const Value& values) {
   if (overrides == nullptr) return false;
   return has_any_path(values, {"traces.otlp.grpc", "traces.otlp.http", "traces.jaeger",
                                "traces.zipkin", "storage.trace", "liveStore"}) ||
-         std::ranges::any_of(overrides->members, [](const yaml::Member& tenant) {
+         std::ranges::any_of(overrides->members, [](const Member& tenant) {
            return has_any_path(
                tenant.value,
                {"ingestion.rate_limit_bytes", "ingestion.burst_size_bytes",
@@ -229,12 +225,12 @@ bool has_overrides_for_traces(const Value& values) {
          });
 }
 
-bool is_declared_list(const yaml::Member& member) {
+bool is_declared_list(const Member& member) {
   return nearest_name(member.key, declared_lists).has_value();
 }
 
 bool declares_something(const Value& values) {
-  return std::ranges::any_of(values.members, [](const yaml::Member& member) {
+  return std::ranges::any_of(values.members, [](const Member& member) {
     return is_declared_list(member) && !member.value.items.empty();
   });
 }
@@ -249,12 +245,12 @@ bool has_declaration(const Value& values) {
 
 bool has_form_of_declaration(const Value& values) {
   return declares_something(values) &&
-         std::ranges::all_of(values.members, [](const yaml::Member& member) {
+         std::ranges::all_of(values.members, [](const Member& member) {
            return is_declared_list(member) || std::ranges::count(settings_of_job, member.key) > 0;
          });
 }
 
-bool names_tokens_passwords(const yaml::Value& values) {
+bool names_tokens_passwords(const Value& values) {
   return text_at(values, "gateway.basicAuth.existingSecret") == tokens_password_secret;
 }
 

@@ -19,8 +19,6 @@
 namespace tempo_admission::helm {
 namespace {
 
-using yaml::Member;
-using yaml::Value;
 using PathSet = std::set<std::string, std::less<>>;
 
 // Where charts before 3.0 read the retention, and where later ones do.
@@ -82,7 +80,7 @@ bool has_anchor(const Value& value) {
 // An umbrella chart reads `enabled` to decide whether it installs the chart.
 bool is_harmless(const IgnoredKey& key) {
   const Value& value = key.member->value;
-  const bool is_empty = value.kind == yaml::NodeKind::scalar ? is_null(value) : !is_true(&value);
+  const bool is_empty = value.kind == NodeKind::scalar ? is_null(value) : !is_true(&value);
   return is_empty || key.member->is_merged || key.path() == "enabled" || has_anchor(value);
 }
 
@@ -223,8 +221,7 @@ Diagnostics describe_ignored(const IgnoredKey& key, const KeyReader& reader) {
   const auto about = [&](const Member& member, std::string_view path, const std::string& more,
                          std::string hint) {
     const std::string whole = root + std::string(path);
-    return diagnostic(code::values_ignored_key,
-                      reader.texts.place(member.written, member.value.text),
+    return diagnostic(code::values_ignored_key, reader.texts.place(member),
                       "the chart " + reader.chart + " does not read '" + whole + "'" + more,
                       std::move(hint), whole);
   };

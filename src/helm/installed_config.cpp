@@ -17,9 +17,6 @@
 namespace tempo_admission::helm {
 namespace {
 
-using yaml::Member;
-using yaml::Value;
-
 // Values with which a chart does not write a tempo.yaml that can be judged.
 struct OtherConfig {
   std::string_view key;
@@ -84,9 +81,6 @@ class ConfigWriter {
   [[nodiscard]] UnreadValue unread(std::string_view path, std::string_view reason) const;
 
  private:
-  [[nodiscard]] Position place_of(const Member& member) const {
-    return texts_.place(member.written, member.value.text);
-  }
   [[nodiscard]] std::function<ValuesKey(std::string_view)> keys_of(
       const ChartValues& values, std::vector<ChartField> fields) const;
 
@@ -99,7 +93,8 @@ TenantFile ConfigWriter::empty_file(const ChartValues& values) const {
   TenantFile file;
   file.kind = TenantFile::Kind::config_part;
   file.path = installation_.root + "tempo.yaml";
-  file.position = users_.members.empty() ? installation_.start : place_of(users_.members.front());
+  file.position =
+      users_.members.empty() ? installation_.start : texts_.place(users_.members.front());
   file.chart = installation_.label.value_or("");
   file.tempo = running_tempo(installation_, values, texts_);
   file.text = "{}\n";
@@ -115,7 +110,7 @@ std::function<ValuesKey(std::string_view)> ConfigWriter::keys_of(
           &texts = texts_](std::string_view field) {
     ValuesKey key = key_for(field, values, fields);
     if (const Member* written = nearest_member(*values.users, key.path))
-      key.position = texts.place(written->written, written->value.text);
+      key.position = texts.place(*written);
     if (!key.path.empty()) key.path.insert(0, root);
     return key;
   };
@@ -155,7 +150,7 @@ TenantFile ConfigWriter::from_fields(const ChartValues& values, const ChartRelea
 TenantFile ConfigWriter::from_string(const ChartValues& values, const Member& config) const {
   TenantFile file = empty_file(values);
   file.path = installation_.root + config.key;
-  file.position = place_of(config);
+  file.position = texts_.place(config);
   file.text = string_of(&config.value);
   file.origin = texts_.origin_of(config.value);
   file.is_written = true;
@@ -165,7 +160,7 @@ TenantFile ConfigWriter::from_string(const ChartValues& values, const Member& co
 
 UnreadValue ConfigWriter::unread(std::string_view path, std::string_view reason) const {
   return {.path = installation_.root + std::string(path),
-          .position = place_of(*member_at(users_, path)),
+          .position = texts_.place(*member_at(users_, path)),
           .reason = std::string(reason)};
 }
 

@@ -7,15 +7,12 @@
 #include <utility>
 #include <variant>
 
+#include "helm/value_trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 
 namespace tempo_admission::helm {
 namespace {
-
-using yaml::Member;
-using yaml::NodeKind;
-using yaml::Value;
 
 // A field of a tenant in the resource, and where the operator writes it in overrides.yaml.
 struct Row {

@@ -1,5 +1,4 @@
 #include "helm/passage.hpp"
-#include "tempo_admission/base/words.hpp"
 
 #include <algorithm>
 #include <array>
@@ -10,7 +9,9 @@
 #include <utility>
 #include <variant>
 
+#include "helm/value_trees.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
@@ -19,10 +20,7 @@ namespace tempo_admission::helm {
 namespace {
 
 using yaml::Loss;
-using yaml::Member;
-using yaml::NodeKind;
 using yaml::Scalar;
-using yaml::Value;
 
 // A float as go-yaml reads it from JSON: a whole number where the digits are those of one. JSON has
 // the shortest digits that tell the float from others, and zeros after them.
@@ -172,7 +170,7 @@ void Passage::pass_number(Value& value) {
 void Passage::compare_key(const Member& member) {
   if (!is_plain(member.written) || member.written.text() == member.key) return;
   const std::string written(member.written.text());
-  const Position begin = texts_.place(member.written, member.value.text);
+  const Position begin = texts_.place(member);
   auto change = diagnostic(code::values_changed_key, begin,
                            "Helm turns the key '" + written + "' into '" + member.key + "'",
                            "quote it: " + in_quotes(written, '"'));

@@ -14,15 +14,13 @@
 namespace tempo_admission::helm {
 namespace {
 
-using yaml::Value;
-
 constexpr std::string_view global_args = "global.extraArgs";
 
 // The chart `tempo` has a mapping, and writes "-KEY=VALUE", or only "-KEY" for an empty value,
 // which includes false.
 void add_arguments(const Value& written, std::vector<std::string>& arguments) {
   for (const Value& item : written.items) arguments.push_back(text_at(item, ""));
-  for (const yaml::Member& member : written.members) {
+  for (const Member& member : written.members) {
     const std::string value(string_of(&member.value));
     arguments.push_back('-' + member.key + (value.empty() ? "" : '=' + value));
   }
@@ -107,7 +105,7 @@ std::string how_to_expand(const ChartContainer& container, const std::string& ro
 bool is_doubtful(const ChartContainer& container, const Installation& installation) {
   const auto own = container.arguments.back();
   return !installation.label && !container.conditions.empty() &&
-         yaml::find_member(*installation.values, own.substr(0, own.find('.'))) == nullptr;
+         find_member(*installation.values, own.substr(0, own.find('.'))) == nullptr;
 }
 
 }  // namespace

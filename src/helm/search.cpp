@@ -13,10 +13,6 @@
 namespace tempo_admission::helm {
 namespace {
 
-using yaml::find_member;
-using yaml::Member;
-using yaml::Value;
-
 constexpr std::string_view distributed_chart = "tempo-distributed";
 constexpr std::string_view block_name = "tempo";
 constexpr std::string_view provisioner = "provisioner";
@@ -51,7 +47,7 @@ bool is_of_other_database(std::string_view place) {
 Diagnostic duplicate_remark(const Member& member, const Texts& texts) {
   Diagnostic remark;
   remark.severity = Severity::warning;
-  remark.position = texts.place(member.written, member.value.text);
+  remark.position = texts.place(member);
   remark.message = "duplicate key '" + member.key + "': Helm keeps one of the two";
   return remark;
 }
@@ -69,9 +65,9 @@ class Search {
     std::string_view holder = {};  // the key of the mapping
     bool is_root = false;          // of a chart's values
     bool is_below_root = false;
-    bool names_chart = false;                   // the file itself says which chart it is
-    const yaml::Value* chart_values = nullptr;  // the mapping itself; in a block, the one above
-    const yaml::Value* global_args = nullptr;
+    bool names_chart = false;             // the file itself says which chart it is
+    const Value* chart_values = nullptr;  // the mapping itself; in a block, the one above
+    const Value* global_args = nullptr;
     ChartVersion chart = {};
   };
 
@@ -168,8 +164,7 @@ void Search::note_unclaimed(const Value& values, const std::vector<const Member*
                             const Context& context) {
   if (!context.is_root) return;
   const auto note = [&](const Member& member, const std::string& advice) {
-    result_.unread.push_back({context.path + member.key,
-                              texts_.place(member.written, member.value.text),
+    result_.unread.push_back({context.path + member.key, texts_.place(member),
                               "nothing says that it is Tempo's; " + advice});
   };
   if (context.chart.name.empty()) {

@@ -1,5 +1,4 @@
 #include "tempo_admission/helm/tenant_files.hpp"
-#include "helm/installed_config.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -7,6 +6,7 @@
 
 #include "helm/ignored_keys.hpp"
 #include "helm/installation.hpp"
+#include "helm/installed_config.hpp"
 #include "helm/passage.hpp"
 #include "helm/running_tempo.hpp"
 #include "helm/search.hpp"
@@ -19,10 +19,6 @@
 
 namespace tempo_admission::helm {
 namespace {
-
-using yaml::Member;
-using yaml::NodeKind;
-using yaml::Value;
 
 // As toYaml, indented by two.
 std::string below(const std::string& key, std::string_view written) {
@@ -86,7 +82,7 @@ void Renderer::render_key(const Found& found, const RunningTempo& tempo) {
   file.path = found.path;
   file.tempo = tempo;
   file.chart = installation_.label.value_or("");
-  file.position = texts_.place(found.member->written, value.text);
+  file.position = texts_.place(*found.member);
   if (row == nullptr) {
     if (is_empty(value) ||
         is_read_by_template(*installation_.values, found.path.substr(installation_.root.size())))
@@ -146,7 +142,7 @@ void Renderer::render_value(const Found& found, TenantFile& file) {
 
 void Renderer::report_ignored(const Found& found, TenantFile& file) {
   const bool has_defaults = found.member->key == "global_overrides" ||
-                            yaml::find_member(found.member->value, "defaults") != nullptr;
+                            find_member(found.member->value, "defaults") != nullptr;
   const auto meaning = has_defaults ? Meaning::config : Meaning::tenants;
   const auto reads = std::ranges::find_if(chart_keys, [&](const ChartKey& row) {
     return row.meaning == meaning && find_key(found.label, row.holder, row.key) == &row;

@@ -94,7 +94,7 @@ std::optional<TenantFile> check_gateway_values(const Installation& installation,
     cause = member_at(values, has_tokens ? "gateway.basicAuth.existingSecret" : "gateway");
   TenantFile result;
   result.path = installation.root + "gateway";
-  result.position = found->position = texts.place(cause->written, cause->value.text);
+  result.position = found->position = texts.place(*cause);
   found->path.clear();
   result.changes.push_back(*std::move(found));
   return result;

@@ -12,10 +12,6 @@
 
 namespace tempo_admission::helm {
 
-using yaml::Member;
-using yaml::NodeKind;
-using yaml::Value;
-
 std::string_view string_of(const Value* value) {
   const auto* text = value == nullptr ? nullptr : std::get_if<std::string>(&value->scalar);
   return text == nullptr ? std::string_view() : *text;

@@ -9,6 +9,11 @@
 
 namespace tempo_admission::helm {
 
+using yaml::find_member;
+using yaml::Member;
+using yaml::NodeKind;
+using yaml::Value;
+
 // Empty if the value is null or not a string.
 [[nodiscard]] std::string_view string_of(const yaml::Value* value);
 

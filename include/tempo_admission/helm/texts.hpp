@@ -74,6 +74,9 @@ class Texts {
   [[nodiscard]] std::optional<Position> ignored_document(const yaml::Value& values) const;
   // Where it is written: in a string whose lines cannot be mapped, where the string starts.
   [[nodiscard]] Position place(const yaml::Node& node, std::uint32_t text) const;
+  [[nodiscard]] Position place(const yaml::Member& member) const {
+    return place(member.written, member.value.text);
+  }
   // The origin of a string's text; nullopt if positions in it cannot be mapped.
   [[nodiscard]] std::optional<yaml::TextOrigin> origin_of(const yaml::Value& string) const;
 
