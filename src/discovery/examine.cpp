@@ -16,16 +16,9 @@ namespace tempo_admission::discovery {
 namespace {
 
 // A text with a mistake has any blanks, quotes and line ends, and need not be UTF-8.
-class Pattern {
- public:
-  explicit Pattern(const std::string& pattern) : expression_(pattern, RE2::Latin1) {}
-  [[nodiscard]] bool is_in(std::string_view text) const {
-    return RE2::PartialMatch({text.data(), text.size()}, expression_);
-  }
-
- private:
-  RE2 expression_;
-};
+RE2 pattern(const std::string& text) {
+  return {text, RE2::Latin1};
+}
 
 bool has_top_key(std::string_view text, const std::string& key) {
   return text.starts_with(key + ':') || has_any_word(text, {'\n' + key + ':', '\r' + key + ':'});
@@ -74,35 +67,36 @@ Content own_content(const FileText& file) {
 
 // A mention is not enough: the files of Grafana and of collectors have Tempo's address.
 bool has_tempo_lines(std::string_view text, std::string_view path) {
-  static const Pattern names_tempo(
+  static const RE2 names_tempo = pattern(
       R"((grafana/|charts?/|(chart|chart_ref|remoteChart|kubernetes.io/name|helm.sh/chart)\W{1,5}))"
       R"((tempo|tempo-distributed|lgtm-distributed|tempo-tenants)(-\d|[^\w./-]|$)|per_tenant_overrides\W|)"
       R"(tempo-admission.io/|tempo.grafana.com/v|access_policies\W)");
-  static const Pattern lists_chart(R"(name\W{1,5}tempo(-distributed)?([^\w./-]|$))");
-  static const Pattern has_release(
-      R"(kind\W{1,5}(HelmRelease|HelmChart|Application)|helmCharts\W|dependencies\W)");
+  static const RE2 lists_chart = pattern(R"(name\W{1,5}tempo(-distributed)?([^\w./-]|$))");
+  static const RE2 has_release =
+      pattern(R"(kind\W{1,5}(HelmRelease|HelmChart|Application)|helmCharts\W|dependencies\W)");
   const bool is_called_tempo = says_tempo(name_of(path));
   return (has_any_word(text, {"distributor:"}) && has_any_word(text, {"receivers:"})) ||
          (has_any_word(text, {"storage:"}) && has_any_word(text, {" trace:", "\ttrace:"})) ||
-         is_named_like_values(path) || names_tempo.is_in(text) ||
-         (has_release.is_in(text) && (is_called_tempo || lists_chart.is_in(text))) ||
+         is_named_like_values(path) || RE2::PartialMatch(text, names_tempo) ||
+         (RE2::PartialMatch(text, has_release) &&
+          (is_called_tempo || RE2::PartialMatch(text, lists_chart))) ||
          (is_called_tempo && (has_top_key(text, "tempo") || has_top_key(text, "overrides")));
 }
 
 // A README, a dashboard, a data source, a helper for labels or an Ingress can hold none of Tempo's
 // settings.
 bool may_hold_settings(const FileText& file) {
-  static const Pattern has_kind(R"((^|\n)kind: *["']?[A-Z])");
-  static const Pattern of_settings(
+  static const RE2 has_kind = pattern(R"((^|\n)kind: *["']?[A-Z])");
+  static const RE2 of_settings = pattern(
       R"(kind: *["']?(ConfigMap|Secret|Deployment|StatefulSet|DaemonSet|Pod\b|Helm|Application|Tempo|Kustom|List|\{))");
-  static const Pattern has_settings(
+  static const RE2 has_settings = pattern(
       R"(\s(distributor|receivers|trace|overrides|tempo\.ya?ml):|config\.file|kind: *(Helm|App|Tempo))");
-  const bool is_object = has_kind.is_in(file.text);
+  const bool is_object = RE2::PartialMatch(file.text, has_kind);
   const bool has_other_job = has_any_word(file.text, {"\"panels\"", "datasources:"}) ||
                              (!is_object && has_any_word(file.text, {" define \""}));
   return !has_any_word(name_of(file.path), {".md", ".txt"}) &&
-         (!has_other_job || has_settings.is_in(file.text)) &&
-         (!is_object || of_settings.is_in(file.text));
+         (!has_other_job || RE2::PartialMatch(file.text, has_settings)) &&
+         (!is_object || RE2::PartialMatch(file.text, of_settings));
 }
 
 // Of a text that is not valid YAML. Whoever judges it says why.

@@ -10,7 +10,6 @@
 #include "discovery/trees.hpp"
 #include "tempo_admission/discovery/layers.hpp"
 #include "tempo_admission/helm/charts.hpp"
-#include "tempo_admission/helm/tenant_files.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::discovery {
@@ -91,7 +90,7 @@ void describe_chart(Installation& installation) {
   const helm::ChartVersion& chart = release.chart;
   installation.chart = {std::string(helm::base_name(chart.name)), chart.version, chart.repository};
   if (!chart.version.empty() && installation.chart.name != helm::tenants_chart &&
-      installs_tempo(chart.name) && !helm::is_version_known(chart))
+      installs_tempo(chart.name) && !helm::chosen_release(chart))
     installation.gaps.push_back(
         {installation.place,
          "this version of the chart is not known here; check what helm template prints"});

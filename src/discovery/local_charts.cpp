@@ -24,12 +24,13 @@ constexpr auto bundled_versions =
 
 }  // namespace
 
-LocalCharts::LocalCharts(Repository& repository) : repository_(repository) {
+LocalCharts local_charts(const Repository& repository) {
+  LocalCharts charts;
   std::vector<const ReleaseReference*> parents;
   for (const FileFacts& facts : repository.facts) {
     for (const ReleaseReference& chart : facts.declared.releases) {
       if (chart.is_chart && chart.directory.empty())
-        charts_[std::string(directory_of(facts.file))].push_back(chart);
+        charts[std::string(directory_of(facts.file))].push_back(chart);
       else if (chart.is_chart)
         parents.push_back(&chart);
     }
@@ -38,21 +39,15 @@ LocalCharts::LocalCharts(Repository& repository) : repository_(repository) {
     const Place& place = parent->origin.place;
     const auto file =
         repository.names.from(directory_of(place.file), parent->directory + "/Chart.yaml");
-    const auto inner = charts_.find(directory_of(file));
-    if (file.empty() || inner == charts_.end()) continue;
+    const auto inner = charts.find(directory_of(file));
+    if (file.empty() || inner == charts.end()) continue;
     for (ReleaseReference& chart : inner->second)
       chart.origin.gaps.push_back({.place = place,
                                    .reason = "the values of this chart for its subchart " +
                                              in_quotes(parent->name) + " are not followed",
                                    .closed_by = Renderer::helm});
   }
-}
-
-std::string_view LocalCharts::directory_above(std::string_view file) const {
-  auto directory = directory_of(file);
-  while (!directory.empty() && repository_.first_of(directory, {"Chart.yaml"}).empty())
-    directory = parent_of(directory);
-  return directory;
+  return charts;
 }
 
 // `helm dependency build`, which Argo CD runs, installs the locked version.
@@ -76,12 +71,12 @@ helm::ChartVersion locked_chart(const ReleaseReference& release, Repository& rep
   return chart;
 }
 
-std::string LocalCharts::chart_file_of(const ReleaseReference& release) const {
+std::string chart_file_of(const ReleaseReference& release, const FileNames& names) {
   if (release.directory.empty()) return {};
   const auto here = directory_of(release.origin.place.file);
   const auto path = release.directory + "/Chart.yaml";
-  const auto file = release.directory.starts_with('.') ? repository_.names.from(here, path) : "";
-  return file.empty() ? repository_.names.from_root(here, path) : file;
+  const auto file = release.directory.starts_with('.') ? names.from(here, path) : "";
+  return file.empty() ? names.from_root(here, path) : file;
 }
 
 void unpack_bundle(Release& release) {

@@ -11,26 +11,12 @@
 
 namespace tempo_admission::discovery {
 
-class LocalCharts {
- public:
-  explicit LocalCharts(Repository& repository);
+// By directory: each of Tempo's charts that the chart there is or depends on.
+using LocalCharts = std::map<std::string, std::vector<ReleaseReference>, std::less<>>;
+[[nodiscard]] LocalCharts local_charts(const Repository& repository);
 
-  // By directory: each of Tempo's charts that the chart there is or depends on.
-  [[nodiscard]] const std::map<std::string, std::vector<ReleaseReference>, std::less<>>& all()
-      const {
-    return charts_;
-  }
-
-  // The Chart.yaml that a release installs; empty if it is not among the files.
-  [[nodiscard]] std::string chart_file_of(const ReleaseReference& release) const;
-
-  // That of the nearest Chart.yaml above the file; empty if it is the top one, or there is none.
-  [[nodiscard]] std::string_view directory_above(std::string_view file) const;
-
- private:
-  Repository& repository_;
-  std::map<std::string, std::vector<ReleaseReference>, std::less<>> charts_;
-};
+// The Chart.yaml that a release installs; empty if it is not among the files.
+[[nodiscard]] std::string chart_file_of(const ReleaseReference& release, const FileNames& names);
 
 // The chart of a dependency or of a helmfile's release, in the version of the lock file beside it.
 [[nodiscard]] helm::ChartVersion locked_chart(const ReleaseReference& release,

@@ -39,7 +39,7 @@ class Resolver {
       : scopes_(scopes),
         unbuilt_(scopes.all().back()),
         repository_(repository),
-        charts_(repository),
+        charts_(local_charts(repository)),
         used_(used) {}
   std::vector<Found> run();
 
@@ -90,9 +90,9 @@ void Resolver::declare(const ReleaseReference& reference, const Scope& scope) {
   if (is_patch(reference) && reference.tool == Tool::k3s)
     chart_configs_.add(reference.name, reference.origin.place, reference);
   if (reference.is_chart || is_patch(reference)) return;
-  const auto chart_file = charts_.chart_file_of(reference);
-  const auto charts = charts_.all().find(directory_of(chart_file));
-  if (chart_file.empty() || charts == charts_.all().end())
+  const auto chart_file = chart_file_of(reference, repository_.names);
+  const auto charts = charts_.find(directory_of(chart_file));
+  if (chart_file.empty() || charts == charts_.end())
     return declared_.push_back({&reference, &scope, nullptr, chart_file});
   for (const ReleaseReference& chart : charts->second) {
     installed_.insert(&chart);
@@ -297,9 +297,11 @@ void Resolver::add_unused_values(const Store& store, const Scope& scope) {
 
 // A file below a chart that has values for its Tempo is deployed with the chart's values.yaml.
 void Resolver::add_environment(const FileFacts& values) {
-  const auto directory = charts_.directory_above(values.file);
-  const auto charts = charts_.all().find(directory);
-  if (charts == charts_.all().end() || used_.contains(values.file) || values.is_compose ||
+  auto directory = directory_of(values.file);
+  while (!directory.empty() && repository_.first_of(directory, {"Chart.yaml"}).empty())
+    directory = parent_of(directory);
+  const auto charts = charts_.find(directory);
+  if (charts == charts_.end() || used_.contains(values.file) || values.is_compose ||
       values.file.substr(directory.size()) == "values.yaml")
     return;
   for (const ReleaseReference& chart : charts->second) {
@@ -313,7 +315,7 @@ void Resolver::add_environment(const FileFacts& values) {
 // values.yaml is deployed as it is if only tests override it, or if the file of an environment
 // leaves Tempo alone.
 void Resolver::add_charts_alone() {
-  for (const auto& [directory, charts] : charts_.all()) {
+  for (const auto& [directory, charts] : charts_) {
     const auto has_other =
         std::ranges::any_of(repository_.names.below(directory + "values"), [&](auto file) {
           return !is_listed(name_of(file), "values.yaml values.schema.json") &&

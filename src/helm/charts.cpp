@@ -44,6 +44,14 @@ constexpr std::string_view former_repository = "grafana.github.io/helm-charts";
 constexpr std::string_view former_releases_of_distributed = "<=1.61.3";
 constexpr std::string_view former_releases_of_single = "<=1.24.4";
 
+// "1.23.0" of "tempo-1.23.0.tgz"; empty if it is not an archive with a version in its name.
+std::string_view archive_version(std::string_view chart) {
+  constexpr std::string_view ending = ".tgz";
+  const auto start = chart.find_last_of('/') + 1 + base_name(chart).size() + 1;
+  if (!chart.ends_with(ending) || start + ending.size() > chart.size()) return {};
+  return chart.substr(start, chart.size() - ending.size() - start);
+}
+
 std::optional<kube::VersionConstraint> constraint_of(const ChartVersion& chart) {
   if (!is_in_table(base_name(chart.name)) || base_name(chart.name) == tenants_chart)
     return std::nullopt;
@@ -73,13 +81,6 @@ std::string_view base_name(std::string_view chart) {
   for (std::size_t at = 1; at + 1 < chart.size(); ++at)
     if (chart[at] == '-' && is_digit(chart[at + 1])) return chart.substr(0, at);
   return chart;
-}
-
-std::string_view archive_version(std::string_view chart) {
-  constexpr std::string_view ending = ".tgz";
-  const auto start = chart.find_last_of('/') + 1 + base_name(chart).size() + 1;
-  if (!chart.ends_with(ending) || start + ending.size() > chart.size()) return {};
-  return chart.substr(start, chart.size() - ending.size() - start);
 }
 
 bool is_in_table(std::string_view name) {

@@ -177,8 +177,4 @@ TenantFiles tenant_files(const ReleaseValues& values, Texts& texts, const Settin
   return result;
 }
 
-bool is_version_known(const ChartVersion& chart) {
-  return chosen_release(chart).has_value();
-}
-
 }  // namespace tempo_admission::helm

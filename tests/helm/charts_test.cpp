@@ -66,10 +66,10 @@ TEST(Constraints, OneThatALaterReleaseMayMeetIsNotExact) {
 
 TEST(Constraints, AreKnownIfARecordedReleaseMeetsThem) {
   for (const char* version : {"1.24.4", "~1.18", ">=1"})
-    EXPECT_TRUE(is_version_known({"grafana/tempo", version})) << version;
+    EXPECT_TRUE(chosen_release({"grafana/tempo", version})) << version;
   for (const char* version : {"", "1.7.3", "1.24.77", "^30", "${VERSION}", "latest"})
-    EXPECT_FALSE(is_version_known({"grafana/tempo", version})) << version;
-  EXPECT_FALSE(is_version_known({"tempo", "2.0.0", "https://grafana.github.io/helm-charts"}));
+    EXPECT_FALSE(chosen_release({"grafana/tempo", version})) << version;
+  EXPECT_FALSE(chosen_release({"tempo", "2.0.0", "https://grafana.github.io/helm-charts"}));
 }
 
 struct Row {

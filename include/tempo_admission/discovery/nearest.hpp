@@ -6,6 +6,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <tuple>
 
 #include "tempo_admission/discovery/installation.hpp"
 
@@ -31,32 +32,24 @@ class Nearest {
   // The closest item of the place's namespace; one that names no namespace may be in any. Null if
   // there is none. Takes logarithmic time, because only neighbours in the order are compared.
   [[nodiscard]] Item* find(const std::string& name, const Place& place) const {
-    Best best;
-    if (place.namespace_name.empty()) compare(name, place.file, best);
-    compare(name + '\1' + place.namespace_name, place.file, best);
-    compare(name + '\1', place.file, best);
-    return best.item;
+    constexpr int neighbours = 8;  // on each side
+    const std::string& space = place.namespace_name;
+    Item* best = nullptr;
+    std::size_t most = 0;
+    for (const std::string& key : {space.empty() ? name : name + '\1' + space, name + '\1'}) {
+      const auto named = items_.find(key);
+      if (named == items_.end()) continue;
+      const auto& by_file = named->second;
+      auto at = std::ranges::prev(by_file.lower_bound(place.file), neighbours, by_file.begin());
+      for (int i = 0; i <= 2 * neighbours && at != by_file.end(); ++i, ++at) {
+        const auto score = 2 * closeness(at->first, place.file) + (at->first == place.file ? 2 : 1);
+        if (score > most) std::tie(best, most) = std::pair(at->second, score);
+      }
+    }
+    return best;
   }
 
  private:
-  static constexpr int neighbours = 8;  // on each side
-  struct Best {
-    Item* item = nullptr;
-    std::size_t score = 0;
-  };
-
-  void compare(const std::string& key, const std::string& file, Best& best) const {
-    const auto named = items_.find(key);
-    if (named == items_.end()) return;
-    const auto& by_file = named->second;
-    auto at = by_file.lower_bound(file);
-    for (int i = 0; i < neighbours && at != by_file.begin(); ++i) --at;
-    for (int i = 0; i <= 2 * neighbours && at != by_file.end(); ++i, ++at) {
-      const std::size_t score = 2 * closeness(at->first, file) + (at->first == file ? 2 : 1);
-      if (score > best.score) best = {at->second, score};
-    }
-  }
-
   std::map<std::string, std::map<std::string, Item*>> items_;
 };
 

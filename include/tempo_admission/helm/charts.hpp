@@ -57,8 +57,6 @@ inline constexpr std::string_view tenants_chart = "tempo-tenants";
 // The name without path, address, and version of an archive: "tempo" of
 // "https://example.com/charts/tempo-1.23.0.tgz".
 [[nodiscard]] std::string_view base_name(std::string_view chart);
-// "1.23.0" of the same; empty if it is not an archive with a version in its name.
-[[nodiscard]] std::string_view archive_version(std::string_view chart);
 [[nodiscard]] bool is_in_table(std::string_view name);
 
 // "tempo-distributed-1.61.3": that of chosen_release(), or else of the version that the constraint

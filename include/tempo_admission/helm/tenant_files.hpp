@@ -13,9 +13,4 @@ namespace tempo_admission::helm {
 [[nodiscard]] TenantFiles tenant_files(const ReleaseValues& values, Texts& texts,
                                        const Settings& settings);
 
-// Whether a recorded release in the chart's repository meets its version. False without a version,
-// and for a constraint that Helm refuses, a template, and a release older or newer than the
-// records.
-[[nodiscard]] bool is_version_known(const ChartVersion& chart);
-
 }  // namespace tempo_admission::helm
