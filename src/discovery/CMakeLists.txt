@@ -7,7 +7,6 @@ add_room(discovery
     documents.cpp
     doors.cpp
     examine.cpp
-    file_facts.cpp
     file_groups.cpp
     file_names.cpp
     found.cpp
@@ -18,8 +17,6 @@ add_room(discovery
     links.cpp
     local_charts.cpp
     mentions.cpp
-    named_values.cpp
-    nearest.cpp
     object.cpp
     patch.cpp
     readers.cpp
@@ -27,15 +24,12 @@ add_room(discovery
     releases.cpp
     renders.cpp
     scopes.cpp
-    service_ports.cpp
     shell.cpp
     stores.cpp
     survey.cpp
-    targets.cpp
     terraform.cpp
     transformers.cpp
     trees.cpp
-    unknown_keys.cpp
     variables.cpp
     workloads.cpp
   PUBLIC helm

@@ -6,9 +6,9 @@
 #include <span>
 #include <utility>
 
+#include "discovery/object.hpp"
 #include "discovery/references.hpp"
 #include "discovery/shell.hpp"
-#include "discovery/unknown_keys.hpp"
 #include "discovery/variables.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/words.hpp"

@@ -6,8 +6,8 @@
 #include <set>
 #include <utility>
 
+#include "discovery/object.hpp"
 #include "discovery/shell.hpp"
-#include "discovery/unknown_keys.hpp"
 #include "discovery/variables.hpp"
 #include "discovery/workloads.hpp"
 #include "tempo_admission/base/ascii.hpp"

@@ -8,6 +8,7 @@
 #include "discovery/deployments.hpp"
 #include "discovery/file_names.hpp"
 #include "discovery/mentions.hpp"
+#include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/tempo/recognition.hpp"
@@ -208,6 +209,18 @@ bool is_filled_in(const FileText& file, const FileFacts& facts) {
 }
 
 }  // namespace
+
+bool says_tempo(std::string_view text) {
+  for (const std::string_view word : {"empo", "EMPO"}) {
+    std::string_view rest = text.substr(std::min<std::size_t>(1, text.size()));
+    for (auto at = offset_of(rest, word); at != rest.npos; at = offset_of(rest, word)) {
+      const char before = text[text.size() - rest.size() + at - 1];
+      rest.remove_prefix(at + word.size());
+      if (to_lower(before) == 't' && !rest.starts_with(word == "empo" ? 'r' : 'R')) return true;
+    }
+  }
+  return false;
+}
 
 bool may_concern_tempo(std::string_view path, std::string_view text,
                        std::span<const std::string> words) {

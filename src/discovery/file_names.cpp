@@ -5,8 +5,20 @@
 #include <vector>
 
 #include "discovery/trees.hpp"
+#include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/nearest.hpp"
 
 namespace tempo_admission::discovery {
+namespace {
+
+std::vector<std::string_view> directories_of(std::string_view file) {
+  auto names = split(directory_of(file), '/');
+  std::erase(names, ".");
+  return names;
+}
+
+}  // namespace
 
 std::string shortest_path(std::string_view path) {
   const std::string root = path.starts_with('/') ? "/" : "";
@@ -48,6 +60,42 @@ std::span<const std::string_view> FileNames::below(std::string_view start) const
   const auto first = std::ranges::lower_bound(files_, start);
   return {first, std::partition_point(first, files_.end(),
                                       [&](auto file) { return file.starts_with(start); })};
+}
+
+std::size_t closeness(std::string_view a, std::string_view b) {
+  constexpr std::ptrdiff_t for_one_above = 1000;  // paths have fewer parts
+  const auto first = directories_of(a);
+  const auto second = directories_of(b);
+  const auto [rest, other] = std::ranges::mismatch(first, second);
+  const auto shared = std::count_if(rest, first.end(), [&, from = other](std::string_view name) {
+    return std::find(from, second.end(), name) != second.end();
+  });
+  return static_cast<std::size_t>((rest - first.begin()) * for_one_above +
+                                  (first == second ? for_one_above / 2 : shared));
+}
+
+bool are_on_one_path(std::string_view a, std::string_view b) {
+  const auto first = directories_of(a);
+  const auto second = directories_of(b);
+  const auto [rest, other] = std::ranges::mismatch(first, second);
+  return rest == first.end() || other == second.end();
+}
+
+bool has_template_ending(std::string_view file) {
+  const auto name = name_of(file);
+  return has_any_word(name, {".template.", ".tmpl.", ".tpl."}) ||
+         std::ranges::any_of(
+             Words{".gotmpl", ".j2", ".jinja", ".jinja2", ".template", ".tftpl", ".tmpl", ".tpl"},
+             [&](auto ending) { return name.ends_with(ending); });
+}
+
+bool may_have_commands(std::string_view file) {
+  return std::ranges::any_of(Words{".tf", ".sh", ".bash", ".zsh", ".mk", "akefile", "ustfile"},
+                             [&](auto ending) { return file.ends_with(ending); });
+}
+
+bool is_kustomization(std::string_view file) {
+  return is_one_of(name_of(file), {"kustomization.yaml", "kustomization.yml", "Kustomization"});
 }
 
 }  // namespace tempo_admission::discovery

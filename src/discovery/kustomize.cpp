@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "discovery/deployments.hpp"
+#include "discovery/object.hpp"
 #include "discovery/transformers.hpp"
-#include "discovery/unknown_keys.hpp"
 #include "tempo_admission/base/ascii.hpp"
 
 namespace tempo_admission::discovery {

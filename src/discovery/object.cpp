@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "discovery/trees.hpp"
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::discovery {
 namespace {
@@ -26,6 +27,36 @@ void add_objects(const Value& tree, const Address& address, const Documents& doc
                      .manifests = {{&tree, address}}});
 }
 
+// The keys that tools have for patches of what a chart renders.
+constexpr std::string_view keys_of_patches = "postRenderers jsonPatches strategicMergePatches";
+// The keys that can change or remove anything.
+constexpr std::string_view keys_of_programs =
+    "transformers vars openapi plugin kustomize postRenderer valuesMerge";
+
+bool is_empty(const Value& value) {
+  return value.kind == NodeKind::scalar ? is_null(value)
+                                        : value.items.empty() && value.members.empty();
+}
+
+void note_unknown_keys(const Value& mapping, const std::string& prefix, std::string_view known,
+                       const Documents& documents, std::vector<Gap>& gaps) {
+  for (const Member& member : mapping.members) {
+    const std::string path = prefix + member.key;
+    if (is_listed(path, known) || is_listed(path + '=' + text_at(member.value, ""), known) ||
+        is_empty(member.value) || path.starts_with("x-"))
+      continue;
+    if (member.value.kind == NodeKind::mapping && has_any_word(known, {' ' + path + '.'})) {
+      note_unknown_keys(member.value, path + '.', known, documents, gaps);
+      continue;
+    }
+    const bool is_patch = is_listed(path, keys_of_patches);
+    if (is_patch && !may_change_tempo(member.value)) continue;
+    gaps.push_back(
+        unfollowed(documents.place(member), path,
+                   is_patch || is_listed(path, keys_of_programs) ? Lack::patch : Lack::values));
+  }
+}
+
 }  // namespace
 
 std::vector<Object> objects_of(const std::string& file, Documents& documents) {
@@ -40,6 +71,20 @@ std::string release_label_of(const Value& object) {
   const auto name = label_at(object, "app.kubernetes.io/name");
   const auto instance = label_at(object, "app.kubernetes.io/instance");
   return name.empty() || instance.empty() ? "" : name + '/' + instance;
+}
+
+Gap unfollowed(Place place, std::string_view key, Lack lack) {
+  return {std::move(place), in_quotes(key) + " is not followed, and may change Tempo's settings",
+          lack};
+}
+
+bool may_change_tempo(const Value& patch) {
+  return mentions(patch, {"ConfigMap", ".yaml", "image", "args", "command", "configMap"});
+}
+
+void note_unknown_keys(const Value& mapping, std::string_view known, const Documents& documents,
+                       std::vector<Gap>& gaps) {
+  note_unknown_keys(mapping, {}, ' ' + std::string(known), documents, gaps);
 }
 
 }  // namespace tempo_admission::discovery

@@ -9,8 +9,8 @@
 #include <variant>
 
 #include "discovery/file_names.hpp"
+#include "discovery/object.hpp"
 #include "discovery/tools.hpp"
-#include "discovery/unknown_keys.hpp"
 #include "discovery/variables.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/charts.hpp"

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "discovery/file_names.hpp"
+#include "discovery/object.hpp"
 #include "discovery/references.hpp"
-#include "discovery/unknown_keys.hpp"
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/tempo/recognition.hpp"

@@ -9,7 +9,6 @@ add_room(helm
     ${CMAKE_CURRENT_BINARY_DIR}/embedded_text.cpp
     chart_config.cpp
     chart_data.cpp
-    chart_values.cpp
     charts.cpp
     ignored_keys.cpp
     installed_config.cpp

@@ -3,14 +3,24 @@
 #pragma once
 
 #include <span>
+#include <string_view>
 
 #include "helm/chart_data.hpp"
-#include "helm/chart_values.hpp"
 #include "helm/passage.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
+
+// A user's values as the templates of one release of a chart see them: over the chart's own.
+struct ChartValues {
+  SharedRelease release;
+  const yaml::Value* users = nullptr;
+
+  // The value at a path; a null if neither the user nor the chart has one.
+  [[nodiscard]] yaml::Value at(std::string_view path) const;
+  [[nodiscard]] bool hold(const Conditions& conditions) const;
+};
 
 inline constexpr std::string_view structured_config = "tempo.structuredConfig";
 

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "helm/chart_values.hpp"
+#include "helm/chart_config.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/helm/rendering.hpp"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "helm/chart_values.hpp"
+#include "helm/chart_config.hpp"
 #include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/helm/rendering.hpp"
 #include "tempo_admission/helm/texts.hpp"

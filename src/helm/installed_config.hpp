@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "helm/chart_values.hpp"
+#include "helm/chart_config.hpp"
 #include "helm/installation.hpp"
 #include "tempo_admission/helm/rendering.hpp"
 #include "tempo_admission/helm/texts.hpp"

@@ -1,7 +1,7 @@
 // The image and the flags that Tempo's charts give their pods. Knows nothing of Tempo's versions.
 #pragma once
 
-#include "helm/chart_values.hpp"
+#include "helm/chart_config.hpp"
 #include "helm/installation.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/texts.hpp"
