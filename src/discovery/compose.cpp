@@ -1,11 +1,10 @@
 // Source: the Compose specification on interpolation, merging and `extends`. tests/e2e compares the
 // results with Compose.
-#include "discovery/compose.hpp"
-
 #include <map>
 #include <set>
 #include <utility>
 
+#include "discovery/commands.hpp"
 #include "discovery/object.hpp"
 #include "discovery/shell.hpp"
 #include "discovery/variables.hpp"

@@ -4,10 +4,12 @@
 
 #include <algorithm>
 
-#include "discovery/declare.hpp"
 #include "discovery/deployments.hpp"
 #include "discovery/file_names.hpp"
 #include "discovery/mentions.hpp"
+#include "discovery/references.hpp"
+#include "discovery/stores.hpp"
+#include "discovery/trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/helm/charts.hpp"

@@ -1,6 +1,8 @@
-// An installation while it is being found, and the last steps that are the same for all.
+// An installation while it is being found, and the steps of a survey, in their order.
 #pragma once
 
+#include <set>
+#include <string>
 #include <vector>
 
 #include "discovery/repository.hpp"
@@ -20,6 +22,16 @@ struct Found {
   Address config = {};  // of the tempo.yaml of its readers
   Place declared = {};  // its place before finish()
 };
+
+// Containers of one version that share a tempo.yaml are one installation. So is a ConfigMap with
+// Tempo's label and files that no container reads. Adds the files that they read to `used`.
+[[nodiscard]] std::vector<Found> containers_with_files(const Scopes& scopes, Repository& repository,
+                                                       std::set<std::string>& used);
+
+// The releases of all charts. Values that nothing refers to make one more release of the chart that
+// they are most likely for. Reads no values, and adds the files that hold them to `used`.
+[[nodiscard]] std::vector<Found> releases_in(const Scopes& scopes, Repository& repository,
+                                             std::set<std::string>& used);
 
 // Applies the comments that correct a guess, keeps Tempo's installations, gives each its place and
 // notes unknown charts. A comment that is for none is added to `unread`.

@@ -9,7 +9,6 @@
 
 #include "discovery/deployments.hpp"
 #include "discovery/object.hpp"
-#include "discovery/transformers.hpp"
 #include "tempo_admission/base/ascii.hpp"
 
 namespace tempo_admission::discovery {

@@ -46,4 +46,7 @@ struct Object {
 void note_unknown_keys(const Value& mapping, std::string_view known, const Documents& documents,
                        std::vector<Gap>& gaps);
 
+// Adds what the object says about releases, their values and containers.
+void declare(const Object& object, Documents& documents, Declarations& declared);
+
 }  // namespace tempo_admission::discovery

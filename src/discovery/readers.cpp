@@ -1,5 +1,4 @@
-#include "discovery/readers.hpp"
-
+// Follows the containers that run Tempo to the files that they read, and to their Services.
 #include <algorithm>
 #include <deque>
 #include <map>
@@ -7,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "discovery/found.hpp"
 #include "discovery/stores.hpp"
 #include "discovery/trees.hpp"
 #include "tempo_admission/base/words.hpp"

@@ -1,10 +1,10 @@
-#include "discovery/releases.hpp"
-
+// Follows the references of releases to their charts and values.
 #include <algorithm>
 #include <map>
 #include <memory>
 #include <utility>
 
+#include "discovery/found.hpp"
 #include "discovery/local_charts.hpp"
 #include "discovery/references.hpp"
 #include "discovery/trees.hpp"

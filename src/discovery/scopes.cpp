@@ -4,9 +4,8 @@
 #include <utility>
 
 #include "discovery/commands.hpp"
-#include "discovery/compose.hpp"
-#include "discovery/declare.hpp"
 #include "discovery/kustomize.hpp"
+#include "discovery/trees.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

@@ -6,9 +6,7 @@
 #include <utility>
 
 #include "discovery/found.hpp"
-#include "discovery/readers.hpp"
 #include "discovery/references.hpp"
-#include "discovery/releases.hpp"
 #include "discovery/renders.hpp"
 #include "discovery/trees.hpp"
 #include "tempo_admission/discovery/examine.hpp"

@@ -1,7 +1,5 @@
 // Sources: api/internal/target/kusttarget_configplugin.go and api/types/selector.go of kustomize,
 // and pkg/labels of k8s.io/apimachinery. tests/e2e compares the results with kustomize.
-#include "discovery/transformers.hpp"
-
 #include <re2/re2.h>
 
 #include <algorithm>
@@ -10,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "discovery/kustomize.hpp"
 #include "discovery/object.hpp"
 #include "discovery/references.hpp"
 #include "discovery/stores.hpp"

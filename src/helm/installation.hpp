@@ -1,4 +1,4 @@
-// The values of one installation of a chart of Tempo. Knows nothing of how they were found.
+// The values of one installation of a chart of Tempo, and the steps from them to Tempo's files.
 #pragma once
 
 #include <optional>
@@ -8,6 +8,7 @@
 #include "helm/chart_config.hpp"
 #include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/helm/rendering.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
@@ -34,5 +35,23 @@ struct Installation {
   bool is_named = false;       // `chart` is what the release or the caller says, and not a guess
   std::vector<Found> keys = {};
 };
+
+// `chart` is used where nothing in a file says which one it is. The installations point into the
+// values. Adds to `result` the values of which nobody says whose they are, and duplicate keys.
+[[nodiscard]] std::vector<Installation> installations_in(const ReleaseValues& values,
+                                                         const ChartVersion& chart,
+                                                         const Texts& texts, TenantFiles& result);
+
+// The image and the flags of its pods. `values` are those for one of its possible releases.
+[[nodiscard]] RunningTempo running_tempo(const Installation& installation,
+                                         const ChartValues& values, const Texts& texts);
+
+// The release that the label names. Without a label, the newest release for each version of Tempo,
+// as far as no other one reads more of the values; oldest first. Never empty.
+[[nodiscard]] std::vector<ChartValues> possible_releases(const Installation& installation);
+
+// Adds its tempo.yaml, with the keys that the chart ignores. `releases` are the possible ones.
+void add_config(const Installation& installation, const std::vector<ChartValues>& releases,
+                const Texts& texts, const Settings& settings, TenantFiles& result);
 
 }  // namespace tempo_admission::helm

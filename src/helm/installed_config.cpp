@@ -1,5 +1,4 @@
-#include "helm/installed_config.hpp"
-
+// The tempo.yaml that the chart makes of the values of one installation.
 #include <algorithm>
 #include <array>
 #include <limits>
@@ -7,8 +6,8 @@
 
 #include "helm/chart_config.hpp"
 #include "helm/ignored_keys.hpp"
+#include "helm/installation.hpp"
 #include "helm/passage.hpp"
-#include "helm/running_tempo.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/helm/charts.hpp"

@@ -1,5 +1,4 @@
-#include "helm/running_tempo.hpp"
-
+// The image and the flags that Tempo's charts give their pods. Knows nothing of Tempo's versions.
 #include <algorithm>
 #include <cstdint>
 #include <optional>
@@ -8,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "helm/installation.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/words.hpp"
 

@@ -6,10 +6,7 @@
 
 #include "helm/ignored_keys.hpp"
 #include "helm/installation.hpp"
-#include "helm/installed_config.hpp"
 #include "helm/passage.hpp"
-#include "helm/running_tempo.hpp"
-#include "helm/search.hpp"
 #include "helm/tenants_chart.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/catalog/findings.hpp"

@@ -1,9 +1,8 @@
-#include "helm/running_tempo.hpp"
-
 #include <gtest/gtest.h>
 
 #include <string>
 
+#include "helm/installation.hpp"
 #include "helm/rendered.hpp"
 
 namespace tempo_admission::helm::running_tempo_test {

@@ -1,11 +1,10 @@
 // Where tenants are found. What each place means for a version is in charts_test.cpp.
-#include "helm/search.hpp"
-
 #include <gtest/gtest.h>
 
 #include <string>
 #include <vector>
 
+#include "helm/installation.hpp"
 #include "helm/rendered.hpp"
 
 namespace tempo_admission::helm::search_test {
