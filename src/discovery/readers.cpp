@@ -115,22 +115,195 @@ class ReaderSurvey {
  public:
   ReaderSurvey(const Scopes& scopes, Repository& repository, std::set<std::string>& used)
       : scopes_(scopes), repository_(repository), ports_(scopes), used_(used) {}
-  std::vector<Found> run();
+
+  std::vector<Found> run() {
+    scopes_.for_each(&Declarations::containers,
+                     [this](auto& one, auto& scope) { add_container(one, one.origin, scope); });
+    scopes_.for_each(&Declarations::stores, [this](auto& one, auto& scope) {
+      if (!scope.root) add_variant(one);
+    });
+    scopes_.for_each(&Declarations::stores,
+                     [this](auto& one, auto& scope) { add_unread(one, scope); });
+    std::vector<Found> found;
+    for (Tempo& tempo : tempos_) found.push_back(std::move(tempo.found));
+    return found;
+  }
 
  private:
-  // `origin` is where the names of objects are looked up from.
-  void add_container(const Container& container, const Origin& origin, const Scope& scope);
+  // The deepest mount counts. A projected volume has several at one path.
   [[nodiscard]] Mounted find_mounted(const Container& container, std::string_view path,
-                                     const Origin& origin, const Scope& scope) const;
+                                     const Origin& origin, const Scope& scope) const {
+    const auto absolute = shortest_path(
+        '/' + (path.starts_with('/') ? "" : container.directory + '/') + std::string(path));
+    Mounted best{.source = absolute};
+    std::size_t depth = 0;
+    for (const Mount& mount : container.reader.mounts) {
+      const auto source = source_of(mount, absolute);
+      const auto own_depth = shortest_path('/' + mount.path).size();
+      if (!source || own_depth < depth || (own_depth == depth && best)) continue;
+      depth = own_depth;
+      best = {.source = mount.object + '/' + *source};
+      if (mount.object.empty()) best.file = repository_.names.from(*source, "");
+      best.store = scopes_.store(mount.object, origin, scope);
+      best.entry = find_entry(best.store, *source);
+      if (best.entry == nullptr || best.entry->generated_from.empty()) continue;
+      best.file = repository_.source_of(*best.entry);
+      if (best.file.empty()) best.entry = nullptr;
+    }
+    return best;
+  }
+
+  // Every mounted object gets the flags, whichever of its keys the policy selects.
+  void add_store(const Store& store, Installation& installation) {
+    used_stores_.insert(&store);
+    for (const Entry& entry : store.entries) {
+      TempoFile file = entry.written;
+      file.is_replaced = entry.is_replaced;
+      if (entry.is_replaced)
+        used_.insert(repository_.source_of(entry));
+      else
+        file.key.clear();
+      if (!file.file.empty() && std::ranges::count(installation.files, file) == 0)
+        installation.files.push_back(std::move(file));
+    }
+  }
+
+  void add_file(const Mounted& mounted, Content kind, Installation& installation) {
+    TempoFile file =
+        mounted.file.empty() ? mounted.entry->written : TempoFile{.file = mounted.file};
+    file.kind = kind;
+    const std::string generated = mounted.file.empty() ? "" : mounted.source;
+    file.is_secret = generated.starts_with("Secret/");
+    file.is_config_map = generated.starts_with("ConfigMap/");
+    if (std::ranges::count(installation.files, file) > 0) return;
+    const Place place = mounted.file.empty() ? mounted.entry->place : Place{mounted.file};
+    if (mounted.store != nullptr) {
+      const Origin& origin = mounted.store->origin;
+      append(installation.gaps, origin.gaps);
+      const bool has_variables =
+          mounted.entry->has_variables || has_any_word(text_of(mounted.file), {"${"});
+      if (has_variables && origin.variables && origin.variables->has_braces)
+        installation.gaps.push_back({place,
+                                     "Flux fills in its variables; check what flux build prints",
+                                     Lack::variable, "${"});
+    }
+    used_.insert(mounted.file);
+    if (repository_.facts_of(mounted.file).content == Content::unrendered)
+      installation.gaps.push_back({place, "is a template; render it first", Lack::file});
+    else if (file.file.empty())
+      installation.gaps.push_back(
+          {place, "its text is in a kustomization; check what kustomize build prints", Lack::file});
+    else
+      installation.files.push_back(std::move(file));
+  }
+
+  void add_other_files(Tempo& tempo, const Mounted& config, const Origin& origin) {
+    Installation& installation = tempo.found.installation;
+    const Container& container = *tempo.containers.back();
+    for (const Mount& mount : container.reader.mounts) {
+      if (const Store* store = scopes_.store(mount.object, origin, *tempo.found.scope))
+        add_store(*store, installation);
+      if (!tempo.found.scope->root) by_store_.add(mount.object, container.origin.place, tempo);
+    }
+    std::string path(container.reader.process.value_of("config.per-user-override-config"));
+    if (path.empty() && config)
+      path = config.file.empty() ? config.entry->overrides_path
+                                 : overrides_path_in(text_of(config.file));
+    if (path.empty()) return;
+    // Not every component mounts the tenants, so the first one that does says whether they are
+    // there.
+    const Mounted overrides = find_mounted(container, path, origin, *tempo.found.scope);
+    const auto is_unmounted = [&](const Gap& gap) { return gap.source == path; };
+    const bool is_first =
+        tempo.containers.size() == 1 ||
+        (overrides.source != path && std::erase_if(installation.gaps, is_unmounted) > 0);
+    if (overrides)
+      add_file(overrides, Content::overrides, installation);
+    else if (is_first)
+      installation.gaps.push_back(missing_file(container.origin.place, path, overrides));
+  }
+
+  // Without kustomize, a workload that several files define is that of several clusters.
   [[nodiscard]] Mounted find_config(const Container& container, const Origin& origin,
-                                    const Scope& scope) const;
+                                    const Scope& scope) const {
+    const auto path = container.reader.process.value_of("config.file");
+    if (path.empty()) return {};
+    Mounted config = find_mounted(container, path, origin, scope);
+    const bool is_others = !scope.root && &origin == &container.origin && config.store != nullptr &&
+                           ports_.has_nearer_twin(container, config.store->origin.place);
+    return is_others ? Mounted{.source = config.source} : config;
+  }
+
+  // Each Compose file and each variant runs its own Tempo. Workloads that lack their file are taken
+  // for one if they are in one directory.
   Tempo& tempo_of(const Container& container, const Mounted& config, const Origin& origin,
-                  const Scope& scope);
-  void add_file(const Mounted& mounted, Content kind, Installation& installation);
-  void add_store(const Store& store, Installation& installation);
-  void add_other_files(Tempo& tempo, const Mounted& config, const Origin& origin);
-  void add_variant(const Store& store);
-  void add_unread(const Store& store, const Scope& scope);
+                  const Scope& scope) {
+    std::string where(config ? "" : directory_of(origin.place.file));
+    if (&origin != &container.origin || container.tool == Tool::compose) where = origin.place.file;
+    const auto [number, is_new] = numbers_.try_emplace(
+        {&scope, where, config.entry, config.entry ? "" : config.source, container.reader.tag},
+        tempos_.size());
+    if (!is_new) return tempos_[number->second];
+    Place place = origin.changed_at.value_or(origin.place);
+    if (config.store != nullptr) place = config.store->origin.changed_at.value_or(place);
+    return tempos_.emplace_back(Tempo{{{.place = std::move(place),
+                                        .tool = container.tool,
+                                        .name = container.name,
+                                        .chart = container.chart,
+                                        .tempo_version = container.reader.tag,
+                                        .build = container.origin.build},
+                                       &scope}});
+  }
+
+  // `origin` is where the names of objects are looked up from.
+  void add_container(const Container& container, const Origin& origin, const Scope& scope) {
+    const Mounted config = find_config(container, origin, scope);
+    const bool reads_config = config.file.empty()
+                                  ? config.entry && config.entry->is_config
+                                  : repository_.facts_of(config.file).content == Content::config;
+    if (!container.is_evident && !reads_config) return;
+    Tempo& tempo = tempo_of(container, config, origin, scope);
+    Installation& installation = tempo.found.installation;
+    tempo.containers.push_back(&container);
+    Reader& reader = installation.readers.emplace_back(container.reader);
+    append(tempo.found.doors, ports_.of(container, scope, reader.process.ports));
+    if (config)
+      tempo.found.config =
+          config.file.empty() ? config.entry->layer.address.below("0") : Address{config.file};
+    append(installation.gaps, container.origin.gaps);
+    if (!container.release.empty()) by_release_[&scope].add(container.release, origin.place, tempo);
+    if (config)
+      add_file(config, Content::config, installation);
+    else if (tempo.containers.size() == 1)
+      installation.gaps.push_back(missing_file(
+          origin.place, std::string(container.reader.process.value_of("config.file")), config));
+    add_other_files(tempo, config, origin);
+  }
+
+  // Without kustomize, each cluster's directory may have its own ConfigMap for the same workloads.
+  void add_variant(const Store& store) {
+    const Tempo* base =
+        used_stores_.contains(&store) ? nullptr : by_store_.find(store.name, store.origin.place);
+    if (base == nullptr) return;
+    for (const Container* container : std::vector(base->containers))
+      add_container(*container, store.origin, scopes_.all().back());
+  }
+
+  void add_unread(const Store& store, const Scope& scope) {
+    if (used_stores_.contains(&store)) return;
+    const Place& place = store.origin.place;
+    Tempo* tempo = by_release_[&scope].find(store.release, place);
+    if (tempo != nullptr &&
+        (scope.root || are_on_one_path(tempo->found.installation.place.file, place.file)))
+      return add_store(store, tempo->found.installation);
+    if (store.tempo_version)
+      tempos_.push_back({{{.place = place,
+                           .name = std::string(name_of(store.name)),
+                           .tempo_version = *store.tempo_version,
+                           .gaps = store.origin.gaps},
+                          &scope}});
+  }
+
   [[nodiscard]] std::string_view text_of(const std::string& file) const {
     return repository_.documents.text(file).value_or("");
   }
@@ -148,191 +321,6 @@ class ReaderSurvey {
   Nearest<Tempo> by_store_;  // that its containers mount
   std::map<const Scope*, Nearest<Tempo>> by_release_;
 };
-
-// The deepest mount counts. A projected volume has several at one path.
-Mounted ReaderSurvey::find_mounted(const Container& container, std::string_view path,
-                                   const Origin& origin, const Scope& scope) const {
-  const auto absolute = shortest_path(
-      '/' + (path.starts_with('/') ? "" : container.directory + '/') + std::string(path));
-  Mounted best{.source = absolute};
-  std::size_t depth = 0;
-  for (const Mount& mount : container.reader.mounts) {
-    const auto source = source_of(mount, absolute);
-    const auto own_depth = shortest_path('/' + mount.path).size();
-    if (!source || own_depth < depth || (own_depth == depth && best)) continue;
-    depth = own_depth;
-    best = {.source = mount.object + '/' + *source};
-    if (mount.object.empty()) best.file = repository_.names.from(*source, "");
-    best.store = scopes_.store(mount.object, origin, scope);
-    best.entry = find_entry(best.store, *source);
-    if (best.entry == nullptr || best.entry->generated_from.empty()) continue;
-    best.file = repository_.source_of(*best.entry);
-    if (best.file.empty()) best.entry = nullptr;
-  }
-  return best;
-}
-
-// Every mounted object gets the flags, whichever of its keys the policy selects.
-void ReaderSurvey::add_store(const Store& store, Installation& installation) {
-  used_stores_.insert(&store);
-  for (const Entry& entry : store.entries) {
-    TempoFile file = entry.written;
-    file.is_replaced = entry.is_replaced;
-    if (entry.is_replaced)
-      used_.insert(repository_.source_of(entry));
-    else
-      file.key.clear();
-    if (!file.file.empty() && std::ranges::count(installation.files, file) == 0)
-      installation.files.push_back(std::move(file));
-  }
-}
-
-void ReaderSurvey::add_file(const Mounted& mounted, Content kind, Installation& installation) {
-  TempoFile file = mounted.file.empty() ? mounted.entry->written : TempoFile{.file = mounted.file};
-  file.kind = kind;
-  const std::string generated = mounted.file.empty() ? "" : mounted.source;
-  file.is_secret = generated.starts_with("Secret/");
-  file.is_config_map = generated.starts_with("ConfigMap/");
-  if (std::ranges::count(installation.files, file) > 0) return;
-  const Place place = mounted.file.empty() ? mounted.entry->place : Place{mounted.file};
-  if (mounted.store != nullptr) {
-    const Origin& origin = mounted.store->origin;
-    append(installation.gaps, origin.gaps);
-    const bool has_variables =
-        mounted.entry->has_variables || has_any_word(text_of(mounted.file), {"${"});
-    if (has_variables && origin.variables && origin.variables->has_braces)
-      installation.gaps.push_back({place,
-                                   "Flux fills in its variables; check what flux build prints",
-                                   Lack::variable, "${"});
-  }
-  used_.insert(mounted.file);
-  if (repository_.facts_of(mounted.file).content == Content::unrendered)
-    installation.gaps.push_back({place, "is a template; render it first", Lack::file});
-  else if (file.file.empty())
-    installation.gaps.push_back(
-        {place, "its text is in a kustomization; check what kustomize build prints", Lack::file});
-  else
-    installation.files.push_back(std::move(file));
-}
-
-void ReaderSurvey::add_other_files(Tempo& tempo, const Mounted& config, const Origin& origin) {
-  Installation& installation = tempo.found.installation;
-  const Container& container = *tempo.containers.back();
-  for (const Mount& mount : container.reader.mounts) {
-    if (const Store* store = scopes_.store(mount.object, origin, *tempo.found.scope))
-      add_store(*store, installation);
-    if (!tempo.found.scope->root) by_store_.add(mount.object, container.origin.place, tempo);
-  }
-  std::string path(container.reader.process.value_of("config.per-user-override-config"));
-  if (path.empty() && config)
-    path = config.file.empty() ? config.entry->overrides_path
-                               : overrides_path_in(text_of(config.file));
-  if (path.empty()) return;
-  // Not every component mounts the tenants, so the first one that does says whether they are there.
-  const Mounted overrides = find_mounted(container, path, origin, *tempo.found.scope);
-  const auto is_unmounted = [&](const Gap& gap) { return gap.source == path; };
-  const bool is_first =
-      tempo.containers.size() == 1 ||
-      (overrides.source != path && std::erase_if(installation.gaps, is_unmounted) > 0);
-  if (overrides)
-    add_file(overrides, Content::overrides, installation);
-  else if (is_first)
-    installation.gaps.push_back(missing_file(container.origin.place, path, overrides));
-}
-
-// Without kustomize, a workload that several files define is that of several clusters.
-Mounted ReaderSurvey::find_config(const Container& container, const Origin& origin,
-                                  const Scope& scope) const {
-  const auto path = container.reader.process.value_of("config.file");
-  if (path.empty()) return {};
-  Mounted config = find_mounted(container, path, origin, scope);
-  const bool is_others = !scope.root && &origin == &container.origin && config.store != nullptr &&
-                         ports_.has_nearer_twin(container, config.store->origin.place);
-  return is_others ? Mounted{.source = config.source} : config;
-}
-
-// Each Compose file and each variant runs its own Tempo. Workloads that lack their file are taken
-// for one if they are in one directory.
-Tempo& ReaderSurvey::tempo_of(const Container& container, const Mounted& config,
-                              const Origin& origin, const Scope& scope) {
-  std::string where(config ? "" : directory_of(origin.place.file));
-  if (&origin != &container.origin || container.tool == Tool::compose) where = origin.place.file;
-  const auto [number, is_new] = numbers_.try_emplace(
-      {&scope, where, config.entry, config.entry ? "" : config.source, container.reader.tag},
-      tempos_.size());
-  if (!is_new) return tempos_[number->second];
-  Place place = origin.changed_at.value_or(origin.place);
-  if (config.store != nullptr) place = config.store->origin.changed_at.value_or(place);
-  return tempos_.emplace_back(Tempo{{{.place = std::move(place),
-                                      .tool = container.tool,
-                                      .name = container.name,
-                                      .chart = container.chart,
-                                      .tempo_version = container.reader.tag,
-                                      .build = container.origin.build},
-                                     &scope}});
-}
-
-void ReaderSurvey::add_container(const Container& container, const Origin& origin,
-                                 const Scope& scope) {
-  const Mounted config = find_config(container, origin, scope);
-  const bool reads_config = config.file.empty()
-                                ? config.entry && config.entry->is_config
-                                : repository_.facts_of(config.file).content == Content::config;
-  if (!container.is_evident && !reads_config) return;
-  Tempo& tempo = tempo_of(container, config, origin, scope);
-  Installation& installation = tempo.found.installation;
-  tempo.containers.push_back(&container);
-  Reader& reader = installation.readers.emplace_back(container.reader);
-  append(tempo.found.doors, ports_.of(container, scope, reader.process.ports));
-  if (config)
-    tempo.found.config =
-        config.file.empty() ? config.entry->layer.address.below("0") : Address{config.file};
-  append(installation.gaps, container.origin.gaps);
-  if (!container.release.empty()) by_release_[&scope].add(container.release, origin.place, tempo);
-  if (config)
-    add_file(config, Content::config, installation);
-  else if (tempo.containers.size() == 1)
-    installation.gaps.push_back(missing_file(
-        origin.place, std::string(container.reader.process.value_of("config.file")), config));
-  add_other_files(tempo, config, origin);
-}
-
-// Without kustomize, each cluster's directory may have its own ConfigMap for the same workloads.
-void ReaderSurvey::add_variant(const Store& store) {
-  const Tempo* base =
-      used_stores_.contains(&store) ? nullptr : by_store_.find(store.name, store.origin.place);
-  if (base == nullptr) return;
-  for (const Container* container : std::vector(base->containers))
-    add_container(*container, store.origin, scopes_.all().back());
-}
-
-void ReaderSurvey::add_unread(const Store& store, const Scope& scope) {
-  if (used_stores_.contains(&store)) return;
-  const Place& place = store.origin.place;
-  Tempo* tempo = by_release_[&scope].find(store.release, place);
-  if (tempo != nullptr &&
-      (scope.root || are_on_one_path(tempo->found.installation.place.file, place.file)))
-    return add_store(store, tempo->found.installation);
-  if (store.tempo_version)
-    tempos_.push_back({{{.place = place,
-                         .name = std::string(name_of(store.name)),
-                         .tempo_version = *store.tempo_version,
-                         .gaps = store.origin.gaps},
-                        &scope}});
-}
-
-std::vector<Found> ReaderSurvey::run() {
-  scopes_.for_each(&Declarations::containers,
-                   [this](auto& one, auto& scope) { add_container(one, one.origin, scope); });
-  scopes_.for_each(&Declarations::stores, [this](auto& one, auto& scope) {
-    if (!scope.root) add_variant(one);
-  });
-  scopes_.for_each(&Declarations::stores,
-                   [this](auto& one, auto& scope) { add_unread(one, scope); });
-  std::vector<Found> found;
-  for (Tempo& tempo : tempos_) found.push_back(std::move(tempo.found));
-  return found;
-}
 
 }  // namespace
 

@@ -72,96 +72,87 @@ class ConfigWriter {
       : installation_(installation), users_(*installation.values), texts_(texts) {}
 
   // Its name and place, without content.
-  [[nodiscard]] TenantFile empty_file(const ChartValues& values) const;
+  [[nodiscard]] TenantFile empty_file(const ChartValues& values) const {
+    TenantFile file;
+    file.kind = TenantFile::Kind::config_part;
+    file.path = installation_.root + "tempo.yaml";
+    file.position =
+        users_.members.empty() ? installation_.start : texts_.place(users_.members.front());
+    file.chart = installation_.label.value_or("");
+    file.tempo = running_tempo(installation_, values, texts_);
+    file.text = "{}\n";
+    file.is_exact = installation_.label && is_recorded(*installation_.label);
+    file.is_whole = installation_.is_complete && (installation_.is_named || file.is_exact);
+    file.is_config_map = string_of(find_path(users_, "configStorageType")) != "Secret";
+    return file;
+  }
+
   // Of the chart's own template. If the user's is given, only the fields that it has a value for.
   [[nodiscard]] TenantFile from_fields(const ChartValues& values, const ChartRelease& of_template,
-                                       std::string_view users_template = {}) const;
-  [[nodiscard]] TenantFile from_string(const ChartValues& values, const Member& config) const;
-  [[nodiscard]] UnreadValue unread(std::string_view path, std::string_view reason) const;
+                                       std::string_view users_template = {}) const {
+    TenantFile file = empty_file(values);
+    std::vector<ChartField> fields;
+    for (const ChartField& field : of_template.fields) {
+      const std::string source(source_of(*field.value));
+      // A string in place of that block is reported with the tenants.
+      if (field.path == "overrides" && !string_of(find_path(users_, source)).empty()) {
+        file.is_exact = file.is_whole = false;
+        continue;
+      }
+      if (users_template.empty() ||
+          users_template.find(".Values." + source + ' ') != std::string::npos)
+        fields.push_back(field);
+    }
+    Passage passage(texts_);
+    Value config = chart_config(values, fields, passage);
+    if (Value part = values.at(structured_config);
+        values.release->reads(structured_config) && !is_null(part) && passage.pass(part, ""))
+      overlay(config, std::move(part), Nulls::replace);
+    file.changes = passage.take_changes();
+    file.key_of = keys_of(values, std::move(fields));
+    if (users_template.empty()) file.kind = TenantFile::Kind::config;
+    const auto written = yaml::write_as_go(config);
+    file.text = written.text;
+    if (!written.starts.empty()) file.origin.emplace();
+    for (const auto& [position, source, text] : written.starts)
+      file.origin->spots[position] = texts_.place(source, text);
+    return file;
+  }
+
+  [[nodiscard]] TenantFile from_string(const ChartValues& values, const Member& config) const {
+    TenantFile file = empty_file(values);
+    file.path = installation_.root + config.key;
+    file.position = texts_.place(config);
+    file.text = string_of(&config.value);
+    file.origin = texts_.origin_of(config.value);
+    file.is_written = true;
+    if (!is_true(find_path(users_, structured_config))) file.kind = TenantFile::Kind::config;
+    return file;
+  }
+
+  [[nodiscard]] UnreadValue unread(std::string_view path, std::string_view reason) const {
+    return {.path = installation_.root + std::string(path),
+            .position = texts_.place(*member_at(users_, path)),
+            .reason = std::string(reason)};
+  }
 
  private:
   [[nodiscard]] std::function<ValuesKey(std::string_view)> keys_of(
-      const ChartValues& values, std::vector<ChartField> fields) const;
+      const ChartValues& values, std::vector<ChartField> fields) const {
+    return [values, fields = std::move(fields), root = installation_.root,
+            &texts = texts_](std::string_view field) {
+      ValuesKey key = key_for(field, values, fields);
+      if (const Member* written = nearest_member(*values.users, key.path))
+        key.position = texts.place(*written);
+      if (!key.path.empty()) key.path.insert(0, root);
+      return key;
+    };
+  }
 
   const Installation& installation_;
   const Value& users_;
   const Texts& texts_;
 };
-
-TenantFile ConfigWriter::empty_file(const ChartValues& values) const {
-  TenantFile file;
-  file.kind = TenantFile::Kind::config_part;
-  file.path = installation_.root + "tempo.yaml";
-  file.position =
-      users_.members.empty() ? installation_.start : texts_.place(users_.members.front());
-  file.chart = installation_.label.value_or("");
-  file.tempo = running_tempo(installation_, values, texts_);
-  file.text = "{}\n";
-  file.is_exact = installation_.label && is_recorded(*installation_.label);
-  file.is_whole = installation_.is_complete && (installation_.is_named || file.is_exact);
-  file.is_config_map = string_of(find_path(users_, "configStorageType")) != "Secret";
-  return file;
-}
-
-std::function<ValuesKey(std::string_view)> ConfigWriter::keys_of(
-    const ChartValues& values, std::vector<ChartField> fields) const {
-  return [values, fields = std::move(fields), root = installation_.root,
-          &texts = texts_](std::string_view field) {
-    ValuesKey key = key_for(field, values, fields);
-    if (const Member* written = nearest_member(*values.users, key.path))
-      key.position = texts.place(*written);
-    if (!key.path.empty()) key.path.insert(0, root);
-    return key;
-  };
-}
-
-TenantFile ConfigWriter::from_fields(const ChartValues& values, const ChartRelease& of_template,
-                                     std::string_view users_template) const {
-  TenantFile file = empty_file(values);
-  std::vector<ChartField> fields;
-  for (const ChartField& field : of_template.fields) {
-    const std::string source(source_of(*field.value));
-    // A string in place of that block is reported with the tenants.
-    if (field.path == "overrides" && !string_of(find_path(users_, source)).empty()) {
-      file.is_exact = file.is_whole = false;
-      continue;
-    }
-    if (users_template.empty() ||
-        users_template.find(".Values." + source + ' ') != std::string::npos)
-      fields.push_back(field);
-  }
-  Passage passage(texts_);
-  Value config = chart_config(values, fields, passage);
-  if (Value part = values.at(structured_config);
-      values.release->reads(structured_config) && !is_null(part) && passage.pass(part, ""))
-    overlay(config, std::move(part), Nulls::replace);
-  file.changes = passage.take_changes();
-  file.key_of = keys_of(values, std::move(fields));
-  if (users_template.empty()) file.kind = TenantFile::Kind::config;
-  const auto written = yaml::write_as_go(config);
-  file.text = written.text;
-  if (!written.starts.empty()) file.origin.emplace();
-  for (const auto& [position, source, text] : written.starts)
-    file.origin->spots[position] = texts_.place(source, text);
-  return file;
-}
-
-TenantFile ConfigWriter::from_string(const ChartValues& values, const Member& config) const {
-  TenantFile file = empty_file(values);
-  file.path = installation_.root + config.key;
-  file.position = texts_.place(config);
-  file.text = string_of(&config.value);
-  file.origin = texts_.origin_of(config.value);
-  file.is_written = true;
-  if (!is_true(find_path(users_, structured_config))) file.kind = TenantFile::Kind::config;
-  return file;
-}
-
-UnreadValue ConfigWriter::unread(std::string_view path, std::string_view reason) const {
-  return {.path = installation_.root + std::string(path),
-          .position = texts_.place(*member_at(users_, path)),
-          .reason = std::string(reason)};
-}
 
 // The last file is the one for the findings about the values as a whole.
 void add_files(const ConfigWriter& writer, const std::vector<ChartValues>& releases,

@@ -58,7 +58,29 @@ class Search {
   Search(const Release& release, const ChartVersion& chart, const Texts& texts, TenantFiles& result)
       : release_(release), chart_(chart), texts_(texts), result_(result) {}
 
-  std::vector<Installation> run(const ReleaseValues& values);
+  std::vector<Installation> run(const ReleaseValues& values) {
+    const bool has_chart = !release_.chart.name.empty();
+    const ChartVersion& chart = has_chart ? release_.chart : chart_;
+    static const Value none;
+    const Value* own = find_path(values.merged, release_.subchart);
+    if (own == nullptr) own = &none;
+    visit(*own, {.path = values.root + release_.subchart + (release_.subchart.empty() ? "" : "."),
+                 .is_root = true,
+                 .names_chart = has_chart && !release_.is_chart_unknown,
+                 .global_args = find_path(values.merged, "global.extraArgs"),
+                 .chart = chart});
+    // Values around those of a chart belong to an umbrella, unless they have tenants of their own.
+    if (installations_.size() > 1 && installations_[0].values == own &&
+        installations_[0].keys.empty())
+      installations_.erase(installations_.begin());
+    for (Installation& one : installations_) {
+      one.is_complete = release_.is_complete;
+      one.is_named =
+          one.values == own && !release_.is_chart_unknown && is_in_table(base_name(chart.name));
+      one.start = values.start;
+    }
+    return std::move(installations_);
+  }
 
  private:
   struct Context {
@@ -72,18 +94,141 @@ class Search {
     ChartVersion chart = {};
   };
 
-  void visit(const Value& value, Context context);
-  static void recognize_chart(const Value& value, Context& context);
-  static bool are_tempos(const Value& values, const Context& context);
-  static bool is_below_other_database(const Context& context);
-  [[nodiscard]] std::optional<std::string> known_label(const ChartVersion& chart) const;
-  bool add_keys(const Value& values, const Context& context);
-  static const ChartKey* row_of(const Member& member, const Value& values, const std::string& label,
-                                const Context& context);
-  static bool is_installation(const Value& values, const Context& context);
-  Installation& installation_of(const Context& context);
+  // Where nobody says which chart it is, the keys do. An umbrella chart often calls
+  // tempo-distributed `tempo`, as the chart calls a block of its own; then --chart names the one
+  // below.
+  static void recognize_chart(const Value& value, Context& context) {
+    const auto name = base_name(context.chart.name);
+    const bool may_be_subchart =
+        context.holder == block_name &&
+        (name != block_name || find_member(value, block_name) != nullptr) &&
+        !(context.names_chart && is_in_table(name));
+    // Values that have these beside `tempo` are those of the chart itself, and not of an umbrella.
+    if (may_be_subchart && is_whole_chart(value) &&
+        !has_any_path(*context.chart_values, {"traces.otlp", "storage.trace"})) {
+      context.holder = {};
+      context.is_root = true;
+      if (!is_in_table(name)) context.chart = {};
+    }
+    if (context.is_root && context.chart.name.empty() && is_for_distributed(value))
+      context.chart.name = distributed_chart;
+  }
+
+  void visit(const Value& value, Context context) {
+    for (std::size_t i = 0; i < value.items.size(); ++i) {
+      Context item = context;
+      item.path += std::to_string(i) + '.';
+      item.holder = {};
+      item.is_root = false;
+      visit(value.items[i], std::move(item));
+    }
+    if ((value.members.empty() && !context.is_root) || is_for_operator(value)) return;
+    recognize_chart(value, context);
+    if (!is_block(context.holder)) context.chart_values = &value;
+    if (context.global_args == nullptr) context.global_args = find_path(value, "global.extraArgs");
+    const bool has_keys = add_keys(value, context);
+    for (const Member& member : value.members) {
+      if (has_keys && is_in_family(member.key, context.holder)) continue;
+      if (member.loss != yaml::Loss::none)
+        result_.remarks.push_back(duplicate_remark(member, texts_));
+      Context below = context;
+      below.path += member.key + '.';
+      below.holder = member.key;
+      below.is_root = false;
+      below.is_below_root = context.is_root;
+      visit(member.value, std::move(below));
+    }
+  }
+
+  // Whoever wrote it may think that it was checked.
   void note_unclaimed(const Value& values, const std::vector<const Member*>& keys,
-                      const Context& context);
+                      const Context& context) {
+    if (!context.is_root) return;
+    const auto note = [&](const Member& member, const std::string& advice) {
+      result_.unread.push_back({context.path + member.key, texts_.place(member),
+                                "nothing says that it is Tempo's; " + advice});
+    };
+    if (context.chart.name.empty()) {
+      if (string_of(find_member(values, "config")).find(':') != std::string_view::npos)
+        note(*member_at(values, "config"), "name the chart with --chart");
+    } else if (!keys.empty() && release_.is_chart_unknown && !is_below_other_database(context)) {
+      // A typo can hide the one setting that would show them to be Tempo's.
+      note(*keys.front(), "check what helm template prints");
+    }
+  }
+
+  static bool are_tempos(const Value& values, const Context& context) {
+    const auto name = base_name(context.chart.name);
+    if (context.is_root && is_in_table(name)) return true;
+    if (looks_like_tempo(values, context.holder) || names_tokens_passwords(values)) return true;
+    const bool is_config = has_any_word(std::string(context.holder), {"config", "Config"});
+    return !is_config && has_overrides_for_traces(values) && !is_below_other_database(context);
+  }
+
+  static bool is_below_other_database(const Context& context) {
+    return is_of_other_database(context.path) ||
+           is_of_other_database(context.path + std::string(base_name(context.chart.name)));
+  }
+
+  // The caller's version counts where the file has none, unless the file names Tempo's other chart.
+  [[nodiscard]] std::optional<std::string> known_label(const ChartVersion& chart) const {
+    if (auto label = label_of(chart)) return label;
+    const auto name = base_name(chart.name);
+    if (is_in_table(name) && name != base_name(chart_.name)) return std::nullopt;
+    return label_of(chart_);
+  }
+
+  // Returns whether the mapping has keys of the table.
+  bool add_keys(const Value& values, const Context& context) {
+    const bool is_of_tempo = are_tempos(values, context);
+    const auto keys = keys_of_table(values, context.holder, is_of_tempo);
+    const bool is_own_root = context.is_root && context.chart.name.empty();
+    const bool is_provisioner = context.holder == provisioner && !is_below_other_database(context);
+    if (is_installation(values, context)) installation_of(context);
+    if (!is_of_tempo) note_unclaimed(values, keys, context);
+    if (keys.empty() || !(is_of_tempo || is_own_root || is_provisioner)) return false;
+    const std::string label =
+        known_label(context.chart)
+            .value_or(assumed_label(values, context.holder, base_name(context.chart.name)));
+    for (const Member* member : keys)
+      if (const auto* row = row_of(*member, values, label, context);
+          row != nullptr || member->key != "config")
+        installation_of(context).keys.push_back({member, context.path + member->key, label, row});
+    return true;
+  }
+
+  // In the values of tempo-distributed itself, `tempo` is not a subchart.
+  static const ChartKey* row_of(const Member& member, const Value& values, const std::string& label,
+                                const Context& context) {
+    const bool is_in_chart = context.is_below_root && is_in_table(base_name(context.chart.name));
+    const bool is_own_block = context.holder == block_name &&
+                              label.starts_with(distributed_chart) &&
+                              (is_in_chart || find_member(values, "structuredConfig") != nullptr);
+    if (is_own_block && member.key != "structuredConfig") return nullptr;
+    return find_key(label, context.holder, member.key);
+  }
+
+  static bool is_installation(const Value& values, const Context& context) {
+    if (!context.is_root) return context.holder == distributed_chart;
+    const bool has_storage =
+        context.chart.name.empty() && find_path(values, "storage.trace") != nullptr;
+    return has_storage || are_tempos(values, context);
+  }
+
+  // It is added if it is new.
+  Installation& installation_of(const Context& context) {
+    const auto known =
+        std::ranges::find(installations_, context.chart_values, &Installation::values);
+    if (known != installations_.end()) return *known;
+    const auto name = base_name(context.chart.name);
+    const auto block = is_block(context.holder) ? context.holder.size() + 1 : 0;
+    return installations_.emplace_back(
+        Installation{.values = context.chart_values,
+                     .root = context.path.substr(0, context.path.size() - block),
+                     .chart = std::string(is_in_table(name) ? name : ""),
+                     .label = known_label(context.chart),
+                     .global_args = context.global_args});
+  }
 
   const Release& release_;
   const ChartVersion& chart_;
@@ -91,162 +236,6 @@ class Search {
   TenantFiles& result_;
   std::vector<Installation> installations_;
 };
-
-std::vector<Installation> Search::run(const ReleaseValues& values) {
-  const bool has_chart = !release_.chart.name.empty();
-  const ChartVersion& chart = has_chart ? release_.chart : chart_;
-  static const Value none;
-  const Value* own = find_path(values.merged, release_.subchart);
-  if (own == nullptr) own = &none;
-  visit(*own, {.path = values.root + release_.subchart + (release_.subchart.empty() ? "" : "."),
-               .is_root = true,
-               .names_chart = has_chart && !release_.is_chart_unknown,
-               .global_args = find_path(values.merged, "global.extraArgs"),
-               .chart = chart});
-  // Values around those of a chart belong to an umbrella, unless they have tenants of their own.
-  if (installations_.size() > 1 && installations_[0].values == own &&
-      installations_[0].keys.empty())
-    installations_.erase(installations_.begin());
-  for (Installation& one : installations_) {
-    one.is_complete = release_.is_complete;
-    one.is_named =
-        one.values == own && !release_.is_chart_unknown && is_in_table(base_name(chart.name));
-    one.start = values.start;
-  }
-  return std::move(installations_);
-}
-
-// Where nobody says which chart it is, the keys do. An umbrella chart often calls tempo-distributed
-// `tempo`, as the chart calls a block of its own; then --chart names the one below.
-void Search::recognize_chart(const Value& value, Context& context) {
-  const auto name = base_name(context.chart.name);
-  const bool may_be_subchart = context.holder == block_name &&
-                               (name != block_name || find_member(value, block_name) != nullptr) &&
-                               !(context.names_chart && is_in_table(name));
-  // Values that have these beside `tempo` are those of the chart itself, and not of an umbrella.
-  if (may_be_subchart && is_whole_chart(value) &&
-      !has_any_path(*context.chart_values, {"traces.otlp", "storage.trace"})) {
-    context.holder = {};
-    context.is_root = true;
-    if (!is_in_table(name)) context.chart = {};
-  }
-  if (context.is_root && context.chart.name.empty() && is_for_distributed(value))
-    context.chart.name = distributed_chart;
-}
-
-void Search::visit(const Value& value, Context context) {
-  for (std::size_t i = 0; i < value.items.size(); ++i) {
-    Context item = context;
-    item.path += std::to_string(i) + '.';
-    item.holder = {};
-    item.is_root = false;
-    visit(value.items[i], std::move(item));
-  }
-  if ((value.members.empty() && !context.is_root) || is_for_operator(value)) return;
-  recognize_chart(value, context);
-  if (!is_block(context.holder)) context.chart_values = &value;
-  if (context.global_args == nullptr) context.global_args = find_path(value, "global.extraArgs");
-  const bool has_keys = add_keys(value, context);
-  for (const Member& member : value.members) {
-    if (has_keys && is_in_family(member.key, context.holder)) continue;
-    if (member.loss != yaml::Loss::none)
-      result_.remarks.push_back(duplicate_remark(member, texts_));
-    Context below = context;
-    below.path += member.key + '.';
-    below.holder = member.key;
-    below.is_root = false;
-    below.is_below_root = context.is_root;
-    visit(member.value, std::move(below));
-  }
-}
-
-// Whoever wrote it may think that it was checked.
-void Search::note_unclaimed(const Value& values, const std::vector<const Member*>& keys,
-                            const Context& context) {
-  if (!context.is_root) return;
-  const auto note = [&](const Member& member, const std::string& advice) {
-    result_.unread.push_back({context.path + member.key, texts_.place(member),
-                              "nothing says that it is Tempo's; " + advice});
-  };
-  if (context.chart.name.empty()) {
-    if (string_of(find_member(values, "config")).find(':') != std::string_view::npos)
-      note(*member_at(values, "config"), "name the chart with --chart");
-  } else if (!keys.empty() && release_.is_chart_unknown && !is_below_other_database(context)) {
-    // A typo can hide the one setting that would show them to be Tempo's.
-    note(*keys.front(), "check what helm template prints");
-  }
-}
-
-bool Search::are_tempos(const Value& values, const Context& context) {
-  const auto name = base_name(context.chart.name);
-  if (context.is_root && is_in_table(name)) return true;
-  if (looks_like_tempo(values, context.holder) || names_tokens_passwords(values)) return true;
-  const bool is_config = has_any_word(std::string(context.holder), {"config", "Config"});
-  return !is_config && has_overrides_for_traces(values) && !is_below_other_database(context);
-}
-
-bool Search::is_below_other_database(const Context& context) {
-  return is_of_other_database(context.path) ||
-         is_of_other_database(context.path + std::string(base_name(context.chart.name)));
-}
-
-// The caller's version counts where the file has none, unless the file names Tempo's other chart.
-std::optional<std::string> Search::known_label(const ChartVersion& chart) const {
-  if (auto label = label_of(chart)) return label;
-  const auto name = base_name(chart.name);
-  if (is_in_table(name) && name != base_name(chart_.name)) return std::nullopt;
-  return label_of(chart_);
-}
-
-// Returns whether the mapping has keys of the table.
-bool Search::add_keys(const Value& values, const Context& context) {
-  const bool is_of_tempo = are_tempos(values, context);
-  const auto keys = keys_of_table(values, context.holder, is_of_tempo);
-  const bool is_own_root = context.is_root && context.chart.name.empty();
-  const bool is_provisioner = context.holder == provisioner && !is_below_other_database(context);
-  if (is_installation(values, context)) installation_of(context);
-  if (!is_of_tempo) note_unclaimed(values, keys, context);
-  if (keys.empty() || !(is_of_tempo || is_own_root || is_provisioner)) return false;
-  const std::string label =
-      known_label(context.chart)
-          .value_or(assumed_label(values, context.holder, base_name(context.chart.name)));
-  for (const Member* member : keys)
-    if (const auto* row = row_of(*member, values, label, context);
-        row != nullptr || member->key != "config")
-      installation_of(context).keys.push_back({member, context.path + member->key, label, row});
-  return true;
-}
-
-// In the values of tempo-distributed itself, `tempo` is not a subchart.
-const ChartKey* Search::row_of(const Member& member, const Value& values, const std::string& label,
-                               const Context& context) {
-  const bool is_in_chart = context.is_below_root && is_in_table(base_name(context.chart.name));
-  const bool is_own_block = context.holder == block_name && label.starts_with(distributed_chart) &&
-                            (is_in_chart || find_member(values, "structuredConfig") != nullptr);
-  if (is_own_block && member.key != "structuredConfig") return nullptr;
-  return find_key(label, context.holder, member.key);
-}
-
-bool Search::is_installation(const Value& values, const Context& context) {
-  if (!context.is_root) return context.holder == distributed_chart;
-  const bool has_storage =
-      context.chart.name.empty() && find_path(values, "storage.trace") != nullptr;
-  return has_storage || are_tempos(values, context);
-}
-
-// It is added if it is new.
-Installation& Search::installation_of(const Context& context) {
-  const auto known = std::ranges::find(installations_, context.chart_values, &Installation::values);
-  if (known != installations_.end()) return *known;
-  const auto name = base_name(context.chart.name);
-  const auto block = is_block(context.holder) ? context.holder.size() + 1 : 0;
-  return installations_.emplace_back(
-      Installation{.values = context.chart_values,
-                   .root = context.path.substr(0, context.path.size() - block),
-                   .chart = std::string(is_in_table(name) ? name : ""),
-                   .label = known_label(context.chart),
-                   .global_args = context.global_args});
-}
 
 }  // namespace
 

@@ -39,13 +39,105 @@ class Renderer {
            TenantFiles& result)
       : installation_(installation), texts_(texts), settings_(settings), result_(result) {}
 
-  void render();
+  void render() {
+    const auto releases = possible_releases(installation_);
+    const auto tempo = running_tempo(installation_, releases.back(), texts_);
+    for (const Found& found : installation_.keys) render_key(found, tempo);
+    add_config(installation_, releases, texts_, settings_, result_);
+    if (auto open = check_gateway_values(installation_, texts_))
+      result_.open_gateways.push_back(*std::move(open));
+  }
 
  private:
-  void render_key(const Found& found, const RunningTempo& tempo);
-  void render_template(const Found& found, TenantFile& file);
-  void render_value(const Found& found, TenantFile& file);
-  void report_ignored(const Found& found, TenantFile& file);
+  void render_key(const Found& found, const RunningTempo& tempo) {
+    const Value& value = found.member->value;
+    const ChartKey* const row = found.row;
+    TenantFile file;
+    file.text = "overrides: {}\n";  // where the tenants do not get into the file
+    file.is_empty = row == nullptr || is_empty(value);
+    file.path = found.path;
+    file.tempo = tempo;
+    file.chart = installation_.label.value_or("");
+    file.position = texts_.place(*found.member);
+    if (row == nullptr) {
+      if (is_empty(value) ||
+          is_read_by_template(*installation_.values, found.path.substr(installation_.root.size())))
+        return;
+      report_ignored(found, file);
+    } else if (row->meaning == Meaning::config && is_text(&value)) {
+      file.changes.push_back(
+          diagnostic(code::values_not_rendered, file.position,
+                     "this chart writes '" + found.member->key +
+                         "' into tempo.yaml as one string, which Tempo refuses",
+                     "write the tenants as a mapping in 'per_tenant_overrides'"));
+    } else if (row->meaning == Meaning::file && string_of(&value).find("{{") != std::string::npos) {
+      return result_.unread.push_back(
+          {file.path, file.position, "is a template; check what helm template prints"});
+    } else {
+      assume(*row);
+      if (!holds_tenants(row->meaning)) return;
+      row->meaning == Meaning::file ? render_template(found, file) : render_value(found, file);
+    }
+    result_.files.push_back(std::move(file));
+  }
+
+  void render_template(const Found& found, TenantFile& file) {
+    const Value& value = found.member->value;
+    if (!is_text(&value)) {
+      file.changes.push_back(
+          diagnostic(code::values_not_rendered, file.position,
+                     "Helm fails: the chart needs a string as '" + found.member->key + "'",
+                     "write '" + found.member->key + ": |' and 'overrides:' below it"));
+      return;
+    }
+    file.text = std::get<std::string>(value.scalar);
+    file.origin = texts_.origin_of(value);
+    if (!installation_.label)
+      file.changes.push_back(diagnostic(
+          code::values_one_string, file.position,
+          "charts since tempo-distributed 1.15.2 render this as one string, which Tempo refuses",
+          "remove the '|' and the 'overrides:' below it, or name the chart with --chart"));
+  }
+
+  void render_value(const Found& found, TenantFile& file) {
+    Value value = found.member->value;
+    const bool has_tenants = found.row->meaning == Meaning::tenants;
+    Passage passage(texts_, has_tenants ? settings_.takes_text : nullptr);
+    yaml::WrittenValue written;
+    if (passage.pass(value, "")) written = yaml::write_as_go(value);
+    file.changes = passage.take_changes();
+    if (has_tenants && is_text(&value))
+      file.changes.push_back(diagnostic(code::values_one_string, file.position,
+                                        "the chart renders these tenants as one string",
+                                        "remove the '|' and the 'overrides:' below it"));
+    file.origin.emplace().spots[{1, 1}] = file.position;
+    if (!has_tenants) file.kind = TenantFile::Kind::declared_tenants;
+    file.text = below(has_tenants ? "overrides" : "tenants", written.text);
+    for (const auto& [position, source, text] : written.starts)
+      file.origin->spots[{position.line + 1, position.column + 2}] = texts_.place(source, text);
+  }
+
+  void report_ignored(const Found& found, TenantFile& file) {
+    const bool has_defaults = found.member->key == "global_overrides" ||
+                              find_member(found.member->value, "defaults") != nullptr;
+    const auto meaning = has_defaults ? Meaning::config : Meaning::tenants;
+    const auto reads = std::ranges::find_if(chart_keys, [&](const ChartKey& row) {
+      return row.meaning == meaning && find_key(found.label, row.holder, row.key) == &row;
+    });
+    if (reads != chart_keys.end()) assume(*reads);
+    std::string hint;
+    if (reads != chart_keys.end() && found.member->key != "structuredConfig")
+      hint = "write the " + std::string(has_defaults ? "defaults" : "tenants") + " as " +
+             installation_.root + path_below(reads->holder, reads->key);
+    file.changes.push_back(diagnostic(
+        code::values_ignored_key, file.position,
+        "this version of the chart does not read '" + found.path + "'", std::move(hint)));
+    // Tenants are lost for certain only where the chart's release is known.
+    if (!has_defaults && installation_.label && is_recorded(found.label) &&
+        found.member->key != "structuredConfig")
+      file.changes.back().severity = Severity::error;
+  }
+
   void assume(const ChartKey& row) {
     if (installation_.label || row.key == "global_overrides" || row.key == "config" ||
         row.meaning == Meaning::part)
@@ -60,103 +152,6 @@ class Renderer {
   const Settings& settings_;
   TenantFiles& result_;
 };
-
-void Renderer::render() {
-  const auto releases = possible_releases(installation_);
-  const auto tempo = running_tempo(installation_, releases.back(), texts_);
-  for (const Found& found : installation_.keys) render_key(found, tempo);
-  add_config(installation_, releases, texts_, settings_, result_);
-  if (auto open = check_gateway_values(installation_, texts_))
-    result_.open_gateways.push_back(*std::move(open));
-}
-
-void Renderer::render_key(const Found& found, const RunningTempo& tempo) {
-  const Value& value = found.member->value;
-  const ChartKey* const row = found.row;
-  TenantFile file;
-  file.text = "overrides: {}\n";  // where the tenants do not get into the file
-  file.is_empty = row == nullptr || is_empty(value);
-  file.path = found.path;
-  file.tempo = tempo;
-  file.chart = installation_.label.value_or("");
-  file.position = texts_.place(*found.member);
-  if (row == nullptr) {
-    if (is_empty(value) ||
-        is_read_by_template(*installation_.values, found.path.substr(installation_.root.size())))
-      return;
-    report_ignored(found, file);
-  } else if (row->meaning == Meaning::config && is_text(&value)) {
-    file.changes.push_back(diagnostic(code::values_not_rendered, file.position,
-                                      "this chart writes '" + found.member->key +
-                                          "' into tempo.yaml as one string, which Tempo refuses",
-                                      "write the tenants as a mapping in 'per_tenant_overrides'"));
-  } else if (row->meaning == Meaning::file && string_of(&value).find("{{") != std::string::npos) {
-    return result_.unread.push_back(
-        {file.path, file.position, "is a template; check what helm template prints"});
-  } else {
-    assume(*row);
-    if (!holds_tenants(row->meaning)) return;
-    row->meaning == Meaning::file ? render_template(found, file) : render_value(found, file);
-  }
-  result_.files.push_back(std::move(file));
-}
-
-void Renderer::render_template(const Found& found, TenantFile& file) {
-  const Value& value = found.member->value;
-  if (!is_text(&value)) {
-    file.changes.push_back(
-        diagnostic(code::values_not_rendered, file.position,
-                   "Helm fails: the chart needs a string as '" + found.member->key + "'",
-                   "write '" + found.member->key + ": |' and 'overrides:' below it"));
-    return;
-  }
-  file.text = std::get<std::string>(value.scalar);
-  file.origin = texts_.origin_of(value);
-  if (!installation_.label)
-    file.changes.push_back(diagnostic(
-        code::values_one_string, file.position,
-        "charts since tempo-distributed 1.15.2 render this as one string, which Tempo refuses",
-        "remove the '|' and the 'overrides:' below it, or name the chart with --chart"));
-}
-
-void Renderer::render_value(const Found& found, TenantFile& file) {
-  Value value = found.member->value;
-  const bool has_tenants = found.row->meaning == Meaning::tenants;
-  Passage passage(texts_, has_tenants ? settings_.takes_text : nullptr);
-  yaml::WrittenValue written;
-  if (passage.pass(value, "")) written = yaml::write_as_go(value);
-  file.changes = passage.take_changes();
-  if (has_tenants && is_text(&value))
-    file.changes.push_back(diagnostic(code::values_one_string, file.position,
-                                      "the chart renders these tenants as one string",
-                                      "remove the '|' and the 'overrides:' below it"));
-  file.origin.emplace().spots[{1, 1}] = file.position;
-  if (!has_tenants) file.kind = TenantFile::Kind::declared_tenants;
-  file.text = below(has_tenants ? "overrides" : "tenants", written.text);
-  for (const auto& [position, source, text] : written.starts)
-    file.origin->spots[{position.line + 1, position.column + 2}] = texts_.place(source, text);
-}
-
-void Renderer::report_ignored(const Found& found, TenantFile& file) {
-  const bool has_defaults = found.member->key == "global_overrides" ||
-                            find_member(found.member->value, "defaults") != nullptr;
-  const auto meaning = has_defaults ? Meaning::config : Meaning::tenants;
-  const auto reads = std::ranges::find_if(chart_keys, [&](const ChartKey& row) {
-    return row.meaning == meaning && find_key(found.label, row.holder, row.key) == &row;
-  });
-  if (reads != chart_keys.end()) assume(*reads);
-  std::string hint;
-  if (reads != chart_keys.end() && found.member->key != "structuredConfig")
-    hint = "write the " + std::string(has_defaults ? "defaults" : "tenants") + " as " +
-           installation_.root + path_below(reads->holder, reads->key);
-  file.changes.push_back(diagnostic(code::values_ignored_key, file.position,
-                                    "this version of the chart does not read '" + found.path + "'",
-                                    std::move(hint)));
-  // Tenants are lost for certain only where the chart's release is known.
-  if (!has_defaults && installation_.label && is_recorded(found.label) &&
-      found.member->key != "structuredConfig")
-    file.changes.back().severity = Severity::error;
-}
 
 }  // namespace
 
