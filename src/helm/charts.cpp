@@ -30,14 +30,6 @@ std::string_view name_in(std::string_view charts) {
   return charts.substr(0, charts.find(' '));
 }
 
-// Keys of Tempo's own block: who writes them next to tenants means tempo.yaml.
-bool has_config_key(const Value* overrides) {
-  return overrides != nullptr &&
-         has_any_path(*overrides,
-                      {"defaults", "per_tenant_override_config", "per_tenant_override_period",
-                       "user_configurable_overrides", "enable_legacy_overrides"});
-}
-
 // The charts have moved to grafana-community, and this repository keeps the releases up to their
 // deprecation (helm-charts pull requests 4104 and 4106).
 constexpr std::string_view former_repository = "grafana.github.io/helm-charts";
@@ -57,20 +49,6 @@ std::optional<kube::VersionConstraint> constraint_of(const ChartVersion& chart) 
     return std::nullopt;
   return kube::parse_constraint(chart.version.empty() ? archive_version(chart.name)
                                                       : chart.version);
-}
-
-// Settings of tempo-distributed's pods. The other chart has some of Tempo's own settings under
-// these names, below `tempo`.
-bool has_components(const Value& values) {
-  return std::ranges::any_of(values.members, [&](const Member& member) {
-    if (member.key == "distributor" || member.key == "compactor") return true;
-    return is_one_of(member.key,
-                     {"ingester", "querier", "queryFrontend", "metricsGenerator", "liveStore",
-                      "backendScheduler", "backendWorker", "blockBuilder"}) &&
-           has_any_path(member.value,
-                        {"replicas", "resources", "config", "autoscaling", "persistence",
-                         "extraArgs", "extraEnv", "nodeSelector", "tolerations"});
-  });
 }
 
 }  // namespace
@@ -138,51 +116,24 @@ const ChartKey* find_key(std::string_view label, std::string_view holder, std::s
   return nullptr;
 }
 
-std::string assumed_label(const Value& values, std::string_view holder, std::string_view name) {
-  if (holder == "provisioner" || find_member(values, "structuredConfig"))
-    return "tempo-distributed-2.0.0";
-  const Value* overrides = find_member(values, "overrides");
-  const bool is_old = find_member(values, "global_overrides") != nullptr;
-  const bool is_new = find_member(values, "per_tenant_overrides") != nullptr ||
-                      (!is_old && has_config_key(overrides));
-  if (name == single || (name != distributed && holder == single))
-    return is_new ? "tempo-1.19.0" : "tempo-1.18.0";
-  if (is_new) return "tempo-distributed-1.33.0";
-  return is_text(overrides) ? "tempo-distributed-1.15.1" : "tempo-distributed-1.32.0";
-}
-
-bool is_for_distributed(const Value& values) {
-  return has_components(values) || has_any_path(values, {"tempo.structuredConfig"});
-}
-
-bool is_whole_chart(const Value& values) {
-  return has_components(values) ||
-         has_any_path(values, {"tempo", "traces", "gateway", "memcached"});
-}
-
 bool is_tempo_config(const Value& values) {
-  const Words of_tempo = {"auth_enabled",
-                          "backend_scheduler",
-                          "backend_worker",
-                          "block_builder",
-                          "compactor.compaction",
-                          "distributor.receivers",
-                          "ingester.lifecycler",
-                          "ingester.max_block_duration",
-                          "ingester.trace_idle_period",
-                          "live_store",
-                          "metrics_generator",
-                          "multitenancy_enabled",
-                          "querier.frontend_worker",
-                          "query_frontend",
-                          "server.grpc_listen_port",
-                          "server.http_listen_port",
-                          "server.log_level",
-                          "storage.trace.local.path",
-                          "storage.trace.wal.path",
-                          "stream_over_http_enabled",
-                          "target",
-                          "usage_report"};
+  const Words at_top = {"auth_enabled",
+                        "backend_scheduler",
+                        "backend_worker",
+                        "block_builder",
+                        "live_store",
+                        "metrics_generator",
+                        "multitenancy_enabled",
+                        "query_frontend",
+                        "stream_over_http_enabled",
+                        "target",
+                        "usage_report"};
+  // The charts have blocks of these names, too.
+  const Words in_blocks = {
+      "compactor.compaction",        "distributor.receivers",      "ingester.lifecycler",
+      "ingester.max_block_duration", "ingester.trace_idle_period", "querier.frontend_worker",
+      "server.grpc_listen_port",     "server.http_listen_port",    "server.log_level",
+      "storage.trace.local.path",    "storage.trace.wal.path"};
   // Charts write their keys in camelCase, and Tempo never does.
   const auto has_chart_key = [](const Value& mapping) {
     return has_any_path(mapping,
@@ -193,36 +144,9 @@ bool is_tempo_config(const Value& values) {
              return std::ranges::any_of(member.key, is_upper);
            });
   };
-  return has_any_path(values, of_tempo) && !has_chart_key(values) &&
-         std::ranges::none_of(values.members,
-                              [&](const Member& member) { return has_chart_key(member.value); });
-}
-
-bool looks_like_tempo(const Value& values, std::string_view holder) {
-  if (holder.find(single) != std::string_view::npos) return true;
-  // No other chart of Grafana's has these.
-  const Words keys = {"per_tenant_overrides", "global_overrides", "metricsGenerator",
-                      "multitenancyEnabled", "tempoQuery"};
-  // In the block that both of Tempo's charts have.
-  const Words in_block = {"structuredConfig", "storage", "receivers",
-                          "retention",        "server",  "multitenancyEnabled"};
-  const Value* block = find_member(values, single);
-  return has_any_path(values, keys) ||
-         (block != nullptr && (has_any_path(*block, keys) || has_any_path(*block, in_block)));
-}
-
-bool has_overrides_for_traces(const Value& values) {
-  const Value* overrides = find_member(values, "overrides");
-  if (overrides == nullptr) return false;
-  return has_any_path(values, {"traces.otlp.grpc", "traces.otlp.http", "traces.jaeger",
-                               "traces.zipkin", "storage.trace", "liveStore"}) ||
-         std::ranges::any_of(overrides->members, [](const Member& tenant) {
-           return has_any_path(
-               tenant.value,
-               {"ingestion.rate_limit_bytes", "ingestion.burst_size_bytes",
-                "ingestion.max_traces_per_user", "global.max_bytes_per_trace",
-                "compaction.block_retention", "metrics_generator", "ingestion_rate_limit_bytes",
-                "max_traces_per_user", "max_bytes_per_trace", "metrics_generator_processors"});
+  return (has_any_path(values, at_top) || has_any_path(values, in_blocks)) &&
+         !has_chart_key(values) && std::ranges::none_of(values.members, [&](const Member& member) {
+           return has_chart_key(member.value);
          });
 }
 

@@ -40,6 +40,81 @@ std::vector<const Member*> keys_of_table(const Value& values, std::string_view h
   return keys;
 }
 
+// Keys of Tempo's own block: who writes them next to tenants means tempo.yaml.
+bool has_config_key(const Value* overrides) {
+  return overrides != nullptr &&
+         has_any_path(*overrides,
+                      {"defaults", "per_tenant_override_config", "per_tenant_override_period",
+                       "user_configurable_overrides", "enable_legacy_overrides"});
+}
+
+// Settings of tempo-distributed's pods. The other chart has some of Tempo's own settings under
+// these names, below `tempo`.
+bool has_components(const Value& values) {
+  return std::ranges::any_of(values.members, [&](const Member& member) {
+    if (member.key == "distributor" || member.key == "compactor") return true;
+    return is_one_of(member.key,
+                     {"ingester", "querier", "queryFrontend", "metricsGenerator", "liveStore",
+                      "backendScheduler", "backendWorker", "blockBuilder"}) &&
+           has_any_path(member.value,
+                        {"replicas", "resources", "config", "autoscaling", "persistence",
+                         "extraArgs", "extraEnv", "nodeSelector", "tolerations"});
+  });
+}
+
+// Whether what is called `tempo` is all the values of a chart, and no block in them. Values that
+// have Tempo's settings beside it are those of the chart itself, and not of an umbrella.
+bool is_whole_chart(const Value& values, const Value& outer) {
+  return (has_components(values) ||
+          has_any_path(values, {"tempo", "traces", "gateway", "memcached"})) &&
+         !has_any_path(outer, {"traces.otlp", "storage.trace"});
+}
+
+// The version that `values` were written for, going by their keys. `holder` is their own key.
+std::string assumed_label(const Value& values, std::string_view holder, std::string_view name) {
+  if (holder == provisioner || find_member(values, "structuredConfig"))
+    return "tempo-distributed-2.0.0";
+  const Value* overrides = find_member(values, "overrides");
+  const bool is_old = find_member(values, "global_overrides") != nullptr;
+  const bool is_new = find_member(values, "per_tenant_overrides") != nullptr ||
+                      (!is_old && has_config_key(overrides));
+  if (name == "tempo" || (name != distributed_chart && holder == block_name))
+    return is_new ? "tempo-1.19.0" : "tempo-1.18.0";
+  if (is_new) return "tempo-distributed-1.33.0";
+  return is_text(overrides) ? "tempo-distributed-1.15.1" : "tempo-distributed-1.32.0";
+}
+
+// Whether a mapping can be the one with the keys of the table, where no chart is named.
+bool looks_like_tempo(const Value& values, std::string_view holder) {
+  if (holder.find(block_name) != std::string_view::npos) return true;
+  // No other chart of Grafana's has these.
+  const Words keys = {"per_tenant_overrides", "global_overrides", "metricsGenerator",
+                      "multitenancyEnabled", "tempoQuery"};
+  // In the block that both of Tempo's charts have.
+  const Words in_block = {"structuredConfig", "storage", "receivers",
+                          "retention",        "server",  "multitenancyEnabled"};
+  const Value* block = find_member(values, block_name);
+  return has_any_path(values, keys) ||
+         (block != nullptr && (has_any_path(*block, keys) || has_any_path(*block, in_block)));
+}
+
+// Whether they have `overrides`, and in or beside them a setting that only Tempo has. This is also
+// true of a tempo.yaml that is written as a mapping.
+bool has_overrides_for_traces(const Value& values) {
+  const Value* overrides = find_member(values, "overrides");
+  if (overrides == nullptr) return false;
+  return has_any_path(values, {"traces.otlp.grpc", "traces.otlp.http", "traces.jaeger",
+                               "traces.zipkin", "storage.trace", "liveStore"}) ||
+         std::ranges::any_of(overrides->members, [](const Member& tenant) {
+           return has_any_path(
+               tenant.value,
+               {"ingestion.rate_limit_bytes", "ingestion.burst_size_bytes",
+                "ingestion.max_traces_per_user", "global.max_bytes_per_trace",
+                "compaction.block_retention", "metrics_generator", "ingestion_rate_limit_bytes",
+                "max_traces_per_user", "max_bytes_per_trace", "metrics_generator_processors"});
+         });
+}
+
 // Their charts have `overrides` and a `provisioner`, too.
 bool is_of_other_database(std::string_view place) {
   return !has_any_word(place, {block_name}) && has_any_word(place, {"loki", "mimir", "pyroscope"});
@@ -103,14 +178,13 @@ class Search {
         context.holder == block_name &&
         (name != block_name || find_member(value, block_name) != nullptr) &&
         !(context.names_chart && is_in_table(name));
-    // Values that have these beside `tempo` are those of the chart itself, and not of an umbrella.
-    if (may_be_subchart && is_whole_chart(value) &&
-        !has_any_path(*context.chart_values, {"traces.otlp", "storage.trace"})) {
+    if (may_be_subchart && is_whole_chart(value, *context.chart_values)) {
       context.holder = {};
       context.is_root = true;
       if (!is_in_table(name)) context.chart = {};
     }
-    if (context.is_root && context.chart.name.empty() && is_for_distributed(value))
+    if (context.is_root && context.chart.name.empty() &&
+        (has_components(value) || has_any_path(value, {"tempo.structuredConfig"})))
       context.chart.name = distributed_chart;
   }
 

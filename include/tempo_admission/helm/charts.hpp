@@ -77,25 +77,9 @@ inline constexpr std::string_view or_later = "+or-later";
 [[nodiscard]] const ChartKey* find_key(std::string_view label, std::string_view holder,
                                        std::string_view key);
 
-// The version that `values` were written for, going by their keys. `holder` is their own key.
-[[nodiscard]] std::string assumed_label(const yaml::Value& values, std::string_view holder,
-                                        std::string_view name);
-
-// Whether they can only be the values of tempo-distributed itself.
-[[nodiscard]] bool is_for_distributed(const yaml::Value& values);
-// Whether what is called `tempo` is all the values of a chart, and no block in them.
-[[nodiscard]] bool is_whole_chart(const yaml::Value& values);
-
 // Whether a file that was given as values is a tempo.yaml: it has settings that no chart reads at
 // their place, and nothing that only a chart has.
 [[nodiscard]] bool is_tempo_config(const yaml::Value& values);
-
-// Whether a mapping can be the one with these keys, where no chart is named.
-[[nodiscard]] bool looks_like_tempo(const yaml::Value& values, std::string_view holder);
-
-// Whether they have `overrides`, and in or beside them a setting that only Tempo has. This is also
-// true of a tempo.yaml that is written as a mapping.
-[[nodiscard]] bool has_overrides_for_traces(const yaml::Value& values);
 
 // Whether it is one of the three lists of tempo-tenants, perhaps misspelt.
 [[nodiscard]] bool is_declared_list(const yaml::Member& member);
