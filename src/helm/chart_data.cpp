@@ -89,10 +89,6 @@ SharedRelease with_data(ChartRelease release) {
   return std::make_shared<const ChartRelease>(std::move(release));
 }
 
-std::string_view without_patch(std::string_view version) {
-  return version.substr(0, version.rfind('.'));
-}
-
 // FNV-1a of the characters that are not blank.
 std::int64_t digest_of(std::string_view text) {
   std::uint32_t digest = 2166136261U;
@@ -147,11 +143,9 @@ std::span<const SharedRelease> newest_releases() {
   static const std::vector<SharedRelease> newest = [] {
     std::vector<SharedRelease> found;
     for (const RecordedChart& chart : recorded_charts())
-      for (auto release = chart.releases.begin(); release != chart.releases.end(); ++release)
-        if (const auto next = std::next(release);
-            next == chart.releases.end() ||
-            without_patch(next->tempo) != without_patch(release->tempo))
-          found.push_back(with_data(*release));
+      for (auto one = chart.releases.begin(); one != chart.releases.end(); ++one)
+        if (one + 1 == chart.releases.end() || one[1].tempo_minor() != one->tempo_minor())
+          found.push_back(with_data(*one));
     return found;
   }();
   return newest;
@@ -159,7 +153,7 @@ std::span<const SharedRelease> newest_releases() {
 
 SharedRelease release_for(std::string_view name, std::string_view minor) {
   for (const SharedRelease& release : newest_releases())
-    if (release->name == name && release->installs(minor)) return release;
+    if (release->name == name && release->tempo_minor() == minor) return release;
   return with_data(recorded_releases(name).back());
 }
 

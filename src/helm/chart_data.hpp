@@ -55,9 +55,7 @@ struct ChartRelease {
   [[nodiscard]] bool ignores(std::string_view parent, std::string_view key) const;
   // Whether it ignores neither the key at this path nor one above it.
   [[nodiscard]] bool reads(std::string_view path) const;
-  [[nodiscard]] bool installs(std::string_view minor) const {
-    return tempo.substr(0, tempo.rfind('.')) == minor;
-  }
+  [[nodiscard]] std::string_view tempo_minor() const { return tempo.substr(0, tempo.rfind('.')); }
 };
 
 // Whether the label is in a range such as "tempo >=1.8.0 <2.0.0", which must be valid.

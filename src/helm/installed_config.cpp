@@ -16,13 +16,8 @@
 namespace tempo_admission::helm {
 namespace {
 
-// Values with which a chart does not write a tempo.yaml that can be judged.
-struct OtherConfig {
-  std::string_view key;
-  std::string_view reason;
-};
-
-constexpr std::array<OtherConfig, 2> other_configs = {{
+// Keys with which a chart does not write a tempo.yaml that can be judged, and the reasons.
+constexpr std::array<std::pair<std::string_view, std::string_view>, 2> other_configs = {{
     {"useExternalConfig", "tempo.yaml is not in these values; check the object that holds it"},
     {"enterprise.enabled", "installs Grafana Enterprise Traces, whose tempo.yaml is not known"},
 }};

@@ -46,15 +46,12 @@ Scalar as_json_number(double number) {
   return number;
 }
 
-double as_float(const Scalar& number) {
+// nullopt if it is not a number.
+std::optional<double> as_float(const Scalar& number) {
   if (const auto* whole = std::get_if<std::int64_t>(&number)) return static_cast<double>(*whole);
   if (const auto* whole = std::get_if<std::uint64_t>(&number)) return static_cast<double>(*whole);
-  return std::get<double>(number);
-}
-
-bool is_number(const Scalar& scalar) {
-  return std::holds_alternative<std::int64_t>(scalar) ||
-         std::holds_alternative<std::uint64_t>(scalar) || std::holds_alternative<double>(scalar);
+  const auto* real = std::get_if<double>(&number);
+  return real == nullptr ? std::nullopt : std::optional(*real);
 }
 
 // Characters that encoding/json leaves as they are and that YAML does not: DEL, the controls above
@@ -85,26 +82,6 @@ std::optional<std::string> read_as_json(const std::string& text) {
   return std::string(document.root().as_string());
 }
 
-// Bytes that are not UTF-8, which !!binary can have, become U+FFFD.
-std::string as_utf8(std::string_view text) {
-  std::string valid;
-  while (!text.empty()) {
-    const auto next = first_code_point(text);
-    valid += next.valid ? text.substr(0, next.length) : "\xEF\xBF\xBD";
-    text.remove_prefix(next.length);
-  }
-  return valid;
-}
-
-bool has_hidden(std::string_view text) {
-  while (!text.empty()) {
-    const auto next = first_code_point(text);
-    if (is_hidden_from_yaml(next.value)) return true;
-    text.remove_prefix(next.length);
-  }
-  return false;
-}
-
 bool is_plain(const yaml::Node& node) {
   return node && node.kind() == NodeKind::scalar && node.style() == yaml::ScalarStyle::plain;
 }
@@ -122,7 +99,7 @@ bool Passage::pass(Value& value, const std::string& field, int depth) {
   if (value.kind != NodeKind::scalar) return can_be_written;
   if (auto* text = std::get_if<std::string>(&value.scalar))
     return pass_string(*text, value.source, value.text);
-  if (is_number(value.scalar)) pass_number(value);
+  pass_number(value);
   compare_text(value, field);
   return true;
 }
@@ -140,8 +117,15 @@ bool Passage::pass_member(Member& member, const std::string& field, int depth) {
 }
 
 bool Passage::pass_string(std::string& text, const yaml::Node& source, std::uint32_t number) {
-  if (!is_valid_utf8(text)) text = as_utf8(text);
-  if (!has_hidden(text)) return true;
+  bool has_hidden = false;
+  const std::string written = std::exchange(text, {});
+  for (std::string_view rest = written; !rest.empty();) {
+    const auto next = first_code_point(rest);
+    append_utf8(text, next.value);  // U+FFFD for a byte that is not UTF-8, which !!binary can have
+    has_hidden |= is_hidden_from_yaml(next.value);
+    rest.remove_prefix(next.length);
+  }
+  if (!has_hidden) return true;
   if (auto read = read_as_json(text)) {
     text = *std::move(read);
     return true;
@@ -159,7 +143,7 @@ bool Passage::refuse(const yaml::Node& source, std::uint32_t number) {
 
 void Passage::pass_number(Value& value) {
   const Scalar before = value.scalar;
-  value.scalar = as_json_number(as_float(before));
+  if (const auto number = as_float(before)) value.scalar = as_json_number(*number);
   const bool was_whole = !std::holds_alternative<double>(before);
   if (!was_whole || value.scalar == before || !value.source) return;
   add(diagnostic(code::values_changed_value, texts_.place(value.source, value.text),

@@ -133,8 +133,7 @@ bool has_template(std::string_view text) {
   while (!text.empty()) {
     auto line = take_line(text);
     line = line.substr(0, line.starts_with('#') ? 0 : line.find(" #"));
-    for (const std::string_view action : {"{{", "{%", "%{ ", "%{~"})
-      if (line.find(action) != line.npos) return true;
+    if (has_any_word(line, {"{{", "{%", "%{ ", "%{~"})) return true;
   }
   return false;
 }
