@@ -141,12 +141,6 @@ class Tracer {
   std::deque<PairedText> sources_;
 };
 
-void remove_edits(ReportedFinding& found) {
-  found.finding.what.edits.clear();
-  found.edits_in_file.clear();
-  found.after_fix = FixOutcome::left;
-}
-
 }  // namespace
 
 void trace(const Rendered& texts, const discovery::ReadFile& read, CheckRun& run) {
@@ -161,7 +155,9 @@ void trace(const Rendered& texts, const discovery::ReadFile& read, CheckRun& run
     for (ReportedFinding& found : result.findings) all.push_back(&found);
     for (SuppressedReport& one : result.suppressed) all.push_back(&one.reported);
     for (ReportedFinding* found : all) {
-      remove_edits(*found);
+      found->finding.what.edits.clear();
+      found->edits_in_file.clear();
+      found->after_fix = FixOutcome::left;
       const auto made = texts.rendered.find(file_of(result, *found));
       if (made == texts.rendered.end()) continue;
       if (made->second.render.has_secrets) {

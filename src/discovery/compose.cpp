@@ -138,8 +138,7 @@ class Project {
                    .gaps = std::move(service.gaps),
                    .build = std::make_shared<BuildRecipe>(BuildRecipe{Renderer::compose, files_})},
         .name = declared.key,
-        .reader = {place},
-        .directory = service.directory};
+        .reader = {place}};
     auto words = service.entrypoint.value_or(std::vector<std::string>());
     if (service.command) append(words, *service.command);
     if (!service.dockerfile.empty() && service.image.empty())

@@ -134,7 +134,8 @@ class ReaderSurvey {
   [[nodiscard]] Mounted find_mounted(const Container& container, std::string_view path,
                                      const Origin& origin, const Scope& scope) const {
     const auto absolute = shortest_path(
-        '/' + (path.starts_with('/') ? "" : container.directory + '/') + std::string(path));
+        '/' + (path.starts_with('/') ? "" : container.reader.process.directory + '/') +
+        std::string(path));
     Mounted best{.source = absolute};
     std::size_t depth = 0;
     for (const Mount& mount : container.reader.mounts) {

@@ -125,11 +125,6 @@ std::string why_not_values(const std::vector<Value>& documents, bool is_last_cha
                                                          : ":1:1: Helm values must be a mapping";
 }
 
-bool may_hold_values(const std::vector<Value>& documents) {
-  return has_kind(documents, {"Application", "ApplicationSet", "HelmRelease", "HelmChart",
-                              "HelmChartConfig", "TempoStack", "TempoMonolithic"});
-}
-
 // The files that no release has `used` are the layers of one more.
 std::vector<Layer> other_layers(std::span<const std::string> files,
                                 const std::set<std::string>& used, Documents& documents,
@@ -143,7 +138,8 @@ std::vector<Layer> other_layers(std::span<const std::string> files,
       layers.push_back({.address = {file}});
     } else if (!parsed) {
       failures.push_back(describe(file, parsed.error()));
-    } else if (may_hold_values(*parsed)) {
+    } else if (has_kind(*parsed, {"Application", "ApplicationSet", "HelmRelease", "HelmChart",
+                                  "HelmChartConfig", "TempoStack", "TempoMonolithic"})) {
       has_values = true;
     } else if (const auto why =
                    why_not_values(*parsed, !has_values && layers.empty() && &file == &files.back());

@@ -120,7 +120,7 @@ std::optional<Container> pod_container(const Object& workload, const Value& owne
     return std::nullopt;
   container.release = release_label_of(*workload.tree);
   container.chart = chart_in_label(label_at(*workload.tree, "helm.sh/chart"));
-  container.reader.process.directory = container.directory = text_at(written, "workingDir");
+  container.reader.process.directory = text_at(written, "workingDir");
   container.labels = pairs_at(owner, "metadata.labels");
   container.is_alone = items_at(owner, "spec.containers").size() <= 1;
   container.reader.process.name = workload.kind + ' ' + in_quotes(workload.name);

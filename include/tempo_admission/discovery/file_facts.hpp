@@ -98,7 +98,6 @@ struct Container {
   std::string name = {};     // of the workload or the Compose service
   std::string release = {};  // as Store::release
   Reader reader = {};
-  std::string directory = {};     // the working directory
   bool is_evident = true;         // by its image or name; otherwise only its files can show it
   helm::ChartVersion chart = {};  // that rendered it
   // What a Service sees of it.
