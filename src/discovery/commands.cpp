@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "discovery/object.hpp"
-#include "discovery/references.hpp"
 #include "discovery/shell.hpp"
 #include "discovery/variables.hpp"
 #include "tempo_admission/base/ascii.hpp"

@@ -8,7 +8,6 @@
 #include "discovery/object.hpp"
 #include "discovery/shell.hpp"
 #include "discovery/variables.hpp"
-#include "discovery/workloads.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/words.hpp"

@@ -6,7 +6,7 @@
 #include <optional>
 #include <utility>
 
-#include "discovery/stores.hpp"
+#include "discovery/object.hpp"
 #include "discovery/trees.hpp"
 #include "discovery/variables.hpp"
 

@@ -3,7 +3,6 @@
 #include <iterator>
 #include <variant>
 
-#include "discovery/patch.hpp"
 #include "discovery/trees.hpp"
 
 namespace tempo_admission::discovery {

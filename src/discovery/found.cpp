@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "discovery/local_charts.hpp"
-#include "discovery/references.hpp"
+#include "discovery/object.hpp"
 #include "discovery/trees.hpp"
 #include "tempo_admission/discovery/layers.hpp"
 #include "tempo_admission/helm/charts.hpp"

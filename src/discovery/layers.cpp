@@ -7,8 +7,7 @@
 #include <variant>
 
 #include "discovery/file_names.hpp"
-#include "discovery/patch.hpp"
-#include "discovery/references.hpp"
+#include "discovery/object.hpp"
 #include "discovery/trees.hpp"
 #include "discovery/variables.hpp"
 #include "tempo_admission/base/ascii.hpp"

@@ -2,10 +2,7 @@
 
 #include <utility>
 
-#include "discovery/references.hpp"
-#include "discovery/stores.hpp"
 #include "discovery/trees.hpp"
-#include "discovery/workloads.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/operator_files.hpp"
 

@@ -1,7 +1,5 @@
 // Sources: kyaml/yaml/merge2 and api/filters/patchjson6902 of kustomize. tests/e2e compares the
 // results with it.
-#include "discovery/patch.hpp"
-
 #include <algorithm>
 #include <map>
 #include <string>

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "discovery/found.hpp"
-#include "discovery/stores.hpp"
+#include "discovery/object.hpp"
 #include "discovery/trees.hpp"
 #include "tempo_admission/base/words.hpp"
 

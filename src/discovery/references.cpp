@@ -1,5 +1,5 @@
-#include "discovery/references.hpp"
-
+// The ways in which tools refer to a chart and its values, as rows of one table, and the objects
+// that name charts. Reads one document and knows nothing of other files.
 #include <algorithm>
 #include <array>
 #include <memory>

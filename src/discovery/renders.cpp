@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "discovery/references.hpp"
+#include "discovery/object.hpp"
 #include "discovery/trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/discovery/layers.hpp"

@@ -1,12 +1,10 @@
-#include "discovery/stores.hpp"
-
+// The keys of ConfigMaps and Secrets, written out or generated. Knows nothing of who reads them.
 #include <algorithm>
 #include <set>
 #include <utility>
 
 #include "discovery/file_names.hpp"
 #include "discovery/object.hpp"
-#include "discovery/references.hpp"
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/tempo/recognition.hpp"

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "discovery/found.hpp"
-#include "discovery/references.hpp"
+#include "discovery/object.hpp"
 #include "discovery/renders.hpp"
 #include "discovery/trees.hpp"
 #include "tempo_admission/discovery/examine.hpp"

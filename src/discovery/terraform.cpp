@@ -8,7 +8,6 @@
 #include "discovery/commands.hpp"
 #include "discovery/hcl.hpp"
 #include "discovery/object.hpp"
-#include "discovery/references.hpp"
 #include "discovery/variables.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/words.hpp"

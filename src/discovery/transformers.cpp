@@ -10,10 +10,7 @@
 
 #include "discovery/kustomize.hpp"
 #include "discovery/object.hpp"
-#include "discovery/references.hpp"
-#include "discovery/stores.hpp"
 #include "discovery/trees.hpp"
-#include "discovery/workloads.hpp"
 #include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::discovery {

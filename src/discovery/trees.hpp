@@ -1,4 +1,5 @@
-// Looks into texts and YAML values, for all readers of this library. Knows no tool.
+// Looks into texts and YAML values, and patches values, for all readers of this library. Knows no
+// tool.
 #pragma once
 
 #include <charconv>
@@ -12,6 +13,7 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/text_search.hpp"
 #include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
 
@@ -54,5 +56,10 @@ template <class Item>
 void append(std::vector<Item>& to, const std::vector<Item>& more) {
   to.insert(to.end(), more.begin(), more.end());
 }
+
+// Applies one of kustomize's patches, so that each key and value still knows where it is written.
+// A list is a JSON patch, and a mapping a strategic merge patch. Returns nullopt if the patch does
+// not apply, or has an operation or a directive that is not understood.
+[[nodiscard]] std::optional<yaml::Value> apply_patch(yaml::Value object, const yaml::Value& patch);
 
 }  // namespace tempo_admission::discovery
