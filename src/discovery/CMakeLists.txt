@@ -1,6 +1,5 @@
 add_room(discovery
   SOURCES
-    build_runs.cpp
     commands.cpp
     compose.cpp
     deployments.cpp
@@ -11,7 +10,6 @@ add_room(discovery
     file_names.cpp
     found.cpp
     hcl.cpp
-    helm_runs.cpp
     kustomize.cpp
     layers.cpp
     links.cpp
@@ -28,6 +26,7 @@ add_room(discovery
     stores.cpp
     survey.cpp
     terraform.cpp
+    tool_runs.cpp
     transformers.cpp
     trees.cpp
     variables.cpp

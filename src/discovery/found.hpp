@@ -46,4 +46,9 @@ void finish(std::vector<Found>& found, const Repository& repository, std::vector
 void conclude(std::vector<Found> found, const Scopes& scopes, Repository& repository,
               Survey& result);
 
+// As conclude(), but a chart of the user's own that has Tempo is an installation, too. One that
+// cannot be rendered gets a gap that says why, or what to run instead.
+void conclude_with_renders(std::vector<Found> found, const Scopes& scopes, Repository& repository,
+                           Survey& result);
+
 }  // namespace tempo_admission::discovery

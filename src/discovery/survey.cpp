@@ -7,7 +7,6 @@
 
 #include "discovery/found.hpp"
 #include "discovery/object.hpp"
-#include "discovery/renders.hpp"
 #include "discovery/trees.hpp"
 #include "tempo_admission/discovery/examine.hpp"
 #include "tempo_admission/helm/charts.hpp"

@@ -1,18 +1,10 @@
-// Chooses the installations that the real tools have to render, and says how.
+// The runs of Helm for one release, and of kustomize or Compose for one build. Runs nothing.
 #pragma once
 
-#include <span>
-#include <string>
-#include <vector>
-
-#include "discovery/found.hpp"
+#include "discovery/repository.hpp"
+#include "tempo_admission/discovery/render.hpp"
 
 namespace tempo_admission::discovery {
-
-// As conclude(), but a chart of the user's own that has Tempo is an installation, too. One that
-// cannot be rendered gets a gap that says why, or what to run instead.
-void conclude_with_renders(std::vector<Found> found, const Scopes& scopes, Repository& repository,
-                           Survey& result);
 
 // These add to a render. An error is the reason of a gap. `charts` are the build's `helmCharts`.
 [[nodiscard]] Result<void> add_helm_runs(const ChartRecipe& recipe, Repository& repository,
