@@ -49,8 +49,7 @@ std::string typed_as_set(std::string_view text) {
   const auto digits = text.substr(text.starts_with('-') ? 1 : 0);
   const bool is_number = text == "0" || (!digits.empty() && text.front() != '0' &&
                                          std::ranges::all_of(digits, is_digit));
-  return is_number || word == "true" || word == "false" || word == "null" ? word
-                                                                          : yaml_string(text);
+  return is_number || is_one_of(word, {"true", "false", "null"}) ? word : yaml_string(text);
 }
 
 // "{'a': {'b.c': VALUE}}" of "a.b\.c".

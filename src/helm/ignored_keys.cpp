@@ -164,11 +164,9 @@ std::optional<std::string> key_of_tenants_like(const IgnoredKey& key, const Char
   const std::string label = release.label();
   for (const ChartKey& row : chart_keys) {
     const std::string name = folded(row.key);
-    const std::array<std::string_view, 1> names{name};
-    if (!holds_tenants(row.meaning) || find_key(label, row.holder, row.key) != &row ||
-        !nearest_name(folded(key.member->key), names))
-      continue;
-    return path_below(row.holder, row.key);
+    if (holds_tenants(row.meaning) && find_key(label, row.holder, row.key) == &row &&
+        nearest_name(folded(key.member->key), std::array{std::string_view(name)}))
+      return path_below(row.holder, row.key);
   }
   return std::nullopt;
 }

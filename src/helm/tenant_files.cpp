@@ -9,6 +9,7 @@
 #include "helm/passage.hpp"
 #include "helm/tenants_chart.hpp"
 #include "helm/value_trees.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/helm/texts.hpp"
@@ -142,9 +143,7 @@ class Renderer {
     if (installation_.label || row.key == "global_overrides" || row.key == "config" ||
         row.meaning == Meaning::part)
       return;
-    const std::string charts(row.charts);
-    if (std::ranges::find(result_.assumed, charts) == result_.assumed.end())
-      result_.assumed.push_back(charts);
+    if (!is_one_of(row.charts, result_.assumed)) result_.assumed.emplace_back(row.charts);
   }
 
   const Installation& installation_;
