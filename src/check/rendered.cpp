@@ -1,8 +1,5 @@
 #include "tempo_admission/check/rendered.hpp"
 
-#include <algorithm>
-#include <utility>
-
 namespace tempo_admission::check {
 namespace {
 

@@ -1,7 +1,5 @@
 // Finds the user's line for a finding in rendered text. It compares lines and not trees, because a
 // template is not YAML. A wrong line is worse than none, so a doubt leaves the finding where it is.
-#include <algorithm>
-#include <deque>
 #include <tuple>
 
 #include "check/result/excerpt.hpp"

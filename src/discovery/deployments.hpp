@@ -2,11 +2,6 @@
 // afterwards. Builds nothing.
 #pragma once
 
-#include <memory>
-#include <span>
-#include <string>
-#include <vector>
-
 #include "discovery/object.hpp"
 #include "discovery/repository.hpp"
 

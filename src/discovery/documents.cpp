@@ -1,7 +1,6 @@
 #include "tempo_admission/discovery/documents.hpp"
 
 #include <iterator>
-#include <variant>
 
 #include "discovery/trees.hpp"
 

@@ -1,8 +1,6 @@
 #include "tempo_admission/discovery/file_groups.hpp"
 
-#include <algorithm>
 #include <filesystem>
-#include <map>
 #include <numeric>
 #include <span>
 

@@ -1,8 +1,6 @@
 #include "discovery/file_names.hpp"
 
-#include <algorithm>
 #include <utility>
-#include <vector>
 
 #include "discovery/trees.hpp"
 #include "tempo_admission/base/ascii.hpp"

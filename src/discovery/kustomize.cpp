@@ -2,13 +2,7 @@
 // kustomize-controller, and docs/user-guide/kustomize.md of Argo CD.
 #include "discovery/kustomize.hpp"
 
-#include <algorithm>
-#include <map>
-#include <memory>
-#include <utility>
-
 #include "discovery/deployments.hpp"
-#include "discovery/object.hpp"
 #include "tempo_admission/base/ascii.hpp"
 
 namespace tempo_admission::discovery {

@@ -2,9 +2,6 @@
 // file has them. Knows nothing of other files.
 #pragma once
 
-#include <string>
-#include <vector>
-
 #include "discovery/object.hpp"
 
 namespace tempo_admission::discovery {

@@ -1,8 +1,5 @@
 // Sources: kyaml/yaml/merge2 and api/filters/patchjson6902 of kustomize. tests/e2e compares the
 // results with it.
-#include <algorithm>
-#include <map>
-#include <string>
 #include <utility>
 
 #include "discovery/trees.hpp"

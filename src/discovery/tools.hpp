@@ -2,9 +2,6 @@
 // installation partial.
 #pragma once
 
-#include <array>
-#include <cstdint>
-#include <string_view>
 #include <utility>
 
 #include "tempo_admission/discovery/installation.hpp"

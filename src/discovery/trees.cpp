@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "tempo_admission/base/blanks.hpp"
-#include "tempo_admission/yaml/scalar.hpp"
 
 namespace tempo_admission::discovery {
 

@@ -1,13 +1,10 @@
 // Sources: the Compose specification on interpolation, and envsubst of fluxcd/pkg.
 #include "discovery/variables.hpp"
 
-#include <algorithm>
-#include <optional>
 #include <utility>
 
 #include "discovery/trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
-#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

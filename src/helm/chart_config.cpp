@@ -1,13 +1,9 @@
 #include "helm/chart_config.hpp"
 
-#include <algorithm>
 #include <ranges>
-#include <string>
 #include <utility>
 
 #include "helm/value_trees.hpp"
-#include "tempo_admission/helm/texts.hpp"
-#include "tempo_admission/yaml/go_document.hpp"
 
 namespace tempo_admission::helm {
 namespace {

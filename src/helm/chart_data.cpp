@@ -1,18 +1,14 @@
 #include "helm/chart_data.hpp"
 
-#include <algorithm>
-#include <array>
 #include <ranges>
 #include <tuple>
 #include <utility>
-#include <variant>
 
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/kube/chart_range.hpp"
-#include "tempo_admission/yaml/document.hpp"
 
 namespace tempo_admission::helm {
 

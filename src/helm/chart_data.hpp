@@ -10,7 +10,6 @@
 //   templates   the digest of the chart's own `config`
 #pragma once
 
-#include <cstdint>
 #include <map>
 #include <memory>
 #include <optional>

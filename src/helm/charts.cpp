@@ -1,9 +1,6 @@
 #include "tempo_admission/helm/charts.hpp"
 
-#include <algorithm>
-#include <array>
 #include <ranges>
-#include <span>
 
 #include "helm/chart_data.hpp"
 #include "helm/value_trees.hpp"

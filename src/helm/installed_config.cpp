@@ -1,16 +1,9 @@
 // The tempo.yaml that the chart makes of the values of one installation.
-#include <algorithm>
-#include <array>
 #include <limits>
 #include <utility>
 
-#include "helm/chart_config.hpp"
 #include "helm/ignored_keys.hpp"
 #include "helm/installation.hpp"
-#include "helm/passage.hpp"
-#include "helm/value_trees.hpp"
-#include "tempo_admission/catalog/findings.hpp"
-#include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 
 namespace tempo_admission::helm {

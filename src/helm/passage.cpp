@@ -1,19 +1,12 @@
 #include "helm/passage.hpp"
 
-#include <algorithm>
-#include <array>
 #include <charconv>
 #include <cmath>
-#include <cstdint>
-#include <optional>
 #include <utility>
-#include <variant>
 
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/base/words.hpp"
-#include "tempo_admission/catalog/findings.hpp"
-#include "tempo_admission/yaml/go_document.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 
 namespace tempo_admission::helm {

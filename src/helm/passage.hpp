@@ -3,14 +3,10 @@
 #pragma once
 
 #include <set>
-#include <string>
-#include <string_view>
 #include <tuple>
 
-#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/helm/texts.hpp"
-#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
 

@@ -1,9 +1,5 @@
 // Finds the values that Tempo's charts make files of among the values of a release, at any depth:
 // they may be below the name of a subchart that nothing declares.
-#include <algorithm>
-#include <array>
-#include <optional>
-#include <string_view>
 #include <utility>
 
 #include "helm/installation.hpp"

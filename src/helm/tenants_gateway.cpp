@@ -1,17 +1,10 @@
 #include "tempo_admission/helm/tenants_gateway.hpp"
 
-#include <algorithm>
-#include <array>
-#include <string>
 #include <utility>
 
 #include "helm/tenants_chart.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/blanks.hpp"
-#include "tempo_admission/base/line_index.hpp"
-#include "tempo_admission/catalog/findings.hpp"
-#include "tempo_admission/helm/charts.hpp"
-#include "tempo_admission/helm/text_search.hpp"
 
 namespace tempo_admission::helm {
 namespace {

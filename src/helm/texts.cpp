@@ -1,6 +1,5 @@
 #include "tempo_admission/helm/texts.hpp"
 
-#include <algorithm>
 #include <iterator>
 #include <utility>
 

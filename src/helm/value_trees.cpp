@@ -1,11 +1,7 @@
 #include "helm/value_trees.hpp"
 
-#include <algorithm>
 #include <iterator>
-#include <string>
 #include <utility>
-#include <variant>
-#include <vector>
 
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/texts.hpp"

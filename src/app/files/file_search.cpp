@@ -4,19 +4,12 @@
 #include <fnmatch.h>
 #include <sys/stat.h>
 
-#include <algorithm>
-#include <array>
 #include <cerrno>
 #include <filesystem>
-#include <memory>
-#include <set>
-#include <string_view>
 #include <system_error>
-#include <utility>
 
 #include "app/input_file.hpp"
 #include "tempo_admission/base/ascii.hpp"
-#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 
 namespace tempo_admission::app {

@@ -2,14 +2,10 @@
 
 #include <fnmatch.h>
 
-#include <optional>
 #include <ranges>
-#include <span>
-#include <string_view>
 
 #include "app/input_file.hpp"
 #include "tempo_admission/base/blanks.hpp"
-#include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/utf8.hpp"
 
 namespace tempo_admission::app {

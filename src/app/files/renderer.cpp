@@ -3,7 +3,6 @@
 #include <semaphore.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -14,7 +13,6 @@
 #include "app/files/ordered_work.hpp"
 #include "app/files/progress.hpp"
 #include "app/output.hpp"
-#include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::app {

@@ -1,16 +1,9 @@
 #include "check/run/hidden_errors.hpp"
 
-#include <algorithm>
-#include <array>
-#include <set>
-#include <span>
-#include <string>
 #include <tuple>
-#include <utility>
 
 #include "check/run/helm_values.hpp"
 #include "check/run/partial.hpp"
-#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::check {
 namespace {

@@ -1,7 +1,5 @@
 #include "check/run/neighbours.hpp"
 
-#include <array>
-#include <set>
 #include <tuple>
 
 #include "tempo_admission/base/words.hpp"

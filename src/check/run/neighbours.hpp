@@ -1,9 +1,6 @@
 // Judges how installations fit their clients, their Services and other rings.
 #pragma once
 
-#include <span>
-#include <string>
-
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
 

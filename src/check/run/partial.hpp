@@ -2,9 +2,6 @@
 #pragma once
 
 #include <functional>
-#include <span>
-#include <string>
-#include <string_view>
 
 #include "tempo_admission/check/result.hpp"
 

@@ -1,8 +1,5 @@
 #include "check/run/readings.hpp"
 
-#include <algorithm>
-#include <utility>
-
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
 
