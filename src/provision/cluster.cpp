@@ -13,6 +13,7 @@ namespace tempo_admission::provision {
 namespace {
 
 constexpr const char* api_server = "the Kubernetes API server";
+constexpr const char* backend_label = "tempo-admission.io/backend";
 constexpr std::size_t max_label_value = 63;
 
 struct SecretField {
@@ -21,6 +22,7 @@ struct SecretField {
 };
 constexpr std::array data_fields = {SecretField{"username", &Secret::username},
                                     SecretField{"password", &Secret::password},
+                                    SecretField{"next-password", &Secret::next_password},
                                     SecretField{".htpasswd", &Secret::password_file}};
 constexpr std::array annotation_fields = {
     SecretField{"tempo-admission.io/issued-for", &Secret::issued_for},
@@ -88,10 +90,6 @@ Json removal_of_stale_files(const Secret& wanted, const Json& stored) {
   return patch;
 }
 
-std::string_view name_of(Backend backend) {
-  return backend == Backend::gateway ? tempo::gateway_backend : tempo::admin_api_backend;
-}
-
 }  // namespace
 
 Cluster::Cluster(const Send& send, const Settings& settings)
@@ -100,7 +98,8 @@ Cluster::Cluster(const Send& send, const Settings& settings)
       labels_{
           {"tempo-admission.io/owner",
            crypto::shortened(settings.namespace_name + '.' + settings.config_map, max_label_value)},
-          {"tempo-admission.io/backend", name_of(settings.backend)}} {}
+          {backend_label, settings.backend == Backend::gateway ? tempo::gateway_backend
+                                                               : tempo::admin_api_backend}} {}
 
 Resource Cluster::config_map_subject() const {
   return {"ConfigMap", settings_.namespace_name + '/' + settings_.config_map};
@@ -115,14 +114,26 @@ Result<StoredConfigMap, Problem> Cluster::read_config_map() const {
     return tl::unexpected(
         Problem{subject, "it does not exist", "check --namespace and --config-map"});
   if (!answer->is_success()) return tl::unexpected(cluster_refusal(subject, answer->status, "get"));
-  Json object = json_in(*answer);
+  return config_map_in(json_in(*answer));
+}
+
+Result<StoredConfigMap, Problem> Cluster::as_if_stored(const Proposal& proposal) const {
+  const Json metadata = {{"name", settings_.config_map},
+                         {"namespace", settings_.namespace_name},
+                         {"resourceVersion", "0"},
+                         {"labels", proposal.labels},
+                         {"annotations", proposal.annotations}};
+  return config_map_in({{"kind", "ConfigMap"}, {"metadata", metadata}, {"data", proposal.data}});
+}
+
+Result<StoredConfigMap, Problem> Cluster::config_map_in(Json object) const {
   std::string version = text_in(member(object, "metadata"), "resourceVersion");
   if (version.empty())
-    return tl::unexpected(Problem{subject, "the answer is not a ConfigMap",
+    return tl::unexpected(Problem{config_map_subject(), "the answer is not a ConfigMap",
                                   std::string("check the URL of ") + api_server});
   Json& annotations = object["metadata"]["annotations"];
   if (!annotations.is_object()) annotations = Json::object();
-  annotations[std::string(tempo::backend_annotation)] = name_of(settings_.backend);
+  annotations[std::string(tempo::backend_annotation)] = member(labels_, backend_label);
   return StoredConfigMap{std::move(version), body_of(object)};
 }
 

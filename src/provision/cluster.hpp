@@ -22,6 +22,7 @@ class Cluster {
 
   [[nodiscard]] Resource config_map_subject() const;
   [[nodiscard]] Result<StoredConfigMap, Problem> read_config_map() const;
+  [[nodiscard]] Result<StoredConfigMap, Problem> as_if_stored(const Proposal& proposal) const;
 
   // An absent Secret is no problem. One without our labels is, so it can never be written.
   [[nodiscard]] Result<Secret, Problem> read(Secret secret) const;
@@ -30,6 +31,7 @@ class Cluster {
   [[nodiscard]] Result<Secret, Problem> write(Secret secret) const;
 
  private:
+  [[nodiscard]] Result<StoredConfigMap, Problem> config_map_in(Json object) const;
   [[nodiscard]] Result<Json, Problem> patch(const Secret& secret, const char* options,
                                             const std::string& type, const Json& body) const;
 

@@ -2,9 +2,11 @@
 // file, and enters it only in the write that follows that version, or while every write since has
 // noted the version as pending for its token. After that, a password that is not in the file can
 // never become valid, whether it was revoked or never used, and so its Secret can get a new one.
+// A rotation's password waits beside the old one until the file has it, so the Secret always works.
 #include <algorithm>
 #include <array>
 #include <ctime>
+#include <limits>
 #include <utility>
 
 #include "provision/password_file.hpp"
@@ -41,13 +43,27 @@ std::size_t bytes_in(const Secret& file) {
   return bytes;
 }
 
+// Returns the token's highest generation below `limit`, or 0.
+int newest_in(const Logins& logins, const std::string& token,
+              int limit = std::numeric_limits<int>::max()) {
+  const auto last = std::make_reverse_iterator(logins.lower_bound({token, limit}));
+  return last != logins.rend() && last->first.token == token ? last->first.generation : 0;
+}
+
+// Empties a password, and notes it in case an older password file comes back.
+void retire(Secret& secret, std::string& password, const std::string& token) {
+  if (password.empty()) return;
+  append_keeping(secret.former_hashes, crypto::salted_sha1(password, token), max_former_hashes);
+  password.clear();
+}
+
 class GatewayPlanner {
  public:
   GatewayPlanner(const Grants& grants, const Secret& file, std::chrono::sys_seconds now)
       : grants_(grants), file_(file), now_(now), stored_(read_passwords(file)) {}
 
   Changes plan(const TokenSecrets& secrets) && {
-    for (const auto& [token, login] : stored_.logins) keep_or_revoke(token, login);
+    for (const auto& [value, login] : stored_.logins) keep_or_revoke(value, login);
     for (const auto& [token, secret] : secrets) plan_secret(token, secret);
     plan_file();
     return std::move(plan_);
@@ -55,13 +71,16 @@ class GatewayPlanner {
 
  private:
   // Access is taken away without a look at the token's Secret, which the role may not name anymore.
-  void keep_or_revoke(const std::string& token, Login login) {
+  void keep_or_revoke(const TokenValue& value, Login login) {
+    const std::string& token = value.token;
     const auto found = grants_.find(token);
     if (found == grants_.end()) return revoke(token, "not declared");
     const Grant& grant = found->second;
     if (!grant.ended.empty()) return revoke(token, grant.ended);
     if (grant.tenants.empty()) return revoke(token, "its access policy or tenant is inactive");
-    const std::string current = user_name(token, grant);
+    if (is_outdated(value, grant))
+      return revoke(token, "old value, of generation " + std::to_string(value.generation));
+    const std::string current = user_name(value, grant);
     auto& users = login.users;
     const bool is_new = users.back() != current;
     std::erase_if(users, [&](const auto& user) { return user == current || !serves(user, grant); });
@@ -70,7 +89,15 @@ class GatewayPlanner {
       users.erase(users.begin() + 1);
     users.push_back(current);
     if (is_new) changes_.push_back({"update", {"token", token}, "user " + current});
-    wanted_.logins[token] = std::move(login);
+    wanted_.logins[value] = std::move(login);
+  }
+
+  // A declaration of an earlier generation, as after a rollback, keeps only the newest value.
+  [[nodiscard]] bool is_outdated(const TokenValue& value, const Grant& grant) const {
+    if (value.generation >= grant.generation)
+      return value.generation != newest_in(stored_.logins, value.token);
+    return grant.has_overlap_ended ||
+           value.generation != newest_in(stored_.logins, value.token, grant.generation);
   }
 
   static bool serves(const std::string& user, const Grant& grant) {
@@ -87,35 +114,61 @@ class GatewayPlanner {
 
   void plan_secret(const std::string& token, const Result<Secret, Problem>& read) {
     if (!read) return plan_.problems.push_back(tolerable(read.error()));
-    Secret secret = *read;
-    const std::string user = user_name(token, grants_.at(token));
-    const bool has_user = std::exchange(secret.username, user) == user;
+    const Grant& grant = grants_.at(token);
+    const TokenValue newest{token, newest_in(wanted_.logins, token)};
+    if (newest.generation == 0) return plan_new_login({token, grant.generation}, *read);
+    if (grant.generation > 1 && grant.generation < newest.generation)
+      plan_.problems.push_back(tolerable({{"token", token},
+                                          "it is not rotated, because it already has generation " +
+                                              std::to_string(newest.generation),
+                                          "write that generation, or a higher one to rotate it"}));
+    plan_held_login(newest, grant, *read);
+  }
+
+  void plan_held_login(const TokenValue& newest, const Grant& grant, Secret secret) {
+    const std::string& token = newest.token;
+    const std::string user = user_name(newest, grant);
     const std::string hash = crypto::salted_sha1(secret.password, token);
-    const auto login = wanted_.logins.find(token);
-    if (login == wanted_.logins.end()) return plan_new_login(token, std::move(secret), hash);
-    if (login->second.hash == hash) {
-      if (!has_user)
-        plan_.steps.push_back({{{"update", secret.subject(), "username"}}, WriteSecret{secret}});
-    } else if (!secret.password.empty() &&
-               secret.former_hashes.find(login->second.hash + '\n') != std::string::npos) {
-      login->second.hash = hash;
+    std::string& valid = wanted_.logins.at(newest).hash;
+    if (valid != hash && valid == crypto::salted_sha1(secret.next_password, token)) {
+      retire(secret, secret.password, token);
+      secret.password.swap(secret.next_password);
+      secret.username = user;
+      plan_.steps.push_back({{{"update", secret.subject(), "new value"}}, WriteSecret{secret}});
+    } else if (valid != hash && !secret.password.empty() &&
+               secret.former_hashes.find(valid + '\n') != std::string::npos) {
+      valid = hash;
+      wanted_.logins.erase({token, newest_in(wanted_.logins, token, newest.generation)});
       revoke(token, "a former value came back with an older password file");
       changes_.push_back({"activate", {"token", token}, "user " + user});
-    } else {
+    } else if (newest.generation < grant.generation) {
+      plan_new_login({token, grant.generation}, std::move(secret));
+    } else if (valid != hash) {
       plan_.problems.push_back(token_without_secret(token, secret));
+    } else if (std::exchange(secret.username, user) != user) {
+      plan_.steps.push_back({{{"update", secret.subject(), "username"}}, WriteSecret{secret}});
     }
   }
 
-  void plan_new_login(const std::string& token, Secret secret, const std::string& hash) {
-    const std::string version = version_for(token);
-    if (std::exchange(secret.issued_for, version) == version && file_.exists() &&
-        !secret.password.empty()) {
-      wanted_.logins[token] = {hash, {secret.username}};
-      return changes_.push_back({"activate", {"token", token}, "user " + secret.username});
+  // A rotation's mark is not a version, or a later run could take the old password for a new one.
+  void plan_new_login(const TokenValue& value, Secret secret) {
+    const std::string& token = value.token;
+    const std::string user = user_name(value, grants_.at(token));
+    const bool rotates = !awaits_login(token);
+    const auto field = rotates ? &Secret::next_password : &Secret::password;
+    const std::string mark = rotates ? "next " + file_.version : version_for(token);
+    if (std::exchange(secret.issued_for, mark) == mark && file_.exists() &&
+        !(secret.*field).empty()) {
+      wanted_.logins[value] = {crypto::salted_sha1(secret.*field, token), {user}};
+      return changes_.push_back({"activate", {"token", token}, "user " + user});
     }
-    if (!secret.password.empty()) append_keeping(secret.former_hashes, hash, max_former_hashes);
-    plan_.steps.push_back(
-        {{{"issue", {"token", token}, secret.subject().text()}}, IssuePassword{secret}});
+    if (!rotates) {
+      secret.username = user;
+      retire(secret, secret.password, token);
+      retire(secret, secret.next_password, token);
+    }
+    const Action action{rotates ? "rotate" : "issue", {"token", token}, secret.subject().text()};
+    plan_.steps.push_back({{action}, IssuePassword{std::move(secret), field}});
   }
 
   [[nodiscard]] std::string version_for(const std::string& token) const {
@@ -124,14 +177,14 @@ class GatewayPlanner {
 
   [[nodiscard]] bool awaits_login(const std::string& token) const {
     return grants_.contains(token) && grants_.at(token).is_usable() &&
-           !wanted_.logins.contains(token);
+           newest_in(wanted_.logins, token) == 0;
   }
 
   // A Secret that grew too large could not be written, and nothing could be revoked.
   Secret fitting_file() {
     Secret file = with_passwords(file_, wanted_, grants_);
     for (std::size_t most = max_user_names; bytes_in(file) > max_secret_bytes && most > 0; --most) {
-      for (auto& [token, login] : wanted_.logins)
+      for (auto& [value, login] : wanted_.logins)
         while (login.users.size() > most) login.users.erase(login.users.begin());
       file = with_passwords(file_, wanted_, grants_);
       if (most == max_user_names)
@@ -186,15 +239,18 @@ Changes plan_gateway(const Grants& grants, const TokenSecrets& secrets, const Se
 Changes plan_gateway_revocations(const tempo::DeclaredObjects& written, Grants grants,
                                  const Secret& file, std::chrono::sys_seconds now) {
   if (!file.exists()) return {};
-  for (const auto& [token, login] : read_passwords(file).logins) {
+  for (const auto& [value, login] : read_passwords(file).logins) {
+    const std::string& token = value.token;
     Grant held = grant_in(login.users.back());
     std::erase_if(held.tenants, [&](const std::string& tenant) {
       return !declared_or_default(written.tenants, tenant).is_active;
     });
     const std::string policy = declared_or_default(written.tokens, token).access_policy;
     if (!declared_or_default(written.access_policies, policy).is_active) held.tenants.clear();
-    held.ended = grants[token].ended;
-    grants[token] = std::move(held);
+    Grant& grant = grants[token];
+    grant.tenants = std::move(held.tenants);
+    grant.scopes = std::move(held.scopes);
+    if (!grant.has_overlap_ended) grant.generation = value.generation;
   }
   return plan_gateway(grants, {}, file, now);
 }

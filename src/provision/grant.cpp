@@ -7,6 +7,8 @@ namespace {
 
 using tempo::DeclaredObjects;
 
+constexpr auto never = std::chrono::sys_seconds::max();
+
 // A token for several tenants does not go to the namespace of one of them.
 std::string namespace_of(const DeclaredObjects::Token& token, const DeclaredObjects& declared) {
   if (!token.secret_namespace.empty()) return token.secret_namespace;
@@ -30,8 +32,9 @@ Grants grants_of(const DeclaredObjects& declared, const std::string& own_namespa
     for (const auto& realm : policy.realms)
       if (policy.is_active && declared_or_default(declared.tenants, realm.tenant).is_active)
         grant.tenants.insert(realm.tenant);
-    if (const auto end = parse_rfc3339(token.expiration); end && *end <= now)
-      grant.ended = "expired";
+    grant.generation = token.generation;
+    grant.has_overlap_ended = parse_rfc3339(token.old_value_until).value_or(never) <= now;
+    if (parse_rfc3339(token.expiration).value_or(never) <= now) grant.ended = "expired";
     if (!token.is_active) grant.ended = "inactive";
   }
   return grants;

@@ -16,6 +16,8 @@ struct Grant {
   std::set<std::string> tenants;  // the active ones, and none if the access policy is inactive
   std::set<std::string> scopes;
   std::string ended;  // "inactive" or "expired"; empty if the token itself is neither
+  int generation = 1;
+  bool has_overlap_ended = false;  // the time for the value of an earlier generation has passed
 
   [[nodiscard]] bool is_usable() const { return ended.empty() && !tenants.empty(); }
 };

@@ -1,7 +1,7 @@
 #include "provision/password_file.hpp"
 
 #include <algorithm>
-#include <array>
+#include <charconv>
 #include <set>
 
 #include "tempo_admission/base/line_index.hpp"
@@ -18,6 +18,18 @@ std::string scope_word(const Grant& grant) {
   return grant.scopes.contains("traces:read") ? "read-write" : "write";
 }
 
+std::string name_in_user(const TokenValue& value) {
+  return value.token + (value.generation > 1 ? "-v" + std::to_string(value.generation) + '-' : "");
+}
+
+TokenValue value_named(const std::string& name) {
+  const auto mark = name.rfind("-v");
+  TokenValue value{name.substr(0, mark)};
+  if (mark != std::string::npos)
+    std::from_chars(name.data() + mark + 2, name.data() + name.size(), value.generation);
+  return name_in_user(value) == name ? value : TokenValue{name};
+}
+
 Passwords parse_passwords(std::string_view text) {
   Passwords passwords;
   while (!text.empty()) {
@@ -29,7 +41,7 @@ Passwords parse_passwords(std::string_view text) {
     const auto colon = line.find(':');
     if (colon == std::string_view::npos || line.starts_with('#')) continue;
     const std::string user(line.substr(0, colon));
-    Login& login = passwords.logins[user.substr(user.rfind('.') + 1)];
+    Login& login = passwords.logins[value_named(user.substr(user.rfind('.') + 1))];
     if (login.users.empty()) login.hash = line.substr(colon + 1);
     login.users.push_back(user);
   }
@@ -43,11 +55,11 @@ Passwords read_passwords(const Secret& file) {
   const auto found = file.narrowing_files.find(narrowed_key);
   Logins narrowed;
   if (found != file.narrowing_files.end()) narrowed = parse_passwords(found->second).logins;
-  for (auto& [token, login] : passwords.logins) {
+  for (auto& [value, login] : passwords.logins) {
     // The names in .htpasswd are those of a grant that has only grown.
     std::ranges::stable_sort(login.users, {}, &std::string::size);
-    if (narrowed.contains(token) && narrowed.at(token).hash == login.hash)
-      login = narrowed.at(token);
+    if (narrowed.contains(value) && narrowed.at(value).hash == login.hash)
+      login = narrowed.at(value);
   }
   return passwords;
 }
@@ -58,8 +70,8 @@ Secret with_passwords(Secret file, const Passwords& passwords, const Grants& gra
   file.narrowing_files.clear();
   for (const auto& [token, version] : passwords.pending)
     file.password_file.append(pending_mark).append(token).append(" ").append(version) += '\n';
-  for (const auto& [token, login] : passwords.logins) {
-    const Grant& grant = grants.at(token);
+  for (const auto& [value, login] : passwords.logins) {
+    const Grant& grant = grants.at(value.token);
     std::set<std::string> within;
     for (const std::string& user : login.users)
       if (is_within(user, grant)) within.insert(user);
@@ -69,8 +81,8 @@ Secret with_passwords(Secret file, const Passwords& passwords, const Grants& gra
       file.narrowing_files[narrowed_key] += user + ':' + login.hash + '\n';
     for (const std::string& scope : grant.scopes)
       for (const std::string& tenant : grant.tenants)
-        file.narrowing_files[joined(std::array{token, scope.substr(scope.find(':') + 1), tenant},
-                                    ".")] = "1";
+        file.narrowing_files[name_in_user(value) + '.' + scope.substr(scope.find(':') + 1) + '.' +
+                             tenant] = "1";
   }
   return file;
 }
@@ -80,8 +92,8 @@ bool is_narrowing_file(std::string_view key) {
   return key == narrowed_key || (parts.size() == 3 && (parts[1] == "read" || parts[1] == "write"));
 }
 
-std::string user_name(const std::string& token, const Grant& grant) {
-  return joined(grant.tenants, "|") + '.' + scope_word(grant) + '.' + token;
+std::string user_name(const TokenValue& value, const Grant& grant) {
+  return joined(grant.tenants, "|") + '.' + scope_word(grant) + '.' + name_in_user(value);
 }
 
 Grant grant_in(std::string_view user) {

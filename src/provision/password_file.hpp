@@ -12,13 +12,21 @@
 
 namespace tempo_admission::provision {
 
-// A token has one password. It has several user names after its grant has changed.
+// nginx reads only the first line of a user name, so each value of a token has its own names. After
+// a rotation they end in TOKEN-vGENERATION-, which is not a valid name of any token.
+struct TokenValue {
+  std::string token;
+  int generation = 1;
+  auto operator<=>(const TokenValue&) const = default;
+};
+
+// A value has several user names after its grant has changed.
 struct Login {
   std::string hash;
   std::vector<std::string> users;  // the oldest first
   bool operator==(const Login&) const = default;
 };
-using Logins = std::map<std::string, Login>;  // by the token's name
+using Logins = std::map<TokenValue, Login>;
 
 struct Passwords {
   Logins logins;
@@ -34,7 +42,7 @@ struct Passwords {
 [[nodiscard]] bool is_narrowing_file(std::string_view key);
 
 // Returns, for example, "team-a|team-b.read.grafana".
-[[nodiscard]] std::string user_name(const std::string& token, const Grant& grant);
+[[nodiscard]] std::string user_name(const TokenValue& value, const Grant& grant);
 
 // Returns the tenants and scopes that a user name stands for; none if it is not one of ours.
 [[nodiscard]] Grant grant_in(std::string_view user);

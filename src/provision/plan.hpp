@@ -21,6 +21,7 @@ struct WriteSecret {
 // Writes the Secret with a new random password.
 struct IssuePassword {
   Secret secret;
+  std::string Secret::* field = &Secret::password;
 };
 // Notes a new pending name in the Secret unless it has one, creates that token, and stores it.
 struct IssueToken {

@@ -18,7 +18,9 @@ constexpr std::chrono::milliseconds first_pause{50};
 constexpr std::chrono::milliseconds longest_pause{5000};
 constexpr int brief_attempts = 4;
 
-enum class Writes : bool { none, allowed };
+// Only a run that plans can have a proposal.
+struct Applying {};
+using Purpose = std::variant<Applying, const Proposal*>;
 
 Problem why_blocked(const Step& step) {
   const Resource& subject = step.actions.front().subject;
@@ -31,11 +33,11 @@ Problem why_blocked(const Step& step) {
 // that waits for another, and reading back. So one object's failure never holds up the others.
 class Run {
  public:
-  Run(const Settings& settings, const policy::Policy& policy, const World& world, Writes writes)
+  Run(const Settings& settings, const policy::Policy& policy, const World& world, Purpose purpose)
       : settings_(settings),
         policy_(policy),
         world_(world),
-        writes_(writes),
+        purpose_(purpose),
         cluster_(world.kubernetes, settings),
         admin_(world.admin_api) {}
 
@@ -57,6 +59,13 @@ class Run {
     std::optional<Problem> given_up;
   };
 
+  bool applies() const { return std::holds_alternative<Applying>(purpose_); }
+
+  Result<StoredConfigMap, Problem> read_config_map() const {
+    const Proposal* const proposal = applies() ? nullptr : std::get<const Proposal*>(purpose_);
+    return proposal != nullptr ? cluster_.as_if_stored(*proposal) : cluster_.read_config_map();
+  }
+
   // Returns true if another round may get further.
   bool round() {
     auto plan = read_plan();
@@ -73,24 +82,24 @@ class Run {
     bool goes_on = false;
     for (const Step& step : plan->steps) {
       outcome_.actions.insert(outcome_.actions.end(), step.actions.begin(), step.actions.end());
-      if (writes_ == Writes::allowed) goes_on = take(step) || goes_on;
+      if (applies()) goes_on = take(step) || goes_on;
     }
     for (const Problem& problem : plan->problems) {
       goes_on = may_retry(problem.subject.text() + problem.message, problem) || goes_on;
       outcome_.problems.push_back(problem);
     }
-    return goes_on && writes_ == Writes::allowed;
+    return goes_on && applies();
   }
 
   // The ConfigMap is read again at the end. Otherwise a run with an old declaration could see what
   // a newer run has made, and revoke it.
   Result<Changes, Problem> read_plan() {
-    const auto before = cluster_.read_config_map();
+    const auto before = read_config_map();
     if (!before) return tl::unexpected(before.error());
     if (before->version != version_) check(*before);
     auto plan = survey();
     if (!plan || plan->steps.empty()) return plan;
-    const auto after = cluster_.read_config_map();
+    const auto after = read_config_map();
     if (!after) return tl::unexpected(after.error());
     if (after->version == version_) return plan;
     return tl::unexpected(Problem{cluster_.config_map_subject(), "it changed during the run",
@@ -99,27 +108,16 @@ class Run {
 
   Result<Changes, Problem> survey() const {
     const Surveyor surveyor{settings_, cluster_, admin_, world_.now()};
-    if (!refusals_.empty()) {
+    if (!refusal_.empty()) {
       const auto read = surveyor.revocations(declared_);
       Changes plan = read ? *read : Changes{.problems = {read.error()}};
-      plan.problems.insert(plan.problems.end(), refusals_.begin(), refusals_.end());
+      plan.problems.push_back({cluster_.config_map_subject(), refusal_,
+                               "until this is fixed, tokens are revoked but not issued"});
       return plan;
     }
-    if (settings_.backend == Backend::gateway && writes_ == Writes::allowed)
+    if (settings_.backend == Backend::gateway && applies())
       if (auto plan = surveyor.password_file(declared_); !plan || !plan->steps.empty()) return plan;
     return surveyor.everything(declared_);
-  }
-
-  void note_refusals(const Result<tempo::DeclaredObjects>& objects) {
-    refusals_.clear();
-    const Resource whole = cluster_.config_map_subject();
-    constexpr const char* hint = "until this is fixed, tokens are revoked but not issued";
-    if (settings_.only_revokes) return refusals_.push_back({whole, "no policy judges it", hint});
-    if (!objects) return refusals_.push_back({whole, objects.error().message, hint});
-    if (settings_.backend != Backend::gateway) return;
-    for (const auto& [policy, message, advice] : objects->gateway_refusals)
-      refusals_.push_back(
-          {policy.empty() ? whole : Resource{"access policy", policy}, message, advice});
   }
 
   void check(const StoredConfigMap& config_map) {
@@ -127,7 +125,8 @@ class Run {
     const kube::Object object(reader.read({config_map.json}).value_or(kube::JsonValue()));
     auto stored = policy::read_stored_declaration(policy_, object, world_.now());
     version_ = config_map.version;
-    note_refusals(stored.objects);
+    refusal_ = stored.objects ? "" : stored.objects.error().message;
+    if (settings_.only_revokes) refusal_ = "no policy judges it";
     declared_ = std::move(stored.objects ? *stored.objects : stored.written);
     outcome_.hash = crypto::sha256_hex(stored.text);
     outcome_.findings = std::move(stored.findings);
@@ -172,12 +171,12 @@ class Run {
   const Settings& settings_;
   const policy::Policy& policy_;
   const World& world_;
-  Writes writes_;
+  Purpose purpose_;
   Cluster cluster_;
   AdminApi admin_;
   std::string version_;  // of the ConfigMap that declared_ is from
   tempo::DeclaredObjects declared_;
-  std::vector<Problem> refusals_;  // why nothing may be issued from declared_
+  std::string refusal_;  // why nothing may be issued from declared_, or empty
   std::map<std::string, Attempts> attempts_;
   std::vector<Problem> blocked_;   // the steps that the last round did not try
   std::optional<Problem> unread_;  // why the last round had no plan
@@ -186,12 +185,13 @@ class Run {
 
 }  // namespace
 
-Outcome plan(const Settings& settings, const policy::Policy& policy, const World& world) {
-  return Run(settings, policy, world, Writes::none).finish();
+Outcome plan(const Settings& settings, const policy::Policy& policy, const World& world,
+             const Proposal* proposal) {
+  return Run(settings, policy, world, proposal).finish();
 }
 
 Outcome apply(const Settings& settings, const policy::Policy& policy, const World& world) {
-  return Run(settings, policy, world, Writes::allowed).finish();
+  return Run(settings, policy, world, Applying{}).finish();
 }
 
 }  // namespace tempo_admission::provision

@@ -18,11 +18,12 @@ struct Secret {
 
   std::string username = {};
   std::string password = {};
+  std::string next_password = {};  // of a rotation, until the password file has it
   std::string password_file = {};
   std::map<std::string, std::string> narrowing_files = {};  // beside the password file, by key
   std::string revoked = {};  // a line for each of the password file's last revocations
 
-  // Gateway: the version of the password file that `password` may be added to, and no other.
+  // Gateway: the version of the password file that the newest password may be added to.
   std::string issued_for = {};
   std::string former_hashes = {};  // a line for each of the last passwords that it has replaced
 

@@ -29,7 +29,7 @@ struct Writer {
   Written operator()(IssuePassword issue) const {
     const auto password = crypto::random_hex(password_bytes);
     if (!password) return tl::unexpected(Problem{issue.secret.subject(), password.error().message});
-    issue.secret.password = *password;
+    issue.secret.*issue.field = *password;
     return (*this)(WriteSecret{std::move(issue.secret)});
   }
 

@@ -3,4 +3,5 @@ add_room_test(provision
     interleaving_test.cpp
     password_file_test.cpp
     provision_test.cpp
+    rotation_test.cpp
   LINK nlohmann_json::nlohmann_json)

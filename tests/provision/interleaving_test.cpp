@@ -25,6 +25,8 @@ struct Wish {
   enum class State : std::uint8_t { active, inactive, expired, removed } state = State::active;
   std::string tenant = "team-a";
   std::string secret_namespace = "here";
+  int generation = 1;
+  bool has_overlap = true;  // the time for the old value has not passed
 };
 using Wishes = std::map<std::string, Wish>;
 
@@ -37,15 +39,20 @@ std::string declaration_of(const Wishes& wishes) {
     declared["access_policies"].push_back(
         {{"name", tenant}, {"realms", {{{"tenant", tenant}}}}, {"scopes", {"traces:write"}}});
   }
-  for (const auto& [name, wish] : wishes)
-    if (wish.state != Wish::State::removed)
-      declared["tokens"].push_back(
-          {{"name", name},
-           {"access_policy", wish.tenant},
-           {"secretNamespace", wish.secret_namespace},
-           {"status", wish.state == Wish::State::inactive ? "inactive" : "active"},
-           {"expiration",
-            wish.state == Wish::State::expired ? "2020-01-01T00:00:00Z" : "2040-01-01T00:00:00Z"}});
+  for (const auto& [name, wish] : wishes) {
+    if (wish.state == Wish::State::removed) continue;
+    declared["tokens"].push_back(
+        {{"name", name},
+         {"access_policy", wish.tenant},
+         {"secretNamespace", wish.secret_namespace},
+         {"status", wish.state == Wish::State::inactive ? "inactive" : "active"},
+         {"expiration",
+          wish.state == Wish::State::expired ? "2020-01-01T00:00:00Z" : "2040-01-01T00:00:00Z"}});
+    if (wish.generation > 1)
+      declared["tokens"].back()["rotation"] = {
+          {"generation", wish.generation},
+          {"oldValueUntil", wish.has_overlap ? "2035-01-01T00:00:00Z" : "2025-01-01T00:00:00Z"}};
+  }
   return declared.dump();
 }
 
@@ -114,8 +121,10 @@ class SteppedRun {
 
 class History {
  public:
-  History(Backend backend, unsigned seed)
-      : servers_(backend), random_(seed), moves_(seed % 4 == 0) {
+  enum class Rotations : bool { none, some };
+
+  History(Backend backend, unsigned seed, Rotations rotations = Rotations::none)
+      : servers_(backend), random_(seed), moves_(seed % 4 == 0), rotations_(rotations) {
     servers_.lists_everything = seed % 2 == 0;
     servers_.stored[foreign_secret] = foreign_;
     for (const char* name : token_names) wishes_[name] = {};
@@ -124,7 +133,8 @@ class History {
 
   void play() {
     for (int turn = 0; turn < 300; ++turn) {
-      if (one_in(40)) change_a_wish();
+      if (rotations_ == Rotations::some && one_in(30)) rotate();
+      if (one_in(rotations_ == Rotations::some ? 90 : 40)) change_a_wish();
       if (runs_.empty() || (runs_.size() < 3 && one_in(15))) runs_.emplace_back(servers_);
       // A run may stand still for long, while another does all its work.
       if (one_in(6)) runs_.splice(runs_.end(), runs_, runs_.begin());
@@ -154,6 +164,7 @@ class History {
  private:
   struct Life {
     std::string token;
+    int generation = 0;    // in the user name with which it works
     bool is_held = false;  // it has been in a Secret
     bool has_worked = false;
     bool has_stopped = false;
@@ -181,6 +192,20 @@ class History {
     watch_values();
   }
 
+  // A rotation, the end of its overlap, or a rollback.
+  void rotate() {
+    const char* const name = token_names.at(random_() % 2);
+    Wish& wish = wishes_[name];
+    if (wish.generation > 1 && one_in(6))
+      wish.generation = 1;
+    else if (wish.generation == 1 || one_in(2))
+      wish.generation = ++last_generation_;
+    wish.has_overlap = !one_in(3);
+    ever_rotated_.insert(name);
+    declare();
+    watch_values();
+  }
+
   // As under the chart's role, only the declared Secrets can be touched.
   void declare() {
     servers_.declare(declaration_of(wishes_));
@@ -200,9 +225,33 @@ class History {
     for (const auto& [path, object] : servers_.admin)
       if (object.value("token", "") == value && object["status"] == "active")
         return object["access_policy"];
+    return user_of(value, token).substr(0, 6);
+  }
+
+  // As in nginx, only the first line of a user name counts.
+  std::string user_of(const std::string& value, const std::string& token) const {
     const std::string file = servers_.value_in(password_file, ".htpasswd");
-    const auto found = file.find(".write." + token + ':' + crypto::salted_sha1(value, token));
-    return found == file.npos ? "" : file.substr(found - 6, 6);
+    const auto colon = file.find(':' + crypto::salted_sha1(value, token));
+    if (colon == file.npos) return "";
+    const auto start = file.rfind('\n', colon);
+    const std::string user = file.substr(start + 1, colon - start - 1);
+    return file.find('\n' + user + ':') == start && user.find(".write." + token) == 6 ? user : "";
+  }
+
+  static int generation_in(const std::string& user) {
+    return user.ends_with('-') ? std::stoi(user.substr(user.rfind("-v") + 2)) : 1;
+  }
+
+  // Only the newest value must work, and during an overlap the one before the declared generation.
+  bool is_outdated(const Life& life) const {
+    const Wish& wish = wishes_.at(life.token);
+    if (life.generation < wish.generation && !wish.has_overlap) return true;
+    return std::ranges::any_of(lives_, [&](const auto& each) {
+      const Life& other = each.second;
+      return other.token == life.token && other.has_worked && !other.has_stopped &&
+             other.generation > life.generation &&
+             (other.generation < wish.generation || life.generation >= wish.generation);
+    });
   }
 
   void watch_values() {
@@ -215,11 +264,22 @@ class History {
           lives_[value].is_held = true;
           watch_first_value(name, value);
         }
+    watch_next_values();
     for (auto& [value, life] : lives_) watch(value, life);
+    for (auto& [value, life] : lives_)
+      if (life.has_worked && is_outdated(life)) life.may_stop = true;
+  }
+
+  void watch_next_values() {
+    for (const char* name : token_names)
+      for (const char* each : namespaces)
+        if (const auto next = password_of(name, each, "next-password"); !next.empty())
+          lives_[next].token = name;
   }
 
   void watch_first_value(const std::string& token, const std::string& value) {
     if (!is_gateway() || moves_ || ever_ended_.contains(token)) return;
+    if (ever_rotated_.contains(token)) return;
     EXPECT_EQ(first_values_.emplace(token, value).first->second, value) << "it was issued again";
   }
 
@@ -227,6 +287,7 @@ class History {
     if (!tenant_of(value, life.token).empty()) {
       EXPECT_FALSE(life.has_stopped) << "a revoked value of " << life.token << " works again";
       life.has_worked = true;
+      life.generation = generation_in(user_of(value, life.token));
       life.may_stop = life.may_stop || is_ended(wishes_.at(life.token));
     } else if (life.has_worked) {
       EXPECT_TRUE(life.may_stop || !life.is_held) << "a held value of " << life.token << " stopped";
@@ -234,8 +295,9 @@ class History {
     }
   }
 
-  std::string password_of(const std::string& token, const std::string& namespace_name) const {
-    return servers_.value_in(secret_path(namespace_name, "tempo-token-" + token), "password");
+  std::string password_of(const std::string& token, const std::string& namespace_name,
+                          const char* key = "password") const {
+    return servers_.value_in(secret_path(namespace_name, "tempo-token-" + token), key);
   }
 
   void expect_as_wished(const std::string& name, const Wish& wish) const {
@@ -248,11 +310,19 @@ class History {
       EXPECT_THAT(working, testing::IsEmpty());
       return;
     }
-    EXPECT_THAT(working, testing::ElementsAre(
-                             testing::Pair(password_of(name, wish.secret_namespace), wish.tenant)));
+    const std::string held = password_of(name, wish.secret_namespace);
+    const int generation = lives_.at(held).generation;
+    EXPECT_GE(generation, wish.generation);
+    const auto is_old = [&](const auto& each) {
+      return lives_.at(each.first).generation < wish.generation;
+    };
+    EXPECT_LE(std::erase_if(working, is_old), wish.has_overlap ? 1U : 0U);
+    EXPECT_THAT(working, testing::ElementsAre(testing::Pair(held, wish.tenant)));
     EXPECT_EQ(
         servers_.value_in(secret_path(wish.secret_namespace, "tempo-token-" + name), "username"),
-        is_gateway() ? wish.tenant + ".write." + name : wish.tenant);
+        is_gateway() ? wish.tenant + ".write." + name +
+                           (generation > 1 ? "-v" + std::to_string(generation) + '-' : "")
+                     : wish.tenant);
   }
 
   const Json foreign_ = {{"metadata", {{"resourceVersion", "0"}}},
@@ -260,6 +330,9 @@ class History {
   Servers servers_;
   std::mt19937 random_;
   bool moves_;  // tokens between namespaces, which may leave one without its Secret
+  Rotations rotations_;
+  int last_generation_ = 1;
+  std::set<std::string> ever_rotated_;
   Wishes wishes_;
   std::map<std::string, Life> lives_;                // by value
   std::map<std::string, std::string> first_values_;  // by token
@@ -275,6 +348,16 @@ TEST_P(AnyHistory, KeepsHeldTokensWorkingAndRevokedOnesDeadAndEndsAsDeclared) {
   for (unsigned seed = first; seed < first + 40 && !HasFailure(); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
     History history(GetParam(), seed);
+    history.play();
+    history.expect_next_run_to_end_right();
+  }
+}
+
+TEST(AnyHistoryWithRotations, KeepsAnOldValueForItsOverlapAndNoLonger) {
+  const auto first = static_cast<unsigned>(GTEST_FLAG_GET(random_seed)) * 1000;
+  for (unsigned seed = first; seed < first + 40 && !HasFailure(); ++seed) {
+    SCOPED_TRACE("seed " + std::to_string(seed));
+    History history(Backend::gateway, seed, History::Rotations::some);
     history.play();
     history.expect_next_run_to_end_right();
   }

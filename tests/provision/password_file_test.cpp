@@ -6,11 +6,15 @@ namespace tempo_admission::provision {
 namespace {
 
 TEST(PasswordFile, ReadsWhatItWrites) {
-  const Passwords passwords = {{{"one", {"{SSHA}a", {"a.read.one", "a|b.read.one"}}},
-                                {"two", {"{SSHA}b", {"a|b.read-write.two", "b.write.two"}}}},
+  const Passwords passwords = {{{{"one"}, {"{SSHA}a", {"a.read.one", "a|b.read.one"}}},
+                                {{"one", 12}, {"{SSHA}c", {"a|b.read.one-v12-"}}},
+                                {{"one-v12"}, {"{SSHA}d", {"a.read.one-v12"}}},
+                                {{"two"}, {"{SSHA}b", {"a|b.read-write.two", "b.write.two"}}}},
                                {{"three", "17"}}};
-  const Secret file = with_passwords(
-      {}, passwords, {{"one", grant_in("a|b.read.one")}, {"two", grant_in("b.write.two")}});
+  const Secret file = with_passwords({}, passwords,
+                                     {{"one", grant_in("a|b.read.one")},
+                                      {"one-v12", grant_in("a.read.one-v12")},
+                                      {"two", grant_in("b.write.two")}});
   EXPECT_EQ(read_passwords(file).logins, passwords.logins);
   EXPECT_EQ(read_passwords(file).pending, passwords.pending);
   EXPECT_EQ(file.password_file.find("a|b.read-write.two"), std::string::npos);

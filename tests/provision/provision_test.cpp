@@ -57,6 +57,32 @@ TEST_P(EitherBackend, APlanWritesNothing) {
   EXPECT_EQ(servers.writes, 0);
 }
 
+Outcome plan_for(Servers& servers, const std::string& text) {
+  const Proposal proposal{{{"tempo-admission.io/tenants", "true"}}, {}, {{"tenants.yaml", text}}};
+  return plan(servers.settings, built_in_policy(), servers.world(), &proposal);
+}
+
+TEST_P(EitherBackend, AProposalIsPlannedAsIfItWereStored) {
+  const auto ended =
+      declaration("realms: [{tenant: team-a}], scopes: [traces:read]", "status: inactive");
+  for (const std::string& text : {declaration(), ended, ended + "unknown: 1\n", declaration()}) {
+    const int writes = servers.writes;
+    const Outcome proposed = plan_for(servers, text);
+    EXPECT_EQ(servers.writes, writes);
+    servers.declare(text);
+    const Outcome stored = plan(servers.settings, built_in_policy(), servers.world());
+    const auto summary = [](const Outcome& outcome) {
+      std::string lines = outcome.hash;
+      for (const Action& action : outcome.actions) lines += action.verb + action.subject.text();
+      for (const Problem& problem : outcome.problems) lines += problem.message;
+      return lines;
+    };
+    EXPECT_EQ(summary(proposed), summary(stored));
+    EXPECT_NE(summary(proposed), proposed.hash);
+    run(servers, text);
+  }
+}
+
 TEST_P(EitherBackend, AnErrorMeansNoWriteEvenInAuditMode) {
   EXPECT_THAT(run(servers, declaration(),
                   policy_with("  mode: audit\n  declared: {requireExpiration: true}\n")),

@@ -18,7 +18,7 @@ struct Resource {
 };
 
 struct Action {
-  std::string verb;  // "create", "update", "deactivate", "issue", "activate", "revoke"
+  std::string verb;  // "create", "update", "deactivate", "issue", "rotate", "activate", "revoke"
   Resource subject;
   std::string detail = {};
 };

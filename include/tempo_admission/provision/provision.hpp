@@ -8,9 +8,9 @@
 
 namespace tempo_admission::provision {
 
-// Only reads.
+// Only reads. A proposal takes the place of the stored ConfigMap, which need not exist.
 [[nodiscard]] Outcome plan(const Settings& settings, const policy::Policy& policy,
-                           const World& world);
+                           const World& world, const Proposal* proposal = nullptr);
 
 // Reads, plans and writes in rounds, until a round finds nothing that it can do. A run may be
 // killed at any point, and several may run at once.

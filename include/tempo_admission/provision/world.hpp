@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <string>
 
 #include "tempo_admission/base/result.hpp"
@@ -20,6 +21,11 @@ struct Settings {
   std::string config_map;
   std::string password_secret = "tempo-gateway-htpasswd";
   bool only_revokes = false;  // treat the declaration like one with an error
+};
+
+// A ConfigMap that is not stored. No webhook has judged it, so only plan() takes one.
+struct Proposal {
+  std::map<std::string, std::string> labels, annotations, data;
 };
 
 // Sends one request with the caller's credentials.

@@ -12,13 +12,6 @@
 
 namespace tempo_admission::tempo {
 
-// Something that the gateway cannot enforce.
-struct GatewayRefusal {
-  std::string access_policy;  // empty: it is about the whole declaration
-  std::string message;
-  std::string hint;
-};
-
 // Every name is valid, and every reference but the tenant "*" names a declared object. A string
 // that was not written is empty.
 struct DeclaredObjects {
@@ -45,19 +38,18 @@ struct DeclaredObjects {
     std::string access_policy;
     std::string expiration;  // RFC 3339
     std::string secret_namespace;
+    int generation = 1;                // of its value, which each rotation raises
+    std::string old_value_until = {};  // RFC 3339; only after a rotation
   };
 
   // Each by its name.
   std::map<std::string, Tenant> tenants;
   std::map<std::string, AccessPolicy> access_policies;
   std::map<std::string, Token> tokens;
-
-  // Whatever the backend is. Nothing may be issued at the gateway unless this is empty.
-  std::vector<GatewayRefusal> gateway_refusals;
 };
 
 // Does not ask what the operator allows. The error is the first one that leaves the meaning of the
-// declaration unclear, which no policy can excuse. `backend` decides which names are valid.
+// declaration unclear or that `backend` cannot carry out, which no policy can excuse.
 [[nodiscard]] Result<DeclaredObjects> read_declared_objects(
     const std::vector<DeclaredTenantsPart>& parts, const yaml::Limits& limits,
     std::string_view backend);

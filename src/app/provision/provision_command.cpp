@@ -12,6 +12,7 @@
 #include "app/provision/provision_output.hpp"
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/provision/provision.hpp"
 
 namespace tempo_admission::app {
@@ -52,6 +53,42 @@ Result<provision::Send> open_admin_api(const ProvisionCommand& command, client::
   };
 }
 
+std::map<std::string, std::string> strings_at(const yaml::Value& object, std::string_view path) {
+  std::map<std::string, std::string> strings;
+  if (const yaml::Value* mapping = helm::find_path(object, path))
+    for (const auto& member : mapping->members)
+      strings[member.key] = helm::text_at(member.value, "");
+  return strings;
+}
+
+// A text without Kubernetes objects is the declaration itself, and gets the chart's label and key.
+Result<provision::Proposal> read_proposal(const std::string& file,
+                                          const provision::Settings& settings) {
+  const auto text = read_input(file);
+  if (!text) return tl::unexpected(text.error());
+  const std::string shown = "--declaration " + file;
+  helm::Texts texts;
+  const auto documents = texts.read(*text, {});
+  if (!documents) return failure(describe(shown, documents.error()));
+  if (helm::is_null(documents->front())) return failure(shown + " is empty");
+  if (!helm::is_object(documents->front()))
+    return provision::Proposal{
+        {{"tempo-admission.io/tenants", "true"}}, {}, {{"tenants.yaml", *text}}};
+  std::vector<provision::Proposal> found;
+  for (const yaml::Value& document : *documents)
+    for (const yaml::Value* object : helm::objects_in(document))
+      if (auto metadata = strings_at(*object, "metadata");
+          helm::text_at(*object, "kind") == "ConfigMap" &&
+          metadata["name"] == settings.config_map &&
+          (metadata["namespace"].empty() || metadata["namespace"] == settings.namespace_name))
+        found.push_back({strings_at(*object, "metadata.labels"),
+                         strings_at(*object, "metadata.annotations"), strings_at(*object, "data")});
+  if (found.size() == 1) return found.front();
+  return failure(shown + " must have one ConfigMap " + settings.namespace_name + '/' +
+                 settings.config_map + ", but has " + std::to_string(found.size()) +
+                 "; render one release, with its name and --namespace");
+}
+
 void note_waiting(const provision::Problem& problem) {
   print_notes({"waiting: " + problem_text(problem)});
 }
@@ -68,7 +105,8 @@ int exit_code_of(const provision::Outcome& outcome, const ProvisionCommand& comm
   return outcome.problems.empty() ? exit_ok : exit_findings;
 }
 
-int run_with(const ProvisionCommand& command, const policy::Policy& policy) {
+int run_with(const ProvisionCommand& command, const policy::Policy& policy,
+             const provision::Proposal* proposal) {
   const client::Deadline deadline = std::chrono::steady_clock::now() + command.timeout;
   auto admin_api = open_admin_api(command, deadline);
   if (!admin_api) return report_failure(admin_api.error());
@@ -89,30 +127,38 @@ int run_with(const ProvisionCommand& command, const policy::Policy& policy) {
       .audit = log_action,
       .waiting = command.applies ? log_waiting : note_waiting,
       .announce = log_announcement};
-  const auto outcome =
-      (command.applies ? provision::apply : provision::plan)(command.settings, policy, world);
+  const auto outcome = command.applies ? provision::apply(command.settings, policy, world)
+                                       : provision::plan(command.settings, policy, world, proposal);
   if (is_lenient_run(command)) write_problem_events(outcome.problems, command.settings, *cluster);
   if (command.applies)
     log_outcome(outcome);
+  else if (command.format == ReportFormat::json)
+    print_plan_json(outcome);
   else
-    (command.format == ReportFormat::json ? print_plan_json : print_plan_text)(outcome);
+    print_plan_text(outcome, command.declaration ? "store the declaration" : "add --apply");
   return exit_code_of(outcome, command);
 }
 
 }  // namespace
 
 int run(const ProvisionCommand& command) {
+  if (command.declaration && command.applies)
+    return report_failure(
+        Error{"--declaration cannot be used with --apply: that would bypass the webhook"});
+  const auto proposal = command.declaration ? read_proposal(*command.declaration, command.settings)
+                                            : provision::Proposal();
+  if (!proposal) return report_failure(proposal.error());
   print_warnings(command.adjusted_flags);
   const auto loaded = load_chosen_policy(command.policy);
   if (loaded) {
     print_warnings(loaded->warnings);
-    return run_with(command, loaded->policy);
+    return run_with(command, loaded->policy, command.declaration ? &*proposal : nullptr);
   }
   // Taking access away needs no policy, so a broken one does not stop it.
   if (const auto built_in = load_chosen_policy({}); built_in && command.applies) {
     ProvisionCommand revoking = command;
     revoking.settings.only_revokes = true;
-    run_with(revoking, built_in->policy);
+    run_with(revoking, built_in->policy, nullptr);
   }
   return report_failure(loaded.error());
 }

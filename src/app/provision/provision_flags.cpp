@@ -42,6 +42,10 @@ void add_provision(CLI::App& sub, std::optional<Command>& chosen) {
   add_text(sub, "--config-map", command->settings.config_map, "The ConfigMap with the declaration")
       ->required()
       ->type_name("NAME");
+  add_parsed(
+      sub, "--declaration", "FILE",
+      [command](const std::string& file) { command->declaration = file; },
+      "Plan for this declaration or output of helm template instead; - is standard input");
   add_text(sub, "--policy", command->policy.source, "Policy that the declaration must meet")
       ->capture_default_str()
       ->type_name("FILE|preset:NAME");

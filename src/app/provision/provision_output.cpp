@@ -72,7 +72,7 @@ std::string problem_text(const Problem& problem) {
          (problem.hint.empty() ? "" : "; " + problem.hint);
 }
 
-void print_plan_text(const provision::Outcome& outcome) {
+void print_plan_text(const provision::Outcome& outcome, const std::string& next_step) {
   for (const auto& finding : outcome.findings)
     print_line((finding.what.severity == Severity::error ? "error: " : "warning: ") +
                describe(finding.key, finding.what));
@@ -83,7 +83,7 @@ void print_plan_text(const provision::Outcome& outcome) {
                (action.detail.empty() ? "" : " (" + action.detail + ')'));
   for (const Problem& problem : outcome.problems) print_line("error: " + problem_text(problem));
   if (!outcome.actions.empty())
-    print_line("nothing was written; add --apply to carry this out");
+    print_line("nothing was written; " + next_step + " to carry this out");
   else if (outcome.problems.empty())
     print_line("everything is as declared");
 }

@@ -8,7 +8,7 @@
 
 namespace tempo_admission::app {
 
-void print_plan_text(const provision::Outcome& outcome);
+void print_plan_text(const provision::Outcome& outcome, const std::string& next_step);
 void print_plan_json(const provision::Outcome& outcome);
 
 // Each line is written before the call returns, so a run that is killed has logged what it did.

@@ -56,6 +56,8 @@ struct DeclaredToken {
   bool has_expiration = false;  // also if it could not be read
   std::optional<LocatedText> expiration;
   std::optional<LocatedText> secret_namespace;
+  int generation = 1;
+  std::optional<LocatedText> old_value_until;
 };
 
 // All parts together, in the order of the parts.
@@ -86,19 +88,12 @@ struct NameFault {
 // nullopt for a valid name. Never repeats a name that looks like a credential.
 [[nodiscard]] std::optional<NameFault> check_declared_name(NamedThing thing, std::string_view name);
 
-// RFC 1123 label: a-z 0-9 -, a letter or digit at both ends, at most 63 characters.
-[[nodiscard]] bool is_dns_label(std::string_view text);
-
 // Reports every broken rule. References are resolved across all parts.
 void check_declared(const Declaration& declaration, const DeclaredTenantsSettings& settings,
                     DeclaredReport& report);
 
-struct LocatedRefusal {
-  GatewayRefusal refusal;
-  Location location;
-};
-
-[[nodiscard]] std::vector<LocatedRefusal> refusals_at_gateway(const Declaration& declaration);
+// Reports what the gateway cannot enforce.
+void check_for_gateway(const Declaration& declaration, DeclaredReport& report);
 
 inline constexpr const char* secret_hint =
     "keep it in a Secret: the admin API creates the token and shows it only once";

@@ -56,16 +56,10 @@ std::vector<std::pair<std::size_t, yaml::Document>> read_parts(
   return documents;
 }
 
-bool is_empty(const Declaration& declaration) {
-  return declaration.tenants.empty() && declaration.access_policies.empty() &&
-         declaration.tokens.empty();
-}
-
 void check_backend(const Declaration& declaration, std::string_view backend,
                    DeclaredReport& report) {
   if (backend == gateway_backend) {
-    for (const auto& [refusal, location] : refusals_at_gateway(declaration))
-      report.add(code::declared_unenforceable, location, refusal.message, refusal.hint);
+    check_for_gateway(declaration, report);
   } else if (!backend.empty() && backend != admin_api_backend) {
     report.add(code::declared_unknown_backend, {}, "unknown backend " + quoted_or_redacted(backend),
                "write gateway or admin-api");
@@ -92,7 +86,8 @@ DeclaredTenantsJudgement judge_declared_tenants(const std::vector<DeclaredTenant
     check_backend(declaration, settings.backend, report);
 
   report.finish(judgement);
-  judgement.declares_nothing = is_empty(declaration) && judgement.diagnostics.empty();
+  judgement.declares_nothing = declaration.tenants.empty() && declaration.access_policies.empty() &&
+                               declaration.tokens.empty() && judgement.diagnostics.empty();
   for (const auto& tenant : declaration.tenants)
     if (tenant.name) judgement.tenants.emplace_back(tenant.name->text);
   return judgement;

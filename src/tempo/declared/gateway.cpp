@@ -7,10 +7,9 @@ namespace {
 // In base64 and with the password, such a user name fits nginx's default of 8 KiB for a header.
 constexpr std::size_t max_user_tenants_bytes = 4096;
 
-void add_refusals(const DeclaredAccessPolicy& policy, std::vector<LocatedRefusal>& refusals) {
+void check_enforceable(const DeclaredAccessPolicy& policy, DeclaredReport& report) {
   const auto refuse = [&](const LocatedText& at, const char* message, const char* hint) {
-    refusals.push_back(
-        {{std::string(policy.name ? policy.name->text : ""), message, hint}, at.location});
+    report.add(code::declared_unenforceable, at.location, message, hint);
   };
   for (const auto& scope : policy.scopes)
     if (scope.text == "admin")
@@ -33,14 +32,12 @@ void add_refusals(const DeclaredAccessPolicy& policy, std::vector<LocatedRefusal
 
 }  // namespace
 
-std::vector<LocatedRefusal> refusals_at_gateway(const Declaration& declaration) {
-  std::vector<LocatedRefusal> refusals;
-  for (const auto& policy : declaration.access_policies) add_refusals(policy, refusals);
+void check_for_gateway(const Declaration& declaration, DeclaredReport& report) {
+  for (const auto& policy : declaration.access_policies) check_enforceable(policy, report);
   if (declaration.tenants.empty() && declaration.access_policies.empty())
-    refusals.push_back({{"", "the declaration is empty, which would revoke every token",
-                         "declare a tenant; to revoke every token, remove only the tokens"},
-                        {}});
-  return refusals;
+    report.add(code::declared_unenforceable, {},
+               "the declaration is empty, which would revoke every token",
+               "declare a tenant; to revoke every token, remove only the tokens");
 }
 
 }  // namespace tempo_admission::tempo

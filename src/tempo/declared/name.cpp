@@ -17,7 +17,6 @@ constexpr std::size_t shortest_name = 3;  // admin API v3, like max_name
 constexpr std::size_t max_name = 64;
 // The chart's Job derives the names of access policies with it.
 constexpr std::string_view derived_prefix = "write-";
-constexpr std::size_t max_dns_label = 63;
 
 bool is_harmless_in_a_shell(char c) {
   const bool beyond_ascii = static_cast<unsigned char>(c) >= 0x80;
@@ -101,10 +100,6 @@ std::optional<NameFault> check_declared_name(NamedThing thing, std::string_view 
             " characters",
         "use 3 to 64 characters"};
   return thing == NamedThing::tenant ? tenant_fault(thing, name) : std::nullopt;
-}
-
-bool is_dns_label(std::string_view text) {
-  return has_dns_label_form(text) && text.size() <= max_dns_label;
 }
 
 }  // namespace tempo_admission::tempo

@@ -8,22 +8,12 @@
 namespace tempo_admission::tempo {
 namespace {
 
-// These errors say what the operator or the gateway does not allow, and the declaration still has a
-// meaning.
+// These errors say what the operator does not allow, and the declaration still has a meaning.
 template <class Finding>
 bool leaves_meaning_unclear(const Finding& finding) {
   return finding.severity == Severity::error && finding.code != code::declared_admin_scope.code &&
          finding.code != code::declared_wildcard_realm.code &&
-         finding.code != code::declared_unenforceable.code &&
          finding.code != code::declared_secret_in_clear.code;
-}
-
-std::string_view first_unclear(const DeclaredTenantsJudgement& judgement) {
-  for (const auto& finding : judgement.diagnostics)
-    if (leaves_meaning_unclear(finding)) return finding.code;
-  for (const auto& finding : judgement.unlisted)
-    if (leaves_meaning_unclear(finding)) return finding.code;
-  return {};
 }
 
 std::string text_or_empty(const std::optional<LocatedText>& written) {
@@ -67,7 +57,9 @@ void add_objects(const Declaration& declaration, DeclaredObjects& objects) {
         .is_active = means_active(token, objects.tokens),
         .access_policy = text_or_empty(token.access_policy),
         .expiration = text_or_empty(token.expiration),
-        .secret_namespace = text_or_empty(token.secret_namespace)};
+        .secret_namespace = text_or_empty(token.secret_namespace),
+        .generation = token.generation,
+        .old_value_until = text_or_empty(token.old_value_until)};
 }
 
 }  // namespace
@@ -79,9 +71,14 @@ Result<DeclaredObjects> read_declared_objects(const std::vector<DeclaredTenantsP
   settings.backend = backend;
   settings.yaml = limits;
   const auto judgement = judge_declared_tenants(parts, settings);
-  if (const auto unclear = first_unclear(judgement); !unclear.empty())
-    return failure("the declaration has the error " + std::string(unclear) +
-                   ", which the policy cannot excuse");
+  const auto refusal = [](std::string_view code, const std::string& more) {
+    return failure("the declaration has the error " + std::string(code) +
+                   ", which the policy cannot excuse" + more);
+  };
+  for (const auto& finding : judgement.diagnostics)
+    if (leaves_meaning_unclear(finding)) return refusal(finding.code, ": " + finding.message);
+  for (const auto& finding : judgement.unlisted)
+    if (leaves_meaning_unclear(finding)) return refusal(finding.code, "");
   return read_written_objects(parts, limits);
 }
 
@@ -97,8 +94,6 @@ DeclaredObjects read_written_objects(const std::vector<DeclaredTenantsPart>& par
     read_declared(documents.emplace_back(*std::move(document)), part, unused, declaration);
   }
   add_objects(declaration, objects);
-  for (auto& found : refusals_at_gateway(declaration))
-    objects.gateway_refusals.push_back(std::move(found.refusal));
   return objects;
 }
 

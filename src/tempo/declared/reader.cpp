@@ -28,6 +28,7 @@ KindWords in_words(NodeKind kind) {
 }
 
 constexpr std::size_t max_null_bytes = std::string_view("null").size();
+constexpr int max_generation = 999'999'999;
 
 bool is_null(Node node) {
   if (!node || node.kind() != NodeKind::scalar) return !node;
@@ -104,9 +105,11 @@ class PartReader {
   }
 
   void read_token(Node node, const Path& path) {
-    const auto token = fields(
-        node, path,
-        {"name", "display_name", "status", "access_policy", "expiration", "secretNamespace"});
+    const auto token = fields(node, path,
+                              {"name", "display_name", "status", "access_policy", "expiration",
+                               "secretNamespace", "rotation"});
+    const Path below = path.below("rotation");
+    const auto rotation = fields(token["rotation"], below, {"generation", "oldValueUntil"});
     declaration_.tokens.push_back({.location = location(node.written_at(), path),
                                    .name = required_text(token, "name"),
                                    .display_name = text(token, "display_name"),
@@ -114,7 +117,24 @@ class PartReader {
                                    .access_policy = required_text(token, "access_policy"),
                                    .has_expiration = token["expiration"] || !has_fields(node),
                                    .expiration = text(token, "expiration"),
-                                   .secret_namespace = text(token, "secretNamespace")});
+                                   .secret_namespace = text(token, "secretNamespace"),
+                                   .generation = generation_in(rotation),
+                                   .old_value_until = required_text(rotation, "oldValueUntil")});
+  }
+
+  int generation_in(const Block& rotation) {
+    const Node node = rotation["generation"];
+    if (!node) report_missing(rotation, "generation");
+    if (!node || !expect(NodeKind::scalar, node, rotation.path.below("generation"))) return 1;
+    const auto value = yaml::resolve(node);
+    const auto* const number = value ? std::get_if<std::int64_t>(&*value) : nullptr;
+    if (number != nullptr && *number > 1 && *number <= max_generation)
+      return static_cast<int>(*number);
+    report_.add(code::declared_wrong_type,
+                location(node.written_at(), rotation.path.below("generation")),
+                "generation must be a whole number from 2 to " + std::to_string(max_generation),
+                "write 2 for the first rotation, and a higher number for each later one");
+    return 1;
   }
 
   Block fields(Node mapping, const Path& path, std::initializer_list<std::string_view> names) {
@@ -170,6 +190,7 @@ class PartReader {
   static std::string unknown_field_hint(std::string_view name,
                                         std::span<const std::string_view> names) {
     if (name == "created_at") return "remove it: the admin API sets it";
+    if (name == "tenantsByName") return "it is a value of the chart: render it with helm template";
     if (name == "<<") return "merge keys are not supported here: write the fields out";
     if (const auto nearest = nearest_name(name, names))
       return "did you mean '" + std::string(*nearest) + "'?";
@@ -212,7 +233,7 @@ class PartReader {
 
   // At the block. If that is not a mapping, it has already been reported.
   void report_missing(const Block& block, std::string_view name) {
-    if (!has_fields(block.node)) return;
+    if (!block.node || !has_fields(block.node)) return;
     report_.add(code::declared_missing_field,
                 location(block.node.written_at(), block.path.below(name)),
                 "required field '" + std::string(name) + "' is missing or empty");

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "tempo/findings/messages.hpp"
+#include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -28,6 +29,7 @@ constexpr std::array<std::string_view, 3> scopes = {"traces:read", "traces:write
 constexpr std::array<std::string_view, 2> statuses = {"active", "inactive"};
 // An unknown reference is compared with at most this many names, to keep the work linear.
 constexpr std::size_t max_candidates = 100;
+constexpr std::size_t max_namespace_bytes = 63;
 constexpr std::chrono::days expiry_notice{14};
 // A hint has no date of its own, because any date passes.
 constexpr const char* timestamp_form = "in the form \"YYYY-MM-DDT00:00:00Z\"";
@@ -105,7 +107,7 @@ class DeclaredRules {
 
   void check_secret_namespace(const LocatedText& written) {
     const auto& allowed = settings_.secret_namespaces;
-    if (!is_dns_label(written.text)) {
+    if (!has_dns_label_form(written.text) || written.text.size() > max_namespace_bytes) {
       report_.add(code::declared_secret_namespace, written.location,
                   quoted_or_redacted(written.text) + " is not a valid namespace name",
                   "use at most 63 of a-z 0-9 -, with a letter or digit at both ends");
@@ -184,6 +186,7 @@ class DeclaredRules {
     if (token.access_policy)
       check_reference(*token.access_policy, policies, code::declared_unknown_policy,
                       NamedThing::access_policy);
+    if (token.old_value_until) check_rotation(*token.old_value_until);
     if (token.expiration)
       check_expiration(*token.expiration, token.status);
     else if (!token.has_expiration)
@@ -199,26 +202,38 @@ class DeclaredRules {
                 std::string("add an expiration ") + timestamp_form);
   }
 
+  // A time that has passed is no finding, because the rotation stays in the declaration.
+  void check_rotation(const LocatedText& until) {
+    if (checked_time(until) && settings_.backend == admin_api_backend)
+      report_.add(code::declared_unknown_field, until.location,
+                  "rotation is not supported with the admin API",
+                  "declare a token with another name, and give this one an expiration");
+  }
+
+  std::optional<std::chrono::sys_seconds> checked_time(const LocatedText& written) {
+    if (const auto time = parse_rfc3339(written.text)) return time;
+    const auto meant = meant_timestamp(written.text);
+    report_.add(code::declared_bad_timestamp, written.location,
+                quoted_or_redacted(written.text) + " is not an RFC 3339 timestamp",
+                "write it " + (meant ? "as " + meant->replacement : timestamp_form), meant);
+    return std::nullopt;
+  }
+
   void check_expiration(const LocatedText& expiration, const std::optional<LocatedText>& status) {
-    const auto time = parse_rfc3339(expiration.text);
-    if (!time) {
-      const auto meant = meant_timestamp(expiration.text);
-      report_.add(code::declared_bad_timestamp, expiration.location,
-                  quoted_or_redacted(expiration.text) + " is not an RFC 3339 timestamp",
-                  "write it " + (meant ? "as " + meant->replacement : timestamp_form), meant);
-    } else if (settings_.now && *time <= *settings_.now) {
+    const auto time = checked_time(expiration);
+    if (!time || !settings_.now) return;
+    const auto left = *time - *settings_.now;
+    if (left.count() <= 0) {
       report_.add(code::declared_expired, expiration.location,
                   "the token expired at " + quoted_or_redacted(expiration.text),
                   "renew it or remove it");
-    } else if (settings_.now && settings_.max_lifetime &&
-               *time - *settings_.now > *settings_.max_lifetime) {
+    } else if (settings_.max_lifetime && left > *settings_.max_lifetime) {
       const auto days = std::chrono::floor<std::chrono::days>(*settings_.max_lifetime).count();
       report_.add(
           code::declared_expiration_too_far, expiration.location,
           "the token expires at " + quoted_or_redacted(expiration.text) + ", later than allowed",
           "write a time at most " + std::to_string(days) + " days from now");
-    } else if (settings_.now && *time - *settings_.now <= expiry_notice &&
-               !(status && status->text == "inactive")) {
+    } else if (left <= expiry_notice && !(status && status->text == "inactive")) {
       report_.add(code::declared_expires_soon, expiration.location,
                   "the token expires soon, at " + quoted_or_redacted(expiration.text),
                   "extend it before then, or its clients will need a new value");

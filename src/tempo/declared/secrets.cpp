@@ -57,12 +57,11 @@ struct SecretSearch {
   }
 };
 
-// Searches each line from the first `mark` on, and passes each position to found() until it returns
-// false. A private key counts once.
-template <class Found>
-void search_lines(std::string_view text, std::string_view mark, Found&& found) {
+// Searches each line from the first `mark` on, for up to `most` places. A private key counts once.
+std::vector<Position> search_lines(std::string_view text, std::string_view mark, std::size_t most) {
+  std::vector<Position> found;
   bool is_inside_key = false;
-  for (std::uint32_t number = 1; !text.empty(); ++number) {
+  for (std::uint32_t number = 1; !text.empty() && found.size() < most; ++number) {
     const auto line = take_line(text);
     if (is_inside_key) {
       is_inside_key = line.find("-----END") == std::string_view::npos;
@@ -72,10 +71,11 @@ void search_lines(std::string_view text, std::string_view mark, Found&& found) {
     const auto secret = find_secret(line.substr(start));
     if (!secret) continue;
     const auto at = start + *secret;
-    if (!found(Position{number, code_points_in(line.substr(0, at)) + 1})) return;
+    found.push_back({number, code_points_in(line.substr(0, at)) + 1});
     is_inside_key = line.substr(at).starts_with("-----BEGIN") &&
                     line.find("-----END") == std::string_view::npos;
   }
+  return found;
 }
 
 }  // namespace
@@ -88,19 +88,15 @@ void check_values_for_secrets(const yaml::Document& document, std::size_t part,
 // The report counts what it does not keep.
 void check_lines_for_secrets(std::string_view text, std::size_t part, DeclaredReport& report,
                              std::string_view mark) {
-  search_lines(text, mark, [&](Position position) {
+  for (const Position position : search_lines(text, mark, text.size()))
     report.add(code::declared_secret_in_clear, {part, {}, position}, secret_message, secret_hint);
-    return true;
-  });
 }
 
 Diagnostics find_secrets_by_line(std::string_view text, std::size_t most) {
   Diagnostics found;
-  search_lines(text, "", [&](Position position) {
+  for (const Position position : search_lines(text, "", std::max<std::size_t>(most, 1)))
     found.push_back(
         diagnostic(code::declared_secret_in_clear, position, secret_message, secret_hint));
-    return found.size() < most;
-  });
   return found;
 }
 

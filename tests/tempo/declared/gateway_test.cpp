@@ -71,9 +71,8 @@ TEST(DeclaredAtGateway, ReportsWhatProvisioningRefuses) {
     EXPECT_THAT(told_at(gateway_backend, text), ElementsAre("declared/unenforceable " + place));
     EXPECT_THAT(told_at(admin_api_backend, text), IsEmpty());
     EXPECT_THAT(told_at("", text), IsEmpty());
-    for (const std::string_view backend : {gateway_backend, std::string_view()})
-      EXPECT_EQ(read_declared_objects({{"a", text}}, {}, backend).value().gateway_refusals.size(),
-                1U);
+    EXPECT_FALSE(read_declared_objects({{"a", text}}, {}, gateway_backend));
+    EXPECT_TRUE(read_declared_objects({{"a", text}}, {}, admin_api_backend));
   }
 }
 
