@@ -1,10 +1,12 @@
 # `make docs` makes the table in README.md from the comments that start with two hyphens.
 
-# -- The declared tenants; [docs/provisioning.md](../../docs/provisioning.md#the-declaration) has the fields of all three lists
+# -- The short form, which adds up over several files: `NAME: {}` declares the tenant, and the access policies and tokens `write-NAME` and `read-NAME`
+tenantsByName: {}
+# -- More tenants; [docs/provisioning.md](../../docs/provisioning.md#the-declaration) has the fields of the short form and of all three lists
 tenants: []
-# -- The declared access policies
+# -- More access policies
 access_policies: []
-# -- The declared tokens. Each ends in the Secret `tempo-token-NAME`
+# -- More tokens. Every token ends in the Secret `tempo-token-NAME`
 tokens: []
 
 # -- `gateway` for the nginx gateway of open-source Tempo, or `admin-api` for Grafana Enterprise Traces
@@ -21,7 +23,7 @@ otherNamespaces:
 gateway:
   # -- Name of the Secret for the password file: `gateway.basicAuth.existingSecret` in Tempo's values
   passwordSecret: tempo-gateway-htpasswd
-  # -- When the CronJob revokes expired tokens. It exists if the declaration has an `expiration`, a `secretNamespace` or something inactive
+  # -- When the CronJob revokes expired tokens and old values. It exists if the declaration has an `expiration`, a `rotation`, a `secretNamespace` or something inactive
   schedule: "*/10 * * * *"
 
 adminApi:

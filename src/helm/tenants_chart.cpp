@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "helm/passage.hpp"
+#include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 
@@ -13,6 +14,7 @@ namespace tempo_admission::helm {
 namespace {
 
 using yaml::Member;
+using yaml::NodeKind;
 using yaml::Value;
 
 bool is_for_tenants_chart(const Member& member) {
@@ -37,6 +39,66 @@ std::pair<const Value*, std::string> values_for_chart(const ReleaseValues& value
   return {is_for_chart && own.source ? &own : nullptr, ""};
 }
 
+std::optional<Value> take(Value& mapping, const std::string& key) {
+  const auto found = std::ranges::find(mapping.members, key, &Member::key);
+  if (found == mapping.members.end()) return std::nullopt;
+  Value value = std::move(found->value);
+  mapping.members.erase(found);
+  return value;
+}
+
+// Adds the five entries of a short form to the lists, as templates/_declaration.tpl does. What the
+// chart makes up is placed at the tenant's name. A field that it does not know stays, to be judged.
+void add_entries(Member entry, Value& values) {
+  const auto made = [&](yaml::Scalar text, NodeKind kind = NodeKind::scalar) {
+    return Value{kind, std::move(text), {}, {}, entry.written, entry.value.text};
+  };
+  const auto with = [&](Value mapping, const char* key, Value value) {
+    mapping.members.push_back({key, entry.written, std::move(value)});
+    return mapping;
+  };
+  const auto append = [&](Value& mapping, const char* key, Value item) {
+    if (find_member(mapping, key) == nullptr) mapping.members.push_back({key, entry.written, {}});
+    Value& list = *find_member(mapping, key);
+    if (is_null(list)) list = made({}, NodeKind::sequence);
+    list.items.push_back(std::move(item));
+  };
+  const Value empty = made({}, NodeKind::mapping);
+  const auto expiration = take(entry.value, "expiration");
+  for (const char* scope : {"write", "read"}) {
+    std::string name = scope + ('-' + lower_case(entry.key));
+    std::ranges::replace(name, '_', '-');
+    Value policy = with(empty, "name", made(name));
+    append(policy, "realms", with(empty, "tenant", made(entry.key)));
+    append(policy, "scopes", made(std::string("traces:") + scope));
+    append(values, "access_policies", std::move(policy));
+    Value token = take(entry.value, scope).value_or(empty);
+    if (expiration && find_member(token, "expiration") == nullptr)
+      token = with(token, "expiration", *expiration);
+    append(values, "tokens", with(with(token, "name", made(name)), "access_policy", made(name)));
+  }
+  append(values, "tenants", with(entry.value, "name", made(entry.key)));
+}
+
+// The chart refuses null, which could mean both "with the defaults" and "remove it".
+void expand_short_form(Value& values, const Texts& texts, Diagnostics& findings) {
+  const auto is_mapping = [&](const Value* value) {
+    if (value == nullptr || value->kind == NodeKind::mapping) return true;
+    findings.push_back(diagnostic(code::declared_wrong_type,
+                                  texts.place(value->source, value->text),
+                                  "expected a mapping in tenantsByName",
+                                  "write {} for the defaults, or set status: inactive"));
+    return false;
+  };
+  Value map = take(values, "tenantsByName").value_or(Value());
+  if (is_null(map) || !is_mapping(&map)) return;
+  std::ranges::sort(map.members, {}, &Member::key);
+  for (const Member& entry : map.members)
+    if (is_mapping(&entry.value) && is_mapping(find_member(entry.value, "write")) &&
+        is_mapping(find_member(entry.value, "read")))
+      add_entries(entry, values);
+}
+
 // As templates/configmap.yaml does it.
 TenantFile rendered_declaration(Value values, const Texts& texts) {
   TenantFile file;
@@ -45,9 +107,10 @@ TenantFile rendered_declaration(Value values, const Texts& texts) {
   if (file.backend.empty()) file.backend = "gateway";
   std::erase_if(values.members, std::not_fn(is_declared_list));
   Passage passage(texts);
-  yaml::WrittenValue written;
-  if (passage.pass(values, "")) written = yaml::write_as_go(values);
+  const bool can_be_written = passage.pass(values, "");
   file.changes = passage.take_changes();
+  expand_short_form(values, texts, file.changes);
+  yaml::WrittenValue written = can_be_written ? yaml::write_as_go(values) : yaml::WrittenValue();
   file.text = std::move(written.text);
   auto& spots = file.origin.emplace().spots;
   for (const auto& [position, source, text] : written.starts)
@@ -69,7 +132,7 @@ void add_declaration(const ReleaseValues& values, const Settings& settings, cons
   if ((may_lack_lists || settings.is_search) && !declares_something(*own)) return;
   TenantFile file = rendered_declaration(*own, texts);
   file.path = values.root + (holder.empty() ? "tenants" : holder);
-  if (may_lack_lists && items_at(*own, "tenants").empty())
+  if (may_lack_lists && items_at(*own, "tenants").empty() && !has_short_form(*own))
     result.unread.push_back(
         {file.path, file.position, "has no tenants; name all its values files with --values"});
   else

@@ -114,3 +114,38 @@ def test_a_token_is_reported_before_it_expires(tmp_path):
     path = write(tmp_path, "a.yaml", GOOD)
     assert findings("--now", "2098-12-18", path) == [("declared/expires-soon", 8)]
     assert run("check", "--now", "2098-12-17", "--fail-on", "warning", path).returncode == 0
+
+
+@pytest.mark.parametrize("way", WAYS)
+def test_a_search_finds_the_short_form_and_reports_the_users_line(tmp_path, way):
+    text = WAYS[way]("tenantsByName:\n  shop:\n    expiration: '2099-01-01T00:00:00Z'\n    read: {status: gone}\n")
+    write(tmp_path, "access.yaml", text)
+    assert findings(tmp_path) == [("declared/bad-status", text.count("\n"))]
+
+
+@pytest.mark.parametrize(("rotation", "codes"), [
+    ("{generation: 2, oldValueUntil: '2020-01-01T00:00:00Z'}", []),
+    ("{generation: 2}", ["declared/missing-field"]),
+    ("{oldValueUntil: '2020-01-01T00:00:00Z'}", ["declared/missing-field"]),
+    ("{generation: 2, oldValueUntil: soon}", ["declared/bad-timestamp"]),
+    *((f"{{generation: {bad}, oldValueUntil: '2020-01-01T00:00:00Z'}}", ["declared/wrong-type"])
+      for bad in ("1", "'2'", "2.5", "[2]", "4294967298")),
+    ("2", ["declared/wrong-type"]),
+])
+def test_a_rotation_needs_a_generation_and_a_time(tmp_path, rotation, codes):
+    path = write(tmp_path, "a.yaml", GOOD.replace("{name: grafana,", f"{{name: grafana, rotation: {rotation},"))
+    assert findings(path) == [(code, 8) for code in codes]
+
+
+@pytest.mark.parametrize(("flags", "text", "error"), [
+    (["--apply"], GOOD, "cannot be used with --apply"),
+    ([], "# nothing\n", "is empty"),
+    ([], "tenants: [", "a.yaml:"),
+    ([], "{apiVersion: v1, kind: ConfigMap, metadata: {name: tenants, namespace: default}}", "ConfigMap tracing/tenants, but has 0"),
+    ([], "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: tenants}}\n" * 2, "but has 2"),
+])
+def test_a_declaration_that_cannot_be_planned_is_refused_before_any_request(tmp_path, flags, text, error):
+    # Without --admin-url, a run that got further would end with another error.
+    done = run("provision", "--backend=admin-api", "--namespace=tracing", "--config-map=tenants",
+               "--declaration", write(tmp_path, "a.yaml", text), *flags)
+    assert (done.returncode, error in done.stderr.decode()) == (2, True), done.stderr

@@ -1,14 +1,82 @@
+{{/*
+The three lists as JSON: those of the values, and after them the five entries of each tenant in tenantsByName.
+src/helm/tenants_chart.cpp does the same for `check`.
+*/}}
+{{- define "tempo-tenants.lists" -}}
+{{- $lists := pick .Values "tenants" "access_policies" "tokens" }}
+{{- range $tenant, $entry := .Values.tenantsByName }}
+{{- if not (kindIs "map" $entry) }}
+{{- fail (printf "tenantsByName.%s is null; write {} for the defaults, or set status: inactive" $tenant) }}
+{{- end }}
+{{- $tenants := list (set (omit $entry "expiration" "write" "read") "name" $tenant) }}
+{{- $_ := set $lists "tenants" (concat ($lists.tenants | default list) $tenants) }}
+{{- range $scope := list "write" "read" }}
+{{- $name := include "tempo-tenants.derivedName" (list $scope $tenant) }}
+{{- $policy := dict "name" $name "realms" (list (dict "tenant" $tenant)) "scopes" (list (print "traces:" $scope)) }}
+{{- $token := set (set (pick $entry "expiration") "name" $name) "access_policy" $name }}
+{{- range $field, $value := get $entry $scope | default dict }}
+{{- $_ := set $token $field $value }}
+{{- end }}
+{{- $_ := set $lists "access_policies" (append ($lists.access_policies | default list) $policy) }}
+{{- $_ := set $lists "tokens" (append ($lists.tokens | default list) $token) }}
+{{- end }}
+{{- end }}
+{{- toJson $lists }}
+{{- end }}
+
+{{/* It takes a scope and a tenant. A Secret's name has neither capitals nor underscores. */}}
+{{- define "tempo-tenants.derivedName" -}}
+{{ first . }}-{{ last . | lower | replace "_" "-" }}
+{{- end }}
+
 {{- define "tempo-tenants.declaration" -}}
-{{ pick .Values "tenants" "access_policies" "tokens" | toYaml }}
+{{ include "tempo-tenants.lists" . | fromJson | toYaml }}
 {{- end }}
 
 {{/* Fails for what the Job would refuse, beyond what values.schema.json can say. */}}
 {{- define "tempo-tenants.check" -}}
-{{- include "tempo-tenants.checkNames" . }}
-{{- include "tempo-tenants.checkPolicies" . }}
-{{- include "tempo-tenants.checkTokens" . }}
+{{- include "tempo-tenants.checkShortForm" . }}
+{{- $declared := dict "Values" (include "tempo-tenants.lists" . | fromJson) }}
+{{- $_ := merge $declared.Values (pick .Values "backend" "policyConfigMap") }}
+{{- include "tempo-tenants.checkNames" $declared }}
+{{- include "tempo-tenants.checkPolicies" $declared }}
+{{- include "tempo-tenants.checkTokens" $declared }}
 {{- if contains "{{" (include "tempo-tenants.declaration" .) }}
 {{- fail "the declaration has an unrendered template; write the value" }}
+{{- end }}
+{{- end }}
+
+{{/* It comes first, because the other checks name places in the lists. */}}
+{{- define "tempo-tenants.checkShortForm" -}}
+{{- $rule := list "^[a-z0-9][a-z0-9-]{1,56}[a-z0-9]$" "3 to 58 of a-z 0-9 -, with a letter or digit at both ends" }}
+{{- if eq .Values.backend "gateway" }}
+{{- $rule = list "^[A-Za-z0-9_-]{0,57}[A-Za-z0-9]$" "1 to 58 of A-Z a-z 0-9 - _, with a letter or digit at the end" }}
+{{- end }}
+{{- $kinds := dict "tenants" "tenant" "access_policies" "access policy" "tokens" "token" }}
+{{- $taken := dict }}
+{{- range $list, $kind := $kinds }}
+{{- range $at, $_ := get $.Values $list | default list }}
+{{- $_ := set $taken (print $kind " " .name) (printf "%s[%d]" $list $at) }}
+{{- end }}
+{{- end }}
+{{- range $tenant, $_ := .Values.tenantsByName }}
+{{- $place := print "tenantsByName." $tenant }}
+{{- if not (regexMatch (first $rule) $tenant) }}
+{{- fail (printf "tenantsByName: %q is not a valid name; use %s" $tenant (last $rule)) }}
+{{- else if eq $tenant "overrides" }}
+{{- fail (printf "%s: the name is reserved by Tempo; choose another name" $place) }}
+{{- end }}
+{{- $objects := list (print "tenant " $tenant) }}
+{{- range $scope := list "write" "read" }}
+{{- $name := include "tempo-tenants.derivedName" (list $scope $tenant) }}
+{{- $objects = concat $objects (list (print "access policy " $name) (print "token " $name)) }}
+{{- end }}
+{{- range $objects }}
+{{- if hasKey $taken . }}
+{{- fail (printf "%s and %s both declare the %s; remove or rename one of them" $place (get $taken .) .) }}
+{{- end }}
+{{- $_ := set $taken . $place }}
+{{- end }}
 {{- end }}
 {{- end }}
 
@@ -78,6 +146,12 @@
 {{- if (toDate "2006-01-02T15:04:05Z07:00" .expiration).IsZero }}
 {{- fail (printf "token %s: expiration is not an RFC 3339 timestamp; write it as YYYY-MM-DDThh:mm:ssZ" .name) }}
 {{- end }}
+{{- end }}
+{{- if not .rotation }}
+{{- else if ne $.Values.backend "gateway" }}
+{{- fail (printf "token %s: rotation is not supported with the admin API; declare a token with another name, and give this one an expiration" .name) }}
+{{- else if (toDate "2006-01-02T15:04:05Z07:00" .rotation.oldValueUntil).IsZero }}
+{{- fail (printf "token %s: rotation.oldValueUntil is not an RFC 3339 timestamp; write it as YYYY-MM-DDThh:mm:ssZ" .name) }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -39,7 +39,7 @@ its Job runs. A parent chart may be about to create a namespace that is new in t
 {{- $missing := list }}
 {{- if dig "skipMissing" true (.Values.otherNamespaces | default dict) }}
 {{- $stored := include "tempo-tenants.secrets" (list . (include "tempo-tenants.stored" . | fromYaml)) | fromJson }}
-{{- range $namespace, $_ := omit (include "tempo-tenants.secrets" (list . .Values) | fromJson) .Release.Namespace }}
+{{- range $namespace, $_ := omit (include "tempo-tenants.secrets" (list . (include "tempo-tenants.lists" . | fromJson)) | fromJson) .Release.Namespace }}
 {{- if not (lookup "rbac.authorization.k8s.io/v1" "Role" $namespace (include "tempo-tenants.role" $)) }}
 {{- $found := lookup "v1" "Namespace" "" $namespace }}
 {{- if $found }}

@@ -1,6 +1,7 @@
 {{- $isNeeded := false }}
-{{- range concat (.Values.tenants | default list) (.Values.access_policies | default list) (.Values.tokens | default list) }}
-{{- $isNeeded = or $isNeeded .expiration .secretNamespace (eq (.status | default "") "inactive") }}
+{{- $lists := include "tempo-tenants.lists" . | fromJson }}
+{{- range concat ($lists.tenants | default list) ($lists.access_policies | default list) ($lists.tokens | default list) }}
+{{- $isNeeded = or $isNeeded .expiration .rotation .secretNamespace (eq (.status | default "") "inactive") }}
 {{- end }}
 {{- if and $isNeeded (eq .Values.backend "gateway") }}
 # A password file has no expiry. This also revokes if an upgrade stored the declaration, but failed before its hook.

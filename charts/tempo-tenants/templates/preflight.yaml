@@ -1,7 +1,7 @@
 {{- $settings := .Values.otherNamespaces | default dict }}
 {{- $stored := include "tempo-tenants.secrets" (list . (include "tempo-tenants.stored" . | fromYaml)) | fromJson }}
 {{- $addsRights := false }}
-{{- range $namespace, $names := omit (include "tempo-tenants.secrets" (list . .Values) | fromJson) .Release.Namespace }}
+{{- range $namespace, $names := omit (include "tempo-tenants.secrets" (list . (include "tempo-tenants.lists" . | fromJson)) | fromJson) .Release.Namespace }}
 {{- range $names }}
 {{- $addsRights = or $addsRights (not (has . (get $stored $namespace | default list))) }}
 {{- end }}
@@ -24,7 +24,7 @@ metadata:
     argocd.argoproj.io/hook-delete-policy: BeforeHookCreation,HookSucceeded
     {{- with $settings.removalAnnotation }}
     {{- $names := list }}
-    {{- range $.Values.tenants }}
+    {{- range (include "tempo-tenants.lists" $ | fromJson).tenants }}
     {{- $names = append $names .name }}
     {{- end }}
     {{ quote . }}: {{ join "," $names | quote }}

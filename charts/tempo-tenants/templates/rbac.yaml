@@ -1,4 +1,4 @@
-{{- $secrets := include "tempo-tenants.secrets" (list . .Values) | fromJson }}
+{{- $secrets := include "tempo-tenants.secrets" (list . (include "tempo-tenants.lists" . | fromJson)) | fromJson }}
 {{- range include "tempo-tenants.missingNamespaces" . | fromJsonArray }}
 {{- $_ := unset $secrets . }}
 {{- end }}
