@@ -127,7 +127,8 @@ struct SchemaCommand {
 struct ProvisionCommand {
   PolicyChoice policy;
   provision::Settings settings;
-  client::ClusterAccess cluster;  // its plain_http also holds for the admin API
+  client::ClusterAccess cluster;           // its plain_http also holds for the admin API
+  std::optional<std::string> declaration;  // a file to plan for, instead of the stored ConfigMap
   std::string admin_url;
   std::string admin_token_file;
   std::string admin_ca_file;

@@ -67,7 +67,7 @@ bool has_tempo_lines(std::string_view text, std::string_view path) {
   static const RE2 names_tempo = pattern(
       R"((grafana/|charts?/|(chart|chart_ref|remoteChart|kubernetes.io/name|helm.sh/chart)\W{1,5}))"
       R"((tempo|tempo-distributed|lgtm-distributed|tempo-tenants)(-\d|[^\w./-]|$)|per_tenant_overrides\W|)"
-      R"(tempo-admission.io/|tempo.grafana.com/v|access_policies\W)");
+      R"(tempo-admission.io/|tempo.grafana.com/v|(access_policies|tenantsByName)\W)");
   static const RE2 lists_chart = pattern(R"(name\W{1,5}tempo(-distributed)?([^\w./-]|$))");
   static const RE2 has_release =
       pattern(R"(kind\W{1,5}(HelmRelease|HelmChart|Application)|helmCharts\W|dependencies\W)");
@@ -227,9 +227,9 @@ bool may_concern_tempo(std::string_view path, std::string_view text,
          has_any_word(
              text, {" trace:", "overrides:", "overrides\"", "overrides'",
                     "etricsGenerator:", "metrics_generator:", "\ntraces:", "kind: ServiceMonitor",
-                    "lgtm-dist", "access_policies:", "kustomize.toolkit.", "secretGenerator",
-                    " kustomize:", "grafana.github.io/helm", "exporters:", "join_members",
-                    "-memberlist.cluster-label"}) ||
+                    "lgtm-dist", "access_policies:", "tenantsByName:", "kustomize.toolkit.",
+                    "secretGenerator", " kustomize:", "grafana.github.io/helm",
+                    "exporters:", "join_members", "-memberlist.cluster-label"}) ||
          std::ranges::any_of(words, [&](const auto& word) { return has_any_word(text, {word}); });
 }
 

@@ -17,7 +17,8 @@ namespace {
 constexpr std::string_view distributed = "tempo-distributed";
 constexpr std::string_view single = "tempo";
 
-constexpr std::array<std::string_view, 3> declared_lists = {"tenants", "access_policies", "tokens"};
+constexpr auto declared_lists =
+    std::to_array<std::string_view>({"tenants", "access_policies", "tokens", "tenantsByName"});
 constexpr auto settings_of_job = std::to_array<std::string_view>(
     {"backend", "strict", "otherNamespaces", "gateway", "adminApi", "policyConfigMap",
      "timeoutSeconds", "networkPolicy", "image", "imagePullSecrets", "resources", "podLabels",
@@ -152,12 +153,19 @@ bool is_declared_list(const Member& member) {
 }
 
 bool declares_something(const Value& values) {
-  return std::ranges::any_of(values.members, [](const Member& member) {
-    return is_declared_list(member) && !member.value.items.empty();
-  });
+  return has_short_form(values) ||
+         std::ranges::any_of(values.members, [](const yaml::Member& member) {
+           return is_declared_list(member) && !member.value.items.empty();
+         });
+}
+
+bool has_short_form(const Value& values) {
+  const Value* const map = find_member(values, "tenantsByName");
+  return map != nullptr && !(map->members.empty() && map->items.empty());
 }
 
 bool has_declaration(const Value& values) {
+  if (has_short_form(values)) return true;
   return std::ranges::any_of(items_at(values, "access_policies"), [](const Value& policy) {
     return std::ranges::any_of(items_at(policy, "scopes"), [](const Value& scope) {
       return text_at(scope, "").starts_with("trace");

@@ -81,8 +81,9 @@ inline constexpr std::string_view or_later = "+or-later";
 // their place, and nothing that only a chart has.
 [[nodiscard]] bool is_tempo_config(const yaml::Value& values);
 
-// Whether it is one of the three lists of tempo-tenants, perhaps misspelt.
+// Whether it is one of the three lists of tempo-tenants or its short form, perhaps misspelt.
 [[nodiscard]] bool is_declared_list(const yaml::Member& member);
+[[nodiscard]] bool has_short_form(const yaml::Value& values);
 [[nodiscard]] bool declares_something(const yaml::Value& values);
 // Whether they declare access to traces, which the values of no other chart do.
 [[nodiscard]] bool has_declaration(const yaml::Value& values);
