@@ -92,22 +92,20 @@ void add_files(std::span<const FoundFile> files, const check::WantedWords& words
                Inputs& inputs) {
   constexpr std::size_t batch = 64;  // most files take less time than starting a thread
   const std::vector<bool> before = known;
-  work_in_order((files.size() + batch - 1) / batch, threads,
-                [&](std::size_t index) {
-                  std::vector<Look> looks;
-                  for (auto at = index * batch; at < std::min((index + 1) * batch, files.size());
-                       ++at)
-                    if (auto look = before[at] ? std::nullopt : look_at(files, at, words))
-                      looks.push_back(*std::move(look));
-                  return looks;
-                },
-                [&](std::vector<Look> looks) {
-                  for (Look& look : looks) {
-                    known[look.number] = true;
-                    if (look.piped) inputs.piped[look.facts.file] = *std::move(look.piped);
-                    planner.add(std::move(look.facts));
-                  }
-                });
+  const auto look_at_batch = [&](std::size_t index) {
+    std::vector<Look> looks;
+    for (auto at = index * batch; at < std::min((index + 1) * batch, files.size()); ++at)
+      if (auto look = before[at] ? std::nullopt : look_at(files, at, words))
+        looks.push_back(*std::move(look));
+    return looks;
+  };
+  work_in_order((files.size() + batch - 1) / batch, threads, look_at_batch, [&](auto looks) {
+    for (Look& look : looks) {
+      known[look.number] = true;
+      if (look.piped) inputs.piped[look.facts.file] = *std::move(look.piped);
+      planner.add(std::move(look.facts));
+    }
+  });
 }
 
 // Compose and Helm read these beside a file, also if only that one was named.

@@ -8,45 +8,21 @@
 namespace tempo_admission::app {
 namespace {
 
-struct Flag {
-  std::string name;  // "--policy"
-  std::string help;  // its first sentence
-  bool takes_value = false;
-  std::vector<std::string> choices;  // all values that it takes; empty: any
-};
-
 // A command, or the program itself.
 struct Place {
   std::string command;  // "policy webhooks"; empty: the program
   std::vector<const CLI::App*> commands;
-  std::vector<Flag> flags;
+  std::vector<const CLI::Option*> flags;
 };
 
-// "text|json" lists all values; "FILE|preset:NAME" does not.
-std::vector<std::string> choices_in(const std::string& type) {
-  if (type.find('|') == std::string::npos) return {};
-  std::vector<std::string> choices(1);
-  for (const char c : type) {
-    if (c >= 'A' && c <= 'Z') return {};
-    if (c == '|')
-      choices.emplace_back();
-    else
-      choices.back() += c;
-  }
-  return choices;
-}
-
-std::vector<Flag> flags_of(const CLI::App& app) {
-  std::vector<Flag> flags;
-  for (const CLI::Option* option : app.get_options()) {
-    if (option->get_lnames().empty()) continue;
-    const std::string& help = option->get_description();
-    flags.push_back({.name = "--" + option->get_lnames().front(),
-                     .help = help.substr(0, help.find_first_of(";\n")),
-                     .takes_value = option->get_type_size() != 0,
-                     .choices = choices_in(option->get_type_name())});
-  }
-  return flags;
+// The values of a flag, with blanks between them. "text|json" lists all; "FILE|preset:NAME" does
+// not.
+std::string choices_of(const CLI::Option& flag) {
+  std::string type = flag.get_type_name();
+  const auto is_capital = [](char c) { return c >= 'A' && c <= 'Z'; };
+  if (type.find('|') == std::string::npos || std::ranges::any_of(type, is_capital)) return {};
+  std::ranges::replace(type, '|', ' ');
+  return type;
 }
 
 // `help` is followed by the names of the other commands, without their flags.
@@ -57,8 +33,10 @@ std::vector<Place> places_of(const CLI::App& program) {
     const auto [command, app] = todo[i];
     auto below = (command == "help" ? &program : app)->get_subcommands(nullptr);
     std::erase(below, app);
-    places.push_back(
-        {command, below, command.starts_with("help") ? std::vector<Flag>() : flags_of(*app)});
+    const auto is_flag = [is_help = command.starts_with("help")](const CLI::Option* option) {
+      return !is_help && !option->get_lnames().empty();
+    };
+    places.push_back({command, below, app->get_options(is_flag)});
     for (const CLI::App* sub : below)
       todo.emplace_back(command + (command.empty() ? "" : " ") + sub->get_name(), sub);
   }
@@ -105,10 +83,10 @@ std::string bash_completion(const CLI::App& program, bool for_zsh) {
     auto names = names_of(place);
     if (!place.command.empty())
       commands += (commands.empty() ? "" : "|") + shell_word(place.command);
-    for (const Flag& flag : place.flags) {
-      names.push_back(flag.name);
-      if (!flag.choices.empty())
-        values += bash_case(place.command + ' ' + flag.name, joined(flag.choices, " "));
+    for (const CLI::Option* flag : place.flags) {
+      names.push_back("--" + flag->get_lnames().front());
+      if (const auto choices = choices_of(*flag); !choices.empty())
+        values += bash_case(place.command + ' ' + names.back(), choices);
     }
     words += bash_case(place.command, joined(names, " "));
   }
@@ -146,10 +124,11 @@ std::string fish_completion(const CLI::App& program) {
     for (const CLI::App* command : place.commands)
       text += start + " -f -a " + command->get_name() + " -d " +
               shell_word(command->get_description()) + '\n';
-    for (const Flag& flag : place.flags) {
-      text += start + " -l " + flag.name.substr(2) + (flag.takes_value ? " -r" : "");
-      if (!flag.choices.empty()) text += " -f -a " + shell_word(joined(flag.choices, " "));
-      text += " -d " + shell_word(flag.help) + '\n';
+    for (const CLI::Option* flag : place.flags) {
+      const std::string& help = flag->get_description();
+      text += start + " -l " + flag->get_lnames()[0] + (flag->get_type_size() != 0 ? " -r" : "");
+      if (!choices_of(*flag).empty()) text += " -f -a " + shell_word(choices_of(*flag));
+      text += " -d " + shell_word(help.substr(0, help.find_first_of(";\n"))) + '\n';
     }
   }
   return text;

@@ -1,8 +1,6 @@
 #include "app/manual/help.hpp"
 
 #include <string_view>
-#include <utility>
-#include <vector>
 
 #include "app/program_version.hpp"
 
@@ -14,14 +12,9 @@ std::string plain(std::string_view text) {
   std::string out;
   for (const char c : text) {
     const bool begins_line = out.empty() || out.back() == '\n';
-    if (c == '\\')
-      out += "\\e";
-    else if (c == '-')
-      out += "\\-";
-    else if (begins_line && (c == '.' || c == '\''))
-      out += std::string("\\&") + c;
-    else
-      out += c;
+    if (begins_line && (c == '.' || c == '\'')) out += "\\&";
+    if (c == '\\' || c == '-') out += '\\';
+    out += c == '\\' ? 'e' : c;
   }
   return out;
 }
@@ -35,7 +28,12 @@ std::string flag_line(const CLI::Option& option) {
   return text;
 }
 
+// A command that has commands of its own is described by their sections.
 std::string section_of(const std::string& command, const CLI::App& app) {
+  std::string below;
+  for (const CLI::App* sub : app.get_subcommands(nullptr))
+    below += section_of(command + (command.empty() ? "" : " ") + sub->get_name(), *sub);
+  if (!below.empty()) return below;
   std::string text = ".SS " + plain(command) + '\n' + plain(app.get_description()) + ".\n";
   for (const CLI::Option* option : app.get_options()) {
     if (option->get_name() == "--help") continue;
@@ -48,30 +46,17 @@ std::string section_of(const std::string& command, const CLI::App& app) {
 }  // namespace
 
 std::string man_page(const CLI::App& program) {
-  std::string text = ".TH TEMPO\\-ADMISSION 1 \"\" \"tempo\\-admission " + plain(program_version) +
-                     "\" \"User Commands\"\n"
-                     ".SH NAME\n"
-                     "tempo\\-admission \\- checker and admission webhook for Grafana Tempo\n"
-                     ".SH SYNOPSIS\n"
-                     "\\fBtempo\\-admission\\fR \\fICOMMAND\\fR [\\fIFLAG\\fR]...\n"
-                     ".br\n"
-                     "\\fBtempo\\-admission\\fR \\fB\\-\\-help\\fR | \\fB\\-\\-version\\fR\n"
-                     ".SH DESCRIPTION\n" +
-                     plain(program.get_description()) + "\n.SH COMMANDS\n";
-  std::vector<std::pair<std::string, const CLI::App*>> todo;
-  const auto add = [&todo](const std::string& before, const CLI::App& app) {
-    for (const CLI::App* sub : app.get_subcommands(nullptr))
-      todo.emplace_back(before + sub->get_name(), sub);
-  };
-  add("", program);
-  for (std::size_t i = 0; i < todo.size(); ++i) {
-    const auto [command, app] = todo[i];
-    if (app->get_subcommands(nullptr).empty())
-      text += section_of(command, *app);
-    else
-      add(command + ' ', *app);
-  }
-  return text + ".SH ENVIRONMENT AND EXIT STATUS\n" + plain(program.get_footer()) + '\n';
+  return ".TH TEMPO\\-ADMISSION 1 \"\" \"tempo\\-admission " + plain(program_version) +
+         "\" \"User Commands\"\n"
+         ".SH NAME\n"
+         "tempo\\-admission \\- checker and admission webhook for Grafana Tempo\n"
+         ".SH SYNOPSIS\n"
+         "\\fBtempo\\-admission\\fR \\fICOMMAND\\fR [\\fIFLAG\\fR]...\n"
+         ".br\n"
+         "\\fBtempo\\-admission\\fR \\fB\\-\\-help\\fR | \\fB\\-\\-version\\fR\n"
+         ".SH DESCRIPTION\n" +
+         plain(program.get_description()) + "\n.SH COMMANDS\n" + section_of("", program) +
+         ".SH ENVIRONMENT AND EXIT STATUS\n" + plain(program.get_footer()) + '\n';
 }
 
 }  // namespace tempo_admission::app

@@ -48,15 +48,6 @@ int scan_once(const ScanCommand& command, ScanSetup& setup) {
   return report_failure(scan.failures);
 }
 
-void log_scan(Log& log, const Summary& summary) {
-  TextBuffer text;
-  JsonWriter line = begin_line(text, LogLevel::info, "scanned");
-  line.number("objects", summary.objects).number("selected", summary.selected);
-  line.number("errors", summary.errors).number("warnings", summary.warnings);
-  line.number("notJudged", summary.not_judged).end_line();
-  log.append(text.text());
-}
-
 Result<void, Lines> scan_and_publish(const ScanCommand& command, ScanGauges& gauges,
                                      FindingEvents& events, Log& log) {
   auto setup = set_up_scan(command);
@@ -65,7 +56,13 @@ Result<void, Lines> scan_and_publish(const ScanCommand& command, ScanGauges& gau
   if (!scan.failures.empty()) return tl::unexpected(scan.failures);
   gauges.show(scan.report);
   events.write(scan, setup->api, client::Deadline::clock::now() + command.timeout, log);
-  log_scan(log, summarize(scan.report));
+  const Summary summary = summarize(scan.report);
+  TextBuffer text;
+  JsonWriter line = begin_line(text, LogLevel::info, "scanned");
+  line.number("objects", summary.objects).number("selected", summary.selected);
+  line.number("errors", summary.errors).number("warnings", summary.warnings);
+  line.number("notJudged", summary.not_judged).end_line();
+  log.append(text.text());
   return {};
 }
 

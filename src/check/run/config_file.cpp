@@ -12,12 +12,9 @@
 #include "tempo_admission/tempo/fixing.hpp"
 
 namespace tempo_admission::check {
-namespace {
 
-constexpr std::string_view key = "tempo.yaml";  // of the ConfigMap that would hold it
-
-tempo::ConfigSettings settings_of(const CheckOptions& options,
-                                  const policy::ChosenVersion& chosen) {
+CheckResult config_findings(const CheckOptions& options, const policy::ChosenVersion& chosen,
+                            const std::string& text, const LineIndex& lines) {
   tempo::ConfigSettings settings;
   settings.expand_env = options.tempo.expand_env.value_or(false);
   settings.targets = options.tempo.targets;
@@ -28,14 +25,6 @@ tempo::ConfigSettings settings_of(const CheckOptions& options,
   settings.version = chosen.version;
   settings.is_newer = chosen.is_newer;
   settings.is_older = chosen.is_older;
-  return settings;
-}
-
-}  // namespace
-
-CheckResult config_findings(const CheckOptions& options, const policy::ChosenVersion& chosen,
-                            const std::string& text, const LineIndex& lines) {
-  const auto settings = settings_of(options, chosen);
   auto judgement = tempo::judge_config_of_any(text, settings, chosen.others);
   if (chosen.is_foreign) std::ranges::for_each(judgement.diagnostics, tempo::withhold_edits);
   if (options.is_config_map)
@@ -52,12 +41,13 @@ CheckResult config_findings(const CheckOptions& options, const policy::ChosenVer
   result.upgraded_from = settings.upgraded_from;
   result.tempo_version = to_string(settings.version);
   result.tempo_version_from = chosen.from;
+  const std::string key = "tempo.yaml";  // of the ConfigMap that would hold it
   const auto mode = options.ceiling.value_or(policy::Mode::enforce);
   const Subject whole_file;
   SourceMap map(whole_file, lines);
   for (Diagnostic& diagnostic : judgement.diagnostics)
-    result.findings.push_back(map.in_file(
-        {.rule = "config", .mode = mode, .key = std::string(key), .what = std::move(diagnostic)}));
+    result.findings.push_back(
+        map.in_file({.rule = "config", .mode = mode, .key = key, .what = std::move(diagnostic)}));
   forget_variables(result, options.gaps, [&text](const auto&) { return std::string_view(text); });
   return result;
 }
