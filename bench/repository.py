@@ -3,7 +3,7 @@
 
 The repository is like those of Flux users: each application has a release, a source, a kustomization and some objects,
 and few of them mention Tempo. Of 1,332 files, one application is Tempo. Further tables have many releases in one file, the
-time to refuse a file that is past a limit, and `--render` beside Helm alone.
+time to refuse a file that is past a limit, `tenants` beside `check`, and `--render` beside Helm alone.
 """
 import concurrent.futures
 import json
@@ -19,6 +19,7 @@ import time
 SIZES = (1_332, 10_000, 100_000)
 RELEASES = 1_000
 RENDERS = 20
+TENANTS = 10_000
 APPLICATIONS_PER_CLUSTER = 222
 TOOLS = pathlib.Path(__file__).resolve().parents[1] / "tests" / "e2e" / ".cache" / "bin"
 TEMPO_VALUES = "    tempo:\n      retention: 48h\n      per_tenant_overrides:\n        a:\n" \
@@ -184,10 +185,27 @@ def print_renders(program: str, runs: int) -> None:
           f"{statistics.median(own / alone for own, alone in pairs):8.2f}", flush=True)
 
 
+def print_tenants(program: str, runs: int) -> None:
+    """The ratio should be at most 2."""
+    block = "    ingestion: {rate_limit_bytes: 1000000, burst_size_bytes: 2000000}\n    compaction: {block_retention: 48h}\n"
+    print(f"\n{f'{TENANTS:,} tenants':26}{'ms':>9}{'check ms':>10}{'ratio':>8}")
+    with tempfile.TemporaryDirectory() as temporary:
+        root = pathlib.Path(temporary)
+        (root / "tempo.yaml").write_text(OWN_CHART["values.yaml"] + "overrides: {per_tenant_override_config: overrides.yaml}\n")
+        (root / "overrides.yaml").write_text("overrides:\n" + "".join(f"  t{number}:\n{block}" for number in range(TENANTS)))
+        for form in ("text", "json"):
+            pairs = [[measure([program, command, ".", "--tempo-version", "2.10", "--format", form], root)[0]
+                      for command in ("tenants", "check")] for _ in range(runs)]
+            print(f"  {f'tenants . as {form}':24}{statistics.median(own for own, _ in pairs) * 1e3:9,.0f}"
+                  f"{statistics.median(other for _, other in pairs) * 1e3:10,.0f}"
+                  f"{statistics.median(own / other for own, other in pairs):8.2f}", flush=True)
+
+
 def print_all(program: str, runs: int) -> None:
     print_repositories(program, runs)
     print_releases(program, runs)
     print_refusals(program, runs)
+    print_tenants(program, runs)
     print_renders(program, runs)
 
 

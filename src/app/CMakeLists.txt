@@ -47,7 +47,6 @@ add_room(app
     scan/cluster_scan.cpp
     scan/finding_events.cpp
     scan/scan_command.cpp
-    scan/scan_flags.cpp
     scan/scan_gauges.cpp
     schema/json_schema.cpp
     serve/configuration.cpp
@@ -60,6 +59,7 @@ add_room(app
     serve/server_events.cpp
     serve_flags.cpp
     signals.cpp
+    tenants_command.cpp
     webhooks/configuration_json.cpp
     webhooks/registered_webhooks.cpp
     webhooks/webhooks_command.cpp

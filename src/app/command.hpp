@@ -44,7 +44,7 @@ struct PolicyChoice {
 
 struct ReviewCommand {
   PolicyChoice policy;
-  kube::Phase phase = kube::Phase::validate;
+  std::optional<kube::Phase> phase;  // the command line requires it
   GivenTime now;
   std::string file = "-";
 };
@@ -93,6 +93,13 @@ struct ScanCommand : ReportCommand {
   std::chrono::milliseconds every{0};  // 0: once
   std::chrono::milliseconds event_renewal{1'800'000};
   std::string health_listen = "[::]:8080";
+};
+
+struct TenantsCommand : CheckCommand {
+  ScanCommand scan;  // how to reach the cluster
+  bool reads_cluster = false;
+  std::string tenant;   // empty: all
+  std::string earlier;  // the directory to compare with; empty: none
 };
 
 struct PolicyValidateCommand {
@@ -165,8 +172,8 @@ struct ServeCommand {
 };
 
 using Command =
-    std::variant<ServeCommand, CheckCommand, ScanCommand, ProvisionCommand, ReviewCommand,
-                 PolicyValidateCommand, PolicyPrintCommand, PolicySchemaCommand,
+    std::variant<ServeCommand, CheckCommand, ScanCommand, TenantsCommand, ProvisionCommand,
+                 ReviewCommand, PolicyValidateCommand, PolicyPrintCommand, PolicySchemaCommand,
                  PolicyWebhooksCommand, SchemaCommand, VersionCommand, HealthCommand>;
 
 // Nothing to run: the command line asks about itself (exit 0), or is invalid (exit 2).

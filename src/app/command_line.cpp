@@ -13,7 +13,6 @@
 #include "app/flag_values.hpp"
 #include "app/output.hpp"
 #include "app/provision/provision_flags.hpp"
-#include "app/scan/scan_flags.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/fixing.hpp"
@@ -39,40 +38,49 @@ constexpr const char* check_examples =
     "  tempo-admission check . --fix --diff                # what --fix would change\n\n";
 
 // A subcommand completes on its own (parse_complete_callback): environment variables of other
-// commands are ignored.
+// commands are ignored. The command lives as long as `sub`.
 template <class T>
-void choose_when_complete(CLI::App& sub, std::shared_ptr<T> command,
-                          std::optional<Command>& chosen) {
-  sub.parse_complete_callback([command, &chosen] { chosen = *command; });
+T& command_of(CLI::App& sub, std::optional<Command>& chosen, void (*finish)(T&) = [](T&) {}) {
+  const auto command = std::make_shared<T>();
+  sub.parse_complete_callback([command, &chosen, finish] {
+    finish(*command);
+    chosen = *command;
+  });
+  return *command;
 }
 
-template <class T>
-CLI::App& add_command(CLI::App& parent, const std::string& name, const std::string& help,
-                      std::shared_ptr<T> command, std::optional<Command>& chosen) {
-  CLI::App& sub = *parent.add_subcommand(name, help);
-  choose_when_complete(sub, std::move(command), chosen);
-  return sub;
+// A flag that may be repeated, or have commas. Its long name comes last in `flag`.
+CLI::Option* add_list(CLI::App& app, const std::string& flag, std::vector<std::string>& values,
+                      const std::string& help) {
+  auto* list = app.add_option(flag, values, help)->allow_extra_args(false)->delimiter(',');
+  return list->envname(environment_twin(flag.substr(flag.find("--"))))->type_name("NAME");
 }
 
-void add_serve(CLI::App& sub, std::optional<Command>& chosen) {
-  const auto serve = std::make_shared<ServeCommand>();
-  choose_when_complete(sub, serve, chosen);
-  add_serve_flags(sub, *serve);
+// A flag without a value, which gives `target` this one.
+template <class T>
+CLI::Option* add_setter(CLI::App& app, const char* flag, T& target, T value, const char* help) {
+  return add_switch(app, flag, [&target, value] { target = value; }, help);
+}
+
+// A flag whose default is what `text` has now.
+void add_optional(CLI::App& app, const char* flag, const char* type, std::string& text,
+                  const char* help) {
+  add_text(app, flag, text, help)->capture_default_str()->type_name(type);
 }
 
 void add_input_kinds(CLI::App& sub, CheckCommand& check) {
-  const auto overrides = add_switch(
-      sub, "--overrides", [&check] { check.options.input = InputKind::overrides; },
-      "Each FILE is a per-tenant overrides file");
-  const auto values = add_switch(
-      sub, "--values", [&check] { check.options.input = InputKind::helm_values; },
+  const auto overrides = add_setter(sub, "--overrides", check.options.input, InputKind::overrides,
+                                    "Each FILE is a per-tenant overrides file");
+  const auto values = add_setter(
+      sub, "--values", check.options.input, InputKind::helm_values,
       "The FILEs are Helm values, merged in their order, or objects that hold values for Argo CD, "
       "Flux or k3s");
-  const auto config = add_switch(
-      sub, "--config", [&check] { check.options.input = InputKind::config; },
-      "Each FILE is a tempo.yaml, Tempo's own configuration");
+  const auto config = add_setter(sub, "--config", check.options.input, InputKind::config,
+                                 "Each FILE is a tempo.yaml, Tempo's own configuration");
   overrides->excludes(values)->excludes(config);
   values->excludes(config);
+  add_list(sub, "--exclude", check.excluded, "Skip matching files and directories, repeatable")
+      ->type_name("GLOB");
 }
 
 // What Tempo's own command line says, which the file does not show.
@@ -84,17 +92,13 @@ void add_tempo_flags(CLI::App& sub, CheckCommand& check) {
          "Tempo runs with -config.expand-env=true; default: as containers in the manifests do, "
          "else as the policy says")
       ->envname(environment_twin("--expand-env"));
-  sub.add_option("--target", check.options.tempo.targets,
-                 "Tempo's -target, repeatable; default: that of the containers in the manifests")
-      ->envname(environment_twin("--target"))
-      ->allow_extra_args(false)
-      ->delimiter(',')
-      ->type_name("NAME");
+  add_list(sub, "--target", check.options.tempo.targets,
+           "Tempo's -target, repeatable; default: that of the containers in the manifests");
 }
 
 void add_render(CLI::App& sub, CheckCommand& check) {
-  add_switch(
-      sub, "--render", [&check] { check.renders = true; },
+  add_setter(
+      sub, "--render", check.renders, true,
       "Run Helm, kustomize or Compose for each installation that is partial or whose chart is\n"
       "not known, and judge the output; the tools may use the network");
   NumberFlags{sub, check.adjusted_flags}.duration("--render-timeout", check.render_timeout,
@@ -107,14 +111,13 @@ void add_render(CLI::App& sub, CheckCommand& check) {
 }
 
 void add_fix(CLI::App& sub, CheckCommand& check) {
-  const auto fix = add_switch(
-      sub, "--fix", [&check] { check.fix = FixMode::write; },
+  const auto fix = add_setter(
+      sub, "--fix", check.fix, FixMode::write,
       "Fix what can be fixed in the FILEs, and report what is left; standard input is printed with "
       "its changes");
   fix->excludes(sub.get_option("--endpoints"))->excludes(sub.get_option("--upgrade"));
-  add_switch(
-      sub, "--diff", [&check] { check.fix = FixMode::diff; },
-      "With --fix: print the changes and write nothing")
+  add_setter(sub, "--diff", check.fix, FixMode::diff,
+             "With --fix: print the changes and write nothing")
       ->needs(fix);
 }
 
@@ -125,8 +128,7 @@ std::string is_version(const std::string& text) {
 
 std::string is_known_version(const std::string& text) {
   const auto version = tempo::parse_version(text);
-  if (!version) return version.error().message;
-  if (version->fit == tempo::ParsedVersion::Fit::known) return {};
+  if (!version || version->fit == tempo::ParsedVersion::Fit::known) return is_version(text);
   return "Tempo " + text + " is not known here; the newest known one is " +
          std::string(to_string(tempo::known_versions.back()));
 }
@@ -167,15 +169,64 @@ void judge_for_upgrade(ReportCommand& check) {
   check.policy.tempo_version = check.upgrade_to;
 }
 
+// A selector with a misspelt key would select everything, and so call everything guarded.
+void add_selector(CLI::App& sub, const std::string& flag, kube::LabelSelector& selector) {
+  const auto store = [flag, &selector](const std::string& text) {
+    kube::JsonReader reader;
+    const auto json = reader.read({text}).value_or(kube::JsonValue());
+    bool is_valid = json.is(kube::JsonType::object);
+    for (const auto& [key, value] : json)
+      is_valid &= value.is(kube::JsonType::null) ||
+                  (value.is(kube::JsonType::object) && key == "matchLabels") ||
+                  (value.is(kube::JsonType::array) && key == "matchExpressions");
+    for (const auto& [index, one] : json["matchExpressions"])
+      is_valid &= kube::parse_selector_operator(one["operator"].string_or_empty()).has_value();
+    if (!is_valid) throw CLI::ValidationError(flag, "is not a valid label selector in JSON");
+    selector = kube::read_label_selector(json);
+  };
+  sub.add_option_function<std::string>(flag, store, "The webhook's; files outside it are unguarded")
+      ->envname(environment_twin(flag))
+      ->type_name("JSON");
+}
+
 void add_scan(CLI::App& sub, std::optional<Command>& chosen) {
-  const auto scan = std::make_shared<ScanCommand>();
-  sub.parse_complete_callback([scan, &chosen] {
-    judge_for_upgrade(*scan);
-    chosen = *scan;
-  });
-  add_scan_flags(sub, *scan);
+  auto& scan = command_of<ScanCommand>(sub, chosen, [](auto& all) { judge_for_upgrade(all); });
+  using std::chrono::milliseconds;
+  constexpr std::chrono::hours week{7 * 24};
+  const NumberFlags numbers{sub, scan.adjusted_flags};
+  begin_group(sub, "What to read");
+  add_cluster_flags(sub, scan.cluster);
+  add_list(sub, "-n,--namespace", scan.namespaces, "Namespace to scan; repeatable; default all");
+  sub.add_flag("--skip-service-monitors", scan.skips_service_monitors,
+               "Do not list ServiceMonitors, and so do not find Services that are scraped twice")
+      ->envname(environment_twin("--skip-service-monitors"));
+  numbers.duration("--timeout", scan.timeout, {milliseconds(10), week}, "Time limit for one scan");
+  begin_group(sub, "How to judge it");
+  add_policy_flags(sub, scan.policy);
+  add_text(sub, "--own-namespace", scan.policy.own_namespace, "Namespace of the webhook: exempt")
+      ->type_name("NAME");
+  add_selector(sub, "--namespace-selector", scan.webhook.namespaces);
+  add_selector(sub, "--object-selector", scan.webhook.objects);
+  using enum policy::Mode;
+  add_choice<policy::Mode>(
+      sub, "--webhook-mode", {{"audit", audit}, {"warn", warn}, {"enforce", enforce}},
+      [&scan](auto mode) { scan.webhook.mode = mode; }, "The webhook's mode; it only words hints");
+  begin_group(sub, "Report");
+  add_format(sub, scan.format);
+  add_fail_on(sub, scan.fail_on);
+  add_color(sub, scan.colour);
+  begin_group(sub, "In the background");
+  numbers.duration("--every", scan.every, {milliseconds(0), week},
+                   "Keep scanning with this pause, serve gauges and write Events; 0: report once");
+  numbers.duration("--event-renewal", scan.event_renewal, {milliseconds(10), week},
+                   "Write a Warning Event again after this time, because Events expire");
+  add_optional(sub, "--health-listen", "ADDRESS:PORT", scan.health_listen,
+               "Address of /livez, /readyz and /metrics (plain HTTP)");
+  sub.footer(
+      "Example:\n  tempo-admission scan --context staging -n tracing\n\n"
+      "Exit codes: 0 clean, 1 findings, 2 the scan failed or is incomplete.");
   begin_group(sub, "Other tasks");
-  add_upgrade(sub, *scan, "--every");
+  add_upgrade(sub, scan, "--every");
 }
 
 void add_check(CLI::App& sub, std::optional<Command>& chosen) {
@@ -195,14 +246,8 @@ void add_check(CLI::App& sub, std::optional<Command>& chosen) {
   });
   begin_group(sub, "What to read");
   add_input_kinds(sub, *check);
-  sub.add_option("--exclude", check->excluded, "Skip matching files and directories, repeatable")
-      ->envname(environment_twin("--exclude"))
-      ->allow_extra_args(false)
-      ->delimiter(',')
-      ->type_name("GLOB");
-  add_text(sub, "--namespace", check->options.namespace_name, "Namespace for manifests without one")
-      ->capture_default_str()
-      ->type_name("NAME");
+  add_optional(sub, "--namespace", "NAME", check->options.namespace_name,
+               "Namespace for manifests without one");
   const NumberFlags numbers{sub, check->adjusted_flags};
   numbers
       .count("--jobs", check->jobs, {0, 1'024},
@@ -216,17 +261,15 @@ void add_check(CLI::App& sub, std::optional<Command>& chosen) {
   add_phase(sub, check->options.phase,
             "Run only this phase; default: mutate, then validate the result");
   add_now(sub, check->now);
-  add_switch(
-      sub, "--all-configmaps", [check] { check->policy.judges_all_config_maps = true; },
-      "Judge each ConfigMap that has the key of a rule, whatever its labels");
+  add_setter(sub, "--all-configmaps", check->policy.judges_all_config_maps, true,
+             "Judge each ConfigMap that has the key of a rule, whatever its labels");
   begin_group(sub, "Other tasks");
   add_text(sub, "--explain", check->explain,
            "Print what a finding means, with examples, and stop; all: the list of all codes")
       ->type_name("CODE|all");
-  add_switch(
-      sub, "--endpoints", [check] { check->lists_endpoints = true; },
-      "Print which ports of the Services serve metrics, and who scrapes them, instead of "
-      "findings");
+  add_setter(sub, "--endpoints", check->lists_endpoints, true,
+             "Print which ports of the Services serve metrics, and who scrapes them, instead of "
+             "findings");
   add_upgrade(sub, *check, "--endpoints");
   add_fix(sub, *check);
   begin_group(sub, "Report");
@@ -239,123 +282,116 @@ void add_check(CLI::App& sub, std::optional<Command>& chosen) {
   sub.footer(check_examples + sub.get_footer());
 }
 
+void add_tenants(CLI::App& sub, std::optional<Command>& chosen) {
+  auto& tenants = command_of<TenantsCommand>(
+      sub, chosen, [](TenantsCommand& all) { require_format_of_page("tenants", all.format); });
+  tenants.files = {"."};
+  tenants.scan.skips_service_monitors = true;
+  auto* paths = sub.add_option("PATH", tenants.files, "What check takes; default: .");
+  add_input_kinds(sub, tenants);
+  add_setter(sub, "--render", tenants.renders, true, "Render as check does");
+  add_text(sub, "--tenant", tenants.tenant, "Print every field of this tenant")->type_name("NAME");
+  auto* base = add_text(sub, "--base", tenants.earlier, "Print what differs from this checkout");
+  base->check(CLI::ExistingDirectory.description(""))->type_name("DIRECTORY");
+  add_setter(sub, "--cluster", tenants.reads_cluster, true, "Read as scan does")
+      ->excludes(paths->type_name(""), base);
+  add_list(sub, "-n,--namespace", tenants.scan.namespaces, "With --cluster: read only these");
+  add_cluster_flags(sub, tenants.scan.cluster);
+  add_policy_flags(sub, tenants.policy);
+  add_tempo_flags(sub, tenants);
+  add_chart(sub, tenants.options.chart);
+  add_format(sub, tenants.format)->type_name("text|json|markdown")->description("Output format");
+  add_color(sub, tenants.colour);
+}
+
 void add_review(CLI::App& sub, std::optional<Command>& chosen) {
-  const auto review = std::make_shared<ReviewCommand>();
-  const auto phase = std::make_shared<std::optional<kube::Phase>>();
-  sub.add_option("FILE", review->file, "The AdmissionReview; - is standard input")
+  auto& review = command_of<ReviewCommand>(sub, chosen);
+  sub.add_option("FILE", review.file, "The AdmissionReview; - is standard input")
       ->capture_default_str()
       ->type_name("");
-  add_phase(sub, *phase, "Phase to answer for")->required();
-  add_now(sub, review->now);
-  add_policy_flags(sub, review->policy);
-  sub.parse_complete_callback([review, phase, &chosen] {
-    review->phase = phase->value_or(kube::Phase::validate);
-    chosen = *review;
-  });
+  add_phase(sub, review.phase, "Phase to answer for")->required();
+  add_now(sub, review.now);
+  add_policy_flags(sub, review.policy);
 }
 
 void add_policy_webhooks(CLI::App& policy, std::optional<Command>& chosen) {
-  const auto webhooks = std::make_shared<PolicyWebhooksCommand>();
-  CLI::App& sub = add_command(policy, "webhooks", "Print the webhook configurations for a policy",
-                              webhooks, chosen);
-  add_text(sub, "--policy", webhooks->policy.source, "A file, or preset:NAME")
-      ->capture_default_str()
+  CLI::App& sub =
+      *policy.add_subcommand("webhooks", "Print the webhook configurations for a policy");
+  auto& webhooks = command_of<PolicyWebhooksCommand>(sub, chosen);
+  add_optional(sub, "--policy", "FILE", webhooks.policy.source, "A file, or preset:NAME");
+  add_optional(sub, "--namespace", "NAME", webhooks.namespace_name,
+               "Namespace of the webhook: exempt");
+  add_optional(sub, "--service", "NAME", webhooks.service, "Service that the API server calls");
+  add_text(sub, "--ca-bundle", webhooks.ca_bundle, "CA certificates of the webhook, PEM")
       ->type_name("FILE");
-  add_text(sub, "--namespace", webhooks->namespace_name, "Namespace of the webhook: exempt")
-      ->capture_default_str()
-      ->type_name("NAME");
-  add_text(sub, "--service", webhooks->service, "Service that the API server calls")
-      ->capture_default_str()
-      ->type_name("NAME");
-  add_text(sub, "--ca-bundle", webhooks->ca_bundle, "CA certificates of the webhook, PEM")
-      ->type_name("FILE");
-  const auto open = add_switch(
-      sub, "--fail-open", [webhooks] { webhooks->no_answer = NoAnswer::fail_open; },
-      "Allow objects if the webhook does not answer (the default)");
-  const auto closed = add_switch(
-      sub, "--fail-closed", [webhooks] { webhooks->no_answer = NoAnswer::fail_closed; },
-      "Refuse tenant ConfigMaps if the webhook does not answer; Services always pass");
+  const auto open = add_setter(sub, "--fail-open", webhooks.no_answer, NoAnswer::fail_open,
+                               "Allow objects if the webhook does not answer (the default)");
+  const auto closed =
+      add_setter(sub, "--fail-closed", webhooks.no_answer, NoAnswer::fail_closed,
+                 "Refuse tenant ConfigMaps if the webhook does not answer; Services always pass");
   open->excludes(closed);
-  add_webhook_output(sub, webhooks->output);
+  add_webhook_output(sub, webhooks.output);
 }
 
 void add_policy(CLI::App& sub, std::optional<Command>& chosen) {
   sub.require_subcommand(1);
-
-  const auto validate = std::make_shared<PolicyValidateCommand>();
-  CLI::App& checking = add_command(
-      sub, "validate", "Report everything that is wrong with a policy file", validate, chosen);
-  checking.add_option("FILE", validate->policy.source, "The policy file")
-      ->required()
-      ->type_name("");
-  add_text(checking, "--values-dir", validate->policy.values_dir,
+  const auto add = [&](auto name, auto help) -> auto& { return *sub.add_subcommand(name, help); };
+  CLI::App& checking = add("validate", "Report everything that is wrong with a policy file");
+  auto& validate = command_of<PolicyValidateCommand>(checking, chosen);
+  checking.add_option("FILE", validate.policy.source, "The policy file")->required()->type_name("");
+  add_text(checking, "--values-dir", validate.policy.values_dir,
            "Directory of the files that fromFile names in the policy")
       ->type_name("DIR");
-  add_text(checking, "--webhooks", validate->webhooks,
+  add_text(checking, "--webhooks", validate.webhooks,
            "Webhook configurations; also report what they would never send")
       ->type_name("FILE");
-  checking.add_flag("--print", validate->prints, "Print the policy, merged with what it extends")
+  checking.add_flag("--print", validate.prints, "Print the policy, merged with what it extends")
       ->envname(environment_twin("--print"))
       ->excludes("--webhooks");
 
   add_policy_webhooks(sub, chosen);
-  add_command(sub, "default", "Print the built-in default policy",
-              std::make_shared<PolicyPrintCommand>(), chosen);
-  const auto preset = std::make_shared<PolicyPrintCommand>();
-  add_command(sub, "preset", "Print a built-in policy", preset, chosen)
-      .add_option("NAME", preset->preset, "Its name: default, scrape-gossip-ring")
+  command_of<PolicyPrintCommand>(add("default", "Print the built-in default policy"), chosen);
+  CLI::App& printing = add("preset", "Print a built-in policy");
+  auto& preset = command_of<PolicyPrintCommand>(printing, chosen).preset;
+  printing.add_option("NAME", preset, "Its name: default, scrape-gossip-ring")
       ->required()
       ->type_name("");
-  add_command(sub, "schema", "Print the JSON Schema of policy files",
-              std::make_shared<PolicySchemaCommand>(), chosen);
+  command_of<PolicySchemaCommand>(add("schema", "Print the JSON Schema of policy files"), chosen);
 }
 
 // One command for each file, so that --help lists them.
 void add_schema(CLI::App& sub, std::optional<Command>& chosen) {
-  struct Row {
-    const char* name;
-    const char* summary;
-    SchemaOf file;
-  };
-  constexpr std::array rows = {
-      Row{"overrides", "Print the schema of per-tenant overrides", SchemaOf::overrides},
-      Row{"config", "Print the schema of tempo.yaml", SchemaOf::config},
-      Row{"values", "Print the schema of the Helm values of Tempo's charts", SchemaOf::values},
+  const auto add = [&](const char* name, SchemaOf file, const std::string& what) {
+    CLI::App& command = *sub.add_subcommand(name, "Print the schema of " + what);
+    auto& schema = command_of<SchemaCommand>(command, chosen);
+    schema.file = file;
+    const auto set = [&schema](auto& text) {
+      schema.version = tempo::parse_version(text)->version;
+    };
+    add_parsed(command, "--tempo-version", "VERSION", set,
+               "The version of Tempo that reads the file; default: the newest known one")
+        ->check(is_version);
   };
   sub.require_subcommand(1);
-  for (const Row& row : rows) {
-    const auto schema = std::make_shared<SchemaCommand>();
-    schema->file = row.file;
-    CLI::App& command = add_command(sub, row.name, row.summary, schema, chosen);
-    add_parsed(
-        command, "--tempo-version", "VERSION",
-        [schema](const std::string& text) {
-          schema->version = tempo::parse_version(text)->version;
-        },
-        "The version of Tempo that reads the file; default: the newest known one")
-        ->check(is_version);
-  }
+  add("overrides", SchemaOf::overrides, "per-tenant overrides");
+  add("config", SchemaOf::config, "tempo.yaml");
+  add("values", SchemaOf::values, "the Helm values of Tempo's charts");
 }
 
 void add_health(CLI::App& sub, std::optional<Command>& chosen) {
-  const auto health = std::make_shared<HealthCommand>();
-  choose_when_complete(sub, health, chosen);
-  add_text(sub, "--health-listen", health->health_listen, "The address that serve was given")
-      ->capture_default_str()
-      ->type_name("ADDRESS:PORT");
+  auto& health = command_of<HealthCommand>(sub, chosen);
+  add_optional(sub, "--health-listen", "ADDRESS:PORT", health.health_listen,
+               "The address that serve was given");
   sub.footer("Exit codes: 0 ready, 1 not ready, 2 no answer.");
 }
 
 // Texts that the command line writes about itself.
 void add_completion(CLI::App& sub, std::optional<Command>& /*chosen*/) {
   sub.require_subcommand(1);
-  sub.add_subcommand("bash", "Print the script for bash");
-  sub.add_subcommand("zsh", "Print the script for zsh");
-  sub.add_subcommand("fish", "Print the script for fish");
+  for (const char* shell : {"bash", "zsh", "fish"})
+    sub.add_subcommand(shell, std::string("Print the script for ") + shell);
   sub.footer("bash: source <(tempo-admission completion bash), in ~/.bashrc");
 }
-
-void add_man(CLI::App& /*sub*/, std::optional<Command>& /*chosen*/) {}
 
 void add_help(CLI::App& sub, std::optional<Command>& /*chosen*/) {
   sub.add_option("COMMAND", "The command to describe, such as check or policy validate")
@@ -372,10 +408,6 @@ std::optional<std::string> text_about(const CLI::App& app) {
   return shell == "fish" ? fish_completion(app) : bash_completion(app, shell == "zsh");
 }
 
-void add_version(CLI::App& sub, std::optional<Command>& chosen) {
-  choose_when_complete(sub, std::make_shared<VersionCommand>(), chosen);
-}
-
 // One row for each command: help, parsing and "did you mean" come from it. What a command does is
 // run(), overloaded by the type that its flags fill in.
 struct CommandRow {
@@ -385,17 +417,22 @@ struct CommandRow {
 };
 
 constexpr std::array command_rows = {
-    CommandRow{"serve", "Run the HTTPS admission webhook", add_serve},
+    CommandRow{"serve", "Run the HTTPS admission webhook",
+               [](auto& sub, auto& chosen) {
+                 add_serve_flags(sub, command_of<ServeCommand>(sub, chosen));
+               }},
     CommandRow{"check", "Find and check Tempo's settings in files or a repository", add_check},
     CommandRow{"scan", "Check the objects that a cluster stores", add_scan},
+    CommandRow{"tenants", "Print the limits that each tenant gets", add_tenants},
     CommandRow{"review", "Answer one AdmissionReview exactly as the server would", add_review},
     CommandRow{"provision", "Create declared tenants, access policies and tokens", add_provision},
     CommandRow{"policy", "Validate and print policies", add_policy},
     CommandRow{"schema", "Print a JSON Schema for editors", add_schema},
     CommandRow{"health", "Ask a running server whether it is ready", add_health},
     CommandRow{"completion", "Print a script that completes commands and flags", add_completion},
-    CommandRow{"man", "Print the manual page", add_man},
-    CommandRow{"version", "Print the version", add_version},
+    CommandRow{"man", "Print the manual page", [](auto&, auto&) {}},
+    CommandRow{"version", "Print the version",
+               [](auto& sub, auto& chosen) { command_of<VersionCommand>(sub, chosen); }},
     CommandRow{"help", "Print the help of a command", add_help},
 };
 

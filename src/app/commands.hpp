@@ -12,6 +12,9 @@ namespace tempo_admission::app {
 // Judges what a cluster stores, once or until a signal ends it.
 [[nodiscard]] int run(const ScanCommand& command);
 
+// Prints what each tenant gets, or what a change does to that.
+[[nodiscard]] int run(const TenantsCommand& command);
+
 // Validate and print policies without judging anything.
 [[nodiscard]] int run(const PolicyValidateCommand& command);
 [[nodiscard]] int run(const PolicyPrintCommand& command);

@@ -50,7 +50,7 @@ int run(const ReviewCommand& command) {
   if (!body) return report_failure(body.error());
 
   policy::Admitter admitter;
-  const auto admission = admitter.admit(loaded->policy, command.phase, {*body, 0}, nullptr,
+  const auto admission = admitter.admit(loaded->policy, command.phase.value(), {*body, 0}, nullptr,
                                         command.now.value_or(now_in_seconds()));
   print_document(admission.body);  // exactly the bytes of the server: no newline added
   if (admission.http_status == 200) return exit_ok;

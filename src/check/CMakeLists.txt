@@ -41,4 +41,5 @@ add_room(check
     run/upgrade_start.cpp
     run/values_config.cpp
     stored_objects.cpp
+    tenant_limits.cpp
   PUBLIC policy discovery nlohmann_json::nlohmann_json)

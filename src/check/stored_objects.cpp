@@ -11,6 +11,7 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/check.hpp"
 #include "tempo_admission/check/plan.hpp"
+#include "tempo_admission/check/tenant_limits.hpp"
 #include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
@@ -301,6 +302,7 @@ void StoredObjects::judge_namespace(Namespace objects) {
   for (const discovery::Installation& one : survey.installations) {
     if (one.release) continue;
     installations.push_back(&one);
+    if (options_.found != nullptr) options_.found->push_back({one});
     stored_.report.installations.push_back({{file_of_text(one.place.file), one.place.line},
                                             one.tool,
                                             one.chart,

@@ -29,6 +29,8 @@ struct NamedText {
 
 enum class InputKind : std::uint8_t { manifests, overrides, helm_values, config };
 
+struct FoundText;
+
 struct CheckOptions {
   InputKind input = InputKind::manifests;
   std::optional<kube::Phase> phase = {};     // nullopt: mutate, then validate the result
@@ -49,6 +51,7 @@ struct CheckOptions {
   // The file that each secret annotation value came from. Results have its name in the value's
   // place, and no edit writes such a value.
   std::map<std::string, std::string> file_of_value = {};
+  std::vector<FoundText>* found = nullptr;  // if set, it gets Tempo's files, and none is judged
 };
 
 // Where corrected texts go.

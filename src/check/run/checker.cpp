@@ -13,6 +13,8 @@
 #include "check/run/shared_files.hpp"
 #include "check/run/source_map.hpp"
 #include "check/run/upgrade_start.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/tenant_limits.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
 #include "tempo_admission/tempo/findings.hpp"
@@ -56,15 +58,6 @@ NotJudgedObject part_of(const kube::AdmissionRequest& request, std::uint32_t lin
       key, reason};
 }
 
-std::vector<NotJudgedObject> not_judged_of(const policy::Policy& policy,
-                                           const kube::AdmissionRequest& request,
-                                           std::uint32_t line) {
-  std::vector<NotJudgedObject> found;
-  for (auto& part : policy::not_judged(policy, request))
-    found.push_back(part_of(request, line, part.key, part.reason));
-  return found;
-}
-
 bool is_labelled_tempo(const kube::Object& object) {
   return object.labels().find("app.kubernetes.io/name") == "tempo";
 }
@@ -76,44 +69,28 @@ bool has_encrypted_value(const kube::JsonValue& value) {
   return false;
 }
 
-// The keys of a ConfigMap or Secret that rules would judge.
-std::vector<std::string> encrypted_keys_of(const policy::Policy& policy,
-                                           const kube::AdmissionRequest& request) {
-  const auto object = request.object.json();
-  auto keys = policy::judged_keys(policy, request);
-  std::erase_if(keys, [&object](const std::string& key) {
-    return !has_encrypted_value(object["data"][key]) &&
-           !has_encrypted_value(object["stringData"][key]) &&
-           !has_encrypted_value(object["binaryData"][key]);
-  });
-  return keys;
-}
-
+// The keys of a ConfigMap or Secret that rules would judge, or else the whole object.
 // `is_selected`: there is a rule for the object, or should be.
 std::vector<NotJudgedObject> encrypted_parts_of(const policy::Policy& policy,
                                                 const kube::AdmissionRequest& request,
                                                 std::uint32_t line, bool is_selected) {
-  std::vector<std::string> keys;
-  if (request.is_core("ConfigMap") || request.is_core("Secret"))
-    keys = encrypted_keys_of(policy, request);
-  else if (is_selected || request.kind.kind.starts_with(encrypted_value))
-    keys.emplace_back();  // the whole object
+  const auto object = request.object.json();
+  const std::string reason = "encrypted with SOPS; check the decrypted manifest";
   std::vector<NotJudgedObject> found;
-  for (std::string& key : keys)
-    found.push_back(
-        part_of(request, line, key, "encrypted with SOPS; check the decrypted manifest"));
-  return found;
+  for (const std::string& key : policy::judged_keys(policy, request)) {
+    const auto is_in = [&](auto map) { return has_encrypted_value(object[map][key]); };
+    if (is_in("data") || is_in("stringData") || is_in("binaryData"))
+      found.push_back(part_of(request, line, key, reason));
+  }
+  if (request.is_core("ConfigMap") || request.is_core("Secret")) return found;
+  if (!is_selected && !request.kind.kind.starts_with(encrypted_value)) return {};
+  return {part_of(request, line, {}, reason)};
 }
 
 UpgradeStart start_of(const CheckOptions& options, const kube::Object& object,
                       const policy::TempoFlags& flags) {
   return upgrade_start(options,
                        {flags.image_tag, object.labels().find(kube::version_label).value_or("")});
-}
-
-std::optional<tempo::Version> oldest_of(std::optional<tempo::Version> a,
-                                        std::optional<tempo::Version> b) {
-  return a && b ? std::min(a, b) : (a ? a : b);
 }
 
 void describe_verdict(CheckResult& result, const policy::Decision& decision) {
@@ -142,7 +119,8 @@ CheckResult as_one_result(std::vector<Judgement> judgements) {
     all.tempo_accepts = tempo::joint_answer(all.tempo_accepts, one.tempo_accepts);
     all.tempo_runs = tempo::joint_answer(all.tempo_runs, one.tempo_runs);
     all.loaded_by = all.loaded_by & one.loaded_by;
-    all.upgraded_from = oldest_of(all.upgraded_from, one.upgraded_from);
+    if (one.upgraded_from && (!all.upgraded_from || one.upgraded_from < all.upgraded_from))
+      all.upgraded_from = one.upgraded_from;
     if (!one.older_release.empty()) all.older_release = one.older_release;
   }
   all.findings.clear();
@@ -211,10 +189,6 @@ bool is_last(kube::Phase phase, const kube::AdmissionRequest& request) {
          request.is_core("Secret");
 }
 
-bool is_for_monitoring(const Creation* creation) {
-  return creation != nullptr && (creation->kind == "Service" || creation->kind == "ServiceMonitor");
-}
-
 }  // namespace
 
 Result<kube::AdmissionRequest> Checker::read(const Subject& subject, const std::string& json) {
@@ -254,7 +228,7 @@ Result<void> Checker::judge_phases(const Subject& subject, const LineIndex& file
   std::string json = creation ? creation->object : std::get<std::string>(subject.asked);
   const auto& result = checked.result;
   for (const kube::Phase phase : {kube::Phase::mutate, kube::Phase::validate}) {
-    if (options_.phase && phase != *options_.phase) continue;
+    if (phase != options_.phase.value_or(phase)) continue;
     const auto request = read(subject, json);
     if (!request) return tl::unexpected(request.error());
     judge(phase, *request, subject, file, checked);
@@ -265,7 +239,8 @@ Result<void> Checker::judge_phases(const Subject& subject, const LineIndex& file
     if (!next) return tl::unexpected(next.error());
     json = *std::move(next);
   }
-  if (is_for_monitoring(creation)) checked.monitoring_object = std::move(json);
+  if (creation != nullptr && is_one_of(creation->kind, {"Service", "ServiceMonitor"}))
+    checked.monitoring_object = std::move(json);
   return {};
 }
 
@@ -274,7 +249,9 @@ void Checker::judge(kube::Phase phase, const kube::AdmissionRequest& request,
   const auto readings = readings_of(request, subject);
   const policy::Policy& selecting = policy_with(readings.front().flags);
   if (phase == options_.phase.value_or(kube::Phase::mutate)) {
-    checked.not_judged = not_judged_of(selecting, request, subject.line);
+    const auto placed = [&](auto p) { return part_of(request, subject.line, p.key, p.reason); };
+    std::ranges::transform(policy::not_judged(selecting, request),
+                           std::back_inserter(checked.not_judged), placed);
     if (has_encrypted_value(request.object.json())) {
       const bool is_selected = is_labelled_tempo(request.object) ||
                                !policy::decide(policy_, phase, request, options_.now).rules.empty();
@@ -305,6 +282,28 @@ void Checker::judge(kube::Phase phase, const kube::AdmissionRequest& request,
   if (std::ranges::any_of(readings, &Reading::is_secret)) hide_values(*checked.result);
 }
 
+void Checker::add_texts(Reading reading, const kube::AdmissionRequest& request,
+                        const Subject& subject) {
+  using enum policy::TextFormat;
+  const policy::Policy& policy = policy_with(reading.flags);
+  const auto label = [&](auto name) { return request.object.labels().find(name).value_or(""); };
+  if (reading.flags.image_tag.empty()) reading.flags.image_tag = label(kube::version_label);
+  discovery::Installation alone{{subject.file, subject.line, std::string(request.namespace_name)}};
+  alone.name = label("app.kubernetes.io/instance");
+  for (const auto format : {overrides, config, declared_tenants}) {
+    for (const auto& example : example_objects(policy, format)) {
+      const auto text = request.object.data().find(example.key);
+      if (!text || !is_one_of(example.key, policy::judged_keys(policy, request))) continue;
+      FoundText found{alone, format, reading.flags, std::string(*text), example.key};
+      if (subject.origins.contains(example.key))
+        found.origin = subject.origins.at(example.key);
+      else
+        found.files[0] += '/' + example.key;
+      if (request.is_core("ConfigMap")) add_found(found, reading.installations, *options_.found);
+    }
+  }
+}
+
 // The webhook sees neither image nor flags, so it may refuse what this Tempo loads.
 void Checker::judge_as_webhook(Reading blind, const kube::AdmissionRequest& request,
                                const Subject& subject, const LineIndex& file, CheckResult& result) {
@@ -333,6 +332,7 @@ void Checker::judge_as_webhook(Reading blind, const kube::AdmissionRequest& requ
 void Checker::judge_for(const Reading& reading, kube::Phase phase,
                         const kube::AdmissionRequest& request, const Subject& subject,
                         const LineIndex& file, std::optional<CheckResult>& result) {
+  if (options_.found != nullptr) return add_texts(reading, request, subject);
   const policy::Policy& policy = policy_with(reading.flags);
   auto decision = policy::decide(policy, phase, request, options_.now);
   if (decision.rules.empty()) return;

@@ -63,6 +63,7 @@ class Checker {
   [[nodiscard]] std::optional<CheckResult> describe(const Subject& subject);
   void judge_for(const Reading& reading, kube::Phase phase, const kube::AdmissionRequest& request,
                  const Subject& subject, const LineIndex& file, std::optional<CheckResult>& result);
+  void add_texts(Reading reading, const kube::AdmissionRequest& request, const Subject& subject);
   void judge_as_webhook(Reading blind, const kube::AdmissionRequest& request,
                         const Subject& subject, const LineIndex& file, CheckResult& result);
   [[nodiscard]] std::vector<Reading> readings_of(const kube::AdmissionRequest& request,

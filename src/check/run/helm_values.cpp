@@ -18,6 +18,7 @@
 #include "check/run/shared_files.hpp"
 #include "check/run/values_config.hpp"
 #include "tempo_admission/base/utf16.hpp"
+#include "tempo_admission/check/tenant_limits.hpp"
 #include "tempo_admission/discovery/layers.hpp"
 #include "tempo_admission/discovery/survey.hpp"
 #include "tempo_admission/helm/operator_files.hpp"
@@ -107,6 +108,8 @@ class ValuesCheck {
  private:
   void judge_release(const Installation& installation, bool is_shared);
   void judge_files(const helm::TenantFiles& rendered);
+  void add_texts(const helm::TenantFiles& rendered);
+  void add_text(Installation installation, const TenantFile& file);
   Result<void> judge(const TenantFile& file);
   Result<CheckResult> check_as(const policy::ExampleObject& example, const TenantFile& file);
   void judge_beside_config(const Subject& tenants, const TenantFile& file, CheckResult& result);
@@ -274,7 +277,36 @@ void ValuesCheck::list(const Installation& installation, const helm::TenantFiles
   listed.tempo_version = label.empty() ? config.tempo.image_tag : label;
 }
 
+void ValuesCheck::add_text(Installation installation, const TenantFile& file) {
+  using enum policy::TextFormat;
+  constexpr std::array formats = {overrides, declared_tenants, config};  // by the kind of file
+  const auto kind = static_cast<std::size_t>(file.kind);
+  // Tenants below a key that the chart ignores make a file without any.
+  if (kind >= formats.size() || (!file.origin && file.text == "overrides: {}\n")) return;
+  if (is_operators_) installation.place = {files_.files()[0].name, file.position.line};
+  if (is_secret_) installation.gaps.push_back({{}, "values are in a Secret"});
+  if (formats.at(kind) == config && !file.is_exact && !file.chart.empty())
+    installation.gaps.push_back({{}, "the chart's tempo.yaml is not known"});
+  FoundText found{std::move(installation), formats.at(kind), {}, file.text, {}, file.origin};
+  found.flags.image_tag = deciding_label(file).empty() ? file.tempo.image_tag : file.tempo.of_chart;
+  found.flags.containers = file.tempo.containers;
+  found.flags.likely_expand_env = file.tempo.some_expand_env;
+  for (const auto& one : files_.files()) found.files[one.lines_before] = one.name;
+  options_.found->push_back(std::move(found));
+}
+
+void ValuesCheck::add_texts(const helm::TenantFiles& rendered) {
+  Installation known = is_operators_ ? Installation() : *judgements_.back().installations.front();
+  known.gaps.assign(judgements_.back().gaps.begin(), judgements_.back().gaps.end());
+  for (const auto& one : rendered.unread) known.gaps.push_back({{}, one.path + ": " + one.reason});
+  options_.found->push_back({known});
+  for (const auto& files : rendered.configs)
+    for (const TenantFile& file : files) add_text(known, file);
+  for (const TenantFile& file : rendered.files) add_text(known, file);
+}
+
 void ValuesCheck::judge_files(const helm::TenantFiles& rendered) {
+  if (options_.found != nullptr) return add_texts(rendered);
   has_tenants_ = !rendered.files.empty();
   has_limits_ = !std::ranges::all_of(rendered.files, &TenantFile::is_empty);
   config_ = rendered.configs.size() == 1 ? &rendered.configs.front().back() : nullptr;

@@ -14,6 +14,7 @@
 #include "check/run/shared_files.hpp"
 #include "check/run/unfinished_fixes.hpp"
 #include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/check/tenant_limits.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -164,12 +165,18 @@ void check_manifests(const CheckOptions& options, std::vector<NamedText> texts, 
 // `name` is also the flag for this kind of file.
 void check_own_files(const char* name, FileCheck check, const CheckOptions& options,
                      std::vector<NamedText> texts, Checker& checker, Judged& judged) {
+  using enum policy::TextFormat;
+  const auto format = options.input == InputKind::config ? config : overrides;
   leave_encrypted(options, name, texts, judged.report);
   for (NamedText& one : texts) {
     // Manifests and Tempo's own files often have the same names, and each key would be a finding.
     const std::string lines = '\n' + one.text;
     if (lines.find("\napiVersion:") != lines.npos && lines.find("\nkind:") != lines.npos)
       judged.failures.push_back(one.file + ": is a Kubernetes manifest; leave out --" + name);
+    else if (options.found != nullptr)
+      for (const Reading& reading : checker.readings().of(one.file, {}, {}, {options.tempo}))
+        add_found({{{one.file}}, format, reading.flags, one.text, one.file}, reading.installations,
+                  *options.found);
     else
       check_file(check, options, without_subjects(std::move(one)), checker, judged);
   }

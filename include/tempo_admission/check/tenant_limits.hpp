@@ -1,0 +1,49 @@
+// What each tenant gets from the files of its installation. Knows nothing of output formats.
+#pragma once
+
+#include <nlohmann/json.hpp>
+
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/yaml/text_origin.hpp"
+
+namespace tempo_admission::check {
+
+struct FoundText {
+  discovery::Installation installation;
+  std::optional<policy::TextFormat> format = {};  // nullopt: only the installation is known
+  policy::TempoFlags flags = {};
+  std::string text = {};
+  std::string key = {};  // or the file's name; empty if a chart or the operator makes the text
+  std::optional<yaml::TextOrigin> origin = yaml::TextOrigin();
+  // Those that `origin` leads to, by the number of lines before each.
+  std::map<std::uint32_t, std::string> files = {{0, installation.place.file}};
+};
+
+// Adds it for each of the installations that reads it; if there are none, as it is.
+void add_found(FoundText found, std::span<const discovery::Installation* const> installations,
+               std::vector<FoundText>& all);
+
+// The value that takes effect. It holds no credential.
+struct Limit {
+  std::string_view from = "unknown";  // or tenant, wildcard, defaults, builtin, unset
+  nlohmann::json value = {};
+  std::string text = "unknown";      // in units that people read; equal for equal values
+  std::uint64_t size = 0;            // in bytes or nanoseconds
+  discovery::Place place = {{}, 0};  // without a file, the user did not write it
+  std::string lost = {};             // the text of the default that it does not inherit
+};
+using Limits = std::map<std::string, Limit, std::less<>>;  // by path
+
+struct InstalledTenants {
+  discovery::Installation installation;
+  std::set<std::string> notes = {};                   // why something is unknown
+  std::map<std::string, Limits> tenants = {};         // what each block sets; "*" is for all others
+  Limits omitted = {};                                // every field, for a block that omits it
+  std::map<std::string, nlohmann::json> tokens = {};  // the active ones, of each declared tenant
+};
+
+// A value is known only if all versions and charts that may run agree on it.
+[[nodiscard]] std::vector<InstalledTenants> tenant_limits(const policy::Policy& policy,
+                                                          const std::vector<FoundText>& texts);
+
+}  // namespace tempo_admission::check

@@ -1,0 +1,394 @@
+#include "tempo_admission/check/tenant_limits.hpp"
+
+#include "tempo_admission/base/go_duration.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/discovery/nearest.hpp"
+#include "tempo_admission/policy/bare_config.hpp"
+#include "tempo_admission/tempo/config.hpp"
+#include "tempo_admission/tempo/config_contents.hpp"
+#include "tempo_admission/tempo/declared_objects.hpp"
+#include "tempo_admission/tempo/overrides.hpp"
+#include "tempo_admission/tempo/secret.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+using policy::TextFormat;
+using tempo::FieldValue;
+
+// The setting that takes effect for a missing or zero value: the first that the version has, of
+// the rows with a part of the field's path. An asterisk stands for that path. Source:
+// modules/overrides/runtime_config_overrides.go, and the callers of its getters.
+struct StandIn {
+  std::string_view part, setting;
+  tempo::Version since = tempo::Version::v2_4;
+};
+constexpr auto stand_ins = std::to_array<StandIn>({
+    {"block_retention", "compactor.*"},
+    {"block_retention", "backend_worker.*"},
+    {"compaction_window", "compactor.*"},
+    {"compaction_window", "backend_scheduler.provider.compaction.*"},
+    {"max_attribute_bytes", "distributor.max_attribute_bytes"},
+    {"cost_attribution.max_", "distributor.usage.*"},
+    {"max_search_duration", "query_frontend.search.max_duration"},
+    {"max_metrics_duration", "query_frontend.metrics.max_duration"},
+    {"collection_interval", "metrics_generator.registry.collection_interval"},
+    {"time_range_slack", "metrics_generator.metrics_ingestion_time_range_slack"},
+    {".native_histogram_", "overrides.defaults.*"},
+    {"span_name_sanitization", "overrides.defaults.*"},
+    {".enable_", "*", tempo::Version::v2_8_3},
+    {"dimension_mappings", "*", tempo::Version::v2_10},
+    {"excluded_dimensions", "*", tempo::Version::v2_10},
+    {".processor.", "*"},
+});
+// The processors fill these by default, with items that the table of fields does not have.
+constexpr std::array filled_lists = {"histogram_buckets", "peer_attributes", "host_identifiers"};
+constexpr const char* users_switch = "overrides.user_configurable_overrides.enabled";
+// Parts of the paths of the generator's fields that user_configurable_overrides.go leaves alone.
+constexpr std::array not_of_users = {"generator.max_", ".forwarder.", "ring_size", "_headers",
+                                     "local_blocks"};
+
+using Units = std::initializer_list<DurationUnit>;
+const Units of_time = {{"d", day}, {"h", hour}, {"m", minute}, {"s", second}, {"ns", 1}};
+const Units of_size = {{" MB", 1'000'000}, {" MiB", 1U << 20}, {" kB", 1'000}, {" B", 1}};
+const Units of_go = {{"s", second}, {"ms", millisecond}, {"\u00b5s", microsecond}, {"ns", 1}};
+
+// As Duration.String() of Go: "720h0m0s", "1.5s".
+std::string go_duration_text(std::uint64_t size) {
+  const auto fits = [size](const auto& one) { return size >= one.nanoseconds || size == 0; };
+  const auto [name, unit] = *std::ranges::find_if(of_go, fits);
+  std::string fraction = '.' + std::to_string(unit + (size % unit)).substr(1);
+  fraction.erase(fraction.find_last_not_of(".0") + 1);
+  return (size < hour ? "" : std::to_string(size / hour) + 'h') +
+         (size < minute ? "" : std::to_string(size / minute % 60) + 'm') +
+         std::to_string(size % minute / unit) + fraction + std::string(name);
+}
+
+// Writes the text in the largest unit that loses nothing.
+void set_quantity(std::int64_t number, bool is_time, Limit& limit) {
+  const auto bits = static_cast<std::uint64_t>(number), size = number < 0 ? 0 - bits : bits;
+  const std::string sign = number < 0 ? "-" : "";
+  const auto divides = [size](const auto& one) { return size % one.nanoseconds == 0; };
+  const auto [name, unit] = *std::ranges::find_if(is_time ? of_time : of_size, divides);
+  limit.size = size;
+  if (size > 0) limit.text = sign + std::to_string(size / unit).append(name);
+  if (is_time) limit.value = sign + go_duration_text(size);
+}
+
+Limit limit_of(std::string_view path, const FieldValue& field, std::string_view from) {
+  Limit limit{from, std::visit([](auto& one) { return nlohmann::json(one); }, field.value), {}};
+  std::vector<std::string> texts;
+  for (nlohmann::json& item : limit.value) {
+    if (item.is_string() && !tempo::may_repeat(item.get<std::string>())) item = "<redacted>";
+    texts.push_back(item.is_string() ? item.get<std::string>() : item.dump());
+    if (path.ends_with("_buckets")) item = std::strtod(texts.back().c_str(), nullptr);
+  }
+  if (path.ends_with(".processors")) std::ranges::sort(texts);  // Tempo keeps them as a set
+  limit.text = joined(texts);
+  if (field.unit != FieldValue::Unit::none)
+    set_quantity(limit.value, field.unit == FieldValue::Unit::duration, limit);
+  if (limit.text.empty() || (limit.text == "0" && path.find(".max_") != path.npos))
+    limit.text = "none";
+  if (path.ends_with("rate_limit_bytes")) limit.text += "/s";
+  return limit;
+}
+
+FieldValue zero_value(std::string_view path) {
+  for (const char* text : {"[]", "''", "false", "0"})
+    if (auto zero = tempo::read_field_text(path, text)) return *zero;
+  return {.value = std::vector<std::string>(), .text = {}, .position = {}};
+}
+
+bool is_zero(std::string_view path, const Limit& limit) {
+  return limit.value == 0 || limit.value == "0s" || limit.value == "" ||
+         (limit.value == false && path.ends_with("client_server_prefix"));
+}
+
+discovery::Place place_of(const FoundText& found, Position position) {
+  const auto at = found.origin ? found.origin->in_file(position) : std::nullopt;
+  if (!at || !at->known()) return {{}, 0};
+  const auto& [lines_before, file] = *std::prev(found.files.lower_bound(at->line));
+  return {file, at->line - lines_before};
+}
+
+// A tempo.yaml as one version reads it. Without a file, no setting is known.
+struct LimitSettings {
+  const FoundText* file;
+  tempo::ConfigSettings process;
+  tempo::ConfigContents contents = tempo::config_contents(file ? file->text : "", process);
+
+  // Whether a variable or a flag may set it. The name of a flag ends like that of its field.
+  [[nodiscard]] bool is_open(const std::string& path) const {
+    auto flag = path.ends_with("_strategy") ? "limit-strategy" : path.substr(path.rfind('.') + 1);
+    std::ranges::replace(flag, '_', '-');
+    for (const TempoContainer& container : process.containers)
+      for (const std::string& argument : container.arguments)
+        if (flag.find('-') != flag.npos && go_flag_name(argument).ends_with(flag)) return true;
+    const auto is_around = [&](const tempo::Field& one) { return path.starts_with(one.path); };
+    return file == nullptr || std::ranges::any_of(contents.placeholders, is_around);
+  }
+
+  // The setting at `path`, in the unit of the tenant's `field`.
+  [[nodiscard]] Limit at(const std::string& path, std::string_view field = "forwarders") const {
+    FieldValue value = zero_value(field);
+    if (auto own = tempo::config_default(path, process.version)) value.value = own->value.value;
+    auto limit = process.is_newer || process.is_older ? Limit() : limit_of(field, value, "builtin");
+    if (path == field && is_one_of(names_in_path(path).back(), filled_lists)) limit = {};
+    for (const auto* written : {&contents.zeroed, &contents.fields}) {
+      const auto own = std::ranges::find(*written, path, &tempo::Field::path);
+      if (own == written->end()) continue;
+      // Of a map or a list of blocks, there is only a digest.
+      if (own->value.has_placeholder || own->value.value.index() != value.value.index()) return {};
+      value.value = own->value.value;
+      limit = limit_of(field, value, "defaults");
+      limit.place = place_of(*file, own->value.position);
+    }
+    return is_open(path) ? Limit() : limit;
+  }
+
+  [[nodiscard]] std::optional<Limit> stand_in(std::string_view field) const {
+    const auto is_worker = [](auto& one) { return one.value_of("target") == "backend-worker"; };
+    for (const auto& [part, setting, since] : stand_ins) {
+      if (field.find(part) == field.npos) continue;
+      if (!tempo::VersionSet::since(since).contains(process.version)) break;
+      std::string path(setting);
+      if (path.ends_with('*')) path.replace(path.size() - 1, 1, field);
+      if (path.starts_with("compactor") && std::ranges::any_of(process.containers, is_worker))
+        continue;
+      if (tempo::is_config_field(path, process.version)) return at(path, field);
+    }
+    return std::nullopt;
+  }
+};
+
+// What a tenant gets for one field.
+struct Column {
+  Limit others, omitted;  // without a block, and with one that omits the field
+  bool ignores_block = false;
+};
+using Columns = std::map<std::string, Column>;
+
+Column column_of(const LimitSettings& config, const std::string& path) {
+  const auto has = [&path](const char* part) { return path.find(part) != path.npos; };
+  const bool is_of_users = is_one_of(path, {"forwarders", "cost_attribution.dimensions"}) ||
+                           (has("metrics_generator") && std::ranges::none_of(not_of_users, has));
+  if (is_of_users && config.file && config.at(users_switch).value != false) return {{}, {}, true};
+  const Limit others = config.at("overrides.defaults." + path, path);
+  if (has("rate_strategy") || has("max_condition_groups")) return {others, others, true};
+  const auto stand_in = config.stand_in(path);
+  if (!stand_in) return {others, limit_of(path, zero_value(path), "unset")};
+  return {is_zero(path, others) || others.from == "builtin" ? *stand_in : others, *stand_in};
+}
+
+void add_columns(const LimitSettings& config, Columns& columns) {
+  for (const std::string_view known : tempo::known_fields()) {
+    const std::string path(known);
+    if (!tempo::is_config_field("overrides.defaults." + path, config.process.version)) continue;
+    const Column own = column_of(config, path);
+    Column& agreed = columns.try_emplace(path, own).first->second;
+    if (agreed.others.value != own.others.value) agreed.others = {};
+    if (agreed.omitted.value != own.omitted.value) agreed.omitted = {};
+  }
+}
+
+Limit written_limit(const tempo::Tenant& tenant, tempo::Field field, const Column& column) {
+  if (column.ignores_block) return column.others;
+  if (field.value.is_map)
+    for (std::string& key : std::get<std::vector<std::string>>(field.value.value))
+      if (const auto* entry = tenant.field(field.path + '.' + key)) key += ": " + entry->value.text;
+  Limit limit = limit_of(field.path, field.value, {});
+  if (is_zero(field.path, limit)) limit = column.omitted;
+  if (!limit.value.is_null()) limit.from = tenant.name == "*" ? "wildcard" : "tenant";
+  return limit;
+}
+
+Limits block_of(const tempo::Tenant& tenant, const Columns& columns, const FoundText& file) {
+  Limits block;
+  std::vector<tempo::Field> open = tenant.placeholders;
+  for (const tempo::Field& field : tenant.fields) {
+    if (field.value.has_placeholder) open.push_back(field);
+    if (!columns.contains(field.path)) continue;
+    Limit& limit = block[field.path] = written_limit(tenant, field, columns.at(field.path));
+    if (!columns.at(field.path).ignores_block) limit.place = place_of(file, field.value.position);
+  }
+  for (const tempo::Field& one : open)
+    for (const auto& [path, column] : columns)
+      if (path.starts_with(one.path) || one.path.starts_with(path + '.')) block[path] = {};
+  return block;
+}
+
+constexpr std::array paths_of_charts = {"/runtime-config/overrides.yaml", "/conf/overrides.yaml"};
+const FoundText no_tenants{.installation = {}, .text = "overrides: {}"};
+
+// The texts of one installation.
+struct LimitSources : InstalledTenants {
+  tempo::ConfigSettings process = {};
+  std::vector<tempo::Version> versions = {};   // that may run, ascending
+  std::vector<const FoundText*> configs = {};  // tempo.yaml is one of them
+  const FoundText* overrides = nullptr;        // null: it is not known
+  bool is_unknown = false;                     // something may change any value
+
+  void add(const policy::Policy& policy, const FoundText& found) {
+    for (const discovery::Gap& gap : found.installation.gaps) {
+      notes.insert(gap.reason);
+      is_unknown |= gap.lack != discovery::Lack::file;
+    }
+    const auto informed = policy::with_flags(policy, found.flags);
+    const auto chosen = policy::config_versions(informed, std::nullopt).front();
+    if (versions.empty() || (found.format && chosen.others.empty())) {
+      versions = chosen.others;
+      versions.push_back(chosen.version);
+      std::tie(process.is_newer, process.is_older) = std::tie(chosen.is_newer, chosen.is_older);
+    }
+    process.expand_env |= found.format && policy::expands_env(informed);
+    for (const TempoContainer& one : found.flags.containers) {
+      process.containers.push_back(one);
+      process.legacy_overrides |= one.enables("config.enable-legacy-overrides");
+    }
+    if (found.format == TextFormat::config) configs.push_back(&found);
+    if (found.format != TextFormat::overrides) return;
+    is_unknown |= overrides != nullptr && overrides->text != found.text;
+    overrides = &found;
+  }
+
+  // Leaves the versions that load tempo.yaml.
+  Columns columns() {
+    Columns all;
+    for (const tempo::Version version : std::exchange(versions, {})) {
+      process.version = version;
+      for (const FoundText* file : configs.empty() ? decltype(configs)(1) : configs) {
+        if (file && tempo::judge_config(file->text, process).tempo_accepts == false) continue;
+        const LimitSettings config{file, process};
+        add_columns(config, all);
+        process.legacy_overrides |= config.at("overrides.enable_legacy_overrides").value == true;
+        if (versions.empty() || versions.back() != version) versions.push_back(version);
+      }
+    }
+    if (configs.empty()) notes.insert("tempo.yaml is not known");
+    if (versions.empty()) add_columns({nullptr, process}, all);
+    return all;
+  }
+
+  // Returns the blocks that Tempo reads.
+  tempo::OverridesJudgement blocks() {
+    const bool loads_config = !versions.empty();
+    if (loads_config) process.version = versions.back();
+    std::erase(versions, process.version);
+    const FoundText& found = overrides ? *overrides : no_tenants;
+    auto file = tempo::judge_overrides_of_any(found.text, {process}, versions);
+    if (!is_unknown && (!loads_config || file.tempo_runs == false || !file.is_complete))
+      is_unknown = notes.insert("Tempo does not run with these files; see check").second;
+    const auto& files = installation.files;
+    const bool reads_none =
+        !installation.readers.empty() && installation.gaps.empty() && !configs.empty() &&
+        std::ranges::count(files, discovery::Content::overrides, &discovery::TempoFile::kind) == 0;
+    file.hides_tenants |= overrides == nullptr && !reads_none;
+    if (file.hides_tenants) notes.insert("not all of the overrides file is known");
+    return file;
+  }
+
+  InstalledTenants resolve() {
+    Columns all = columns();
+    const auto file = blocks();
+    for (auto& [path, column] : all) {
+      if (is_unknown) column = {{}, {}, true};
+      tenants["*"][path] = file.hides_tenants ? Limit() : column.others;
+      Limit& unset = omitted[path] = column.omitted;
+      if (unset.value.is_null()) continue;
+      unset.from = "unset";
+      if (column.others.from == "unknown" || column.others.value == unset.value) continue;
+      unset.lost = column.others.text;
+    }
+    for (const auto& one : file.tenants) tenants[one.name] = block_of(one, all, *overrides);
+    return std::move(*this);
+  }
+
+  // Whether the tempo.yaml of an installation means this overrides file by `path`.
+  [[nodiscard]] bool is_named(const std::string& path, const discovery::Installation& of) const {
+    const std::string key = overrides ? overrides->key : "";
+    const auto& [file, line, space] = installation.place;
+    return !key.empty() && ('/' + path).ends_with('/' + key.substr(key.rfind('/') + 1)) &&
+           (of.name == installation.name || of.tool == discovery::Tool::config) &&
+           of.place.namespace_name == space && discovery::are_on_one_path(of.place.file, file);
+  }
+
+  // Where no container says it, tempo.yaml reads the one file of its name on the same path.
+  void find_overrides(std::map<std::string, LimitSources>& all) {
+    const LimitSettings config{configs.back(), process};
+    const std::string path = config.at("overrides.per_tenant_override_config").text;
+    const bool is_of_chart = installation.release && is_one_of(path, paths_of_charts);
+    if (!is_of_chart && !is_named(path, installation)) overrides = nullptr;
+    if (overrides == nullptr && (is_of_chart || path == "none")) overrides = &no_tenants;
+    std::vector<LimitSources*> named;
+    for (auto& [unused, other] : all)
+      if (other.configs.empty() && other.is_named(path, installation)) named.push_back(&other);
+    if (overrides || named.size() != 1) return;
+    overrides = named[0]->overrides;
+    process.expand_env |= named[0]->process.expand_env;
+    named[0]->versions.clear();  // it is not listed on its own
+  }
+};
+
+// A declaration does not name its Tempo, so the nearest one gets it.
+void add_tokens(const FoundText& found, std::vector<InstalledTenants>& all) {
+  auto declared = tempo::read_written_objects({{found.key, found.text}}, {});
+  const auto closeness = [&file = found.installation.place.file](const InstalledTenants& one) {
+    return discovery::closeness(one.installation.place.file, file);
+  };
+  auto& tokens = std::ranges::max_element(all, {}, closeness)->tokens;
+  for (const auto& [name, tenant] : declared.tenants)
+    tokens.try_emplace(name, nlohmann::json::array());
+  for (const auto& [name, token] : declared.tokens) {
+    const auto& access = declared.access_policies[token.access_policy];
+    nlohmann::json facts = {{"name", name}, {"scopes", access.scopes}};
+    if (!token.expiration.empty()) facts["expiration"] = token.expiration;
+    for (const auto& realm : access.realms)
+      if (token.is_active && access.is_active &&
+          std::ranges::count(tokens[realm.tenant], facts) == 0)
+        tokens[realm.tenant].push_back(facts);
+  }
+}
+
+bool is_of_tempo(const FoundText& found) {
+  const discovery::Installation& one = found.installation;
+  if (found.format) return found.format != TextFormat::declared_tenants;
+  return !one.readers.empty() || !one.gaps.empty() || one.tool == discovery::Tool::tempo_operator;
+}
+
+}  // namespace
+
+void add_found(FoundText found, std::span<const discovery::Installation* const> installations,
+               std::vector<FoundText>& all) {
+  using enum discovery::Content;
+  if (installations.empty() || found.format == TextFormat::declared_tenants)
+    return all.push_back(std::move(found));
+  for (const discovery::Installation* one : installations)
+    for (const discovery::TempoFile& file : one->files)
+      if (file.kind == (found.format == TextFormat::config ? config : overrides) &&
+          !file.is_secret && !file.is_replaced && file.file == found.installation.place.file &&
+          (file.object.empty() || file.key == found.key))
+        all.emplace_back(found).installation = *one;
+}
+
+std::vector<InstalledTenants> tenant_limits(const policy::Policy& policy,
+                                            const std::vector<FoundText>& texts) {
+  std::map<std::string, LimitSources> sources;
+  const auto add = [&](const FoundText& found) {
+    const discovery::Installation& one = found.installation;
+    const std::string key = one.place.text() + (one.readers.empty() ? "" : one.name);
+    sources.try_emplace(key, LimitSources{{one}}).first->second.add(policy, found);
+  };
+  for (const FoundText& found : texts)
+    if (is_of_tempo(found)) add(found);
+  if (sources.empty() && !texts.empty()) add(texts[0]);
+  for (auto& [unused, own] : sources)
+    if (!own.configs.empty() && own.installation.readers.empty()) own.find_overrides(sources);
+  std::erase_if(sources, [](const auto& one) { return one.second.versions.empty(); });
+  std::vector<InstalledTenants> all;
+  for (auto& [unused, own] : sources) all.push_back(own.resolve());
+  for (const FoundText& found : texts)
+    if (found.format == TextFormat::declared_tenants) add_tokens(found, all);
+  return all;
+}
+
+}  // namespace tempo_admission::check
