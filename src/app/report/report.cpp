@@ -12,15 +12,6 @@ namespace tempo_admission::app {
 
 namespace {
 
-// https://no-color.org: set and not empty, whatever its value.
-Colour colour_for_standard_output() {
-  const char* no_color = std::getenv("NO_COLOR");
-  if (no_color != nullptr && *no_color != '\0') return Colour::never;
-  const char* terminal = std::getenv("TERM");
-  if (terminal != nullptr && std::string_view(terminal) == "dumb") return Colour::never;
-  return ::isatty(STDOUT_FILENO) != 0 ? Colour::always : Colour::never;
-}
-
 // The hints' own URLs are examples, so a hint is redacted only with its message or path.
 void redact_urls(ReportedFinding& found) {
   Diagnostic& what = found.finding.what;
@@ -31,6 +22,15 @@ void redact_urls(ReportedFinding& found) {
 }
 
 }  // namespace
+
+// https://no-color.org: set and not empty, whatever its value.
+Colour colour_for_standard_output() {
+  const char* no_color = std::getenv("NO_COLOR");
+  if (no_color != nullptr && *no_color != '\0') return Colour::never;
+  const char* terminal = std::getenv("TERM");
+  if (terminal != nullptr && std::string_view(terminal) == "dumb") return Colour::never;
+  return ::isatty(STDOUT_FILENO) != 0 ? Colour::always : Colour::never;
+}
 
 std::string place_of(const CheckResult& result, const ReportedFinding& reported) {
   const std::string file = file_of(result, reported) + ':';

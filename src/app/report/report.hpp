@@ -88,6 +88,7 @@ class ReportWriter {
 [[nodiscard]] std::unique_ptr<ReportWriter> writer_of(ReportFormat format, FailOn fail_on,
                                                       Listed listed,
                                                       std::optional<Colour> colour = {});
+[[nodiscard]] Colour colour_for_standard_output();
 [[nodiscard]] std::unique_ptr<ReportWriter> text_writer(Colour colour, Listed listed);
 [[nodiscard]] std::unique_ptr<ReportWriter> json_writer();
 // Static Analysis Results Interchange Format 2.1.0, for code scanning.

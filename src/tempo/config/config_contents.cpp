@@ -151,6 +151,7 @@ FieldValue hidden_value(decltype(FieldValue::value) held, Position position) {
 
 FieldType value_type_of(const GoType& type) {
   if (type.name == "model.Duration") return FieldType::prometheus_duration;
+  if (type.name == "listtomap.ListToMap") return FieldType::strings;
   const auto* const own = find_own_type(type.name);
   return own != nullptr && own->read != nullptr ? FieldType::string : field_type(type);
 }
