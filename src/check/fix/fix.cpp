@@ -51,8 +51,7 @@ struct Proposal {
   const std::vector<Edit>& edits(std::vector<Edit>& buffer) const {
     if (!found) return result->patch_edits;
     buffer.clear();
-    for (const auto& edit : found->edits_in_file)
-      if (edit) buffer.push_back(*edit);
+    for (const auto& edit : found->edits_in_file) buffer.push_back(*edit);  // has_fix() holds
     return buffer;
   }
 };

@@ -30,6 +30,8 @@ std::string_view why_left(const CheckOptions& options, const Fixed& fixed,
   if (found.finding.what.edits.empty()) return found.finding.what.no_edits_because;
   if (result.kind == "Secret") return "a Secret is never edited";
   if (found.is_fixable()) return why_taken_back(fixed);
+  if (found.finding.what.code == code::configmap_defaults_lost.code)
+    return "the tenant is an alias, JSON or escaped, or its value has a form that is not edited";
   return options.input == InputKind::helm_values
              ? "in Helm values, only names and single values are corrected"
              : "the text is packed, folded or escaped there";
@@ -70,11 +72,14 @@ std::set<ObjectName> note_others(const CheckOptions& options, const std::vector<
   return monitored;
 }
 
-// What belongs together: Helm values are merged, other texts are fixed one by one.
+// What belongs together: Helm values are merged, and the defaults of a release may be in another
+// file than its tenants. Other texts are fixed one by one.
 std::vector<std::vector<NamedText>> batches_of(const CheckOptions& options,
                                                std::vector<NamedText> texts) {
   std::vector<std::vector<NamedText>> batches;
-  if (options.input == InputKind::helm_values) return {std::move(texts)};
+  const bool is_release =
+      options.tempo.keeps_defaults && std::ranges::none_of(texts, is_encrypted, &NamedText::text);
+  if (is_release || options.input == InputKind::helm_values) return {std::move(texts)};
   for (NamedText& text : texts) batches.emplace_back().push_back(std::move(text));
   return batches;
 }
@@ -145,7 +150,8 @@ void fix_batch(const CheckOptions& options, const std::vector<NamedText>& before
   for (CheckResult& result : left.report.results)
     result.is_preview = target.is_preview && fixed.texts != before;
   auto& notes = judged.fix_notes;
-  const auto& file = before.front().file;
+  const auto equal = std::ranges::mismatch(before, fixed.texts).in1 - before.begin();
+  const auto& file = before[static_cast<std::size_t>(equal) % before.size()].file;  // a changed one
   if (fixed.count > 0)
     notes.push_back(file + ": " + counted(fixed.count, "finding") +
                     (target.is_preview ? " can be fixed" : " fixed"));
@@ -167,6 +173,8 @@ Judge judge_among(const CheckOptions& options, const std::vector<NamedText>& tex
           monitored = note_others(options, texts, checker)](const std::vector<NamedText>& some) {
     Judged found;
     check_texts(options, some, checker, found);
+    if (options.tempo.keeps_defaults)
+      std::exchange(found.releases, {}).check(checker, found.report);
     const auto is_secret = [&](const auto& entry) {
       return options.file_of_value.contains(entry.second);
     };

@@ -1,7 +1,6 @@
 // Fixes the texts of one check, and says what was fixed and what was not.
 #pragma once
 
-#include <string>
 #include <vector>
 
 #include "check/run/text_check.hpp"

@@ -11,30 +11,22 @@
 namespace tempo_admission::check {
 namespace {
 
-// The results of another report, which must outlive it.
-class OtherResults {
- public:
-  explicit OtherResults(const CheckReport& report) {
-    for (const CheckResult& result : report.results) results_.emplace(name_of(result), &result);
-  }
-
-  // The one about the same object; of several with one name, the next. An empty one if there is
-  // none: a part of tempo.yaml in Helm values has a result only while it has findings.
-  const CheckResult& take(const CheckResult& result) {
-    const auto [first, end] = results_.equal_range(name_of(result));
-    return first == end ? none_ : *results_.extract(first).mapped();
-  }
-
- private:
+// Calls `visit` with each result and the other report's about the same object; of several with one
+// name, the next. An empty one if there is none: a part of tempo.yaml in Helm values has a result
+// only while it has findings.
+void for_each_pair(CheckReport& report, const CheckReport& other, const auto& visit) {
   using Name = std::array<std::string_view, 4>;
-
-  static Name name_of(const CheckResult& result) {
-    return {result.name, result.namespace_name, result.kind, result.file};
+  const auto name_of = [](auto& one) {
+    return Name{one.name, one.namespace_name, one.kind, one.file};
+  };
+  std::multimap<Name, const CheckResult*> others;
+  for (const CheckResult& result : other.results) others.emplace(name_of(result), &result);
+  const CheckResult none{};
+  for (CheckResult& result : report.results) {
+    const auto [first, end] = others.equal_range(name_of(result));
+    visit(result, first == end ? none : *others.extract(first).mapped());
   }
-
-  std::multimap<Name, const CheckResult*> results_;
-  CheckResult none_;
-};
+}
 
 // How many of key, code, path and message two findings share. Edits change positions.
 enum class SameUpTo : unsigned char { code = 2, path = 3, message = 4 };
@@ -88,7 +80,8 @@ FixOutcome how_it_was_fixed(const ReportedFinding& found) {
                                                                    : FixOutcome::fixed;
 }
 
-void note_outcomes(OtherFindings left, CheckResult& result) {
+void note_outcomes(CheckResult& result, const CheckResult& fixed) {
+  OtherFindings left(fixed);
   std::vector<ReportedFinding*> gone;
   for (ReportedFinding& found : result.findings)
     if (!left.take(found, SameUpTo::message)) gone.push_back(&found);
@@ -104,20 +97,16 @@ void note_outcomes(OtherFindings left, CheckResult& result) {
 }  // namespace
 
 void note_new_findings(const CheckReport& running, tempo::Version version, CheckReport& report) {
-  OtherResults others(running);
-  for (CheckResult& result : report.results) {
-    const CheckResult& other = others.take(result);
-    if (result.upgraded_from != version) continue;
+  for_each_pair(report, running, [version](CheckResult& result, const CheckResult& other) {
+    if (result.upgraded_from != version) return;
     OtherFindings known(other);
     for (ReportedFinding& found : result.findings)
       found.is_new = !known.take(found, SameUpTo::path);  // messages name the version
-  }
+  });
 }
 
 void note_fix_outcomes(const CheckReport& fixed, CheckReport& report) {
-  OtherResults others(fixed);
-  for (CheckResult& result : report.results)
-    note_outcomes(OtherFindings(others.take(result)), result);
+  for_each_pair(report, fixed, note_outcomes);
 }
 
 }  // namespace tempo_admission::check

@@ -13,18 +13,21 @@ using EditName = std::tuple<std::string, Position, Position, std::string>;
 
 EditName edit_name(const CheckResult& result, const ReportedFinding& found) {
   const Edit& first = *found.edits_in_file.front();
-  return {file_of(result, found), first.begin, first.end, first.replacement};
+  std::string written;
+  for (const auto& edit : found.edits_in_file) written += edit->replacement;
+  return {file_of(result, found), first.begin, first.end, written};
 }
 
 // Two judgements for one Tempo differ only in values that one of them overrides, which an edit
-// leaves as they are.
+// leaves as they are. Their defaults may differ, too.
 struct Editor {
-  std::set<std::string> tempo;
-  std::set<EditName> edits;
+  const Judgement& judgement;
+  std::set<std::string> tempo = {};
+  std::set<EditName> edits = {};
 };
 
 Editor editor_of(const Judgement& judgement) {
-  Editor editor;
+  Editor editor{judgement};
   if (std::ranges::count(judgement.gaps, discovery::Lack::patch, &discovery::Gap::lack) > 0)
     editor.tempo.insert("patched");
   for (const CheckResult& result : judgement.results) {
@@ -37,22 +40,26 @@ Editor editor_of(const Judgement& judgement) {
   return editor;
 }
 
+// True if another Tempo reads the line, and does not make this edit.
+bool objects_to(const Editor& other, const EditName& edit, const ReportedFinding& found,
+                const Editor& own) {
+  const bool is_default = found.finding.what.code == code::configmap_defaults_lost.code;
+  const auto& lines = other.judgement.lines;
+  return (is_default || other.tempo != own.tempo) && !other.edits.contains(edit) &&
+         (!lines || lines->contains({std::get<0>(edit), std::get<1>(edit).line}));
+}
+
 void withhold_unshared_edits(std::vector<Judgement>& judgements) {
   std::vector<Editor> editors;
   for (const Judgement& one : judgements) editors.push_back(editor_of(one));
-  const auto is_shared = [&](const EditName& edit, const Editor& own) {
-    for (std::size_t i = 0; i < judgements.size(); ++i) {
-      const auto& lines = judgements[i].lines;
-      if (editors[i].tempo != own.tempo && !editors[i].edits.contains(edit) &&
-          (!lines || lines->contains({std::get<0>(edit), std::get<1>(edit).line})))
-        return false;
-    }
-    return true;
-  };
   for (std::size_t i = 0; i < judgements.size(); ++i) {
     for (CheckResult& result : judgements[i].results) {
       for (ReportedFinding& found : result.findings) {
-        if (!found.is_fixable() || is_shared(edit_name(result, found), editors[i])) continue;
+        if (!found.is_fixable()) continue;
+        const auto objects = [&, edit = edit_name(result, found)](const Editor& other) {
+          return objects_to(other, edit, found, editors[i]);
+        };
+        if (std::ranges::none_of(editors, objects)) continue;
         found.finding.what.edits.clear();
         found.finding.what.no_edits_because =
             "another Tempo reads this too, and the edit is not right for it";

@@ -4,11 +4,13 @@
 #include <array>
 #include <bit>
 #include <cstdint>
+#include <span>
 #include <string>
 #include <utility>
 
 #include "policy/judge/comparison_cost.hpp"
 #include "policy/tenants/tenant_fields.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/limits.hpp"
 
@@ -56,16 +58,15 @@ Diagnostic warning_of(const FindingInfo& info, std::string message, const tempo:
 }
 
 // True if a reference may bring the field: one in place of a key or of a block around it.
-bool may_be_set(const ReadConfig& config, std::string_view path) {
-  const auto& open = config.as_tenant.placeholders;
-  return std::ranges::any_of(open, [&](const tempo::Field& block) {
+bool may_be_set(const tempo::Tenant& fields, std::string_view path) {
+  return std::ranges::any_of(fields.placeholders, [&](const tempo::Field& block) {
     return block.path.empty() || is_at_or_below(path, block.path);
   });
 }
 
 // Not a reference to the environment, which may be anything.
 bool is_on(const ReadConfig& config, std::string_view path) {
-  if (may_be_set(config, path)) return true;
+  if (may_be_set(config.as_tenant, path)) return true;
   const auto* field = config.as_tenant.field(path);
   if (field == nullptr) return false;
   const auto* flag = std::get_if<bool>(&field->value.value);
@@ -89,7 +90,9 @@ void check_multitenancy(const BothFiles& files, Diagnostics& found) {
 void check_file_name(const BothFiles& files, Diagnostics& found) {
   constexpr std::string_view path = "overrides.per_tenant_override_config";
   const auto* field = files.config.as_tenant.field(path);
-  if (may_be_set(files.config, path) || (field != nullptr && field->value.has_placeholder)) return;
+  if (may_be_set(files.config.as_tenant, path) ||
+      (field != nullptr && field->value.has_placeholder))
+    return;
   const auto* file = field ? std::get_if<std::string>(&field->value.value) : nullptr;
   if (file != nullptr && file->substr(file->rfind('/') + 1) == files.key) return;
   const std::string key(files.key);
@@ -135,7 +138,8 @@ void check_processors(const BothFiles& files, Diagnostics& found) {
 }
 
 bool are_forwarders_known(const ReadConfig& config) {
-  return !config.contents.hides_forwarders && !may_be_set(config, "distributor.forwarders");
+  return !config.contents.hides_forwarders &&
+         !may_be_set(config.as_tenant, "distributor.forwarders");
 }
 
 void check_forwarders(const BothFiles& files, const tempo::Tenant& tenant, Diagnostics& found) {
@@ -155,42 +159,67 @@ void check_forwarders(const BothFiles& files, const tempo::Tenant& tenant, Diagn
 }
 
 // "metrics_generator.processors, compaction.block_retention and 2 more".
-std::string listed(const std::vector<std::string_view>& paths) {
-  std::string text;
-  for (std::size_t i = 0; i < std::min(paths.size(), max_named); ++i)
-    text.append(i == 0 ? "" : ", ").append(paths[i]);
-  if (paths.size() > max_named)
-    text += " and " + std::to_string(paths.size() - max_named) + " more";
-  return text;
+std::string listed(std::span<const std::string_view> paths, std::size_t most) {
+  if (paths.size() <= most) return joined(paths);
+  return joined(paths.first(most)) + " and " + std::to_string(paths.size() - most) + " more";
 }
 
-// The scoped paths of what the defaults set and a tenant can lose.
+// The scoped paths of what the defaults set and a tenant can lose. The two rates are written, too.
 std::vector<std::string_view> set_by_defaults(const ReadConfig& config) {
+  const auto skipped = std::span(not_lost).subspan(config.contents.defaults.empty() ? 0 : 2);
   std::vector<std::string_view> paths;
   for (const auto& field : config.as_tenant.fields) {
     if (!field.path.starts_with(defaults) || is_zero(field.value)) continue;
     const auto path = std::string_view(field.path).substr(defaults.size());
-    if (std::find(not_lost.begin(), not_lost.end(), path) == not_lost.end()) paths.push_back(path);
+    if (!is_one_of(path, skipped)) paths.push_back(path);
   }
   return paths;
 }
 
-// Entries of a map are fields of their own.
+// Entries of a map are fields of their own. A reference may bring those of the block it is in.
 bool sets(const tempo::Tenant& tenant, std::string_view path) {
   const auto is_it = [&](const tempo::Field& field) { return is_at_or_below(field.path, path); };
-  return std::ranges::any_of(tenant.fields, is_it) || !tenant.placeholders.empty();
+  return std::ranges::any_of(tenant.fields, is_it) ||
+         std::ranges::any_of(tenant.placeholders, is_it) || may_be_set(tenant, path);
 }
 
-void check_defaults(const std::vector<std::string_view>& set, const tempo::Tenant& tenant,
-                    Diagnostics& found) {
+// The innermost key around the path that is written; the tenant's own has an empty path.
+tempo::WrittenKey key_around(const tempo::Tenant& tenant, std::string_view path) {
+  tempo::WrittenKey around{{}, tenant.position};
+  for (const auto& key : tenant.written_keys)
+    if (is_at_or_below(path, key.path) && key.path.size() >= around.path.size()) around = key;
+  return around;
+}
+
+bool is_flat(const tempo::Tenant& tenant) {
+  return std::ranges::any_of(tenant.fields, [&tenant](const tempo::Field& field) {
+    const auto section = std::string_view(field.path).substr(0, field.path.find('.'));
+    return key_around(tenant, section).path.empty();
+  });
+}
+
+// Each edit is only a request, "PATH: VALUE" below the key at its position: the user's file may be
+// written otherwise than this text. A null that is written there stays.
+void check_defaults(const BothFiles& files, const std::vector<std::string_view>& set,
+                    const tempo::Tenant& tenant, std::size_t most_named, Diagnostics& found) {
   std::vector<std::string_view> lost;
   for (const auto path : set)
     if (!sets(tenant, path)) lost.push_back(path);
   if (lost.empty()) return;
   found.push_back(warning_of(code::configmap_defaults_lost,
-                             "the defaults in tempo.yaml have " + listed(lost) +
+                             "the defaults in tempo.yaml have " + listed(lost, most_named) +
                                  "; this tenant gets none: tenants do not inherit defaults",
-                             &tenant, "repeat them in the tenant"));
+                             &tenant,
+                             "repeat them in the tenant, or run check --fix --keep-defaults"));
+  for (const auto& [path, written] : files.config.contents.defaults) {
+    const auto& [flat_name, text] = written;
+    const auto [section, at] = key_around(tenant, path);
+    if (section == path || !is_one_of(path, lost)) continue;
+    const bool takes_flat = !flat_name.empty() && is_flat(tenant);
+    const auto name =
+        takes_flat ? flat_name : path.substr(section.empty() ? 0 : section.size() + 1);
+    found.back().edits.push_back({at, at, name + ": " + text, true});
+  }
 }
 
 // Instructions to look up the tenant's forwarders.
@@ -229,8 +258,25 @@ Diagnostics check_both_files(const BothFiles& files, Effort& effort) {
   for (const auto& tenant : files.tenants) {
     if (tenant.is_null) continue;  // an error of its own
     if (knows_forwarders) check_forwarders(files, tenant, found);
-    check_defaults(set, tenant, found);
+    if (tenant.placeholders.empty()) check_defaults(files, set, tenant, max_named, found);
   }
+  return found;
+}
+
+Diagnostics check_defaults_elsewhere(const ConfigMapUnderRule& config_map,
+                                     const std::vector<tempo::Tenant>& tenants) {
+  const TempoSettings& known = config_map.model.tempo;
+  Diagnostics found;
+  if (known.config.empty()) return found;
+  tempo::ConfigSettings settings;
+  settings.version = config_map.new_version.version;
+  settings.expand_env = config_map.readings.after.expands_variables();
+  settings.keeps_defaults = known.keeps_defaults;
+  ReadConfig config{{}, config_contents(known.config, settings, config_map.new_version.others)};
+  config.as_tenant.fields = std::move(config.contents.fields);
+  const auto set = set_by_defaults(config);
+  for (const auto& tenant : tenants)
+    if (!tenant.is_null) check_defaults({config, tenants, {}}, set, tenant, set.size(), found);
   return found;
 }
 

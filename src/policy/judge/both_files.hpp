@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "policy/judge/readings.hpp"
+#include "policy/judge/config_map_under_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
@@ -21,5 +21,9 @@ struct BothFiles {
 // Warnings, with positions in the overrides file; at most one for each tenant and kind. What
 // `effort` has no steps for is yaml/too-costly instead.
 [[nodiscard]] Diagnostics check_both_files(const BothFiles& files, Effort& effort);
+
+// Only configmap/defaults-lost, for the tempo.yaml of TempoFlags, and outside the review's budget.
+[[nodiscard]] Diagnostics check_defaults_elsewhere(const ConfigMapUnderRule& config_map,
+                                                   const std::vector<tempo::Tenant>& tenants);
 
 }  // namespace tempo_admission::policy
