@@ -18,7 +18,7 @@
 #include "app/input_file.hpp"
 #include "app/output.hpp"
 #include "app/policy_source.hpp"
-#include "app/report/report.hpp"
+#include "app/report/old_findings.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -27,7 +27,7 @@ using check::CheckRun;
 
 // Any thread may call it, but with --fix, which prints, only the main one.
 CheckRun judge(const CheckCommand& command, const policy::Policy& policy, const Inputs& inputs,
-               const check::Group& group, FileFixer& fixer) {
+               const check::Group& group, GitIgnore& git) {
   std::vector<std::string> unread;
   auto texts = read(group.files, inputs, unread);
   const auto options = check::options_for(group, command.options);
@@ -37,7 +37,7 @@ CheckRun judge(const CheckCommand& command, const policy::Policy& policy, const 
   else if (command.fix == FixMode::none || group.is_rendered)
     run = check::check_all(policy, options, std::move(texts));
   else
-    run = fixer.fix(policy, options, std::move(texts));
+    run = fix_files(command, git, policy, options, std::move(texts));
   if (group.is_rendered) check::trace(inputs.plan, reader_of(inputs), run);
   if (group.is_rendered && command.fix != FixMode::none && summarize(run.report).errors > 0)
     run.fix_notes.push_back(group.files.front() +
@@ -58,12 +58,9 @@ bool prints_texts(const CheckCommand& command) {
   return command.fix == FixMode::diff || (command.fix == FixMode::write && reads_input);
 }
 
-std::unique_ptr<ReportWriter> writer_for(const CheckCommand& command, const Inputs& inputs) {
-  const auto listed = inputs.is_search ? Listed::by_installation : Listed::all;
-  if (!command.plans_upgrade)
-    return writer_of(command.format, command.fail_on, command.is_quiet ? Listed::quiet : listed,
-                     command.colour);
-  return upgrade_writer(command);
+Listed listed_by(const CheckCommand& command, const Inputs& inputs) {
+  if (command.is_quiet) return Listed::quiet;
+  return inputs.is_search ? Listed::by_installation : Listed::all;
 }
 
 bool has_only_manifests(const check::Plan& plan) {
@@ -103,9 +100,10 @@ int show_render(const std::string& place, const check::Plan& plan) {
 // Prints what is found, group by group. URLs are redacted here, whichever message has them.
 class Output {
  public:
-  Output(const CheckCommand& command, const Inputs& inputs)
+  Output(const CheckCommand& command, const Inputs& inputs, OldFindings& old)
       : command_(command),
-        writer_(writer_for(command, inputs)),
+        old_(old),
+        writer_(writer_of(command, listed_by(command, inputs))),
         progress_(inputs.files),
         known_(known_in(inputs.plan)),
         needs_object_(!inputs.is_search && has_only_manifests(inputs.plan)) {
@@ -118,7 +116,7 @@ class Output {
     fail(group.failures);
     if (!group.notes.empty()) progress_.clear();
     print_warnings(without_urls(group.notes));
-    remove_repeated_gaps(group.report);
+    leave_out(group.report);
     summary_ += group.report;
     if (command_.lists_endpoints)
       std::ranges::move(group.endpoints, std::back_inserter(endpoints_));
@@ -133,7 +131,8 @@ class Output {
     progress_.clear();
     if (needs_object_ && summary_.objects == 0 && !has_failed_)
       fail({"no Kubernetes object in the input: nothing to check"});
-    remove_repeated_gaps(known_);
+    leave_out(known_);
+    known_.old = old_.count();
     summary_ += known_;
     std::ranges::stable_sort(known_.installations, {}, [](const auto& one) {
       return std::tie(one.place.file, one.place.line);
@@ -149,12 +148,13 @@ class Output {
   }
 
  private:
-  // Installations may share what they lack.
-  void remove_repeated_gaps(CheckReport& report) {
+  // What is old or repeated: installations may share what they lack.
+  void leave_out(CheckReport& report) {
     std::erase_if(report.not_judged, [this](const NotJudgedObject& one) {
       return one.written != Written::object &&
              !gaps_.emplace(one.file, one.line, one.name + one.reason).second;
     });
+    old_.leave_out(report);
   }
 
   void fail(const std::vector<std::string>& failures) {
@@ -174,6 +174,7 @@ class Output {
   }
 
   const CheckCommand& command_;
+  OldFindings& old_;
   std::unique_ptr<ReportWriter> writer_;
   Progress progress_;
   CheckReport known_;
@@ -198,17 +199,23 @@ int run(CheckCommand command) {
   command.options.file_of_value = loaded->file_of_value;
 
   const std::size_t threads = threads_of(command);
+  GitIgnore git;
+  OldFindings old;
+  const auto compared = old.read_base(command, [&](const CheckCommand& in_base) {
+    const Inputs base = find_inputs(in_base, threads);
+    for (const check::Group& group : base.plan.groups)
+      old.add(judge(in_base, loaded->policy, base, group, git).report);
+    old.add(known_in(base.plan));
+  });
+  if (!compared) return report_failure(compared.error());
   const Inputs inputs = find_inputs(command, threads);
   if (!command.shown_render.empty()) return show_render(command.shown_render, inputs.plan);
-  Output output(command, inputs);
-  FileFixer fixer(command);
+  Output output(command, inputs, old);
   const auto& groups = inputs.plan.groups;
   auto group = groups.begin();
   work_in_order(
       groups.size(), threads,
-      [&](std::size_t index) {
-        return judge(command, loaded->policy, inputs, groups[index], fixer);
-      },
+      [&](std::size_t index) { return judge(command, loaded->policy, inputs, groups[index], git); },
       [&](CheckRun judged) { output.add(std::move(judged), *group++); });
   return output.end();
 }

@@ -27,30 +27,30 @@ Result<void> write_fixed(FixMode mode, const NamedText& before, const std::strin
   return {};
 }
 
-}  // namespace
-
-bool FileFixer::leaves(const std::string& file) {
-  return git_.ignores(file) && std::ranges::none_of(command_.files, [&file](const auto& named) {
-           std::error_code ignored;
-           return std::filesystem::equivalent(named, file, ignored);
-         });
+bool is_named(const std::string& file, const CheckCommand& command) {
+  std::error_code ignored;
+  return std::ranges::any_of(command.files, [&](const auto& named) {
+    return std::filesystem::equivalent(named, file, ignored);
+  });
 }
 
-check::CheckRun FileFixer::fix(const policy::Policy& policy, const check::CheckOptions& options,
-                               std::vector<NamedText> texts) {
-  const bool is_preview = command_.fix == FixMode::diff;
+}  // namespace
+
+check::CheckRun fix_files(const CheckCommand& command, GitIgnore& git, const policy::Policy& policy,
+                          const check::CheckOptions& options, std::vector<NamedText> texts) {
+  const bool is_preview = command.fix == FixMode::diff;
   std::vector<NamedText> outcome;
   std::vector<std::string> notes;
   bool has_left = false;
   bool has_changed = false;
   const auto write = [&](const NamedText& before, const std::string& after) -> Result<void> {
     outcome.push_back(before);
-    if (before.text != after && leaves(before.file)) {
+    if (before.text != after && git.ignores(before.file) && !is_named(before.file, command)) {
       has_left = true;
       notes.push_back(before.file + ": not fixed: Git ignores it; name the file to fix it");
       return {};
     }
-    return write_fixed(command_.fix, before, after).map([&] {
+    return write_fixed(command.fix, before, after).map([&] {
       if (std::exchange(outcome.back().text, after) == after) return;
       has_changed = true;
       notes.push_back(before.file + (is_preview ? ": can be fixed" : ": fixed"));

@@ -10,21 +10,11 @@
 
 namespace tempo_admission::app {
 
-// Main thread only. Leaves what Git ignores and so cannot bring back, unless the command names it.
-class FileFixer {
- public:
-  explicit FileFixer(const CheckCommand& command) : command_(command) {}
-
-  // As check::fix_all(). The report has the findings of the files that were left, too.
-  [[nodiscard]] check::CheckRun fix(const policy::Policy& policy,
-                                    const check::CheckOptions& options,
-                                    std::vector<check::NamedText> texts);
-
- private:
-  [[nodiscard]] bool leaves(const std::string& file);
-
-  const CheckCommand& command_;
-  GitIgnore git_;
-};
+// As check::fix_all(), on the main thread only. Leaves what Git ignores and so cannot bring back,
+// unless the command names it. The report has the findings of the files that were left, too.
+[[nodiscard]] check::CheckRun fix_files(const CheckCommand& command, GitIgnore& git,
+                                        const policy::Policy& policy,
+                                        const check::CheckOptions& options,
+                                        std::vector<check::NamedText> texts);
 
 }  // namespace tempo_admission::app

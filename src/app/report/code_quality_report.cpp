@@ -54,6 +54,7 @@ class CodeQualityWriter : public ReportWriter {
       add_issue("not judged: " + why_not_judged(object), not_judged_code,
                 object.file + '\0' + why_not_judged(object),
                 fail_on_ == FailOn::not_judged ? "major" : "info", object.file, object.line);
+    if (part.old > 0U) add_issue(left_out(*part.old), "base", "base", "info", ".", 1);
     return text;
   }
 

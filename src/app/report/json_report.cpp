@@ -136,9 +136,11 @@ class JsonReportWriter : public ReportWriter {
   }
 
   std::string end() override {
+    OrderedJson summary = to_json(summary_);
+    if (summary_.old) summary["old"] = *summary_.old;
     return results_.end() + ",\n  \"notJudged\": " + json_part(not_judged_, 1) +
            ",\n  \"installations\": " + json_part(installations_, 1) +
-           ",\n  \"summary\": " + json_part(to_json(summary_), 1) + "\n}\n";
+           ",\n  \"summary\": " + json_part(summary, 1) + "\n}\n";
   }
 
  private:

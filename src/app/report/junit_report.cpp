@@ -68,6 +68,8 @@ class JunitWriter : public ReportWriter {
     for (const CheckResult& result : part.results) suites_[result.file].add(result, fail_on_);
     for (const NotJudgedObject& object : part.not_judged)
       suites_[object.file].add(object, fail_on_);
+    if (part.old)
+      suites_["--base"].cases = "    <system-out>" + left_out(*part.old) + "</system-out>\n";
     return {};
   }
 

@@ -48,7 +48,8 @@ class MarkdownWriter : public ReportWriter {
               " not judged\n\n| where | why |\n| --- | --- |\n" + not_judged_ + '\n';
     return text + counted(summary_.objects, "object") + ", " + std::to_string(summary_.selected) +
            " judged: " + std::to_string(summary_.denied) + " denied, " +
-           std::to_string(summary_.patched) + " patched.\n";
+           std::to_string(summary_.patched) + " patched" +
+           (summary_.old ? "; " + left_out(*summary_.old) : "") + ".\n";
   }
 
  private:

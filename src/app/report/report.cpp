@@ -63,23 +63,23 @@ int exit_code(const Summary& summary, FailOn fail_on) {
   return fail_on == FailOn::warning && summary.warnings > 0 ? exit_findings : exit_ok;
 }
 
-std::unique_ptr<ReportWriter> writer_of(ReportFormat format, FailOn fail_on, Listed listed,
-                                        std::optional<Colour> colour) {
-  switch (format) {
+std::unique_ptr<ReportWriter> writer_of(const ReportCommand& command, Listed listed) {
+  if (command.plans_upgrade) return upgrade_writer(command);
+  switch (command.format) {
     case ReportFormat::json:
       return json_writer();
     case ReportFormat::sarif:
-      return sarif_writer(fail_on);
+      return sarif_writer(command.fail_on);
     case ReportFormat::junit:
-      return junit_writer(fail_on);
+      return junit_writer(command.fail_on);
     case ReportFormat::code_quality:
-      return code_quality_writer(fail_on);
+      return code_quality_writer(command.fail_on);
     case ReportFormat::markdown:
-      return markdown_writer(fail_on);
+      return markdown_writer(command.fail_on);
     case ReportFormat::text:
       break;
   }
-  return text_writer(colour.value_or(colour_for_standard_output()), listed);
+  return text_writer(command.colour.value_or(colour_for_standard_output()), listed);
 }
 
 }  // namespace tempo_admission::app

@@ -3,7 +3,6 @@
 
 #include <cstdint>
 #include <memory>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -56,6 +55,11 @@ template <class Object>
 // Stands in for the code of a finding where a format needs one.
 inline constexpr std::string_view not_judged_code = "not-judged";
 
+// For --base.
+[[nodiscard]] inline std::string left_out(std::size_t old) {
+  return counted(old, "old finding") + " left out";
+}
+
 // Redacts the URLs in all that the report quotes from files.
 void redact_urls(CheckReport& report);
 
@@ -83,11 +87,9 @@ class ReportWriter {
   [[nodiscard]] virtual std::string end() = 0;
 };
 
-// Every format cleans what comes from files, and lists what was not judged. Without a `colour`,
-// text is coloured if standard output is a terminal, unless NO_COLOR is set.
-[[nodiscard]] std::unique_ptr<ReportWriter> writer_of(ReportFormat format, FailOn fail_on,
-                                                      Listed listed,
-                                                      std::optional<Colour> colour = {});
+// Every format cleans what comes from files, and lists what was not judged. Unless the command
+// says otherwise, text is coloured if standard output is a terminal and NO_COLOR is not set.
+[[nodiscard]] std::unique_ptr<ReportWriter> writer_of(const ReportCommand& command, Listed listed);
 [[nodiscard]] Colour colour_for_standard_output();
 [[nodiscard]] std::unique_ptr<ReportWriter> text_writer(Colour colour, Listed listed);
 [[nodiscard]] std::unique_ptr<ReportWriter> json_writer();

@@ -44,12 +44,8 @@ OrderedJson replacement_of(const Edit& edit) {
 // One fix, of all edits; none if one of them cannot be made in the file.
 OrderedJson fixes_of(const CheckResult& result, const ReportedFinding& reported) {
   OrderedJson replacements = OrderedJson::array();
-  if (shows_secrets(reported.finding.what.edits)) return replacements;
-  for (const auto& edit : reported.edits_in_file) {
-    if (!edit) return OrderedJson::array();
-    replacements.push_back(replacement_of(*edit));
-  }
-  if (replacements.empty()) return OrderedJson::array();
+  if (shows_secrets(reported.finding.what.edits) || !reported.is_fixable()) return replacements;
+  for (const auto& edit : reported.edits_in_file) replacements.push_back(replacement_of(*edit));
   const OrderedJson change{{"artifactLocation", {{"uri", uri_of(file_of(result, reported))}}},
                            {"replacements", std::move(replacements)}};
   return OrderedJson::array({{{"description", {{"text", reported.finding.what.hint}}},
@@ -134,11 +130,12 @@ class SarifWriter : public ReportWriter {
         // By a file, not in the source: "external".
         suppressed["suppressions"] =
             OrderedJson::array({{{"kind", "external"}, {"justification", reason}}});
-        suppressed_.push_back(std::move(suppressed));
+        properties_["suppressedResults"].push_back(std::move(suppressed));
       }
     }
     for (const NotJudgedObject& object : part.not_judged)
       text += results_.add(result_of(object, fail_on_, rule_index(not_judged_code)));
+    if (part.old) properties_["oldResults"] = *part.old;
     return text;
   }
 
@@ -148,8 +145,7 @@ class SarifWriter : public ReportWriter {
     const OrderedJson driver{
         {"name", "tempo-admission"}, {"version", program_version}, {"rules", std::move(rules)}};
     return results_.end() + ",\n      \"tool\": " + json_part({{"driver", driver}}, 3) +
-           ",\n      \"properties\": " + json_part({{"suppressedResults", suppressed_}}, 3) +
-           "\n    }\n  ]\n}\n";
+           ",\n      \"properties\": " + json_part(properties_, 3) + "\n    }\n  ]\n}\n";
   }
 
  private:
@@ -161,7 +157,7 @@ class SarifWriter : public ReportWriter {
 
   FailOn fail_on_;
   JsonList results_{sarif_head, 3};
-  OrderedJson suppressed_ = OrderedJson::array();
+  OrderedJson properties_ = {{"suppressedResults", OrderedJson::array()}};
   std::vector<std::string> codes_;
 };
 

@@ -24,9 +24,7 @@ std::string write_scan(check::StoredReport scan, const ScanCommand& command) {
              what.hint.substr(0, what.hint.find('\n')) + " kubectl -n " + result.namespace_name +
              " patch service"] += ' ' + result.name;
   }
-  const auto writer = command.plans_upgrade ? upgrade_writer(command)
-                                            : writer_of(command.format, command.fail_on,
-                                                        Listed::of_cluster, command.colour);
+  const auto writer = writer_of(command, Listed::of_cluster);
   std::string text = writer->add(std::move(scan.report));
   if (command.format == ReportFormat::text && !command.plans_upgrade)
     for (const auto& [start, names] : services)

@@ -153,6 +153,7 @@ void put_counts(TerminalText& text, const std::string& subject, const Summary& s
   text.put(counted(summary.warnings, "warning"));
   if (summary.suppressed > 0) text.put(", " + std::to_string(summary.suppressed) + " suppressed");
   if (summary.not_judged > 0) text.put(", " + std::to_string(summary.not_judged) + " not judged");
+  if (summary.old) text.put("; " + left_out(*summary.old));
   text.end_line();
 }
 
@@ -375,6 +376,8 @@ class SearchWriter : public ReportWriter {
       text.put(section.fatal == Fatal::start ? "does not start" : "crashes later", Style::red);
     else if (section.findings > 0)
       text.put(counted(section.findings, "finding"), Style::yellow);
+    else if (summary_.old > 0U)
+      text.put("no new findings");
     else
       text.put(installation.is_complete ? "no findings" : "no findings in what was judged");
     const std::string start = text.end_line().take() + std::exchange(section.text, {});

@@ -82,13 +82,10 @@ bool has_verdict(const CheckReport& report) {
 
 std::string summary_of(const CheckReport& report, const std::vector<Part>& parts,
                        const std::string& to) {
-  std::size_t breaks = 0;
   std::vector<Item> all;
-  for (const Part& part : parts) {
-    breaks += part.breaks.size();
-    all.insert(all.end(), part.breaks.begin(), part.breaks.end());
-    all.insert(all.end(), part.changes.begin(), part.changes.end());
-  }
+  for (const Part& part : parts) all.insert(all.end(), part.breaks.begin(), part.breaks.end());
+  const std::size_t breaks = all.size();
+  for (const Part& part : parts) all.insert(all.end(), part.changes.begin(), part.changes.end());
   if (all.empty())
     return has_verdict(report) ? "Nothing that was judged breaks or changes.\n"
                                : "Nothing was judged, so what the upgrade breaks is not known.\n";
@@ -213,15 +210,15 @@ OrderedJson list_of(const std::vector<Item>& items, const CheckResult& result) {
   OrderedJson list = OrderedJson::array();
   for (const Item found : items) {
     const auto& what = found->finding.what;
-    const auto place = found->place();
+    const auto place = found->place().value_or(Position{});
     list.push_back({{"code", what.code},
                     {"message", what.message},
                     {"hint", or_null(what.hint)},
                     {"key", found->finding.key},
                     {"path", or_null(what.path)},
                     {"file", file_of(result, *found)},
-                    {"line", place ? OrderedJson(place->line) : OrderedJson()},
-                    {"column", place ? OrderedJson(place->column) : OrderedJson()},
+                    {"line", or_null(place.line)},
+                    {"column", or_null(place.column)},
                     {"fixable", found->after_fix == FixOutcome::fixed},
                     {"commentedOut", found->after_fix == FixOutcome::commented_out}});
   }

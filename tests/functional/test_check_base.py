@@ -1,0 +1,94 @@
+"""`check --base` reports only what a change brings."""
+
+import json
+from xml.etree import ElementTree
+
+import pytest
+from program import run
+
+RATES = "ingestion: {rate_limit_bytes: 1000000, burst_size_bytes: 1000000}"
+TEMPLATE = "overrides:\n{{- range .Values.tenants }}\n  {{ . }}:\n    ingestion: {rate_limit_bytes: 1}\n{{- end }}\n"
+
+
+def tenants(*faulty):
+    return "overrides:\n" + "".join(f"  {name}: {{{RATES}, global: {{max_bytes_per_trac: 5}}}}\n" for name in faulty)
+
+
+@pytest.fixture
+def check(tmp_path):
+    """check(base, files, arguments...) runs in the directory of the files."""
+
+    def compare(base, files, *arguments):
+        for tree, texts in (("main", base), ("new", files)):
+            (tmp_path / tree).mkdir(exist_ok=True)
+            for name, text in texts.items():
+                (tmp_path / tree / name).parent.mkdir(parents=True, exist_ok=True)
+                (tmp_path / tree / name).write_text(text)
+        return run("check", "--base", "../main", *(arguments or ["."]), cwd=tmp_path / "new")
+
+    return compare
+
+
+def counts(done):
+    summary = json.loads(done.stdout)["summary"]
+    return done.returncode, summary["errors"], summary["old"]
+
+
+ONE = {"a/overrides.yaml": tenants("a")}
+MANY = [f"t{number}" for number in range(1100)]
+
+
+@pytest.mark.parametrize(("base", "files", "expected"), [
+    (ONE, {"a/overrides.yaml": "# moved\n\n" + tenants("a")}, (0, 0, 1)),
+    (ONE, {"b/overrides.yaml": tenants("a")}, (0, 0, 1)),
+    (ONE, {"a/overrides.yaml": tenants("b", "a")}, (1, 1, 1)),
+    (ONE, {"a/overrides.yaml": tenants("b")}, (1, 1, 0)),
+    (ONE, {**ONE, "0/overrides.yaml": tenants("a")}, (1, 1, 1)),
+    ({}, ONE, (1, 1, 0)),
+    ({"overrides.yaml": tenants(*MANY)}, {"overrides.yaml": tenants(*MANY[1:], "new")}, (1, 1, 1099)),
+], ids=["moved", "renamed", "second", "another", "copied", "empty base", "beyond the cap"])
+def test_only_new_findings_count(check, base, files, expected):
+    assert counts(check(base, files, ".", "--format", "json")) == expected
+
+
+def test_the_base_stands_for_the_current_directory_or_the_only_named_one(check, tmp_path):
+    for paths in (["a"], ["./a/overrides.yaml"], [tmp_path / "new"], ["--overrides", "a/overrides.yaml"], ["**/*.yaml"]):
+        assert counts(check(ONE, ONE, *paths, "--format", "json")) == (0, 0, 1), paths
+    for name in ("new", "main", tmp_path / "new"):
+        assert counts(run("check", name, "--base", "main", "--format", "json", cwd=tmp_path)) == (0, 0, 1), name
+
+
+def test_a_base_inside_the_tree_is_not_checked(check, tmp_path):
+    check({}, {**ONE, "old/a/overrides.yaml": tenants("a")})
+    assert counts(run("check", ".", "--base", "old", "--format", "json", cwd=tmp_path / "new")) == (0, 0, 1)
+
+
+def test_only_new_gaps_fail(check):
+    old = {"tempo/overrides.yaml": TEMPLATE}
+    assert check({}, old, ".", "--fail-on", "not-judged").returncode == 1
+    assert counts(check(old, old, ".", "--fail-on", "not-judged", "--format", "json")) == (0, 0, 1)
+    assert check(old, {"tempo2/overrides.yaml": TEMPLATE}, ".", "--fail-on", "not-judged").returncode == 1
+
+
+def test_every_format_passes_and_counts(check):
+    def report(name):
+        done = check(ONE, ONE, ".", "--format", name)
+        assert done.returncode == 0 and b"max_bytes_per_trac" not in done.stdout
+        return done.stdout.decode()
+
+    for name in ("text", "markdown", "junit", "code-quality"):
+        assert "1 old finding left out" in report(name)
+    assert ElementTree.fromstring(report("junit")).get("failures") == "0"
+    assert [issue["severity"] for issue in json.loads(report("code-quality"))] == ["info"]
+    sarif = json.loads(report("sarif"))["runs"][0]
+    assert sarif["results"] == [] and sarif["properties"]["oldResults"] == 1
+
+
+@pytest.mark.parametrize(("arguments", "message"), [
+    ([".", "--base", "missing"], "--base missing: No such file or directory"),
+    (["-", "--base", "."], "paths below the current one"),
+    ([".", "--base", ".", "--fix"], "excludes"),
+])
+def test_what_cannot_be_compared_is_an_error(tmp_path, arguments, message):
+    done = run("check", *arguments, cwd=tmp_path)
+    assert done.returncode == 2 and message in done.stderr.decode() and done.stdout == b""
