@@ -36,13 +36,25 @@ def folder(tmp_path):
     return tmp_path
 
 
-def act(folder, overrides, **inputs):
+def pull_request(folder, workspace, base, base_is_in):
+    """The flags of act for a pull request whose base has these overrides. Its commit is in "checkout", "origin" or nowhere."""
+    other = repository(folder / "base", {"clusters/tempo.yaml": config_map(base)})
+    commit = run("git", "rev-parse", "HEAD", cwd=other).stdout.strip()
+    run("git", "remote", "set-url", "origin", str(other if base_is_in == "origin" else folder / "gone"), cwd=workspace)
+    if base_is_in == "checkout":
+        run("git", "fetch", str(other), "main:base", cwd=workspace)
+    write(folder, {"event.json": json.dumps({"pull_request": {"base": {"sha": commit}}})})
+    return ["--eventpath", str(folder / "event.json")]
+
+
+def act(folder, overrides, base=None, base_is_in="origin", **inputs):
     """Runs the page's workflow on a repository with these overrides, perhaps with other inputs."""
     given = "".join(f"\n          {name.replace('_', '-')}: {json.dumps(value)}" for name, value in inputs.items())
     workflow = snippet(WORKFLOW).rstrip("\n") + (f"\n        with:{given}\n" if given else "\n")
     workspace = repository(folder / "repository", {WORKFLOW: workflow, "clusters/tempo.yaml": config_map(overrides)})
     codeql = re.search(r"github/codeql-action/upload-sarif@(\w+)", (ROOT / ACTION).read_text(encoding="utf-8"))[1]
-    return run("act", "pull_request", "--platform", "ubuntu-24.04=-self-hosted", "--no-cache-server",
+    event = pull_request(folder, workspace, base, base_is_in) if base else []
+    return run("act", "pull_request", *event, "--platform", "ubuntu-24.04=-self-hosted", "--no-cache-server",
                "--secret", "GITHUB_TOKEN=token", "--action-cache-path", f"{folder}/cache",
                "--local-repository", f"OWNER/tempo-admission@{COMMIT}={folder}/ours",
                "--local-repository", f"github/codeql-action@{codeql}={folder}/codeql",
@@ -69,6 +81,33 @@ def test_good_overrides_pass(folder):
     done = act(folder, GOOD)
     assert done.returncode == 0, done.stdout
     assert uploaded(folder) == []
+
+
+@pytest.mark.parametrize("base_is_in", ["checkout", "origin"])
+def test_old_findings_pass_on_request_and_keep_their_alerts(folder, base_is_in):
+    done = act(folder, BAD, base=BAD, base_is_in=base_is_in, only_new=True)
+    assert done.returncode == 0 and re.search(r"\d old findings? left out", done.stdout), done.stdout
+    assert ("overrides/unknown-field", "clusters/tempo.yaml") in uploaded(folder)
+
+
+def test_old_findings_fail_unless_that_is_requested(folder):
+    done = act(folder, BAD, base=BAD)
+    assert done.returncode == 1 and "### New findings" in done.stdout and "### All findings" in done.stdout, done.stdout
+
+
+def test_new_findings_fail(folder):
+    assert act(folder, BAD, base=GOOD, only_new=True).returncode == 1
+
+
+def test_the_summary_says_what_changes_for_tenants(folder):
+    done = act(folder, GOOD.replace("15000000", "10000000"), base=GOOD)
+    assert done.returncode == 0 and "team-a" in done.stdout.split("### What changes for tenants")[1], done.stdout
+
+
+@pytest.mark.parametrize(("overrides", "status"), [(GOOD, 0), (BAD, 1)])
+def test_without_the_base_all_findings_count(folder, overrides, status):
+    done = act(folder, overrides, base=overrides, base_is_in=None, only_new=True)
+    assert done.returncode == status and "could not be fetched" in done.stdout, done.stdout
 
 
 def test_an_archive_that_is_not_the_released_one_is_not_run(folder):

@@ -15,6 +15,9 @@ inputs:
   fail-on:
     description: Minimum severity that fails the job (error, warning, not-judged or never)
     default: error
+  only-new:
+    description: Whether a pull request fails only for findings that its base does not have
+    default: "false"
   render:
     description: Whether to run the runner's Helm, kustomize or Compose for installations that the files alone do not settle
     default: "false"
@@ -69,6 +72,28 @@ runs:
         tar --extract --gzip --strip-components=1 --file tempo-admission-*.tar.gz
         ./tempo-admission version
 
+    # Into a repository of its own, so that the job's checkout stays as it is.
+    - name: Get the base of the pull request
+      id: base
+      if: github.event.pull_request.base.sha
+      shell: bash
+      env:
+        COMMIT: ${{ github.event.pull_request.base.sha }}
+        TOKEN: ${{ github.token }}
+      run: |
+        base=$(mktemp -d "$RUNNER_TEMP/tempo-admission-base.XXXXXX")
+        # Git sends the token only to the server that issued it.
+        export GIT_TERMINAL_PROMPT=0 GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0=http.$GITHUB_SERVER_URL/.extraheader
+        GIT_CONFIG_VALUE_0="Authorization: basic $(printf 'x-access-token:%s' "$TOKEN" | base64 -w0)"
+        export GIT_CONFIG_VALUE_0
+        fetch() { [[ -n $1 ]] && timeout 300 git -C "$base" fetch --quiet --depth=1 -- "$1" "$COMMIT" 2>/dev/null; }
+        if git init --quiet "$base" && { fetch "$PWD" || fetch "$(git remote get-url origin)"; } &&
+          git -C "$base" checkout --quiet --detach FETCH_HEAD; then
+          echo "directory=$base" >>"$GITHUB_OUTPUT"
+        else
+          echo "::warning::the base of the pull request could not be fetched, so all findings count; check out with fetch-depth: 0"
+        fi
+
     - name: Check
       id: check
       shell: bash
@@ -76,6 +101,8 @@ runs:
         PROGRAM: ${{ inputs.program }}
         PATHS: ${{ inputs.paths }}
         ARGUMENTS: ${{ inputs.args }}
+        BASE: ${{ steps.base.outputs.directory }}
+        ONLY_NEW: ${{ inputs.only-new }}
         TEMPO_ADMISSION_POLICY: ${{ inputs.policy }}
         TEMPO_ADMISSION_TEMPO_VERSION: ${{ inputs.tempo-version }}
         TEMPO_ADMISSION_FAIL_ON: ${{ inputs.fail-on }}
@@ -86,11 +113,32 @@ runs:
         read -r -d '' -a paths <<<"$PATHS" || true
         read -ra arguments <<<"$ARGUMENTS"
         check() { "$program" check "${arguments[@]}" "$@" -- "${paths[@]}"; }
+        tenants() { "$program" tenants "$@" --base "$BASE" --format markdown -- "${paths[@]}"; }
+        deciding=()
+        if [[ -n $BASE ]]; then
+          # A directory that the pull request adds is empty in the base.
+          for path in "${paths[@]}"; do
+            if [[ -d $path && /$path/ != */../* ]]; then mkdir -p -- "$BASE/$path" || true; fi
+          done
+          if [[ $ONLY_NEW == true ]]; then deciding=(--base "$BASE"); fi
+        fi
         status=0
-        check || status=$?
+        check "${deciding[@]}" || status=$?
         printf '%s\n' "status=$status" "sarif=$sarif" >>"$GITHUB_OUTPUT"
         # The first run has reported what went wrong.
-        check --format markdown >>"$GITHUB_STEP_SUMMARY" 2>/dev/null || true
+        {
+          if [[ -n $BASE ]]; then
+            printf '### New findings\n\n'
+            check --base "$BASE" --format markdown || true
+            printf '\n### What changes for tenants\n\n'
+            # Some flags of `check` mean nothing to `tenants`.
+            changes=$(tenants "${arguments[@]}") || changes=$(tenants) || changes="The tenants could not be compared."
+            printf '%s\n\n' "$changes"
+            if ((${#deciding[@]} == 0)); then printf '### All findings\n\n'; fi
+          fi
+          if ((${#deciding[@]} == 0)); then check --format markdown || true; fi
+        } >>"$GITHUB_STEP_SUMMARY" 2>/dev/null
+        # Always all findings: code scanning closes the alerts that are left out.
         check --format sarif >"$sarif" 2>/dev/null || true
 
     # Not after exit code 2: it would close the alerts of files that could not be read.
