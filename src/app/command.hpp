@@ -72,6 +72,7 @@ struct ReportCommand {
 
 struct CheckCommand : ReportCommand {
   bool is_quiet = false;
+  std::string base;  // a directory with the files before a change; empty: none
   GivenTime now;
   FixMode fix = FixMode::none;
   bool lists_endpoints = false;       // print the table of endpoints instead of the report

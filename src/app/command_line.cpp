@@ -110,7 +110,7 @@ void add_render(CLI::App& sub, CheckCommand& check) {
       ->type_name("FILE:LINE");
 }
 
-void add_fix(CLI::App& sub, CheckCommand& check) {
+void add_fix_and_base(CLI::App& sub, CheckCommand& check) {
   const auto fix = add_setter(
       sub, "--fix", check.fix, FixMode::write,
       "Fix what can be fixed in the FILEs, and report what is left; standard input is printed with "
@@ -119,6 +119,13 @@ void add_fix(CLI::App& sub, CheckCommand& check) {
   add_setter(sub, "--diff", check.fix, FixMode::diff,
              "With --fix: print the changes and write nothing")
       ->needs(fix);
+  add_setter(
+      sub, "--keep-defaults", check.options.tempo.keeps_defaults, true,
+      "With --fix: write the defaults that a tenant loses into its block, which changes its limits")
+      ->needs(fix);
+  add_text(sub, "--base", check.base, "Leave out the findings that this copy of the files has too")
+      ->excludes("--fix", "--upgrade", "--endpoints")
+      ->type_name("DIRECTORY");
 }
 
 std::string is_version(const std::string& text) {
@@ -271,7 +278,7 @@ void add_check(CLI::App& sub, std::optional<Command>& chosen) {
              "Print which ports of the Services serve metrics, and who scrapes them, instead of "
              "findings");
   add_upgrade(sub, *check, "--endpoints");
-  add_fix(sub, *check);
+  add_fix_and_base(sub, *check);
   begin_group(sub, "Report");
   add_format(sub, check->format);
   add_fail_on(sub, check->fail_on);
@@ -291,7 +298,7 @@ void add_tenants(CLI::App& sub, std::optional<Command>& chosen) {
   add_input_kinds(sub, tenants);
   add_setter(sub, "--render", tenants.renders, true, "Render as check does");
   add_text(sub, "--tenant", tenants.tenant, "Print every field of this tenant")->type_name("NAME");
-  auto* base = add_text(sub, "--base", tenants.earlier, "Print what differs from this checkout");
+  auto* base = add_text(sub, "--base", tenants.base, "Print what differs from this checkout");
   base->check(CLI::ExistingDirectory.description(""))->type_name("DIRECTORY");
   add_setter(sub, "--cluster", tenants.reads_cluster, true, "Read as scan does")
       ->excludes(paths->type_name(""), base);

@@ -28,6 +28,7 @@ Summary& Summary::operator+=(const CheckReport& report) {
   objects += report.objects;
   not_judged += report.not_judged.size();
   if (report.skipped.all() > 0) skipped = report.skipped;  // one part has them all
+  if (report.old) old = report.old;
   return *this;
 }
 

@@ -198,9 +198,10 @@ class ReaderSurvey {
       if (!tempo.found.scope->root) by_store_.add(mount.object, container.origin.place, tempo);
     }
     std::string path(container.reader.process.value_of("config.per-user-override-config"));
-    if (path.empty() && config)
-      path = config.file.empty() ? config.entry->overrides_path
-                                 : overrides_path_in(text_of(config.file));
+    if (config)
+      installation.config = config.file.empty() ? config.entry->config : text_of(config.file);
+    installation.is_config_secret = config.source.starts_with("Secret/");
+    if (path.empty()) path = overrides_path_in(installation.config);
     if (path.empty()) return;
     // Not every component mounts the tenants, so the first one that does says whether they are
     // there.

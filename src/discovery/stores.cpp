@@ -35,9 +35,9 @@ Entry entry_of(const Object& object, std::string_view section, const Member& mem
   const std::string_view written = member.value.source ? member.value.source.text() : "";
   const std::string unpacked = is_packed ? decode_base64(written).value_or("") : "";
   const std::string_view text = is_packed ? unpacked : written;
-  entry.overrides_path = overrides_path_in(text);
   entry.is_config =
       tempo::recognize(text) == tempo::Recognition{tempo::Recognition::Kind::config, true};
+  if (entry.is_config || !overrides_path_in(text).empty()) entry.config = text;
   entry.has_variables = has_any_word(written, {"${"});
   entry.has_tempo_values =
       has_any_word(member.key, {"values"}) &&

@@ -23,12 +23,14 @@ std::vector<Edit> add_block_entry(const LineIndex& lines, const BlockLines& bloc
 }  // namespace
 
 std::vector<Edit> add_entry(const LineIndex& lines, const BlockLines& blocks, Position key,
-                            std::string_view entry) {
+                            std::string_view entry, Anchors anchors) {
   constexpr std::size_t bytes_seen = 200;  // a hostile file may be one line
   const auto line = lines.rest_of_line(key).substr(0, bytes_seen);
   const auto colon = line.find(':');
   if (colon == std::string_view::npos) return {};
-  const auto start = std::min(line.find_first_not_of(" \t", colon + 1), line.size());
+  auto start = std::min(line.find_first_not_of(" \t", colon + 1), line.size());
+  if (anchors == Anchors::edited && line.substr(start).starts_with('&'))
+    start = std::min(line.find_first_not_of(' ', line.find(' ', start)), line.size());
   const auto value = line.substr(start);
   if (value.empty() || value.starts_with('#')) return add_block_entry(lines, blocks, key, entry);
   const auto at = [&](std::size_t offset) {

@@ -174,6 +174,7 @@ struct CheckReport {
   std::vector<NotJudgedObject> not_judged = {};
   SkippedFiles skipped = {};
   std::vector<ListedInstallation> installations = {};
+  std::optional<std::size_t> old = {};  // findings that --base has left out; of the last part
 };
 
 // All that a check of some texts gives.
@@ -200,6 +201,7 @@ struct Summary {
   bool is_cut = false;             // not all findings were looked for: there may be more
   std::size_t tempo_verdicts = 0;  // results with has_tempo_verdict()
   bool is_preview = false;         // as for one of its results
+  std::optional<std::size_t> old = {};
 
   Summary& operator+=(const CheckReport& report);
   Summary& operator+=(const CheckResult& result);

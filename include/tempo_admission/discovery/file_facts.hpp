@@ -74,9 +74,9 @@ struct Entry {
   std::string generated_from = {};  // a path from the kustomization, in place of the address
   // The object whose manifest has the text. It has no file if only a patch has the text.
   TempoFile written = {};
-  std::string overrides_path = {};  // of a tempo.yaml: its per_tenant_override_config
-  bool is_config = false;           // evidently a tempo.yaml
-  bool has_variables = false;       // "${"
+  std::string config = {};     // the text, if it may be a tempo.yaml with tenants
+  bool is_config = false;      // evidently a tempo.yaml
+  bool has_variables = false;  // "${"
   bool has_tempo_values = false;
   bool is_replaced = false;  // or removed, by an overlay
 };

@@ -164,6 +164,8 @@ struct Installation {
   std::vector<Gap> gaps = {};    // none: it is complete
   std::optional<ChartRecipe> recipe = {};
   std::shared_ptr<const BuildRecipe> build = {};  // shared by all that it makes
+  std::string config = {};  // the text of the tempo.yaml that its readers have; may be unknown
+  bool is_config_secret = false;
 };
 
 }  // namespace tempo_admission::discovery

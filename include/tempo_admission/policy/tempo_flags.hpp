@@ -34,7 +34,10 @@ struct TempoFlags {
   // The key of the object that Tempo reads as each kind of file. The rules for that kind judge it,
   // whatever their selectors and keys are.
   std::map<TextFormat, std::string> mounted = {};
-  bool is_stored = false;  // the next write is an update, so the rules for updates judge it, too
+  bool is_stored = false;   // the next write is an update, so the rules for updates judge it, too
+  std::string config = {};  // the tempo.yaml that is read with the object's tenants; may be unknown
+  bool is_config_secret = false;  // then nothing is copied from it
+  bool keeps_defaults = false;    // configmap/defaults-lost says what to write
 
   friend bool operator==(const TempoFlags&, const TempoFlags&) = default;
 };

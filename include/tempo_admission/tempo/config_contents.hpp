@@ -2,10 +2,12 @@
 // whether Tempo loads it: judge_config() says that. Pure: any thread may call these.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "tempo_admission/base/diagnostic.hpp"
@@ -41,6 +43,8 @@ struct ConfigContents {
   std::set<std::string> forwarders;  // the names in distributor.forwarders
   bool hides_forwarders = false;     // the environment may give that list other names
   std::vector<PlainCredential> credentials;
+  // By the path in a tenant: its flat name, if that differs, and the value as one line of YAML.
+  std::map<std::string, std::pair<std::string, std::string>, std::less<>> defaults;
 };
 
 // Of the tree that judge_config() judges. Empty if the file cannot be decoded; incomplete if the

@@ -45,6 +45,7 @@ struct ConfigSettings : TempoProcess {
   std::optional<Version> upgraded_from = {};
   // All that read the file, whatever their image and flags. Empty: none is known.
   std::vector<TempoContainer> containers = {};
+  bool keeps_defaults = false;  // ConfigContents::defaults is wanted
   // Paths, in those containers, of overrides files that are known to be empty.
   std::vector<std::string> files_without_tenants = {};
 };

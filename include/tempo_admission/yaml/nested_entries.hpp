@@ -53,8 +53,10 @@ struct Move {
 
 // The edits that make `entry` ("name: value", valid in braces too) the first one below the key at
 // this position. The key must have no colon, and its value must be a mapping or null. Empty if
-// the value has an anchor or a tag, or is an alias.
+// the value has a tag or a refused anchor, or is an alias.
+enum class Anchors : bool { refused, edited };
 [[nodiscard]] std::vector<Edit> add_entry(const LineIndex& lines, const BlockLines& blocks,
-                                          Position key, std::string_view entry);
+                                          Position key, std::string_view entry,
+                                          Anchors anchors = Anchors::refused);
 
 }  // namespace tempo_admission::yaml

@@ -45,6 +45,8 @@ void JoinedFiles::locate(CheckResult& result) const {
     const File& file = file_at(found.in_file->line);
     if (&file != &own) found.file = file.name;
     found.in_file->line -= file.lines_before;
+    std::erase_if(found.edits_in_file,
+                  [&](const auto& edit) { return edit && &file_at(edit->begin.line) != &file; });
     for (auto& edit : found.edits_in_file)
       if (edit) shift(*edit, file.lines_before);
   };

@@ -381,6 +381,7 @@ std::vector<Reading> Checker::readings_of(const kube::AdmissionRequest& request,
     });
     flags.upgraded_from = start_of(options_, request.object, flags).version;
     flags.max_findings = options_.tempo.max_findings;
+    flags.keeps_defaults = options_.tempo.keeps_defaults && !flags.is_config_secret;
   }
   return readings;
 }

@@ -140,6 +140,7 @@ class ValuesCheck {
   bool has_tenants_ = false;                      // in the current release
   bool has_limits_ = false;                       // a tenant gets into a file of it
   const TenantFile* config_ = nullptr;            // its tempo.yaml, if all of that is known
+  std::string_view likely_config_;                // its text, also if only a part is known
   bool is_secret_ = false;  // its values are in a Secret: nothing of them may be shown
   bool is_operators_ = false;
   std::string why_empty_ = "no tenants in these values: nothing to judge";
@@ -168,6 +169,8 @@ Result<CheckResult> ValuesCheck::check_as(const policy::ExampleObject& example,
     subject.version_label = file.tempo.of_chart;
   if (file.tempo.expands_env) subject.reader.expand_env = true;
   subject.reader.likely_expand_env = file.tempo.expands_env;
+  subject.reader.config = likely_config_;
+  subject.reader.is_config_secret = is_encrypted(likely_config_);
   auto checked = checker_.check(subject, lines_);
   if (!checked) return failure("the webhook cannot process it: " + checked.error().message);
   if (!checked->result)
@@ -310,6 +313,7 @@ void ValuesCheck::judge_files(const helm::TenantFiles& rendered) {
   has_tenants_ = !rendered.files.empty();
   has_limits_ = !std::ranges::all_of(rendered.files, &TenantFile::is_empty);
   config_ = rendered.configs.size() == 1 ? &rendered.configs.front().back() : nullptr;
+  likely_config_ = config_ == nullptr ? std::string_view() : config_->text;
   if (config_ != nullptr && (config_->kind != TenantFile::Kind::config || !config_->is_whole))
     config_ = nullptr;
   for (const TenantFile& file : rendered.files) {

@@ -1,5 +1,6 @@
 #include "check/run/readings.hpp"
 
+#include "check/input/subject.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
 
@@ -11,6 +12,9 @@ using discovery::Installation;
 
 std::vector<policy::TempoFlags> flags_of(const Installation& installation) {
   policy::TempoFlags common{.image_tag = installation.tempo_version};
+  if (std::ranges::count(installation.files, Content::overrides, &discovery::TempoFile::kind) > 0)
+    common.config = installation.config;
+  common.is_config_secret = installation.is_config_secret || is_encrypted(installation.config);
   if (installation.has_variables) common.likely_expand_env = true;
   for (const discovery::Reader& reader : installation.readers)
     if (!reader.process.enables("config.verify"))  // that one starts no module

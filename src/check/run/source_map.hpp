@@ -9,6 +9,7 @@
 #include "check/result/excerpt.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/check/result.hpp"
+#include "tempo_admission/yaml/block_lines.hpp"
 
 namespace tempo_admission::check {
 
@@ -24,6 +25,9 @@ class SourceMap {
   [[nodiscard]] ReportedFinding in_file(policy::Finding finding);
 
  private:
+  // Turns the requests of configmap/defaults-lost into edits, in the style of the file.
+  void write_defaults(const yaml::TextOrigin& origin, ReportedFinding& found);
+
   struct Text {
     explicit Text(std::string_view text) : lines(text) {}
     Text(const Text&) = delete;
@@ -37,6 +41,7 @@ class SourceMap {
   const LineIndex& file_;
   Excerpts excerpts_;
   std::map<std::string, Text> texts_;  // by key; each is indexed when it is first needed
+  std::optional<yaml::BlockLines> blocks_;
 };
 
 }  // namespace tempo_admission::check

@@ -207,8 +207,8 @@ std::vector<FindingBeside> check_beside_config(const ConfigMapUnderRule& config_
   if (!config_map.is_selected) return findings;
   const auto texts = configs_in(config_map, request.object, after);
   const auto* config = loaded_config(texts, after, config_map.new_version);
-  if (config == nullptr) return findings;
-  for (auto& what : check_both_files({*config, tenants, key}, after.effort()))
+  for (auto& what : config ? check_both_files({*config, tenants, key}, after.effort())
+                           : check_defaults_elsewhere(config_map, tenants))
     findings.push_back({std::move(what)});
   if (findings.empty() || !config_map.was_selected) return findings;
 

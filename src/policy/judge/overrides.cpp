@@ -160,9 +160,11 @@ class OverridesJudge {
     if (!is_readable(judgement)) return;
     if (judgement.hides_tenants)
       for (const auto& what : check_hidden_tenants(config_map_.rule)) note(what, nullptr);
-    for (const auto& [what, was_there] :
-         check_beside_config(config_map_, text.key, judgement.tenants))
+    for (auto& [what, was_there] : check_beside_config(config_map_, text.key, judgement.tenants)) {
+      // A field that seems lost may be misspelled, and its value must not give way to the default.
+      if (judgement.tempo_accepts == false) what.edits.clear();
       findings_.note_old_if(was_there && ratchet.is_old(what, nullptr), text.key, what);
+    }
     const auto names = names_of(judgement.tenants);
     if (!can_afford_checks(names, judgement))
       return note(yaml::too_costly(after_.effort(), {}), nullptr);

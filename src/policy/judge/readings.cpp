@@ -113,8 +113,9 @@ tempo::TempoProcess Readings::process_of(const ConfigMapText& text,
 
 tempo::ConfigSettings Readings::config_settings(const ConfigMapText& text,
                                                 const ChosenVersion& version) const {
-  return {process_of(text, version), model_.tempo.targets, model_.tempo.upgraded_from,
-          model_.tempo.containers};
+  const TempoSettings& known = model_.tempo;
+  return {process_of(text, version), known.targets, known.upgraded_from, known.containers,
+          known.keeps_defaults};
 }
 
 Readings::Config& Readings::config_entry(const ConfigMapText& text, const ChosenVersion& version) {

@@ -51,6 +51,8 @@ struct TempoSettings {
   std::vector<std::string> targets;  // of the processes that read tempo.yaml; empty: not known
   std::vector<TempoContainer> containers;  // the same
   std::vector<std::string> extensions;     // keys of those that this build registers
+  std::string config;                      // as in TempoFlags
+  bool keeps_defaults = false;
 };
 
 struct Model {

@@ -47,6 +47,8 @@ Policy with_flags(const Policy& policy, const TempoFlags& flags) {
   model.tempo.containers = flags.containers;
   model.tempo.upgraded_from = flags.upgraded_from;
   model.tempo.max_findings = flags.max_findings;
+  model.tempo.config = flags.config;
+  model.tempo.keeps_defaults = flags.keeps_defaults;
   if (flags.max_findings > 0) {
     // Describing thousands of findings takes more than the budget of a review.
     model.text_steps = std::max(model.text_steps, yaml::ample_steps(model.text_limits.max_bytes));

@@ -102,10 +102,10 @@ class OpaqueReader {
   OpaqueReader(std::string_view path, Effort& effort, std::vector<PlainCredential>& credentials)
       : path_(path), effort_(effort), credentials_(credentials) {}
 
-  // Stops where the effort is spent.
+  // Stops where the effort is spent. That of an empty list or map is 0.
   std::uint64_t digest_of(GoNode node) {
     read(node, max_compared_depth, named_field(path_));
-    return digest_;
+    return node.kind() != NodeKind::scalar && node.size() == 0 ? 0 : digest_;
   }
 
  private:
@@ -286,6 +286,16 @@ bool is_compared_only(const GoType& type) {
          nearest == FieldType::texts || nearest == FieldType::flags;
 }
 
+// Expansion would undo an escape a second time, so a value that has one is left out.
+void add_default(std::string_view path, GoNode node, const ConfigSettings& settings,
+                 ConfigContents& contents) {
+  if (!settings.keeps_defaults || !path.starts_with(defaults_prefix)) return;
+  const auto* const spec = Schema::compiled_in().find(path.substr(defaults_prefix.size()));
+  const auto text = flow_text(node);
+  if (spec != nullptr && (!settings.expand_env || text.find('\\') == text.npos))
+    contents.defaults.try_emplace(std::string(spec->path), spec->legacy_path, text);
+}
+
 void add_fields(const std::vector<Stored>& stored, const ConfigSettings& settings,
                 ConfigContents& contents) {
   Effort& effort = *settings.yaml.effort;
@@ -313,6 +323,7 @@ void add_fields(const std::vector<Stored>& stored, const ConfigSettings& setting
     value->has_placeholder =
         settings.expand_env ? has_env_reference(node) || has_open_item(node) : has_env_syntax(node);
     if (path == forwarders_path && !effort.is_spent()) add_forwarders(node, contents);
+    add_default(path, node, settings, contents);
     contents.fields.push_back({std::move(path), *std::move(value)});
   });
 }

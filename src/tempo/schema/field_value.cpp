@@ -141,7 +141,7 @@ void append_escaped(std::string& text, const CodePoint& point, std::string_view 
 
 std::string flow_at(GoNode node, std::size_t depth) {
   if (node.kind() == NodeKind::scalar) {
-    const auto text = node.text();
+    const auto text = has_env_reference(node) ? node.as_string() : node.text();
     const bool resolved = node.is_plain() && !std::holds_alternative<std::string>(node.value());
     return resolved ? std::string(text) : quoted_if_needed(text);
   }
