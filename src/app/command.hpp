@@ -99,8 +99,7 @@ struct ScanCommand : ReportCommand {
 struct TenantsCommand : CheckCommand {
   ScanCommand scan;  // how to reach the cluster
   bool reads_cluster = false;
-  std::string tenant;   // empty: all
-  std::string earlier;  // the directory to compare with; empty: none
+  std::string tenant;  // empty: all
 };
 
 struct PolicyValidateCommand {

@@ -198,7 +198,7 @@ std::vector<Facts> changes_of(const Installed& before, const Installed& after,
   std::vector<Facts> changes;
   for (const InstalledTenants& now : after) {
     const auto old = std::ranges::find_if(before, [&, own = identity(now, root)](const auto& one) {
-      return before.size() * after.size() == 1 || identity(one, command.earlier) == own;
+      return before.size() * after.size() == 1 || identity(one, command.base) == own;
     });
     for (const auto& note : old == before.end() ? decltype(now.notes){"is new"} : now.notes)
       print_warnings({now.installation.place.text() + ": " + note});
@@ -215,10 +215,10 @@ std::vector<Facts> changes_of(const Installed& before, const Installed& after,
 // The paths are looked up in the base. If it has none of them, it stands for the first one.
 int print_changes(const Installed& now, const TenantsCommand& command, const ReadyPolicy& policy) {
   TenantsCommand base = command;
-  for (std::string& file : base.files) file = command.earlier + '/' + file;
+  for (std::string& file : base.files) file = command.base + '/' + file;
   std::erase_if(base.files, [](const auto& file) { return !std::filesystem::exists(file); });
   const std::string root = base.files.empty() ? command.files[0] : ".";
-  if (base.files.empty()) base.files = {command.earlier};
+  if (base.files.empty()) base.files = {command.base};
   const auto before = read_tenants(base, policy);
   if (!before) return report_failure(before.error());
   const auto changes = changes_of(*before, now, root, command);
@@ -241,7 +241,7 @@ int run(const TenantsCommand& command) {
   const auto all = policy ? read_tenants(command, *policy) : tl::unexpected(policy.error());
   if (!all) return report_failure(all.error());
   if (all->empty()) print_warnings({"no installation of Tempo was found"});
-  if (!command.earlier.empty()) return print_changes(*all, command, *policy);
+  if (!command.base.empty()) return print_changes(*all, command, *policy);
   if (command.format == ReportFormat::json)
     print_json(*all, command);
   else
