@@ -104,3 +104,11 @@ def test_check_reads_both_ways_unless_it_knows_the_flag(flags, code, severities)
 def test_values_show_whether_tempo_has_the_flag(arguments, code):
     values = f"global: {{extraArgs: {arguments}}}\n" + RATE.replace("overrides:", "per_tenant_overrides:")
     assert check_json("--values", "-", stdin=values)[0] == code
+
+
+@pytest.mark.parametrize("field", ["trace_id_label_name: ${LABEL:-tid}", "processors: ['${PROCESSOR}']"])
+def test_a_variable_in_the_defaults_is_neither_judged_nor_fixed_as_text(field):
+    text = f"storage: {{trace: {{backend: gcs, gcs: {{bucket_name: b}}}}}}\noverrides:\n  defaults:\n    metrics_generator:\n      {field}\n"
+    arguments = ["check", "--config", "-", "--expand-env", "--tempo-version", "2.10"]
+    assert b"[overrides/" not in run(*arguments, stdin=text).stdout
+    assert run(*arguments, "--fix", stdin=text).stdout == text.encode()

@@ -55,6 +55,7 @@ void check_default_limits(const ConfigReading& reading) {
     const auto node = reading.node(name);
     const auto value = node ? read_value(*spec, node) : std::nullopt;
     if (!value) continue;
+    if (reading.settings().expand_env && (has_env_reference(node) || has_open_item(node))) continue;
     const Path path{.name = name};
     const Reading field{settings, reading.report(), defaults_block, path, node, *value};
     if (is_bare_duration(*spec, node, *value)) check_number(*spec, field);
