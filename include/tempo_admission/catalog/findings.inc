@@ -360,7 +360,7 @@ FINDING(tempo_version_older, "tempo/version-older", warning,
 FINDING(tempo_version_newer, "tempo/version-newer", warning,
         "the version label is newer than any known version; the newest known is used")
 FINDING(tempo_version_unreadable, "tempo/version-unreadable", warning,
-        "the version label is not a version, and is ignored")
+        "the version label is not a version, and is ignored; or the image is not pinned")
 FINDING(tempo_version_not_allowed, "tempo/version-not-allowed", error,
         "the label `app.kubernetes.io/version` is not in `tempo.versions` of the policy")
 FINDING(tempo_version_lowered, "tempo/version-lowered", warning,
