@@ -43,6 +43,9 @@ Result<Installed, Lines> read_tenants(TenantsCommand command, const ReadyPolicy&
   Lines failures = command.reads_cluster ? read_cluster(command, policy) : inputs.failures;
   for (const auto& one : inputs.plan.installations) texts.push_back({one});
   for (const check::Group& group : inputs.plan.groups) {
+    // What a chart has made of a Secret's values stays unknown, like the Secret.
+    const auto made = inputs.plan.rendered.find(group.files.front());
+    if (made != inputs.plan.rendered.end() && made->second.render.has_secrets) continue;
     const auto run = check::check_all(policy.policy, check::options_for(group, command.options),
                                       read(group.files, inputs, failures));
     failures.insert(failures.end(), run.failures.begin(), run.failures.end());
@@ -196,18 +199,31 @@ std::vector<Facts> changes_of(const Installed& before, const Installed& after,
     return std::tuple(std::filesystem::proximate(file, top), space, one.installation.name);
   };
   std::vector<Facts> changes;
+  const auto add_whole = [&changes](const InstalledTenants& one, const char* verb) {
+    const auto place = one.installation.place.text();
+    changes.push_back({{"installation", place},
+                       {"deletes", false},
+                       {"message", "the installation is " + std::string(verb)}});
+  };
+  std::set<const InstalledTenants*> kept;
   for (const InstalledTenants& now : after) {
     const auto old = std::ranges::find_if(before, [&, own = identity(now, root)](const auto& one) {
       return before.size() * after.size() == 1 || identity(one, command.base) == own;
     });
-    for (const auto& note : old == before.end() ? decltype(now.notes){"is new"} : now.notes)
+    if (old == before.end()) {
+      add_whole(now, "new");
+      continue;
+    }
+    kept.insert(&*old);
+    for (const auto& note : now.notes)
       print_warnings({now.installation.place.text() + ": " + note});
-    if (old == before.end()) continue;
     std::set<std::string> names;
     for (const auto* one : {&*old, &now})
       for (const std::string& name : names_in(*one, command))
         if (names.insert(name).second) add_changes(*old, now, name, changes);
   }
+  for (const InstalledTenants& old : before)
+    if (!kept.contains(&old)) add_whole(old, "gone");
   std::ranges::stable_partition(changes, [](const Facts& one) { return one["deletes"] == true; });
   return changes;
 }
@@ -227,7 +243,8 @@ int print_changes(const Installed& now, const TenantsCommand& command, const Rea
     return exit_ok;
   }
   for (const Facts& one : changes) {
-    const auto place = now.size() > 1 ? " (" + one.value("installation", "") + ')' : "";
+    const auto place =
+        now.size() > 1 || !one.contains("tenant") ? " (" + one.value("installation", "") + ')' : "";
     print_item("- ", one.value("message", "") + place, command);
   }
   if (changes.empty()) print_line("no known limit changes");

@@ -300,3 +300,18 @@ def test_only_a_terminal_shows_progress(machine):
     os.close(theirs)
     assert b"rendered 0 of 1 installation" in os.read(ours, 4096)
     os.close(ours)
+
+
+@pytest.mark.parametrize(("kind", "shown"), [("ConfigMap", 1234567), ("Secret", None)])
+def test_tenants_shows_nothing_that_a_chart_made_of_a_secret(machine, kind, shown):
+    machine.install("helm", printing(manifests(CONFIG + "overrides: {defaults: {global: {max_bytes_per_trace: 1234567}}}\n")))
+    release = flux(NEXT, valuesFrom=[{"kind": kind, "name": "s"}])
+    release["spec"]["chart"]["spec"]["sourceRef"] = {"kind": "HelmRepository", "name": "charts"}
+    write(machine.repository, {
+        "release.yaml": release,
+        "s.yaml": an_object("v1", kind, "s", **{"stringData" if kind == "Secret" else "data": {"values.yaml": "a: b"}}),
+        "source.yaml": an_object("source.toolkit.fluxcd.io/v1", "HelmRepository", "charts", spec={"url": "oci://example.com/c"})})
+    done = subprocess.run([BINARY, "tenants", ".", "--render", "--format", "json"], cwd=machine.repository, env=machine.environment,
+                          capture_output=True, timeout=60, check=True)
+    [installation] = json.loads(done.stdout)["installations"]
+    assert installation["tenants"][0]["fields"]["global.max_bytes_per_trace"]["value"] == shown

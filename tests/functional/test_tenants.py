@@ -222,3 +222,9 @@ def test_a_change_lists_a_shorter_retention_first(tmp_path):
 def test_moved_lines_and_other_units_change_nothing(tmp_path):
     write(tmp_path / "main", {**COMPOSED, "tempo.yaml": "\n" + CONFIG.replace("30d", "720h")})
     assert json.loads(output(tmp_path / "new", COMPOSED, "--base", "../main", "--format", "json")) == {"changes": []}
+
+
+def test_an_installation_that_comes_or_goes_is_a_change(tmp_path):
+    write(tmp_path / "main", {**COMPOSED, "old.yaml": RELEASE})
+    lines = output(tmp_path / "new", {**COMPOSED, "new.yaml": RELEASE}, ".", "--base", "../main").splitlines()
+    assert [line.split(":")[0] for line in lines] == ["the installation is new (new.yaml", "the installation is gone (../main/old.yaml"]
