@@ -5,7 +5,7 @@ namespace tempo_admission::policy {
 namespace {
 
 Words all_config_paths() {
-  const auto paths = tempo::config_paths();
+  static const auto paths = tempo::config_paths();  // the words are views of it
   return {paths.begin(), paths.end()};
 }
 
