@@ -1,5 +1,7 @@
 #include "tempo_admission/check/rendered.hpp"
 
+#include "tempo_admission/discovery/examine.hpp"
+
 namespace tempo_admission::check {
 namespace {
 

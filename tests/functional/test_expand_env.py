@@ -108,7 +108,8 @@ def test_values_show_whether_tempo_has_the_flag(arguments, code):
 
 @pytest.mark.parametrize("field", ["trace_id_label_name: ${LABEL:-tid}", "processors: ['${PROCESSOR}']"])
 def test_a_variable_in_the_defaults_is_neither_judged_nor_fixed_as_text(field):
-    text = f"storage: {{trace: {{backend: gcs, gcs: {{bucket_name: b}}}}}}\noverrides:\n  defaults:\n    metrics_generator:\n      {field}\n"
+    text = "storage: {trace: {backend: gcs, gcs: {bucket_name: b}}}\n"
+    text += f"overrides:\n  defaults:\n    metrics_generator:\n      {field}\n"
     arguments = ["check", "--config", "-", "--expand-env", "--tempo-version", "2.10"]
     assert b"[overrides/" not in run(*arguments, stdin=text).stdout
     assert run(*arguments, "--fix", stdin=text).stdout == text.encode()

@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "check/run/readings.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::check {
 namespace {
