@@ -8,6 +8,9 @@ data:
   tempo.yaml: |
     multitenancy_enabled: {{ $tempo.multitenancyEnabled }}
     server: {{- toYaml $tempo.server | nindent 6 }}
+    {{- if ne .Chart.Version "2.2.4" }}
+    distributor: {receivers: {opencensus: null}}
+    {{- end }}
     ingester: {{- toYaml $tempo.ingester | nindent 6 }}
     compactor:
       compaction:
@@ -25,6 +28,6 @@ spec:
       containers:
         - name: tempo
           image: grafana/tempo:{{ $tempo.tag | default .Chart.AppVersion }}
-          args: [-config.file=/conf/tempo.yaml]
+          args: [-config.file=/conf/tempo.yaml, -mem-ballast-size-mbs=1024]
           volumeMounts: [{name: conf, mountPath: /conf}]
       volumes: [{name: conf, configMap: {name: tempo}}]
