@@ -8,7 +8,6 @@ namespace {
 using discovery::FileFacts;
 using discovery::Installation;
 using discovery::Render;
-using discovery::Renderer;
 using discovery::Rendering;
 using discovery::Survey;
 using discovery::Tool;
