@@ -29,18 +29,32 @@ const Value* mapping_on_line(const Value& value, std::uint32_t line, const Docum
   return nullptr;
 }
 
+// A file may have thousands of releases, so only the document with this line is searched.
+const Value& document_at(const Place& place, Documents& documents) {
+  static const Value none{};
+  const Value* last = &none;
+  const Documents::Parsed& parsed = documents.parsed(place.file);
+  for (std::size_t i = 0; parsed && i < parsed->size(); ++i) {
+    const Value& document = (*parsed)[i];
+    if (document.members.empty() && document.items.empty()) continue;
+    if (documents.place(document).line > place.line) break;
+    last = &document;
+  }
+  return *last;
+}
+
 // Source: "tempo.fullname" in the charts' _helpers.tpl. Flux puts a target namespace before the
 // name of a release.
 Door door_of_release(const Found& found, const Value& values, Documents& documents) {
   const Installation& one = found.installation;
   Door door{Door::Kind::of_chart, one.tool == Tool::values ? "tempo" : one.name};
-  for (const Object& object : objects_of(found.declared.file, documents)) {
-    const Value* own = mapping_on_line(*object.tree, found.declared.line, documents);
+  for (const Value* object : helm::objects_in(document_at(found.declared, documents))) {
+    const Value* own = mapping_on_line(*object, found.declared.line, documents);
     if (own == nullptr) continue;
-    const auto target = text_at(*object.tree, "spec.targetNamespace");
+    const auto target = text_at(*object, "spec.targetNamespace");
     if (one.tool == Tool::flux && !target.empty()) door.name.insert(0, target + '-');
     door.name = text_or(*own, "releaseName", text_or(*own, "helm.releaseName", door.name));
-    door.namespace_name = text_or(*own, "namespace", target_namespace(*object.tree));
+    door.namespace_name = text_or(*own, "namespace", target_namespace(*object));
   }
   if (door.namespace_name.empty()) door.namespace_name = found.declared.namespace_name;
   const auto name = text_or(values, "nameOverride", "tempo");
