@@ -93,12 +93,12 @@ struct CheckResult {
   std::vector<Edit> patch_edits = {};  // the patch in the file; empty if it cannot be written there
   std::optional<bool> tempo_accepts;
   std::optional<bool> tempo_runs;
-  std::string tempo_version;       // empty: no overrides file was judged
-  std::string tempo_version_from;  // "flag", "rule", "label", "image", "default", "unknown"
+  std::string tempo_version;  // empty: no overrides file was judged
+  policy::VersionSource tempo_version_from = policy::VersionSource::fallback;
   // What runs now, for `check --upgrade`; nullopt for objects without Tempo's files.
   std::optional<tempo::Version> upgraded_from = {};
   std::string older_release = {};    // "2.3", if `upgraded_from` only stands in for it
-  tempo::VersionSet loaded_by = {};  // if the version is "unknown": those known to load the files
+  tempo::VersionSet loaded_by = {};  // if the version is unknown: those known to load the files
   std::vector<ReportedFinding> findings;
   std::vector<std::string> keys = {};             // of a ConfigMap: those that rules judge
   std::vector<SuppressedReport> suppressed = {};  // at most 100 of each rule

@@ -1,6 +1,8 @@
 // The Tempo that a file is judged for, and why.
 #pragma once
 
+#include <array>
+#include <cstdint>
 #include <optional>
 #include <string_view>
 #include <vector>
@@ -10,13 +12,20 @@
 
 namespace tempo_admission::policy {
 
+// What has decided the version. With `unknown`, it is the newest of several that may run.
+enum class VersionSource : std::uint8_t { flag, rule, label, image, fallback, unknown };
+
+// The name in reports and logs.
+[[nodiscard]] constexpr std::string_view to_string(VersionSource source) {
+  constexpr std::array names = {"flag", "rule", "label", "image", "default", "unknown"};
+  return names.at(static_cast<std::size_t>(source));
+}
+
 struct ChosenVersion {
   tempo::Version version = tempo::known_versions.back();
-  // "flag", "rule", "label", "image", "default", or "unknown": `version` is the newest of those
-  // that may run.
-  std::string_view from;
+  VersionSource from = VersionSource::fallback;
   std::optional<Diagnostic> doubt;     // about the label
-  std::vector<tempo::Version> others;  // that may run as well, ascending; only if "unknown"
+  std::vector<tempo::Version> others;  // that may run as well, ascending; only if it is unknown
   bool is_newer = false;               // the release is newer than `version`
   bool is_older = false;               // or older
   bool enables_legacy = false;         // its tempo.yaml has enable_legacy_overrides

@@ -13,6 +13,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/kube/json_patch.hpp"
 #include "tempo_admission/kube/status.hpp"
+#include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/version.hpp"
@@ -92,11 +93,8 @@ struct Decision {
   std::optional<bool> tempo_runs;     // and run with it? false also where a finding is fatal
   std::vector<FileVerdict> files;     // the same for each kind of file that Tempo reads
   std::optional<tempo::Version> tempo_version;  // the version it was judged for
-  // "flag", "rule", "label", "default"; "unknown": `tempo_version` is the newest of several; or
-  // empty
-  std::string_view tempo_version_from;
-  tempo::VersionSet
-      loaded_by;  // if that is "unknown": the versions that are known to load the files
+  VersionSource tempo_version_from = VersionSource::fallback;
+  tempo::VersionSet loaded_by;      // if that is unknown: the versions known to load the files
   bool depends_on_version = false;  // something stops this Tempo that would not stop another
 };
 

@@ -61,7 +61,8 @@ OrderedJson to_json(const CheckResult& result, const ReportedFinding& reported) 
 
 // Null unless several versions may run.
 OrderedJson versions_that_load(const CheckResult& result) {
-  if (result.tempo_version.empty() || result.tempo_version_from != "unknown") return nullptr;
+  if (result.tempo_version.empty() || result.tempo_version_from != policy::VersionSource::unknown)
+    return nullptr;
   OrderedJson list = OrderedJson::array();
   for (const tempo::Version minor : tempo::known_versions)
     if (result.loaded_by.holds_for(minor) != tempo::VersionSet::Holds::never)
@@ -84,7 +85,9 @@ OrderedJson to_json(const CheckResult& result) {
       {"tempoAccepts", answer_or_null(result.tempo_accepts)},
       {"tempoRuns", answer_or_null(result.tempo_runs)},
       {"tempoVersion", or_null(result.tempo_version)},
-      {"tempoVersionFrom", or_null(result.tempo_version.empty() ? "" : result.tempo_version_from)},
+      {"tempoVersionFrom",
+       or_null(result.tempo_version.empty() ? ""
+                                            : std::string(to_string(result.tempo_version_from)))},
       {"tempoLoadedBy", versions_that_load(result)},
       {"findings", std::move(findings)}};
   if (result.is_unguarded) json["unguarded"] = true;

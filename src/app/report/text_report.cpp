@@ -174,7 +174,8 @@ std::string open_verdict(const CheckResult& result) {
   if (has("yaml/too-")) return "not read to the end";
   if (has("/older-field")) return "no verdict: this Tempo is older" + than;
   if (has("/newer-field") || has("/leaving-field")) return "no verdict: this Tempo is newer" + than;
-  if (result.tempo_version_from != "unknown") return "no verdict on the whole file";
+  if (result.tempo_version_from != policy::VersionSource::unknown)
+    return "no verdict on the whole file";
   const std::string verdict = "not every version of Tempo loads it";
   return result.loaded_by.empty() ? verdict : verdict + "; " + loaders_of(result);
 }
@@ -183,10 +184,10 @@ std::string tempo_verdict(const CheckResult& result) {
   if (!result.tempo_accepts) return open_verdict(result);
   if (!result.loaded_by.empty() && result.loaded_by != tempo::VersionSet::all())
     return loaders_of(result) + (result.tempo_runs == false ? ", but none runs with it" : "");
-  const std::string tempo =
-      result.tempo_version_from == "unknown"
-          ? "every known Tempo"
-          : "Tempo " + result.tempo_version + " (" + result.tempo_version_from + ")";
+  const std::string tempo = result.tempo_version_from == policy::VersionSource::unknown
+                                ? "every known Tempo"
+                                : "Tempo " + result.tempo_version + " (" +
+                                      std::string(to_string(result.tempo_version_from)) + ")";
   if (!*result.tempo_accepts) return tempo + " rejects it";
   if (result.tempo_runs != false) return tempo + " loads it";
   const bool starts = std::ranges::none_of(result.findings, [](const ReportedFinding& found) {
@@ -344,7 +345,8 @@ class SearchWriter : public ReportWriter {
   // A finding that several installations share is printed once, and counts for each.
   void add_result(const CheckResult& result) {
     Section& own = sections_[result.installation];
-    if (is_one_of(result.tempo_version_from, {"flag", "rule"}))
+    if (result.tempo_version_from == policy::VersionSource::flag ||
+        result.tempo_version_from == policy::VersionSource::rule)
       own.judged_as = result.tempo_version;
     TerminalText text(colour_);
     if (!result.patch_edits.empty()) {

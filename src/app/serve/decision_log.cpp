@@ -128,7 +128,7 @@ void add_verdict(JsonWriter& line, const policy::Policy& policy, kube::Phase pha
   if (decision.suppressed_count > 0) line.number("suppressedCount", decision.suppressed_count);
   if (decision.tempo_version) {
     line.text("tempoVersion", to_string(*decision.tempo_version));
-    line.text("tempoVersionFrom", decision.tempo_version_from);
+    line.text("tempoVersionFrom", to_string(decision.tempo_version_from));
   }
   add_files(line, decision);
   if (decision.tempo_accepts) line.boolean("tempoAccepts", *decision.tempo_accepts);

@@ -33,8 +33,9 @@ Editor editor_of(const Judgement& judgement) {
     editor.tempo.insert("patched");
   for (const CheckResult& result : judgement.results) {
     if (!result.tempo_version.empty())
-      editor.tempo.insert(result.tempo_version_from == "unknown" ? "unknown"
-                                                                 : result.tempo_version);
+      editor.tempo.insert(result.tempo_version_from == policy::VersionSource::unknown
+                              ? "unknown"
+                              : result.tempo_version);
     for (const ReportedFinding& found : result.findings)
       if (found.is_fixable()) editor.edits.insert(edit_name(result, found));
   }

@@ -229,7 +229,8 @@ void add_flags(const policy::Policy& policy, const TenantFile& file, CheckOption
 Diagnostics chart_findings(const TenantFile& file, const CheckResult& result) {
   Diagnostics found = file.changes;
   const std::string& tag = file.tempo.image_tag;
-  if (result.tempo_version_from == "image" && !file.chart.empty() && !file.tempo.of_chart.empty() &&
+  if (result.tempo_version_from == policy::VersionSource::image && !file.chart.empty() &&
+      !file.tempo.of_chart.empty() &&
       tempo::release_of(tag) != tempo::release_of(file.tempo.of_chart))
     found.push_back(diagnostic(code::manifest_version_differs, file.tempo.tag_position,
                                "the image is Tempo " + tag +

@@ -106,7 +106,7 @@ std::vector<std::pair<std::string, std::string>> audit_annotations(
   if (decision.tempo_runs == false) add("tempo-runs", "false");
   if (decision.tempo_version)
     add("tempo-version", std::string(tempo::to_string(*decision.tempo_version)) + " (" +
-                             std::string(decision.tempo_version_from) + ")");
+                             std::string(to_string(decision.tempo_version_from)) + ")");
   add("tenant-changes", bounded_list(decision.changes, "; ", change_text));
   add(is_before_patch ? "mutate-would-deny" : "would-deny", errors_of(decision, false));
   add("would-patch", held_back_patch(decision));

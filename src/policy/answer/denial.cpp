@@ -41,11 +41,11 @@ std::string headline(std::size_t errors, const Decision& decision,
                      const kube::AdmissionRequest& request) {
   std::string text = counted(errors, "error") + " in " + std::string(request.kind.kind) + " " +
                      std::string(request.namespace_name) + "/" + name_of(request);
-  if (decision.tempo_version_from == "unknown")
+  if (decision.tempo_version_from == VersionSource::unknown)
     text += " (read as every Tempo that may run)";
   else if (decision.tempo_version)
     text += " (read as Tempo " + std::string(tempo::to_string(*decision.tempo_version)) +
-            ", version from " + std::string(decision.tempo_version_from) + ")";
+            ", version from " + std::string(to_string(decision.tempo_version_from)) + ")";
   return one_line(text, max_line_bytes) + ":";
 }
 
@@ -53,11 +53,11 @@ std::string headline(std::size_t errors, const Decision& decision,
 std::string_view how_to_set_version(const Denying& denying, const Decision& decision) {
   const auto from = decision.tempo_version_from;
   const auto stops_tempo = [](const Finding* finding) { return finding->what.stops_tempo(); };
-  if (!decision.depends_on_version || from == "unknown" ||
+  if (!decision.depends_on_version || from == VersionSource::unknown ||
       std::ranges::none_of(denying, stops_tempo))
     return {};
-  if (from == "flag") return "change the webhook's --tempo-version";
-  if (from == "rule") return "change tempoVersion or tempo.version in the policy";
+  if (from == VersionSource::flag) return "change the webhook's --tempo-version";
+  if (from == VersionSource::rule) return "change tempoVersion or tempo.version in the policy";
   return "set the label app.kubernetes.io/version to its version, or tempoVersion in the policy's "
          "rule";
 }

@@ -61,7 +61,7 @@ tempo::Version nearest(const std::vector<tempo::Version>& versions, tempo::Versi
   return *std::ranges::min_element(versions.rbegin(), versions.rend(), {}, distance);
 }
 
-ChosenVersion chosen_from(std::string_view from, const tempo::ParsedVersion& release) {
+ChosenVersion chosen_from(VersionSource from, const tempo::ParsedVersion& release) {
   ChosenVersion chosen{release.version, from, {}, {}};
   chosen.is_newer = release.fit == tempo::ParsedVersion::Fit::newer;
   chosen.is_older = release.fit == tempo::ParsedVersion::Fit::older;
@@ -78,12 +78,13 @@ bool lists_newer(const TempoSettings& settings, tempo::Version version) {
 }
 
 ChosenVersion without_label(const TempoSettings& settings) {
-  if (settings.fallback) return chosen_from("default", *settings.fallback);
+  if (settings.fallback) return chosen_from(VersionSource::fallback, *settings.fallback);
   std::vector<tempo::Version> may_run = settings.versions;
   if (may_run.empty()) may_run.assign(tempo::known_versions.begin(), tempo::known_versions.end());
   const auto newest = may_run.back();
   may_run.pop_back();
-  ChosenVersion chosen{newest, may_run.empty() ? "default" : "unknown", {}, std::move(may_run)};
+  const auto from = may_run.empty() ? VersionSource::fallback : VersionSource::unknown;
+  ChosenVersion chosen{newest, from, {}, std::move(may_run)};
   chosen.is_newer = lists_newer(settings, newest);
   chosen.is_foreign = std::ranges::any_of(settings.releases, [](const auto& release) {
     const auto parsed = tempo::parse_version(release);
@@ -96,12 +97,13 @@ ChosenVersion by_label(const TempoSettings& settings, std::string_view label) {
   const auto parsed = tempo::parse_version(label);
   if (!parsed) {
     auto chosen = without_label(settings);
-    if (chosen.from == "unknown" && settings.versions.empty()) chosen.is_foreign = true;
+    if (chosen.from == VersionSource::unknown && settings.versions.empty())
+      chosen.is_foreign = true;
     chosen.doubt = settings.versions.empty() ? unreadable_label(label, chosen)
                                              : not_allowed(settings, label, chosen);
     return chosen;
   }
-  auto chosen = chosen_from("label", *parsed);
+  auto chosen = chosen_from(VersionSource::label, *parsed);
   if (settings.versions.empty()) {
     chosen.doubt = doubt_about(*parsed, label_text(label));
     return chosen;
@@ -121,11 +123,11 @@ ChosenVersion by_label(const TempoSettings& settings, std::string_view label) {
 
 // The image reads the file. The label still matters, for the webhook sees nothing else.
 ChosenVersion by_image(const TempoSettings& settings, std::optional<std::string_view> label) {
-  auto chosen = chosen_from("image", *settings.from_image);
+  auto chosen = chosen_from(VersionSource::image, *settings.from_image);
   chosen.doubt = doubt_about(*settings.from_image, "the image is Tempo " + settings.image_tag);
   if (!label) return chosen;
   auto labelled = by_label(settings, *label);
-  const bool is_same = labelled.from == "label" &&
+  const bool is_same = labelled.from == VersionSource::label &&
                        tempo::release_of(*label) == tempo::release_of(settings.image_tag);
   if (is_same) {
     if (chosen.version != minor_of(chosen.version)) labelled.version = chosen.version;
@@ -133,7 +135,7 @@ ChosenVersion by_image(const TempoSettings& settings, std::optional<std::string_
   }
   if (labelled.doubt && labelled.doubt->severity == Severity::error)
     chosen.doubt = not_allowed(settings, *label, chosen);
-  else if (labelled.from == "label")
+  else if (labelled.from == VersionSource::label)
     chosen.doubt = diagnostic(code::manifest_version_differs, {},
                               "the image is Tempo " + settings.image_tag + ", but " +
                                   label_text(*label) + ": " + judged_as(chosen),
@@ -146,9 +148,9 @@ ChosenVersion by_image(const TempoSettings& settings, std::optional<std::string_
 
 // What the operator has fixed.
 std::optional<ChosenVersion> fixed_version(const TempoSettings& settings, const TextRule& rule) {
-  if (settings.from_flag) return chosen_from("flag", *settings.from_flag);
-  if (rule.tempo_version) return chosen_from("rule", *rule.tempo_version);
-  if (settings.from_policy) return chosen_from("rule", *settings.from_policy);
+  if (settings.from_flag) return chosen_from(VersionSource::flag, *settings.from_flag);
+  if (rule.tempo_version) return chosen_from(VersionSource::rule, *rule.tempo_version);
+  if (settings.from_policy) return chosen_from(VersionSource::rule, *settings.from_policy);
   return std::nullopt;
 }
 
@@ -176,8 +178,9 @@ ChosenVersion choose_version(const TempoSettings& settings, const TextRule& rule
 
 Diagnostics check_lowered(const TempoSettings& settings, const ChosenVersion& before,
                           const ChosenVersion& after) {
-  const bool is_lower = after.from != "label" || minor_of(after.version) < minor_of(before.version);
-  if (!settings.versions.empty() || before.from != "label" || !is_lower) return {};
+  const bool is_lower =
+      after.from != VersionSource::label || minor_of(after.version) < minor_of(before.version);
+  if (!settings.versions.empty() || before.from != VersionSource::label || !is_lower) return {};
   return {diagnostic(code::tempo_version_lowered, {},
                      "version label lowered from " + std::string(tempo::to_string(before.version)) +
                          ": " + judged_as(after),

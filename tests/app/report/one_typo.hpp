@@ -29,7 +29,7 @@ inline CheckReport one_typo() {
   result.tempo_accepts = false;
   result.tempo_runs = false;
   result.tempo_version = "3.0";
-  result.tempo_version_from = "label";
+  result.tempo_version_from = policy::VersionSource::label;
   result.findings = {typo};
   return {1, 5, {result}};
 }

@@ -33,7 +33,7 @@ CheckReport hostile_report() {
   finding.what.hint = std::string("write:\n") + hostile;
   result.findings[0].excerpt = Excerpt(hostile);
   result.patch = {{hostile, std::string(hostile)}};
-  result.tempo_version = result.tempo_version_from = hostile;
+  result.tempo_version = hostile;
   return report;
 }
 

@@ -32,12 +32,12 @@ TEST(ConfigFile, IsJudgedForTheGivenVersion) {
   CheckOptions options;
   options.tempo.version = tempo::ParsedVersion{.version = tempo::Version::v2_10};
   EXPECT_EQ(checked("server: {}\n", options).tempo_version, "2.10");
-  EXPECT_EQ(checked("server: {}\n", options).tempo_version_from, "flag");
+  EXPECT_EQ(checked("server: {}\n", options).tempo_version_from, policy::VersionSource::flag);
 }
 
 TEST(ConfigFile, IsJudgedForEveryVersionWithoutOne) {
   const auto result = checked("ingester: {}\n");
-  EXPECT_EQ(result.tempo_version_from, "unknown");
+  EXPECT_EQ(result.tempo_version_from, policy::VersionSource::unknown);
   EXPECT_TRUE(result.allowed);
   EXPECT_EQ(result.findings.size(), 1U);
   EXPECT_FALSE(checked("ingster: {}\n").allowed);

@@ -131,7 +131,7 @@ TEST(HelmValues, AreDeniedIfTheirImageRefusesThem) {
   const auto judged = check_release(
       "2.26.2", flat_tenant + ", tempo: {image: {tag: 3.0.0}, structuredConfig: {compactor: {}}}");
   ASSERT_THAT(judged.report.results, SizeIs(2));
-  EXPECT_EQ(judged.report.results[0].tempo_version_from, "image");
+  EXPECT_EQ(judged.report.results[0].tempo_version_from, policy::VersionSource::image);
   for (const CheckResult& result : judged.report.results) EXPECT_FALSE(result.allowed);
 }
 

@@ -91,7 +91,7 @@ TEST(VersionsUnderRule, OfADeletionAreThoseOfTheStoredObject) {
                   "  format: overrides\n  deleteProtection: true\n"));
   const auto decision = validate(policy, removal(overrides_map(good, "2.10.1")));
   EXPECT_EQ(decision.tempo_version, tempo::Version::v2_10);
-  EXPECT_EQ(decision.tempo_version_from, "label");
+  EXPECT_EQ(decision.tempo_version_from, VersionSource::label);
 }
 
 }  // namespace

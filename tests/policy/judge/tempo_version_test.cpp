@@ -33,7 +33,7 @@ TEST_P(Choice, IsTheFirstThatIsSaid) {
   if (c.label.empty()) object["metadata"]["labels"].erase("app.kubernetes.io/version");
   const auto decision = validate(policy_of(policy_text(text), options), create(object));
   EXPECT_EQ(decision.tempo_version, c.version);
-  EXPECT_EQ(decision.tempo_version_from, c.from);
+  EXPECT_EQ(to_string(decision.tempo_version_from), c.from);
   EXPECT_EQ(decision.findings.empty() ? "" : decision.findings.front().what.code, c.doubt);
 }
 
@@ -131,7 +131,7 @@ TEST(UnknownVersion, IsAnErrorOnlyWhereEveryVersionRefuses) {
   };
   EXPECT_TRUE(of(good).findings.empty());
   EXPECT_EQ(of(good).tempo_accepts, true);
-  EXPECT_EQ(of(good).tempo_version_from, "unknown");
+  EXPECT_EQ(of(good).tempo_version_from, VersionSource::unknown);
   EXPECT_FALSE(of(never).allowed);
   EXPECT_EQ(of(never).tempo_accepts, false);
   EXPECT_FALSE(of(never_in_parts).allowed);
