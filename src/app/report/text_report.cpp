@@ -9,6 +9,7 @@
 #include "app/report/report.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -164,16 +165,20 @@ std::string loaders_of(const CheckResult& result) {
 }
 
 std::string open_verdict(const CheckResult& result) {
-  const auto has = [&result](std::string_view part_of_code) {
+  const auto has = [&result](const auto&... kinds) {
     return std::ranges::any_of(result.findings, [&](const ReportedFinding& found) {
-      return found.finding.what.code.find(part_of_code) != std::string::npos;
+      return ((found.finding.what.code == kinds.code) || ...);
     });
   };
   const std::string than = " than " + result.tempo_version + ", and its fields are not known here";
   if (result.is_partial) return "no verdict: its installation is partial";
-  if (has("yaml/too-")) return "not read to the end";
-  if (has("/older-field")) return "no verdict: this Tempo is older" + than;
-  if (has("/newer-field") || has("/leaving-field")) return "no verdict: this Tempo is newer" + than;
+  if (has(code::yaml_too_large, code::yaml_too_many_nodes, code::yaml_too_deep,
+          code::yaml_too_costly))
+    return "not read to the end";
+  if (has(code::overrides_older_field, code::config_older_field))
+    return "no verdict: this Tempo is older" + than;
+  if (has(code::overrides_newer_field, code::config_newer_field, code::config_leaving_field))
+    return "no verdict: this Tempo is newer" + than;
   if (result.tempo_version_from != policy::VersionSource::unknown)
     return "no verdict on the whole file";
   const std::string verdict = "not every version of Tempo loads it";
