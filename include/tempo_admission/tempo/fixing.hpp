@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstddef>
-#include <string_view>
 
 #include "tempo_admission/base/diagnostic.hpp"
 
@@ -13,8 +12,6 @@ inline constexpr std::size_t no_findings_cap = 1'000'000;
 
 // For a finding about a Tempo whose version is not known here: the file may be right as it is.
 inline void withhold_edits(Diagnostic& what) {
-  constexpr std::string_view promise = "; check --fix does";
-  if (what.hint.ends_with(promise)) what.hint.erase(what.hint.size() - promise.size());
   if (what.edits.empty()) return;
   what.edits.clear();
   what.no_edits_because = "this version of Tempo is not known here, so an edit may break the file";

@@ -97,12 +97,8 @@ void add_own_key(Diagnostic& what, const TenantFile& file) {
                                 : "; the key in the values is " + in_quotes(key.path);
 }
 
-// Hints are written for tempo.yaml, and promise edits that may be impossible in the values.
-void adapt_hint(ReportedFinding& found, const TenantFile& file) {
-  constexpr std::string_view promise = "; check --fix does";
-  Diagnostic& what = found.finding.what;
-  if (!found.is_fixable() && what.hint.ends_with(promise))
-    what.hint.erase(what.hint.size() - promise.size());
+// Hints are written for tempo.yaml, whose fields have other names in the values.
+void adapt_hint(Diagnostic& what, const TenantFile& file) {
   if (what.code == code::config_unexpanded_env.code && !file.tempo.how_to_expand.empty())
     what.hint = file.tempo.how_to_expand + ", unless your deployment tool replaces the variable";
   if (!file.key_of) return;
@@ -177,7 +173,7 @@ Opinion opinion_of(CheckOptions options, const policy::ChosenVersion& chosen,
     auto found = map.locate(whole.finding, file.text);
     const bool is_users = found.in_file || file.is_written;
     if (!is_users) found = map.in_file(as_of_chart(whole.finding, file, advice));
-    adapt_hint(found, file);
+    adapt_hint(found.finding.what, file);
     if (is_certain(what, file, text) &&
         (is_users || counts_in_chart(what, options, chosen.version, file)))
       result.findings.push_back(std::move(found));
