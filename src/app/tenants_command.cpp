@@ -79,7 +79,11 @@ std::string one_line_of(const nlohmann::json& value) {
 std::string limit_json(const std::string& path, const Limit& limit) {
   TextBuffer out;
   JsonWriter json(out);
-  json.key(path).begin_object().key("value").raw(one_line_of(limit.value)).text("from", limit.from);
+  json.key(path)
+      .begin_object()
+      .key("value")
+      .raw(one_line_of(limit.value))
+      .text("from", to_string(limit.from));
   if (limit.place.line > 0) json.text("file", limit.place.file).number("line", limit.place.line);
   json.boolean("lost", !limit.lost.empty()).end_object();
   return out.take();
@@ -168,7 +172,7 @@ void print_tables(const InstalledTenants& one, const TenantsCommand& command) {
   if (command.tenant.empty()) return;
   for (const auto& [path, omitted] : one.omitted) {
     const Limit& limit = limit_in(one, command.tenant, path);
-    fields.push_back({path, cell_of(limit), std::string(limit.from),
+    fields.push_back({path, cell_of(limit), std::string(to_string(limit.from)),
                       limit.place.line > 0 ? limit.place.text() : ""});
   }
   print_rows(fields, command);
@@ -182,7 +186,8 @@ void add_changes(const InstalledTenants& before, const InstalledTenants& after,
     if (old.text == now.text) continue;
     const auto column = std::size_t(std::ranges::find(main_paths, path) - main_paths.begin());
     const std::string title = column < main_titles.size() ? main_titles[column] : path;
-    const bool deletes = title == "retention" && now.size > 0 && now.size < old.size;
+    const bool deletes =
+        path == "compaction.block_retention" && now.size > 0 && now.size < old.size;
     Facts change = {{"tenant", name}, {"field", path}, {"before", old.value}, {"after", now.value}};
     change.update({{"installation", after.installation.place.text()}, {"deletes", deletes}});
     change["message"] = name + ": " + title + ' ' + old.text + " \u2192 " + now.text +

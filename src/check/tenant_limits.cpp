@@ -75,7 +75,7 @@ void set_quantity(std::int64_t number, bool is_time, Limit& limit) {
   if (is_time) limit.value = sign + go_duration_text(size);
 }
 
-Limit limit_of(std::string_view path, const FieldValue& field, std::string_view from) {
+Limit limit_of(std::string_view path, const FieldValue& field, Limit::From from) {
   Limit limit{from, std::visit([](auto& one) { return nlohmann::json(one); }, field.value), {}};
   std::vector<std::string> texts;
   for (nlohmann::json& item : limit.value) {
@@ -132,7 +132,9 @@ struct LimitSettings {
   [[nodiscard]] Limit at(const std::string& path, std::string_view field = "forwarders") const {
     FieldValue value = zero_value(field);
     if (auto own = tempo::config_default(path, process.version)) value.value = own->value.value;
-    auto limit = process.is_newer || process.is_older ? Limit() : limit_of(field, value, "builtin");
+    auto limit = process.is_newer || process.is_older
+                     ? Limit()
+                     : limit_of(field, value, Limit::From::builtin);
     if (path == field && is_one_of(names_in_path(path).back(), filled_lists)) limit = {};
     for (const auto* written : {&contents.zeroed, &contents.fields}) {
       const auto own = std::ranges::find(*written, path, &tempo::Field::path);
@@ -140,7 +142,7 @@ struct LimitSettings {
       // Of a map or a list of blocks, there is only a digest.
       if (own->value.has_placeholder || own->value.value.index() != value.value.index()) return {};
       value.value = own->value.value;
-      limit = limit_of(field, value, "defaults");
+      limit = limit_of(field, value, Limit::From::defaults);
       limit.place = place_of(*file, own->value.position);
     }
     return is_open(path) ? Limit() : limit;
@@ -176,8 +178,9 @@ Column column_of(const LimitSettings& config, const std::string& path) {
   const Limit others = config.at("overrides.defaults." + path, path);
   if (has("rate_strategy") || has("max_condition_groups")) return {others, others, true};
   const auto stand_in = config.stand_in(path);
-  if (!stand_in) return {others, limit_of(path, zero_value(path), "unset")};
-  return {is_zero(path, others) || others.from == "builtin" ? *stand_in : others, *stand_in};
+  if (!stand_in) return {others, limit_of(path, zero_value(path), Limit::From::unset)};
+  return {is_zero(path, others) || others.from == Limit::From::builtin ? *stand_in : others,
+          *stand_in};
 }
 
 void add_columns(const LimitSettings& config, Columns& columns) {
@@ -198,7 +201,8 @@ Limit written_limit(const tempo::Tenant& tenant, tempo::Field field, const Colum
       if (const auto* entry = tenant.field(field.path + '.' + key)) key += ": " + entry->value.text;
   Limit limit = limit_of(field.path, field.value, {});
   if (is_zero(field.path, limit)) limit = column.omitted;
-  if (!limit.value.is_null()) limit.from = tenant.name == "*" ? "wildcard" : "tenant";
+  if (!limit.value.is_null())
+    limit.from = tenant.name == "*" ? Limit::From::wildcard : Limit::From::tenant;
   return limit;
 }
 
@@ -295,8 +299,9 @@ struct LimitSources : InstalledTenants {
       tenants["*"][path] = file.hides_tenants ? Limit() : column.others;
       Limit& unset = omitted[path] = column.omitted;
       if (unset.value.is_null()) continue;
-      unset.from = "unset";
-      if (column.others.from == "unknown" || column.others.value == unset.value) continue;
+      unset.from = Limit::From::unset;
+      if (column.others.from == Limit::From::unknown || column.others.value == unset.value)
+        continue;
       unset.lost = column.others.text;
     }
     for (const auto& one : file.tenants) tenants[one.name] = block_of(one, all, *overrides);

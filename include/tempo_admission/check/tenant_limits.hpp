@@ -1,6 +1,8 @@
 // What each tenant gets from the files of its installation. Knows nothing of output formats.
 #pragma once
 
+#include <array>
+
 #include <nlohmann/json.hpp>
 
 #include "tempo_admission/check/options.hpp"
@@ -25,13 +27,19 @@ void add_found(FoundText found, std::span<const discovery::Installation* const> 
 
 // The value that takes effect. It holds no credential.
 struct Limit {
-  std::string_view from = "unknown";  // or tenant, wildcard, defaults, builtin, unset
+  enum class From : std::uint8_t { unknown, tenant, wildcard, defaults, builtin, unset };
+
+  From from = From::unknown;
   nlohmann::json value = {};
   std::string text = "unknown";      // in units that people read; equal for equal values
   std::uint64_t size = 0;            // in bytes or nanoseconds
   discovery::Place place = {{}, 0};  // without a file, the user did not write it
   std::string lost = {};             // the text of the default that it does not inherit
 };
+[[nodiscard]] constexpr std::string_view to_string(Limit::From from) {
+  constexpr std::array names = {"unknown", "tenant", "wildcard", "defaults", "builtin", "unset"};
+  return names.at(static_cast<std::size_t>(from));
+}
 using Limits = std::map<std::string, Limit, std::less<>>;  // by path
 
 struct InstalledTenants {
