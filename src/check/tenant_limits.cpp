@@ -3,6 +3,7 @@
 #include "tempo_admission/base/go_duration.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
+#include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/policy/bare_config.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
@@ -221,7 +222,6 @@ Limits block_of(const tempo::Tenant& tenant, const Columns& columns, const Found
   return block;
 }
 
-constexpr std::array paths_of_charts = {"/runtime-config/overrides.yaml", "/conf/overrides.yaml"};
 const FoundText no_tenants{.installation = {}, .text = "overrides: {}"};
 
 // The texts of one installation.
@@ -321,7 +321,7 @@ struct LimitSources : InstalledTenants {
   void find_overrides(std::map<std::string, LimitSources>& all) {
     const LimitSettings config{configs.back(), process};
     const std::string path = config.at("overrides.per_tenant_override_config").text;
-    const bool is_of_chart = installation.release && is_one_of(path, paths_of_charts);
+    const bool is_of_chart = installation.release && is_one_of(path, helm::overrides_paths);
     if (!is_of_chart && !is_named(path, installation)) overrides = nullptr;
     if (overrides == nullptr && (is_of_chart || path == "none")) overrides = &no_tenants;
     std::vector<LimitSources*> named;

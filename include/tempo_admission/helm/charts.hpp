@@ -51,6 +51,10 @@ inline constexpr std::array<ChartKey, 13> chart_keys = {{
     {"tempo", "", "config", Meaning::template_of_config},
 }};
 
+// Where tempo-distributed and tempo mount the overrides file that they write.
+inline constexpr std::array overrides_paths = {"/runtime-config/overrides.yaml",
+                                               "/conf/overrides.yaml"};
+
 // Our own chart. It is in the table without rows, and has no label.
 inline constexpr std::string_view tenants_chart = "tempo-tenants";
 

@@ -21,6 +21,7 @@
 #include "tempo_admission/check/tenant_limits.hpp"
 #include "tempo_admission/discovery/layers.hpp"
 #include "tempo_admission/discovery/survey.hpp"
+#include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/helm/operator_files.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"
@@ -208,9 +209,9 @@ void ValuesCheck::judge_config(std::span<const TenantFile> files) {
   const TenantFile& file = files.back();
   CheckOptions options = options_;
   options.gaps = judgements_.back().gaps;
-  if (!has_limits_ && (file.is_exact || file.is_whole))  // where the two charts mount them
-    options.tempo.files_without_tenants = {"/runtime-config/overrides.yaml",
-                                           "/conf/overrides.yaml"};
+  if (!has_limits_ && (file.is_exact || file.is_whole))
+    options.tempo.files_without_tenants = {helm::overrides_paths.begin(),
+                                           helm::overrides_paths.end()};
   auto result = check_config_of_values(std::move(options), checker_.policy_in_use(), files, lines_);
   const bool is_part = file.kind != TenantFile::Kind::config;
   const bool is_untouched =
