@@ -6,6 +6,7 @@
 #include <thread>
 #include <utility>
 
+#include "app/event_request.hpp"
 #include "app/report/report.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/status.hpp"
@@ -13,7 +14,6 @@
 namespace tempo_admission::app {
 namespace {
 
-constexpr std::size_t event_message_limit_bytes = 1024;
 constexpr std::chrono::milliseconds event_gap{200};
 constexpr int event_burst = 25;
 
@@ -58,25 +58,15 @@ bool deserves_warning(const check::CheckResult& result) {
 
 client::Request event_creation(const check::CheckResult& result,
                                const check::ObjectReference& object, const char* reason) {
-  const std::string now = std::string(LogTime().now().substr(0, 19)) + 'Z';
-  TextBuffer body;
-  JsonWriter json(body);
-  json.begin_object().text("apiVersion", "v1").text("kind", "Event");
-  json.begin_object("metadata").text("generateName", "tempo-admission-scan-").end_object();
-  json.begin_object("involvedObject")
-      .text("apiVersion", object.api_version)
-      .text("kind", result.kind);
-  json.text("namespace", result.namespace_name).text("name", result.name).text("uid", object.uid);
-  json.end_object().text("type", deserves_warning(result) ? "Warning" : "Normal");
-  json.text("reason", result.findings.empty() ? "FindingsResolved" : reason)
-      .text("message", event_message(result));
-  json.begin_object("source").text("component", "tempo-admission-scan").end_object();
-  json.text("firstTimestamp", now).text("lastTimestamp", now).number("count", 1).end_object();
-  return {
-      .method = "POST",
-      .target = "/api/v1/namespaces/" + client::percent_encoded(result.namespace_name) + "/events",
-      .headers = {{"Content-Type", "application/json"}},
-      .body = body.take()};
+  return event_request({.component = "tempo-admission-scan",
+                        .type = deserves_warning(result) ? "Warning" : "Normal",
+                        .reason = result.findings.empty() ? "FindingsResolved" : reason,
+                        .message = event_message(result),
+                        .api_version = object.api_version,
+                        .kind = result.kind,
+                        .namespace_name = result.namespace_name,
+                        .name = result.name,
+                        .uid = object.uid});
 }
 
 }  // namespace
