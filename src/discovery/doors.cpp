@@ -131,14 +131,19 @@ std::map<std::int64_t, Use> listeners_of(const Process& process, const std::stri
   return listeners;
 }
 
-// Enterprise Traces takes the tenant from a token. Without a cluster IP, each port leads to itself.
+// A flag wins over the file.
+bool is_enabled(const Process& process, const std::string& name) {
+  const auto flag = name + ".enabled";
+  if (!may_set(process, flag))
+    return is_listed(text_at(*process.config, name + "_enabled"), "true True yes on");
+  return std::ranges::any_of(process.containers, [&](auto& one) { return one.enables(flag); });
+}
+
+// `auth` is the old name of multitenancy. Enterprise Traces takes the tenant from a token. Without
+// a cluster IP, each port leads to itself.
 void add_settings(const Process& process, const std::string& tag, Door& door) {
-  constexpr std::string_view flag = "multitenancy.enabled";
   const Value& config = *process.config;
-  const bool is_on =
-      may_set(process, flag)
-          ? std::ranges::any_of(process.containers, [&](auto& one) { return one.enables(flag); })
-          : is_listed(text_at(config, "multitenancy_enabled"), "true True yes on");
+  const bool is_on = is_enabled(process, "multitenancy") || is_enabled(process, "auth");
   door.needs_tenant = is_on && !find_member(config, "auth") && !find_member(config, "license");
   door.listens = listeners_of(process, tag);
   if (door.kind < Door::Kind::headless) return;

@@ -171,6 +171,9 @@ def test_a_client_must_name_its_tenant(tmp_path, client, is_missing):
     ("installation", "is_missing"),
     [
         (tempo(flags=["-multitenancy.enabled"]), True),
+        (tempo(flags=["-auth.enabled"]), True),
+        (tempo(CONFIG + "auth_enabled: true\n"), True),
+        (tempo(CONFIG + "auth_enabled: true\n", flags=["-multitenancy.enabled=false"]), True),
         (tempo(TENANTS, flags=["-multitenancy.enabled=false"]), False),
         (tempo(TENANTS, flags=["$(MORE)"]), False),
         (tempo(TENANTS + "auth: {type: enterprise}\n"), False),
