@@ -241,8 +241,12 @@ void add_config(const Installation& installation, const std::vector<ChartValues>
     file.is_exact = true;
     if (refusal) file.changes.push_back(*std::move(refusal));
   } else if (refusal) {
-    file.is_exact = false;  // values that are in use have what the chart needs in another file
+    file.is_exact = false;
     file.is_whole = file.is_whole && !installation.label;
+    // Only a search knows whether another file has what the chart needs.
+    if (settings.is_search && installation.is_complete && installation.label &&
+        is_recorded(*installation.label))
+      file.changes.push_back(*std::move(refusal));
   }
   const std::string chart =
       installation.label || is_upgrade ? read.release->label() : std::string(read.release->name);

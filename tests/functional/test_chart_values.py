@@ -172,3 +172,23 @@ def test_the_script_follows_values_through_variables_and_named_templates():
               '{{ else if dig "x" "y" "" .Values.b }}{{ toYaml (index $.Values "c") }}{{ end }}')
     assert reads.whole == {("a", "image", "tag"), ("c",)}
     assert reads.tested == {("on",), ("a", "image"), ("b", "x", "y")}
+
+
+KAFKA = "ingest: {kafka: {address: 'kafka:9092'}}"
+
+
+@pytest.mark.parametrize(("version", "values", "more", "is_refused"), [
+    ("3.3.0", "tempo: {}", "", True),
+    ("3.0.0", KAFKA + ", minio: {enabled: true}", "", True),
+    ("3.3.0", KAFKA, "", False),
+    ("3.3.0", "tempo: {}", "  valuesFrom: [{kind: Secret, name: in-the-cluster}]\n", False),
+    ("2.26.2", "minio: {enabled: true}", "", False),
+    ("4.0.0", "tempo: {}", "", False),
+])
+def test_a_complete_release_that_its_chart_refuses_is_an_error(tmp_path, version, values, more, is_refused):
+    (tmp_path / "release.yaml").write_text(
+        "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: traces}\nspec:\n"
+        f"  chart: {{spec: {{chart: tempo-distributed, version: {version}}}}}\n  values: {{{values}}}\n{more}")
+    code, report = check_json(str(tmp_path))
+    found = [one["code"] for result in report["results"] for one in result["findings"] if one["severity"] == "error"]
+    assert (code, found) == (int(is_refused), ["values/not-rendered"] * is_refused)
