@@ -196,7 +196,7 @@ CLI::Option* add_chart(CLI::App& app, helm::ChartVersion& chart) {
                          "'; write tempo-distributed@2.26.2, tempo@2.2.4 or tempo-tenants");
   };
   return add_parsed(app, "--chart", "NAME[@VERSION]", parse,
-                    "With --values: the chart that the values are for, where no file says which");
+                    "The chart that Helm values are for, where no file says which");
 }
 
 CLI::Option* add_now(CLI::App& app, GivenTime& now) {
@@ -232,8 +232,8 @@ CLI::Option* add_fail_on(CLI::App& app, FailOn& fail_on) {
               {"not-judged", FailOn::not_judged},
               {"never", FailOn::never}},
              [&fail_on](FailOn chosen) { fail_on = chosen; },
-             "Minimum severity of a finding for exit code 1; not-judged: an error, or an object "
-             "that looks like Tempo's and no rule selects")
+             "Minimum severity of a finding for exit code 1; not-judged: an error, or anything "
+             "that is listed as not judged")
       ->default_str("error");
 }
 
