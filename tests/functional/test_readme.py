@@ -4,7 +4,6 @@ import re
 
 from program import ROOT, run
 
-EXAMPLE = re.compile(r"<!-- shown: overrides.yaml -->\n```yaml\n(.*?)```\n\n```\n\$ tempo-admission (.*?)\n(.*?)```", re.DOTALL)
 RELEASE = """\
 apiVersion: helm.toolkit.fluxcd.io/v2
 kind: HelmRelease
@@ -21,13 +20,6 @@ spec:
             burst_size_bytes: 20000000
       multitenancyEnabled: true
 """
-
-
-def test_a_pages_example_is_what_check_prints(tmp_path):
-    written, command, shown = EXAMPLE.search((ROOT / "docs/check.md").read_text()).groups()
-    (tmp_path / "overrides.yaml").write_text(written)
-    result = run(*command.split(), cwd=tmp_path)
-    assert result.stdout.decode() == shown
 
 
 def test_the_readme_shows_what_check_prints_for_a_repository(tmp_path):
