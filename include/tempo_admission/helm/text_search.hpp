@@ -12,8 +12,10 @@ namespace tempo_admission::helm {
 
 using Words = std::initializer_list<std::string_view>;
 
-// memmem is several times as fast as string_view::find, which stops at each first letter.
+// memmem is several times as fast as string_view::find, which stops at each first letter. It takes
+// no null pointer, which an empty view may have.
 [[nodiscard]] inline std::size_t offset_of(std::string_view text, std::string_view word) {
+  if (text.empty() || word.empty()) return text.find(word);
   const void* found = ::memmem(text.data(), text.size(), word.data(), word.size());
   return found == nullptr ? text.npos
                           : static_cast<std::size_t>(static_cast<const char*>(found) - text.data());
