@@ -196,6 +196,11 @@ void add_changes(const InstalledTenants& before, const InstalledTenants& after,
   }
 }
 
+bool is_known(const InstalledTenants& one) {
+  return std::ranges::any_of(
+      one.omitted, [](const auto& field) { return field.second.from != Limit::From::unknown; });
+}
+
 // An installation is that of the same name whose file is in the same place below `root`.
 std::vector<Facts> changes_of(const Installed& before, const Installed& after,
                               const std::string& root, const TenantsCommand& command) {
@@ -204,11 +209,9 @@ std::vector<Facts> changes_of(const Installed& before, const Installed& after,
     return std::tuple(std::filesystem::proximate(file, top), space, one.installation.name);
   };
   std::vector<Facts> changes;
-  const auto add_whole = [&changes](const InstalledTenants& one, const char* verb) {
+  const auto add_whole = [&changes](const InstalledTenants& one, const char* message) {
     const auto place = one.installation.place.text();
-    changes.push_back({{"installation", place},
-                       {"deletes", false},
-                       {"message", "the installation is " + std::string(verb)}});
+    changes.push_back({{"installation", place}, {"deletes", false}, {"message", message}});
   };
   std::set<const InstalledTenants*> kept;
   for (const InstalledTenants& now : after) {
@@ -216,19 +219,25 @@ std::vector<Facts> changes_of(const Installed& before, const Installed& after,
       return before.size() * after.size() == 1 || identity(one, command.base) == own;
     });
     if (old == before.end()) {
-      add_whole(now, "new");
+      add_whole(now, "the installation is new");
       continue;
     }
     kept.insert(&*old);
-    for (const auto& note : now.notes)
-      print_warnings({now.installation.place.text() + ": " + note});
+    for (const auto* one : {&*old, &now})
+      for (const auto& note : one->notes)
+        print_warnings({one->installation.place.text() + ": " + note});
+    if (is_known(*old) != is_known(now)) {
+      add_whole(
+          now, is_known(now) ? "the limits of the base are not known" : "the limits are not known");
+      continue;
+    }
     std::set<std::string> names;
     for (const auto* one : {&*old, &now})
       for (const std::string& name : names_in(*one, command))
         if (names.insert(name).second) add_changes(*old, now, name, changes);
   }
   for (const InstalledTenants& old : before)
-    if (!kept.contains(&old)) add_whole(old, "gone");
+    if (!kept.contains(&old)) add_whole(old, "the installation is gone");
   std::ranges::stable_partition(changes, [](const Facts& one) { return one["deletes"] == true; });
   return changes;
 }

@@ -228,3 +228,12 @@ def test_an_installation_that_comes_or_goes_is_a_change(tmp_path):
     write(tmp_path / "main", {**COMPOSED, "old.yaml": RELEASE})
     lines = output(tmp_path / "new", {**COMPOSED, "new.yaml": RELEASE}, ".", "--base", "../main").splitlines()
     assert [line.split(":")[0] for line in lines] == ["the installation is new (new.yaml", "the installation is gone (../main/old.yaml"]
+
+
+@pytest.mark.parametrize(("broken", "message"), [("main", "the limits of the base are not known"), ("new", "the limits are not known")])
+def test_a_side_that_tempo_refuses_is_one_change_with_its_reason(tmp_path, broken, message):
+    for side in ("main", "new"):
+        write(tmp_path / side, {**COMPOSED, **({"overrides.yaml": "overrides: {shop: {nope: 1}}\n"} if side == broken else {})})
+    done = run("tenants", ".", "--base", "../main", cwd=tmp_path / "new")
+    assert done.stdout.decode() == f"{message} (compose.yaml:2)\n"
+    assert "Tempo does not run with these files" in done.stderr.decode()
