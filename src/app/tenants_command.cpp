@@ -196,6 +196,10 @@ void add_changes(const InstalledTenants& before, const InstalledTenants& after,
   }
 }
 
+void warn_of_notes(const InstalledTenants& one) {
+  for (const auto& note : one.notes) print_warnings({one.installation.place.text() + ": " + note});
+}
+
 bool is_known(const InstalledTenants& one) {
   return std::ranges::any_of(
       one.omitted, [](const auto& field) { return field.second.from != Limit::From::unknown; });
@@ -223,9 +227,8 @@ std::vector<Facts> changes_of(const Installed& before, const Installed& after,
       continue;
     }
     kept.insert(&*old);
-    for (const auto* one : {&*old, &now})
-      for (const auto& note : one->notes)
-        print_warnings({one->installation.place.text() + ": " + note});
+    warn_of_notes(*old);
+    warn_of_notes(now);
     if (is_known(*old) != is_known(now)) {
       add_whole(
           now, is_known(now) ? "the limits of the base are not known" : "the limits are not known");

@@ -182,6 +182,12 @@ std::optional<Diagnostic> refusal_of(const ChartValues& values, Position positio
   return std::nullopt;
 }
 
+// Only a search knows that no other file has what the chart needs.
+bool is_all_known(const Installation& installation, const Settings& settings) {
+  return settings.is_search && installation.is_complete && installation.label &&
+         is_recorded(*installation.label);
+}
+
 // Whether any release of a named chart may be installed.
 bool is_unpinned(const Installation& installation) {
   return installation.is_named && (!installation.label || installation.label->ends_with(or_later));
@@ -243,10 +249,7 @@ void add_config(const Installation& installation, const std::vector<ChartValues>
   } else if (refusal) {
     file.is_exact = false;
     file.is_whole = file.is_whole && !installation.label;
-    // Only a search knows whether another file has what the chart needs.
-    if (settings.is_search && installation.is_complete && installation.label &&
-        is_recorded(*installation.label))
-      file.changes.push_back(*std::move(refusal));
+    if (is_all_known(installation, settings)) file.changes.push_back(*std::move(refusal));
   }
   const std::string chart =
       installation.label || is_upgrade ? read.release->label() : std::string(read.release->name);
