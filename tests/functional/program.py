@@ -47,15 +47,15 @@ def check_json(*arguments, stdin=""):
     return done.returncode, json.loads(done.stdout)
 
 
-def wait_until(condition, what):
-    """The condition's first true value; fails after PATIENCE_SECONDS."""
-    deadline = time.monotonic() + PATIENCE_SECONDS
+def wait_until(condition, what, seconds=PATIENCE_SECONDS):
+    """The condition's first true value; fails after that many seconds."""
+    deadline = time.monotonic() + seconds
     while time.monotonic() < deadline:
         value = condition()
         if value:
             return value
         time.sleep(0.01)
-    raise AssertionError(f"waited {PATIENCE_SECONDS} s in vain until {what}")
+    raise AssertionError(f"waited {seconds} s in vain until {what}")
 
 
 def make_certificates(directory):

@@ -93,8 +93,9 @@ def test_cases_032_and_033_memory_stays_below_its_ceiling(serve):
     hoard = Hoard(server)
 
     def post(body, expected):
+        # It gets 503 while two other large bodies are judged, which under a sanitizer takes most of a minute.
         wait_until(lambda: (status := server.post("validate", body).status) != 503 and status == expected,
-                   f"a review of {len(body)} bytes gets {expected}")
+                   f"a review of {len(body)} bytes gets {expected}", seconds=120)
 
     with ThreadPoolExecutor(DIALLERS) as diallers:
         list(diallers.map(hoard.dial, range(DIALS)))
