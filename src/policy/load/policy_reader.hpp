@@ -64,12 +64,12 @@ class Section {
   const Location* require(std::string_view key) const;
 
   // Gives the setting what `reader` makes of the key's value and the further arguments. It stays as
-  // it is if the key is absent or the reader returns nullopt.
+  // it is if the key is absent or the reader returns nullopt. It may be an optional itself.
   template <class Setting, class Reader, class... Arguments>
   void read(std::string_view key, Setting& setting, Reader reader, const Arguments&... more) const {
     if (const auto* location = find(key))
       if (auto value = std::optional{reader(*location, more...)})
-        setting = static_cast<Setting>(*std::move(value));
+        setting = static_cast<Setting>(*std::move(value));  // NOLINT(*-optional-value-conversion)
   }
 
  private:
