@@ -17,6 +17,11 @@ RE2 pattern(const std::string& text) {
   return {text, RE2::Latin1};
 }
 
+// Debian 13's RE2 takes Abseil's string_view, which does not convert from the standard one.
+bool has_match(std::string_view text, const RE2& expression) {
+  return RE2::PartialMatch(re2::StringPiece(text.data(), text.size()), expression);
+}
+
 bool has_top_key(std::string_view text, const std::string& key) {
   return text.starts_with(key + ':') || has_any_word(text, {'\n' + key + ':', '\r' + key + ':'});
 }
@@ -74,9 +79,8 @@ bool has_tempo_lines(std::string_view text, std::string_view path) {
   const bool is_called_tempo = says_tempo(name_of(path));
   return (has_any_word(text, {"distributor:"}) && has_any_word(text, {"receivers:"})) ||
          (has_any_word(text, {"storage:"}) && has_any_word(text, {" trace:", "\ttrace:"})) ||
-         is_named_like_values(path) || RE2::PartialMatch(text, names_tempo) ||
-         (RE2::PartialMatch(text, has_release) &&
-          (is_called_tempo || RE2::PartialMatch(text, lists_chart))) ||
+         is_named_like_values(path) || has_match(text, names_tempo) ||
+         (has_match(text, has_release) && (is_called_tempo || has_match(text, lists_chart))) ||
          (is_called_tempo && (has_top_key(text, "tempo") || has_top_key(text, "overrides")));
 }
 
@@ -88,12 +92,12 @@ bool may_hold_settings(const FileText& file) {
       R"(kind: *["']?(ConfigMap|Secret|Deployment|StatefulSet|DaemonSet|Pod\b|Helm|Application|Tempo|Kustom|List|\{))");
   static const RE2 has_settings = pattern(
       R"(\s(distributor|receivers|trace|overrides|tempo\.ya?ml):|config\.file|kind: *(Helm|App|Tempo))");
-  const bool is_object = RE2::PartialMatch(file.text, has_kind);
+  const bool is_object = has_match(file.text, has_kind);
   const bool has_other_job = has_any_word(file.text, {"\"panels\"", "datasources:"}) ||
                              (!is_object && has_any_word(file.text, {" define \""}));
   return !has_any_word(name_of(file.path), {".md", ".txt"}) &&
-         (!has_other_job || RE2::PartialMatch(file.text, has_settings)) &&
-         (!is_object || RE2::PartialMatch(file.text, of_settings));
+         (!has_other_job || has_match(file.text, has_settings)) &&
+         (!is_object || has_match(file.text, of_settings));
 }
 
 // Of a text that is not valid YAML. Whoever judges it says why.
