@@ -11,7 +11,7 @@ import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from program import ROOT, median_seconds, wait_until
+from program import ROOT, is_sanitized, median_seconds, wait_until
 from reviews import padded, review, service
 
 sys.path.append(str(ROOT / "tests" / "budgets"))
@@ -194,7 +194,9 @@ def test_costly_reviews_in_parallel_leave_services_answered_and_readiness_alone(
         over.set()
         besieged = set().union(*(caller.result() for caller in siege))
     assert statuses <= {200, 503} and 200 in statuses
-    assert besieged <= {200, 503, 504} and 200 in besieged  # 504: on a slow machine, the call's time is up
+    if is_sanitized():
+        besieged.discard(504)  # a costly review can then outlast its call
+    assert besieged <= {200, 503} and 200 in besieged
     assert ready == {200}
     assert max(seconds) < bound
     assert not server.exited()
