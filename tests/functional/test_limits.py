@@ -1,4 +1,4 @@
-"""Bounds are promises: docs/limits.md agrees with the program, and each bound is tested (cases 28 to 62)."""
+"""Bounds are promises: the help states them, and each bound is tested (cases 28 to 62)."""
 
 import base64
 import gzip
@@ -8,7 +8,7 @@ import socket
 import time
 
 import pytest
-from program import ROOT, Serve, run, wait_until
+from program import Serve, run, wait_until
 from reviews import GOOD_TENANT, TYPO, overrides, padded, review, service
 
 KIB, MIB = 1 << 10, 1 << 20
@@ -17,16 +17,13 @@ HEAD = b"POST /mutate HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
 LIMIT_FLAGS = re.compile(r"^  (--(?:max|linger|drain)-[a-z-]+|--[a-z]+-timeout) [A-Z]+ \(default (\S+)\)", re.MULTILINE)
 
 
-def documented():
-    """{flag: default as `serve --help` spells it} of the table in docs/limits.md."""
-    rows = re.findall(r"^\|[^|]*\| ([^|]*) \| `(--[a-z-]+)` \|", (ROOT / "docs/limits.md").read_text(), re.MULTILINE)
-    return {flag: default.replace(" ", "") for default, flag in rows}
-
-
-def test_the_page_names_every_limit_with_its_default():
-    told = dict(LIMIT_FLAGS.findall(run("serve", "--help").stdout.decode()))
-    assert len(told) > 15
-    assert documented() == told
+def test_the_help_names_every_limit_with_its_default():
+    assert dict(LIMIT_FLAGS.findall(run("serve", "--help").stdout.decode())) == {
+        "--max-body-bytes": "16MiB", "--max-in-flight-bytes": "64MiB", "--max-header-bytes": "16KiB",
+        "--max-headers": "100", "--max-target-bytes": "4KiB", "--max-json-depth": "100", "--max-json-values": "1000000",
+        "--max-connections": "2048", "--max-connections-per-peer": "1024", "--handshake-timeout": "10s",
+        "--header-timeout": "10s", "--body-timeout": "15s", "--write-timeout": "10s", "--idle-timeout": "150s",
+        "--linger-timeout": "5s", "--linger-bytes": "64MiB", "--drain-delay": "10s", "--drain-timeout": "20s"}
 
 
 class Raw:
