@@ -1,24 +1,22 @@
-"""testssl.sh, sslscan and sslyze against the port: what they find beyond INFO stands in SECURITY.md, and why."""
+"""testssl.sh, sslscan and sslyze against the port: they find nothing beyond INFO but what is accepted here."""
 
 import json
-import re
 import subprocess
 import sys
 import xml.etree.ElementTree as ElementTree
 
 import pytest
-from conftest import ROOT
 
 # Checks that must have been made and found good: an empty report is no proof.
 SOUND = ["SSLv2", "SSLv3", "TLS1_2", "TLS1_3", "secure_renego", "secure_client_renego", "heartbleed", "CCS", "ticketbleed",
          "ROBOT", "CRIME_TLS", "POODLE_SSL", "SWEET32", "FREAK", "DROWN", "LOGJAM", "BEAST", "LUCKY13", "RC4"]
-
-
-def explained(scanner):
-    """{finding: severity} of the table in SECURITY.md."""
-    rows = re.findall(rf"^\| {re.escape(scanner)} \| `(\w+)` \| (\w+) \|",
-                      (ROOT / "SECURITY.md").read_text(encoding="utf-8"), re.MULTILINE)
-    return dict(rows)
+ACCEPTED = {
+    "engine_problem": "WARN",  # It is about the scanner's own OpenSSL.
+    "cert_revocation": "HIGH",  # API servers check neither CRL nor OCSP.
+    "DNS_CAArecord": "LOW",  # The webhook has no public name or CA.
+    "HSTS": "LOW",  # No browser connects to the port.
+    "security_headers": "MEDIUM",  # These headers are for browsers.
+}
 
 
 @pytest.fixture(scope="module")
@@ -33,7 +31,7 @@ def testssl_report(server, certs, tmp_path_factory):
 def test_testssl_finds_nothing_that_is_not_explained(testssl_report):
     found = {name: finding["severity"] for name, finding in testssl_report.items()
              if finding["severity"] not in ("OK", "INFO")}
-    assert set(found.items()) - set(explained("testssl.sh").items()) == set()
+    assert set(found.items()) - set(ACCEPTED.items()) == set()
 
 
 def test_cases_067_and_070_testssl_has_made_its_checks(testssl_report):
