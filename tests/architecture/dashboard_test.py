@@ -71,9 +71,9 @@ class Alerts(unittest.TestCase):
         fired = set(re.findall(r"alertname: (\w+)\n +exp_alerts:\n", tests))
         self.assertEqual(set(ALERT.findall(rules())), fired)
 
-    def test_each_is_explained_in_the_manual(self):
-        manual = (ROOT / "docs" / "operations.md").read_text()
-        self.assertEqual([], [name for name in ALERT.findall(rules()) if f"`{name}`" not in manual])
+    def test_each_has_a_summary_and_a_runbook(self):
+        for alert in rules().split("- alert: ")[1:]:
+            self.assertRegex(alert, r"summary: .+\n +runbook: 'docs/")
 
     def test_each_runbook_is_a_section_of_a_page(self):
         for page, section in re.findall(r"runbook: '(\S+), \"(.+)\"'", rules()):
