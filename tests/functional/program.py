@@ -119,17 +119,17 @@ class Serve:
     def exited(self):
         return self.process.poll() is not None
 
-    def connect(self):
-        return http.client.HTTPSConnection("localhost", self.port, context=self.tls, timeout=PATIENCE_SECONDS)
+    def connect(self, timeout=PATIENCE_SECONDS):
+        return http.client.HTTPSConnection("localhost", self.port, context=self.tls, timeout=timeout)
 
     def dial(self, address="127.0.0.1", timeout=PATIENCE_SECONDS):
         """TLS from this address, for bytes that no HTTP library would send."""
         plain = socket.create_connection(("127.0.0.1", self.port), timeout=timeout, source_address=(address, 0))
         return self.tls.wrap_socket(plain, server_hostname="localhost")
 
-    def post(self, phase, body, connection=None):
-        own = connection or self.connect()
-        own.request("POST", f"/{phase}?timeout=10s", body=body, headers={"Content-Type": "application/json"})
+    def post(self, phase, body, connection=None, seconds=10):
+        own = connection or self.connect(2 * seconds)
+        own.request("POST", f"/{phase}?timeout={seconds}s", body=body, headers={"Content-Type": "application/json"})
         response = own.getresponse()
         answer = Answer(response, response.read())
         if connection is None:

@@ -13,7 +13,7 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from program import PATIENCE_SECONDS, ROOT, is_sanitized, wait_until
+from program import ROOT, is_sanitized, wait_until
 from reviews import overrides, review, service
 
 MIB = 1 << 20
@@ -91,12 +91,12 @@ def large_bodies():
 def test_cases_032_and_033_memory_stays_below_its_ceiling(serve):
     server = serve("--header-timeout", "2m", "--write-timeout", "2m", "--body-timeout", "2m")
     hoard = Hoard(server)
-    # A body gets 503 while two other large ones are judged, and a sanitizer slows that down.
-    patience = 120 if is_sanitized() else PATIENCE_SECONDS
+    # Under a sanitizer, the costliest review can outlast the usual 10 s of a call, and would always get 504.
+    seconds = 120 if is_sanitized() else 10
 
     def post(body, expected):
-        wait_until(lambda: (status := server.post("validate", body).status) != 503 and status == expected,
-                   f"a review of {len(body)} bytes gets {expected}", seconds=patience)
+        wait_until(lambda: server.post("validate", body, seconds=seconds).status == expected,
+                   f"a review of {len(body)} bytes gets {expected}", seconds=2 * seconds)
 
     with ThreadPoolExecutor(DIALLERS) as diallers:
         list(diallers.map(hoard.dial, range(DIALS)))
