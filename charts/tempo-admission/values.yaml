@@ -120,7 +120,7 @@ workers: 2
 # -- Resources of the container. The memory limit is above the worst case; [performance.md](../../docs/performance.md) has the usual figure
 resources:
   requests: {cpu: 20m, memory: 32Mi}
-  limits: {cpu: "1", memory: 512Mi}
+  limits: {cpu: "1", memory: 640Mi}
 # -- More flags for `tempo-admission serve`, each as `--flag=value`, such as `[--log-level=warn]`; not those that the chart sets
 extraArgs: []
 # -- More environment variables for the container

@@ -65,7 +65,7 @@ spec:
         resources:
           requests: {cpu: 20m, memory: 32Mi}
           # docs/limits.md has the worst case, docs/performance.md the usual one.
-          limits: {cpu: "1", memory: 512Mi}
+          limits: {cpu: "1", memory: 640Mi}
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true

@@ -3,6 +3,8 @@
 Some 20 s long. A sanitizer keeps what was freed: there the traffic runs, and memory is not judged.
 """
 
+import base64
+import gzip
 import json
 import os
 import random
@@ -20,11 +22,15 @@ MIB = 1 << 20
 DIALS = 10_000
 DIALLERS = 4
 HEAD = b"POST /validate HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
+HEADERS = "overrides:\n t:\n  metrics_generator:\n   remote_write_headers:\n" + "".join(f"    h{i:023}: a\n" for i in range(124_990))
+
+
+def stated_mib(pattern):
+    return int(re.search(pattern.replace(" ", r"\s"), (ROOT / "docs" / "limits.md").read_text(encoding="utf-8"))[1])
 
 
 def ceiling_mib():
-    text = (ROOT / "docs" / "limits.md").read_text(encoding="utf-8")
-    return int(re.search(r"two workers stay below \*\*(\d+) MiB\*\*", text)[1])
+    return stated_mib(r"two workers stay below \*\*(\d+) MiB")
 
 
 def peak_mib(server):
@@ -83,19 +89,44 @@ def large_bodies():
     yield "[" + "0," * (7 * MIB) + "0]", 400
     yield "{" * (15 * MIB), 400
     yield review(overrides(faults), operation="UPDATE", old=overrides(faults + "#")), 200
-    headers = "overrides:\n t:\n  metrics_generator:\n   remote_write_headers:\n" + "".join(f"    h{i:023}: a\n" for i in range(124_990))
-    yield review(overrides(headers), operation="UPDATE", old=overrides(headers + "#")), 200
+    yield review(overrides(HEADERS), operation="UPDATE", old=overrides(HEADERS + "#")), 200
     yield review(service(), options={"x": "a" * (15 * MIB)}), 200
 
 
+def costliest_body():
+    """The limits of the body, of its JSON values, and of the bytes and nodes of both files, all nearly reached at once."""
+    def packed(text):
+        content = base64.b64encode(gzip.compress(text.encode(), compresslevel=6)).decode()
+        return {**overrides(""), "data": {}, "binaryData": {"overrides.yaml.gz": content}}
+
+    return review(packed(HEADERS), operation="UPDATE", old=packed(HEADERS + "#"), options={f"k{i:020}": "a" for i in range(495_000)})
+
+
+@pytest.mark.skipif(is_sanitized(), reason="a sanitizer keeps what was freed")
+def test_a_worker_stays_within_its_share_whatever_it_judged_before(serve):
+    server = serve()
+    one_worker = server.connect()
+    bodies = [body for body, status in large_bodies() if status == 200] + [costliest_body()]
+    for body in bodies * 2:
+        assert server.post("validate", body, one_worker).status == 200
+    one_worker.close()
+    share = stated_mib(r"(\d+) MiB for the program") + max(map(len, bodies)) // MIB + stated_mib(r"(\d+) MiB for each worker")
+    print(f"peak: {peak_mib(server)} MiB of {share}")
+    assert peak_mib(server) < share
+
+
 def test_cases_032_and_033_memory_stays_below_its_ceiling(serve):
-    server = serve("--header-timeout", "2m", "--write-timeout", "2m", "--body-timeout", "2m")
+    server = serve("--header-timeout", "5m", "--write-timeout", "5m", "--body-timeout", "5m")
     hoard = Hoard(server)
+    # A connection goes to the worker that has the fewest, so each worker gets two of these.
+    on_both_workers = [server.connect() for _ in range(4)]
+    for connection in on_both_workers:
+        connection.connect()
     # Under a sanitizer, the costliest review can outlast the usual 10 s of a call, and would always get 504.
     seconds = 120 if is_sanitized() else 10
 
-    def post(body, expected):
-        wait_until(lambda: server.post("validate", body, seconds=seconds).status == expected,
+    def post(body, expected, connection=None):
+        wait_until(lambda: server.post("validate", body, connection, seconds).status == expected,
                    f"a review of {len(body)} bytes gets {expected}", seconds=2 * seconds)
 
     with ThreadPoolExecutor(DIALLERS) as diallers:
@@ -109,12 +140,15 @@ def test_cases_032_and_033_memory_stays_below_its_ceiling(serve):
     wait_until(lambda: server.metric("tempo_admission_connections_open") < 2048 - 16, "there are places")
     with ThreadPoolExecutor(3) as posters:
         list(posters.map(lambda pair: post(*pair), bodies))
+    if not is_sanitized():
+        costliest = costliest_body()
+        with ThreadPoolExecutor(len(on_both_workers)) as posters:
+            list(posters.map(lambda connection: post(costliest, 200, connection), on_both_workers))
+        print(f"peak: {peak_mib(server)} MiB of {ceiling_mib()}")
+        assert peak_mib(server) < ceiling_mib()
     assert not server.exited()
     assert server.get("/livez").status == 200
-    print(f"peak: {peak_mib(server)} MiB of {ceiling_mib()}")
-    if not is_sanitized():
-        assert peak_mib(server) < ceiling_mib()
-    for connection in hoard.held:
+    for connection in hoard.held + on_both_workers:
         connection.close()
     wait_until(lambda: server.metric("tempo_admission_in_flight_bytes") == 0, "the bodies are given back")
     assert server.post("validate", review(service())).status == 200

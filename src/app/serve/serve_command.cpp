@@ -1,5 +1,6 @@
 #include "app/commands.hpp"
 
+#include <malloc.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -66,6 +67,14 @@ constexpr std::chrono::seconds log_close_timeout{5};
 void forbid_core_dumps() {
   const rlimit none{0, 0};
   ::setrlimit(RLIMIT_CORE, &none);
+}
+
+// By default glibc keeps freed blocks of up to 32 MiB in its heaps, so a worker would hold what
+// several costly reviews left behind. With fixed thresholds (mallopt(3)), large blocks return to
+// the system, and usual reviews still find warm pages.
+void bound_retained_memory() {
+  ::mallopt(M_MMAP_THRESHOLD, 1 << 20);
+  ::mallopt(M_TRIM_THRESHOLD, 8 << 20);
 }
 
 // A file that extends nothing has only the rules that it lists, and audits unless it says
@@ -159,6 +168,7 @@ int serve(const ServeCommand& command, const Prepared& prepared, Signals& signal
 
 int run(const ServeCommand& command) {
   forbid_core_dumps();
+  bound_retained_memory();
   Signals signals;
   const auto prepared = prepare(command);
   if (!prepared) return report_failure(prepared.error());
