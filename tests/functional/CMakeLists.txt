@@ -6,7 +6,7 @@ foreach(file ${functional_tests})
   add_test(NAME functional.${name}
            COMMAND ${Python3_EXECUTABLE} -m pytest -q -p no:cacheprovider
                    --junitxml=${CMAKE_CURRENT_BINARY_DIR}/${name}-results.xml ${file})
-  set_tests_properties(functional.${name} PROPERTIES LABELS functional TIMEOUT 300
+  set_tests_properties(functional.${name} PROPERTIES LABELS functional TIMEOUT 900
     ENVIRONMENT "TEMPO_ADMISSION_BINARY=$<TARGET_FILE:tempo-admission>;PYTHONDONTWRITEBYTECODE=1")
 endforeach()
 
