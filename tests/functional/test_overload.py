@@ -164,9 +164,8 @@ def worst(name):
 def besiege(server, name, over):
     """Statuses of costly reviews, one after the other."""
     statuses = set()
-    seconds = 120 if is_sanitized() else 10  # A sanitized review can outlast the usual time of a call.
     while not over.is_set():
-        answer = server.post("validate", worst(name), seconds=seconds)
+        answer = server.post("validate", worst(name))
         statuses.add(answer.status)
         if answer.status == 503:
             over.wait(int(answer.headers["retry-after"]))
@@ -195,9 +194,10 @@ def test_costly_reviews_in_parallel_leave_services_answered_and_readiness_alone(
         over.set()
         besieged = set().union(*(caller.result() for caller in siege))
     assert statuses <= {200, 503} and 200 in statuses
+    if is_sanitized():
+        besieged.discard(504)  # a costly review can then outlast its call
     assert besieged <= {200, 503} and 200 in besieged
-    if not is_sanitized():  # A sanitized review can outlast the 5 s after which a worker counts as stuck.
-        assert ready == {200}
+    assert ready == {200}
     assert max(seconds) < bound
     assert not server.exited()
     assert server.post("mutate", small).status == 200
