@@ -193,13 +193,12 @@ def test_costly_reviews_in_parallel_leave_services_answered_and_readiness_alone(
             time.sleep(0.05)
         over.set()
         besieged = set().union(*(caller.result() for caller in siege))
-    assert 200 in statuses & besieged
-    if is_sanitized():
-        # A sanitized review can outlast its call, a waiting body's time, and the 5 s after which a worker counts as stuck.
-        assert statuses | besieged <= {200, 408, 503, 504}
+    assert statuses <= {200, 503} and 200 in statuses
+    if is_sanitized():  # A costly review can then outlast its call, and the 5 s after which a worker counts as stuck.
+        besieged.discard(504)
     else:
-        assert statuses | besieged <= {200, 503}
         assert ready == {200}
-        assert max(seconds) < bound
+    assert besieged <= {200, 503} and 200 in besieged
+    assert max(seconds) < bound
     assert not server.exited()
     assert server.post("mutate", small).status == 200
