@@ -1,6 +1,7 @@
 """Builds AdmissionReviews for tests, and parses their answers."""
 
 import base64
+import gzip
 import json
 
 TEMPO = {"app.kubernetes.io/name": "tempo"}
@@ -46,6 +47,11 @@ def overrides(text, name="tempo-runtime", version="3.0.3"):
             "metadata": {"name": name, "namespace": "tempo",
                          "labels": {**TEMPO, "app.kubernetes.io/version": version}},
             "data": {"overrides.yaml": text}}
+
+
+def gzipped_overrides(text):
+    content = base64.b64encode(gzip.compress(text.encode())).decode()
+    return {**overrides(""), "data": {}, "binaryData": {"overrides.yaml.gz": content}}
 
 
 GOOD_TENANT = """overrides:

@@ -1,13 +1,11 @@
 """`expandEnv: auto`: a file is refused if it is refused both with and without -config.expand-env."""
 
-import base64
-import gzip
 import itertools
 import json
 
 import pytest
 from program import check_json, run
-from reviews import GOOD_TENANT, overrides, review
+from reviews import GOOD_TENANT, gzipped_overrides, overrides, review
 
 RATE = GOOD_TENANT.replace("15000000", "${RATE}")
 LIMITED = "limits: [{path: ingestion.rate_limit_bytes, max: 20000000}]"
@@ -36,7 +34,7 @@ def test_the_built_in_policies_warn_of_a_reference_and_claim_nothing_about_tempo
 
 
 def test_a_gzipped_file_is_read_both_ways_too():
-    packed = {**overrides(""), "data": {}, "binaryData": {"overrides.yaml.gz": base64.b64encode(gzip.compress(RATE.encode())).decode()}}
+    packed = gzipped_overrides(RATE)
     response = answer(packed)
     assert response["allowed"] and response["warnings"]
 

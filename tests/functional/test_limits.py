@@ -1,7 +1,5 @@
 """Bounds are promises: the help states them, and each bound is tested (cases 28 to 62)."""
 
-import base64
-import gzip
 import json
 import re
 import socket
@@ -9,7 +7,7 @@ import time
 
 import pytest
 from program import Serve, run, wait_until
-from reviews import GOOD_TENANT, TYPO, overrides, padded, review, service
+from reviews import GOOD_TENANT, TYPO, gzipped_overrides, overrides, padded, review, service
 
 KIB, MIB = 1 << 10, 1 << 20
 LEAST_SECONDS = 0.2  # of a limit of 300 ms, which is looked at four times within it
@@ -159,10 +157,8 @@ def test_yaml_bytes(usual):
 
 def test_yaml_bytes_unpacked(usual):
     def packed(size):
-        holder = overrides("")
         text = GOOD_TENANT + "#"
-        content = gzip.compress((text + "x" * (size - len(text))).encode())
-        holder["data"], holder["binaryData"] = {}, {"overrides.yaml.gz": base64.b64encode(content).decode()}
+        holder = gzipped_overrides(text + "x" * (size - len(text)))
         return json.dumps(usual.post("validate", review(holder)).review)
 
     assert "unpacks-too-large" not in packed(4 * MIB)
@@ -174,7 +170,7 @@ def test_a_gzipped_file_of_19000_tenants_can_be_created_and_updated(usual):
         limits = (f"    ingestion:\n      rate_limit_bytes: {rate}\n      burst_size_bytes: 20000000\n"
                   "    global:\n      max_bytes_per_trace: 5000000\n")
         text = "overrides:\n" + "".join(f"  team-{number:082}:\n{limits}" for number in range(19_000))
-        return {**overrides(""), "data": {}, "binaryData": {"overrides.yaml.gz": base64.b64encode(gzip.compress(text.encode())).decode()}}
+        return gzipped_overrides(text)
 
     stored, changed = packed(15_000_000), packed(16_000_000)
     assert usual.post("validate", review(stored)).review["allowed"]

@@ -1,10 +1,8 @@
 """The memory ceiling of docs/limits.md under everything at once: connections, large bodies, slow readers, hostile YAML.
 
-Some 20 s long. A sanitizer keeps what was freed: there the traffic runs, and memory is not judged.
+A sanitizer keeps what was freed: there the traffic runs, and memory is not judged.
 """
 
-import base64
-import gzip
 import json
 import os
 import random
@@ -16,7 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from program import ROOT, is_sanitized, wait_until
-from reviews import overrides, review, service
+from reviews import gzipped_overrides, overrides, review, service
 
 MIB = 1 << 20
 DIALS = 10_000
@@ -95,11 +93,8 @@ def large_bodies():
 
 def costliest_body():
     """The limits of the body, of its JSON values, and of the bytes and nodes of both files, all nearly reached at once."""
-    def packed(text):
-        content = base64.b64encode(gzip.compress(text.encode(), compresslevel=6)).decode()
-        return {**overrides(""), "data": {}, "binaryData": {"overrides.yaml.gz": content}}
-
-    return review(packed(HEADERS), operation="UPDATE", old=packed(HEADERS + "#"), options={f"k{i:020}": "a" for i in range(495_000)})
+    return review(gzipped_overrides(HEADERS), operation="UPDATE", old=gzipped_overrides(HEADERS + "#"),
+                  options={f"k{i:020}": "a" for i in range(495_000)})
 
 
 @pytest.mark.skipif(is_sanitized(), reason="a sanitizer keeps what was freed")
