@@ -1,5 +1,9 @@
 #include "tempo_admission/check/plan.hpp"
 
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
 #include "check/run/neighbours.hpp"
 #include "check/run/partial.hpp"
 #include "tempo_admission/base/utf16.hpp"

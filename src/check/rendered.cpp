@@ -1,5 +1,7 @@
 #include "tempo_admission/check/rendered.hpp"
 
+#include <algorithm>
+#include <utility>
 #include "tempo_admission/discovery/examine.hpp"
 
 namespace tempo_admission::check {

@@ -2,6 +2,8 @@
 // template is not YAML. A wrong line is worse than none, so a doubt leaves the finding where it is.
 #include <tuple>
 
+#include <algorithm>
+#include <deque>
 #include "check/result/excerpt.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/words.hpp"

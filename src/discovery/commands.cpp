@@ -1,10 +1,15 @@
 // Sources: pkg/cli/values/options.go and pkg/strvals of Helm, and `helm upgrade --help`.
 #include "discovery/commands.hpp"
 
+#include <algorithm>
+#include <memory>
+#include <span>
+#include <utility>
 #include "discovery/object.hpp"
 #include "discovery/shell.hpp"
 #include "discovery/variables.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/charts.hpp"
 
 namespace tempo_admission::discovery {

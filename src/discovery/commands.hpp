@@ -2,6 +2,10 @@
 // and the services of Compose. Runs nothing.
 #pragma once
 
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
 #include "discovery/repository.hpp"
 
 namespace tempo_admission::discovery {

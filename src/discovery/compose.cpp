@@ -1,11 +1,15 @@
 // Source: the Compose specification on interpolation, merging and `extends`. tests/e2e compares the
 // results with Compose.
+#include <map>
+#include <set>
+#include <utility>
 #include "discovery/commands.hpp"
 #include "discovery/object.hpp"
 #include "discovery/shell.hpp"
 #include "discovery/variables.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

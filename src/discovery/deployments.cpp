@@ -2,6 +2,11 @@
 // kustomize/kustomize_varsub.go of fluxcd/pkg.
 #include "discovery/deployments.hpp"
 
+#include <algorithm>
+#include <optional>
+#include <utility>
+#include "discovery/object.hpp"
+#include "discovery/trees.hpp"
 #include "discovery/variables.hpp"
 
 namespace tempo_admission::discovery {

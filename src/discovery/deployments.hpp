@@ -2,6 +2,10 @@
 // afterwards. Builds nothing.
 #pragma once
 
+#include <memory>
+#include <span>
+#include <string>
+#include <vector>
 #include "discovery/object.hpp"
 #include "discovery/repository.hpp"
 

@@ -2,6 +2,7 @@
 
 #include <iterator>
 
+#include <variant>
 #include "discovery/trees.hpp"
 
 namespace tempo_admission::discovery {

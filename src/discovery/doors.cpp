@@ -1,6 +1,8 @@
 // What an installation shows to its neighbours. Knows nothing of other installations.
+#include <utility>
 #include "discovery/found.hpp"
 #include "discovery/mentions.hpp"
+#include "discovery/trees.hpp"
 #include "tempo_admission/discovery/layers.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"
 #include "tempo_admission/tempo/version.hpp"

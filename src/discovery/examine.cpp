@@ -2,8 +2,12 @@
 
 #include <re2/re2.h>
 
+#include <algorithm>
 #include "discovery/deployments.hpp"
+#include "discovery/file_names.hpp"
 #include "discovery/mentions.hpp"
+#include "discovery/object.hpp"
+#include "discovery/trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/helm/charts.hpp"

@@ -1,6 +1,8 @@
 #include "tempo_admission/discovery/file_groups.hpp"
 
+#include <algorithm>
 #include <filesystem>
+#include <map>
 #include <numeric>
 #include <span>
 

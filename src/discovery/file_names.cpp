@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include <algorithm>
+#include <vector>
 #include "discovery/trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"

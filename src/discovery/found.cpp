@@ -1,7 +1,12 @@
 #include "discovery/found.hpp"
 
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
 #include "discovery/local_charts.hpp"
 #include "discovery/object.hpp"
+#include "discovery/trees.hpp"
 #include "tempo_admission/discovery/layers.hpp"
 #include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/tempo/version.hpp"

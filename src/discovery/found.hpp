@@ -1,6 +1,10 @@
 // An installation while it is being found, and the steps of a survey, in their order.
 #pragma once
 
+#include <set>
+#include <string>
+#include <vector>
+#include "discovery/repository.hpp"
 #include "discovery/scopes.hpp"
 #include "tempo_admission/discovery/survey_result.hpp"
 

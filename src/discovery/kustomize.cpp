@@ -2,7 +2,12 @@
 // kustomize-controller, and docs/user-guide/kustomize.md of Argo CD.
 #include "discovery/kustomize.hpp"
 
+#include <algorithm>
+#include <map>
+#include <memory>
+#include <utility>
 #include "discovery/deployments.hpp"
+#include "discovery/object.hpp"
 #include "tempo_admission/base/ascii.hpp"
 
 namespace tempo_admission::discovery {

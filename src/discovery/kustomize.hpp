@@ -2,6 +2,9 @@
 // directories that they deploy. Only files that were examined give objects.
 #pragma once
 
+#include <set>
+#include <string>
+#include <vector>
 #include "discovery/object.hpp"
 #include "discovery/repository.hpp"
 

@@ -1,7 +1,13 @@
 #include "tempo_admission/discovery/layers.hpp"
 
+#include <algorithm>
+#include <set>
+#include <string_view>
+#include <utility>
+#include <variant>
 #include "discovery/file_names.hpp"
 #include "discovery/object.hpp"
+#include "discovery/trees.hpp"
 #include "discovery/variables.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/base64.hpp"

@@ -1,4 +1,8 @@
 // Which installations an address names, and which rings may meet.
+#include <map>
+#include <set>
+#include <tuple>
+#include <utility>
 #include "discovery/found.hpp"
 #include "discovery/trees.hpp"
 

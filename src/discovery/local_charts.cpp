@@ -1,6 +1,10 @@
 #include "discovery/local_charts.hpp"
 
+#include <algorithm>
+#include <array>
+#include <utility>
 #include "discovery/trees.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/kube/chart_range.hpp"
 

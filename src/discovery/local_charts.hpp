@@ -2,6 +2,10 @@
 // nothing of values.
 #pragma once
 
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
 #include "discovery/repository.hpp"
 
 namespace tempo_admission::discovery {

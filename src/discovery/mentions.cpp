@@ -2,6 +2,8 @@
 
 #include <re2/re2.h>
 
+#include <utility>
+#include "discovery/trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
 
 namespace tempo_admission::discovery {

@@ -2,6 +2,8 @@
 // file has them. Knows nothing of other files.
 #pragma once
 
+#include <string>
+#include <vector>
 #include "discovery/object.hpp"
 
 namespace tempo_admission::discovery {

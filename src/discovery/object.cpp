@@ -1,5 +1,8 @@
 #include "discovery/object.hpp"
 
+#include <utility>
+#include "discovery/trees.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/operator_files.hpp"
 
 namespace tempo_admission::discovery {

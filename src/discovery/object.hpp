@@ -2,6 +2,10 @@
 // what it declares, and which of its keys are not understood. Knows nothing of other objects.
 #pragma once
 
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
 #include "discovery/trees.hpp"
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"

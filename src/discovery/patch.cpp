@@ -2,6 +2,9 @@
 // results with it.
 #include <utility>
 
+#include <algorithm>
+#include <map>
+#include <string>
 #include "discovery/trees.hpp"
 
 namespace tempo_admission::discovery {

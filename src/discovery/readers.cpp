@@ -1,6 +1,14 @@
 // Follows the containers that run Tempo to the files that they read, and to their Services.
+#include <algorithm>
+#include <deque>
+#include <map>
+#include <optional>
+#include <tuple>
+#include <utility>
 #include "discovery/found.hpp"
 #include "discovery/object.hpp"
+#include "discovery/trees.hpp"
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

@@ -1,9 +1,17 @@
 // The ways in which tools refer to a chart and its values, as rows of one table, and the objects
 // that name charts. Reads one document and knows nothing of other files.
+#include <algorithm>
+#include <array>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
 #include "discovery/file_names.hpp"
 #include "discovery/object.hpp"
 #include "discovery/tools.hpp"
 #include "discovery/variables.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/charts.hpp"
 
 namespace tempo_admission::discovery {

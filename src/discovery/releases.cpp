@@ -1,7 +1,13 @@
 // Follows the references of releases to their charts and values.
+#include <algorithm>
+#include <map>
+#include <memory>
+#include <utility>
 #include "discovery/found.hpp"
 #include "discovery/local_charts.hpp"
 #include "discovery/object.hpp"
+#include "discovery/trees.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/charts.hpp"
 
 namespace tempo_admission::discovery {

@@ -1,7 +1,10 @@
 // Chooses the installations that the real tools have to render.
+#include <algorithm>
+#include <utility>
 #include "discovery/found.hpp"
 #include "discovery/object.hpp"
 #include "discovery/tool_runs.hpp"
+#include "discovery/trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/discovery/layers.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"

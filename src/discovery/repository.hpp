@@ -1,6 +1,13 @@
 // The files among which references are followed, and what is known of them.
 #pragma once
 
+#include <initializer_list>
+#include <map>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
 #include "discovery/file_names.hpp"
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"

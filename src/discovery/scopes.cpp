@@ -1,7 +1,10 @@
 #include "discovery/scopes.hpp"
 
+#include <algorithm>
+#include <utility>
 #include "discovery/commands.hpp"
 #include "discovery/kustomize.hpp"
+#include "discovery/trees.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

@@ -2,7 +2,13 @@
 // what the objects are for.
 #pragma once
 
+#include <deque>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
 #include "discovery/repository.hpp"
+#include "tempo_admission/discovery/nearest.hpp"
 
 namespace tempo_admission::discovery {
 

@@ -1,4 +1,7 @@
 // The keys of ConfigMaps and Secrets, written out or generated. Knows nothing of who reads them.
+#include <algorithm>
+#include <set>
+#include <utility>
 #include "discovery/file_names.hpp"
 #include "discovery/object.hpp"
 #include "tempo_admission/base/base64.hpp"

@@ -1,7 +1,12 @@
 #include "tempo_admission/discovery/survey.hpp"
 
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
 #include "discovery/found.hpp"
 #include "discovery/object.hpp"
+#include "discovery/trees.hpp"
 #include "tempo_admission/discovery/examine.hpp"
 #include "tempo_admission/helm/charts.hpp"
 

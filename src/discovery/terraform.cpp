@@ -1,10 +1,15 @@
 // Sources: docs/resources/release.md of terraform-provider-helm, and Terraform's documentation of
 // input variables.
+#include <algorithm>
+#include <map>
+#include <memory>
+#include <utility>
 #include "discovery/commands.hpp"
 #include "discovery/hcl.hpp"
 #include "discovery/object.hpp"
 #include "discovery/variables.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

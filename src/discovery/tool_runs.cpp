@@ -4,6 +4,7 @@
 
 #include <re2/re2.h>
 
+#include <algorithm>
 #include "discovery/local_charts.hpp"
 #include "discovery/trees.hpp"
 #include "discovery/variables.hpp"

@@ -4,6 +4,9 @@
 
 #include <utility>
 
+#include <array>
+#include <cstdint>
+#include <string_view>
 #include "tempo_admission/discovery/installation.hpp"
 
 namespace tempo_admission::discovery {

@@ -2,7 +2,15 @@
 // and pkg/labels of k8s.io/apimachinery. tests/e2e compares the results with kustomize.
 #include <re2/re2.h>
 
+#include <algorithm>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
 #include "discovery/kustomize.hpp"
+#include "discovery/object.hpp"
+#include "discovery/trees.hpp"
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

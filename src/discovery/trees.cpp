@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/yaml/scalar.hpp"
 
 namespace tempo_admission::discovery {
 

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include <span>
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/text_search.hpp"
 #include "tempo_admission/helm/texts.hpp"

@@ -3,8 +3,11 @@
 
 #include <utility>
 
+#include <algorithm>
+#include <optional>
 #include "discovery/trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

@@ -1,6 +1,9 @@
 // Fills in the variables of a tool. Knows nothing of where their values come from.
 #pragma once
 
+#include <string>
+#include <string_view>
+#include <vector>
 #include "tempo_admission/discovery/installation.hpp"
 
 namespace tempo_admission::discovery {

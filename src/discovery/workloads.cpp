@@ -1,9 +1,15 @@
 // The containers that may run Tempo, with their flags, mounts and ports, and the Services in front
 // of them. Reads one object and knows nothing of other files.
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <utility>
 #include "discovery/file_names.hpp"
 #include "discovery/object.hpp"
 #include "discovery/shell.hpp"
+#include "discovery/trees.hpp"
 #include "discovery/variables.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::discovery {

@@ -3,7 +3,11 @@
 #include <ranges>
 #include <utility>
 
+#include <algorithm>
+#include <string>
 #include "helm/value_trees.hpp"
+#include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/yaml/go_document.hpp"
 
 namespace tempo_admission::helm {
 namespace {

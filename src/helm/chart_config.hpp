@@ -2,9 +2,12 @@
 // says about it.
 #pragma once
 
+#include <span>
+#include <string_view>
 #include "helm/chart_data.hpp"
 #include "helm/passage.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
 

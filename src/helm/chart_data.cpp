@@ -4,11 +4,15 @@
 #include <tuple>
 #include <utility>
 
+#include <algorithm>
+#include <array>
+#include <variant>
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/kube/chart_range.hpp"
+#include "tempo_admission/yaml/document.hpp"
 
 namespace tempo_admission::helm {
 

@@ -18,6 +18,7 @@
 #include <string_view>
 #include <vector>
 
+#include <cstdint>
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {

@@ -2,6 +2,9 @@
 
 #include <ranges>
 
+#include <algorithm>
+#include <array>
+#include <span>
 #include "helm/chart_data.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/ascii.hpp"

@@ -2,9 +2,18 @@
 
 #include <utility>
 
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <set>
+#include <string_view>
+#include <tuple>
+#include "helm/chart_config.hpp"
+#include "helm/value_trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/helm/charts.hpp"
 
 namespace tempo_admission::helm {

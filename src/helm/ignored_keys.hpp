@@ -2,9 +2,15 @@
 // meant. Knows nothing of how the release was chosen.
 #pragma once
 
+#include <string>
+#include <string_view>
+#include <vector>
 #include "helm/chart_config.hpp"
 #include "helm/value_trees.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/helm/rendering.hpp"
+#include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
 

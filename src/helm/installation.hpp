@@ -1,9 +1,15 @@
 // The values of one installation of a chart of Tempo, and the steps from them to Tempo's files.
 #pragma once
 
+#include <optional>
+#include <string>
+#include <vector>
 #include "helm/chart_config.hpp"
 #include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/helm/rendering.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
 

@@ -2,8 +2,15 @@
 #include <limits>
 #include <utility>
 
+#include <algorithm>
+#include <array>
+#include "helm/chart_config.hpp"
 #include "helm/ignored_keys.hpp"
 #include "helm/installation.hpp"
+#include "helm/passage.hpp"
+#include "helm/value_trees.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 
 namespace tempo_admission::helm {

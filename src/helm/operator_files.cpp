@@ -1,5 +1,11 @@
 #include "tempo_admission/helm/operator_files.hpp"
 
+#include <algorithm>
+#include <array>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/yaml/written_value.hpp"

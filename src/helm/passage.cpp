@@ -4,9 +4,16 @@
 #include <cmath>
 #include <utility>
 
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <variant>
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/yaml/go_document.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 
 namespace tempo_admission::helm {

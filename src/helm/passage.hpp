@@ -5,8 +5,12 @@
 #include <set>
 #include <tuple>
 
+#include <string>
+#include <string_view>
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
 

@@ -1,4 +1,11 @@
 // The image and the flags that Tempo's charts give their pods. Knows nothing of Tempo's versions.
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
 #include "helm/installation.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/words.hpp"

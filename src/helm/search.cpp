@@ -2,6 +2,10 @@
 // they may be below the name of a subchart that nothing declares.
 #include <utility>
 
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <string_view>
 #include "helm/installation.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/words.hpp"

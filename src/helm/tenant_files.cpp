@@ -2,9 +2,17 @@
 
 #include <utility>
 
+#include <algorithm>
+#include <variant>
 #include "helm/ignored_keys.hpp"
+#include "helm/installation.hpp"
+#include "helm/passage.hpp"
 #include "helm/tenants_chart.hpp"
+#include "helm/value_trees.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 
 namespace tempo_admission::helm {

@@ -2,9 +2,16 @@
 
 #include <utility>
 
+#include <algorithm>
+#include <array>
+#include <string>
 #include "helm/tenants_chart.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/helm/text_search.hpp"
 
 namespace tempo_admission::helm {
 namespace {

@@ -3,6 +3,7 @@
 #include <iterator>
 #include <utility>
 
+#include <algorithm>
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/yaml/node_count.hpp"

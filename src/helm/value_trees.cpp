@@ -3,6 +3,10 @@
 #include <iterator>
 #include <utility>
 
+#include <algorithm>
+#include <string>
+#include <variant>
+#include <vector>
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/texts.hpp"
 

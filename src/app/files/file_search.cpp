@@ -8,8 +8,15 @@
 #include <filesystem>
 #include <system_error>
 
+#include <algorithm>
+#include <array>
+#include <memory>
+#include <set>
+#include <string_view>
+#include <utility>
 #include "app/input_file.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 
 namespace tempo_admission::app {

@@ -2,6 +2,10 @@
 // Knows nothing of what they hold.
 #pragma once
 
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
 #include "app/report/report.hpp"
 
 namespace tempo_admission::app {

@@ -4,8 +4,12 @@
 
 #include <ranges>
 
+#include <optional>
+#include <span>
+#include <string_view>
 #include "app/input_file.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/utf8.hpp"
 
 namespace tempo_admission::app {

@@ -9,10 +9,12 @@
 #include <sstream>
 #include <thread>
 
+#include <algorithm>
 #include "app/child_process.hpp"
 #include "app/files/ordered_work.hpp"
 #include "app/files/progress.hpp"
 #include "app/output.hpp"
+#include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::app {

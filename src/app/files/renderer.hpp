@@ -1,6 +1,8 @@
 // Runs Helm, kustomize and Compose, without a shell. Knows nothing of what they print.
 #pragma once
 
+#include <span>
+#include <vector>
 #include "app/command.hpp"
 #include "tempo_admission/check/plan.hpp"
 

@@ -2,8 +2,15 @@
 
 #include <tuple>
 
+#include <algorithm>
+#include <array>
+#include <set>
+#include <span>
+#include <string>
+#include <utility>
 #include "check/run/helm_values.hpp"
 #include "check/run/partial.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::check {
 namespace {

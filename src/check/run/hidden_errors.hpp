@@ -2,6 +2,7 @@
 // whoever also installs the file without those, or named the files of two environments at once.
 #pragma once
 
+#include <vector>
 #include "check/run/text_check.hpp"
 
 namespace tempo_admission::check {

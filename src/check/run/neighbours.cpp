@@ -2,6 +2,8 @@
 
 #include <tuple>
 
+#include <array>
+#include <set>
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 

@@ -1,6 +1,8 @@
 // Judges how installations fit their clients, their Services and other rings.
 #pragma once
 
+#include <span>
+#include <string>
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
 

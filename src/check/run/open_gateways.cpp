@@ -1,5 +1,6 @@
 #include "check/run/open_gateways.hpp"
 
+#include <string_view>
 #include "check/run/source_map.hpp"
 #include "tempo_admission/helm/password_secret.hpp"
 #include "tempo_admission/helm/tenants_gateway.hpp"

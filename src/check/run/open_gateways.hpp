@@ -2,9 +2,16 @@
 // webhook cannot see this, because a ConfigMap does not say which passwords its pods mount.
 #pragma once
 
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
 #include "check/input/subject.hpp"
+#include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/kube/object.hpp"
 
 namespace tempo_admission::check {
 

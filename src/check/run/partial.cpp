@@ -1,6 +1,11 @@
 #include "check/run/partial.hpp"
 
+#include <algorithm>
+#include <array>
+#include <map>
+#include <utility>
 #include "check/run/upgrade_start.hpp"
+#include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
 

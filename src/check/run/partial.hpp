@@ -3,6 +3,9 @@
 
 #include <functional>
 
+#include <span>
+#include <string>
+#include <string_view>
 #include "tempo_admission/check/result.hpp"
 
 namespace tempo_admission::check {

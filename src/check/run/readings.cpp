@@ -1,5 +1,7 @@
 #include "check/run/readings.hpp"
 
+#include <algorithm>
+#include <utility>
 #include "check/input/subject.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/discovery/nearest.hpp"

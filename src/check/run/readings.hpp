@@ -2,6 +2,12 @@
 // Derives nothing: the installations say who reads what.
 #pragma once
 
+#include <array>
+#include <map>
+#include <set>
+#include <span>
+#include <string>
+#include <vector>
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/result.hpp"
 

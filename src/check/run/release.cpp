@@ -1,7 +1,16 @@
 #include "check/run/release.hpp"
 
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
 #include "check/run/source_map.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
+#include "tempo_admission/policy/example_object.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 
 namespace tempo_admission::check {

@@ -2,7 +2,16 @@
 // nothing of files or formats.
 #pragma once
 
+#include <cstddef>
+#include <map>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+#include "check/input/subject.hpp"
 #include "check/run/checker.hpp"
+#include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/check/result.hpp"
 
 namespace tempo_admission::check {
 
