@@ -1,35 +1,35 @@
 add_room(discovery
   SOURCES
-    commands.cpp
-    compose.cpp
-    deployments.cpp
-    documents.cpp
-    doors.cpp
     examine.cpp
     file_groups.cpp
-    file_names.cpp
-    found.cpp
-    hcl.cpp
-    kustomize.cpp
+    installations/found.cpp
+    installations/readers.cpp
+    installations/releases.cpp
+    installations/renders.cpp
+    installations/scopes.cpp
+    installations/tool_runs.cpp
     layers.cpp
-    links.cpp
-    local_charts.cpp
-    mentions.cpp
-    object.cpp
-    patch.cpp
-    readers.cpp
-    references.cpp
-    releases.cpp
-    renders.cpp
-    scopes.cpp
-    shell.cpp
-    stores.cpp
+    links/doors.cpp
+    links/links.cpp
     survey.cpp
-    terraform.cpp
-    tool_runs.cpp
-    transformers.cpp
-    trees.cpp
-    variables.cpp
-    workloads.cpp
+    text/documents.cpp
+    text/file_names.cpp
+    text/hcl.cpp
+    text/object.cpp
+    text/patch.cpp
+    text/shell.cpp
+    text/trees.cpp
+    text/variables.cpp
+    tools/commands.cpp
+    tools/compose.cpp
+    tools/deployments.cpp
+    tools/kustomize.cpp
+    tools/local_charts.cpp
+    tools/mentions.cpp
+    tools/references.cpp
+    tools/stores.cpp
+    tools/terraform.cpp
+    tools/transformers.cpp
+    tools/workloads.cpp
   PUBLIC helm
   PRIVATE tempo kube PkgConfig::re2)

@@ -3,11 +3,11 @@
 #include <re2/re2.h>
 
 #include <algorithm>
-#include "discovery/deployments.hpp"
-#include "discovery/file_names.hpp"
-#include "discovery/mentions.hpp"
-#include "discovery/object.hpp"
-#include "discovery/trees.hpp"
+#include "discovery/text/file_names.hpp"
+#include "discovery/text/object.hpp"
+#include "discovery/text/trees.hpp"
+#include "discovery/tools/deployments.hpp"
+#include "discovery/tools/mentions.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/helm/charts.hpp"

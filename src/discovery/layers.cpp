@@ -5,10 +5,10 @@
 #include <string_view>
 #include <utility>
 #include <variant>
-#include "discovery/file_names.hpp"
-#include "discovery/object.hpp"
-#include "discovery/trees.hpp"
-#include "discovery/variables.hpp"
+#include "discovery/text/file_names.hpp"
+#include "discovery/text/object.hpp"
+#include "discovery/text/trees.hpp"
+#include "discovery/text/variables.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/blanks.hpp"

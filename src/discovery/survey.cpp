@@ -4,9 +4,9 @@
 #include <map>
 #include <set>
 #include <utility>
-#include "discovery/found.hpp"
-#include "discovery/object.hpp"
-#include "discovery/trees.hpp"
+#include "discovery/installations/found.hpp"
+#include "discovery/text/object.hpp"
+#include "discovery/text/trees.hpp"
 #include "tempo_admission/discovery/examine.hpp"
 #include "tempo_admission/helm/charts.hpp"
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "discovery/hcl.hpp"
+#include "discovery/text/hcl.hpp"
 #include "fuzz/invariant.hpp"
 
 namespace tempo_admission::discovery {

@@ -7,8 +7,8 @@
 #include <tuple>
 #include <vector>
 
-#include "discovery/commands.hpp"
-#include "discovery/shell.hpp"
+#include "discovery/text/shell.hpp"
+#include "discovery/tools/commands.hpp"
 #include "fuzz/invariant.hpp"
 
 namespace tempo_admission::discovery {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "discovery/variables.hpp"
+#include "discovery/text/variables.hpp"
 #include "fuzz/invariant.hpp"
 
 namespace tempo_admission::discovery {

@@ -1,0 +1,53 @@
+// An installation while it is being found, and the steps of a survey, in their order.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+#include "discovery/installations/scopes.hpp"
+#include "discovery/text/repository.hpp"
+#include "tempo_admission/discovery/survey_result.hpp"
+
+namespace tempo_admission::discovery {
+
+inline constexpr const char* other_chart =
+    "its chart or its values cannot be read; render it first, with helm template";
+
+struct Found {
+  Installation installation;
+  const Scope* scope = nullptr;
+  bool is_tempos = true;  // by its chart, or by settings that only Tempo has
+  std::vector<Door> doors = {};
+  Address config = {};  // of the tempo.yaml of its readers
+  Place declared = {};  // its place before finish()
+};
+
+// Containers of one version that share a tempo.yaml are one installation. So is a ConfigMap with
+// Tempo's label and files that no container reads. Adds the files that they read to `used`.
+[[nodiscard]] std::vector<Found> containers_with_files(const Scopes& scopes, Repository& repository,
+                                                       std::set<std::string>& used);
+
+// The releases of all charts. Values that nothing refers to make one more release of the chart that
+// they are most likely for. Reads no values, and adds the files that hold them to `used`.
+[[nodiscard]] std::vector<Found> releases_in(const Scopes& scopes, Repository& repository,
+                                             std::set<std::string>& used);
+
+// Applies the comments that correct a guess, keeps Tempo's installations, gives each its place and
+// notes unknown charts. A comment that is for none is added to `unread`.
+void finish(std::vector<Found>& found, const Repository& repository, std::vector<Gap>& unread);
+
+// Adds the Services that its chart makes, and describes the installation in each of its doors.
+// Returns its own addresses, and its ring if that has no label.
+[[nodiscard]] std::vector<Mention> describe_doors(Found& found, Documents& documents);
+
+// Finishes the installations and adds them to `result`, with the addresses in all files that lead
+// to them, and the rings that may meet.
+void conclude(std::vector<Found> found, const Scopes& scopes, Repository& repository,
+              Survey& result);
+
+// As conclude(), but a chart of the user's own that has Tempo is an installation, too. One that
+// cannot be rendered gets a gap that says why, or what to run instead.
+void conclude_with_renders(std::vector<Found> found, const Scopes& scopes, Repository& repository,
+                           Survey& result);
+
+}  // namespace tempo_admission::discovery

@@ -1,0 +1,70 @@
+#include "discovery/installations/scopes.hpp"
+
+#include <algorithm>
+#include <utility>
+#include "discovery/text/trees.hpp"
+#include "discovery/tools/commands.hpp"
+#include "discovery/tools/kustomize.hpp"
+
+namespace tempo_admission::discovery {
+namespace {
+
+// Files with Services are many, so their facts leave them out, and each is forgotten again here.
+void add_services(const std::set<std::string>& built, const Repository& repository,
+                  Declarations& declared) {
+  for (const FileFacts& facts : repository.facts) {
+    if (!facts.has_services || built.contains(facts.file)) continue;
+    Documents once = repository.documents.without_files();
+    for (const Object& object : objects_of(facts.file, once))
+      if (object.kind == "Service") declare(object, once, declared);
+  }
+}
+
+}  // namespace
+
+Scopes::Scopes(Repository& repository) {
+  Builds builds = run_kustomize(repository);
+  for (const Build& build : builds.all) {
+    Declarations& declared = made_.emplace_back();
+    Scope& scope = scopes_.emplace_back(Scope{build.root, {&declared}});
+    for (const Object& object : build.objects) {
+      declare(object, repository.documents, declared);
+      scope.files.insert(object.origin.place.file);
+    }
+  }
+  built_ = std::move(builds.used);
+  add_unbuilt(repository);
+  for_each(&Declarations::stores, [this](auto& one, auto& scope) { stores_.add(one, scope); });
+  for_each(&Declarations::sources, [this](auto& one, auto& scope) { sources_.add(one, scope); });
+}
+
+void Scopes::add_unbuilt(Repository& repository) {
+  Scope& scope = scopes_.emplace_back();
+  Declarations& others = made_.emplace_back();
+  std::vector<std::string> compose_files;
+  std::vector<std::string> terraform_files;
+  bool has_workloads = false;
+  for (const FileFacts& facts : repository.facts) {
+    if (!built_.contains(facts.file)) scope.declared.push_back(&facts.declared);
+    has_workloads = has_workloads || !facts.declared.containers.empty();
+    if (facts.is_compose) compose_files.push_back(facts.file);
+    if (facts.has_commands && facts.file.ends_with(".tf"))
+      terraform_files.push_back(facts.file);
+    else if (facts.has_commands)
+      append(others.releases,
+             releases_in_script(facts.file, repository.documents.text(facts.file).value_or("")));
+  }
+  append(others.releases, releases_in_terraform(terraform_files, repository));
+  others.containers = containers_of_compose(compose_files, repository);
+  if (has_workloads) add_services(built_, repository, others);
+  scope.declared.push_back(&others);
+}
+
+const Entry* find_entry(const Store* store, std::string_view key) {
+  if (store == nullptr) return nullptr;
+  const auto found = std::ranges::find_if(
+      store->entries, [key](auto& one) { return one.key == key && !one.is_replaced; });
+  return found == store->entries.end() ? nullptr : &*found;
+}
+
+}  // namespace tempo_admission::discovery

@@ -1,0 +1,98 @@
+#include "tempo_admission/discovery/documents.hpp"
+
+#include <iterator>
+
+#include <variant>
+#include "discovery/text/trees.hpp"
+
+namespace tempo_admission::discovery {
+
+void Documents::add(const std::string& file, std::string_view text, std::uint32_t lines_before) {
+  files_.try_emplace(file, File{text, lines_before});
+  names_.try_emplace(lines_before, file);
+}
+
+Documents::File& Documents::file_of(const std::string& name) {
+  if (const auto known = files_.find(name); known != files_.end()) return known->second;
+  if (auto text = read_ ? read_(name) : std::nullopt) {
+    add(name, read_texts_.emplace_back(without_surrogates(*text).value_or(std::move(*text))),
+        lines_);
+    lines_ += LineIndex(read_texts_.back()).line_count();
+  }
+  return files_[name];
+}
+
+std::optional<std::string_view> Documents::text(const std::string& file) {
+  return file_of(file).text;
+}
+
+const Documents::Parsed& Documents::parsed(const std::string& name) {
+  File& file = file_of(name);
+  if (file.parsed) return *file.parsed;
+  if (file.text) return file.parsed.emplace(texts_.read(*file.text, {.lines = file.lines_before}));
+  Diagnostic why;
+  why.message = "cannot be read";
+  return file.parsed.emplace(tl::unexpected(std::move(why)));
+}
+
+const Documents::Parsed& Documents::inside(const Value& string, Packing packing) {
+  if (const auto known = inside_.find(&string); known != inside_.end()) return known->second;
+  return inside_.emplace(&string, texts_.read_inside(string, packing)).first->second;
+}
+
+const Value* Documents::step(const Value& value, const Address::Step& step) {
+  if (step.patch) {
+    const Value* patch = find(*step.patch);
+    return patch == nullptr ? nullptr : patched(value, *patch);
+  }
+  if (value.kind == NodeKind::mapping) return find_member(value, step.key);
+  const bool is_string = std::holds_alternative<std::string>(value.scalar);
+  if (is_string && !inside(value)) return nullptr;
+  const auto& items = is_string ? *inside(value) : value.items;
+  const auto index = index_of(step.key);
+  return index && *index < items.size() ? &items[*index] : nullptr;
+}
+
+const Value* Documents::find(const Address& address) {
+  const Parsed& documents = parsed(address.file);
+  if (!documents) return nullptr;
+  const auto number = address.document.value_or(documents->size() - 1);
+  const Value* value = number < documents->size() ? &(*documents)[number] : nullptr;
+  for (const Address::Step& one : address.steps)
+    if (value != nullptr) value = step(*value, one);
+  return value;
+}
+
+const Value& Documents::top_of(const std::string& file) {
+  static const Value none;
+  const Value* top = find({file});
+  return top == nullptr ? none : *top;
+}
+
+const Value* Documents::patched(const Value& object, const Value& patch) {
+  const auto [known, is_new] = patched_.try_emplace({&object, &patch});
+  if (!is_new) return known->second;
+  if (auto result = apply_patch(object, patch)) known->second = &keep(*std::move(result));
+  return known->second;
+}
+
+Position Documents::position(const std::string& file, std::uint32_t line) {
+  return {file_of(file).lines_before + line, 1};
+}
+
+Position Documents::position(const Value& value) const {
+  return value.source ? texts_.place(value.source, value.text) : Position{1, 1};
+}
+
+Place Documents::place(Position position) const {
+  const auto next = names_.lower_bound(position.line);
+  if (next == names_.begin()) return {};
+  const auto& [lines_before, file] = *std::prev(next);
+  return {file, position.line - lines_before};
+}
+
+Place Documents::place(const Member& member) const {
+  return member.written ? place(texts_.place(member)) : place(member.value);
+}
+
+}  // namespace tempo_admission::discovery

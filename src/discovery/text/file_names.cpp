@@ -1,0 +1,101 @@
+#include "discovery/text/file_names.hpp"
+
+#include <utility>
+
+#include <algorithm>
+#include <vector>
+#include "discovery/text/trees.hpp"
+#include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/nearest.hpp"
+
+namespace tempo_admission::discovery {
+namespace {
+
+std::vector<std::string_view> directories_of(std::string_view file) {
+  auto names = split(directory_of(file), '/');
+  std::erase(names, ".");
+  return names;
+}
+
+}  // namespace
+
+std::string shortest_path(std::string_view path) {
+  const std::string root = path.starts_with('/') ? "/" : "";
+  std::vector<std::string_view> names;
+  for (const std::string_view name : split(path, '/')) {
+    if (name == ".." && !names.empty() && names.back() != "..")
+      names.pop_back();
+    else if (!name.empty() && name != ".")
+      names.push_back(name);
+  }
+  return root + joined(names, "/");
+}
+
+FileNames::FileNames(std::vector<std::string_view> files) : files_(std::move(files)) {
+  std::ranges::sort(files_);
+  for (const std::string_view file : files_)
+    if (file.find("./") != file.npos || file.find("//") != file.npos)
+      if (auto shortest = shortest_path(file); shortest != file)
+        longer_.emplace(std::move(shortest), file);
+}
+
+std::string FileNames::from(std::string_view directory, std::string_view path) const {
+  if (path.starts_with('/')) return {};
+  auto file = shortest_path(std::string(directory).append(path));
+  if (std::ranges::binary_search(files_, std::string_view(file))) return file;
+  const auto found = longer_.find(file);
+  return found == longer_.end() ? std::string() : std::string(found->second);
+}
+
+std::string FileNames::from_root(std::string_view directory, std::string_view path) const {
+  if (path.starts_with('/')) path.remove_prefix(1);
+  for (std::size_t end = 0;; end = directory.find('/', end) + 1) {
+    auto file = from(directory.substr(0, end), path);
+    if (!file.empty() || end == directory.size()) return file;
+  }
+}
+
+std::span<const std::string_view> FileNames::below(std::string_view start) const {
+  const auto first = std::ranges::lower_bound(files_, start);
+  return {first, std::partition_point(first, files_.end(),
+                                      [&](auto file) { return file.starts_with(start); })};
+}
+
+std::size_t closeness(std::string_view a, std::string_view b) {
+  constexpr std::ptrdiff_t for_one_above = 1000;  // paths have fewer parts
+  const auto first = directories_of(a);
+  const auto second = directories_of(b);
+  const auto [rest, other] = std::ranges::mismatch(first, second);
+  const auto shared = std::count_if(rest, first.end(), [&, from = other](std::string_view name) {
+    return std::find(from, second.end(), name) != second.end();
+  });
+  return static_cast<std::size_t>((rest - first.begin()) * for_one_above +
+                                  (first == second ? for_one_above / 2 : shared));
+}
+
+bool are_on_one_path(std::string_view a, std::string_view b) {
+  const auto first = directories_of(a);
+  const auto second = directories_of(b);
+  const auto [rest, other] = std::ranges::mismatch(first, second);
+  return rest == first.end() || other == second.end();
+}
+
+bool has_template_ending(std::string_view file) {
+  const auto name = name_of(file);
+  return has_any_word(name, {".template.", ".tmpl.", ".tpl."}) ||
+         std::ranges::any_of(
+             Words{".gotmpl", ".j2", ".jinja", ".jinja2", ".template", ".tftpl", ".tmpl", ".tpl"},
+             [&](auto ending) { return name.ends_with(ending); });
+}
+
+bool may_have_commands(std::string_view file) {
+  return std::ranges::any_of(Words{".tf", ".sh", ".bash", ".zsh", ".mk", "akefile", "ustfile"},
+                             [&](auto ending) { return file.ends_with(ending); });
+}
+
+bool is_kustomization(std::string_view file) {
+  return is_one_of(name_of(file), {"kustomization.yaml", "kustomization.yml", "Kustomization"});
+}
+
+}  // namespace tempo_admission::discovery

@@ -1,0 +1,104 @@
+#include "discovery/text/object.hpp"
+
+#include <utility>
+#include "discovery/text/trees.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/helm/operator_files.hpp"
+
+namespace tempo_admission::discovery {
+namespace {
+
+void add_objects(const Value& tree, const Address& address, const Documents& documents,
+                 std::vector<Object>& objects) {
+  auto kind = text_at(tree, "kind");
+  if (kind.ends_with("List") && find_member(tree, "items") != nullptr) {
+    std::size_t number = 0;
+    for (const Value& item : items_at(tree, "items"))
+      add_objects(item, address.below("items").below(std::to_string(number++)), documents, objects);
+    return;
+  }
+  Place place{address.file, documents.place(tree).line, text_at(tree, "metadata.namespace")};
+  objects.push_back({.tree = &tree,
+                     .address = address,
+                     .origin = {std::move(place)},
+                     .kind = std::move(kind),
+                     .name = text_at(tree, "metadata.name"),
+                     .first_namespace = text_at(tree, "metadata.namespace"),
+                     .manifests = {{&tree, address}}});
+}
+
+// The keys that tools have for patches of what a chart renders.
+constexpr std::string_view keys_of_patches = "postRenderers jsonPatches strategicMergePatches";
+// The keys that can change or remove anything.
+constexpr std::string_view keys_of_programs =
+    "transformers vars openapi plugin kustomize postRenderer valuesMerge";
+
+bool is_empty(const Value& value) {
+  return value.kind == NodeKind::scalar ? is_null(value)
+                                        : value.items.empty() && value.members.empty();
+}
+
+void note_unknown_keys(const Value& mapping, const std::string& prefix, std::string_view known,
+                       const Documents& documents, std::vector<Gap>& gaps) {
+  for (const Member& member : mapping.members) {
+    const std::string path = prefix + member.key;
+    if (is_listed(path, known) || is_listed(path + '=' + text_at(member.value, ""), known) ||
+        is_empty(member.value) || path.starts_with("x-"))
+      continue;
+    if (member.value.kind == NodeKind::mapping && has_any_word(known, {' ' + path + '.'})) {
+      note_unknown_keys(member.value, path + '.', known, documents, gaps);
+      continue;
+    }
+    const bool is_patch = is_listed(path, keys_of_patches);
+    if (is_patch && !may_change_tempo(member.value)) continue;
+    gaps.push_back(
+        unfollowed(documents.place(member), path,
+                   is_patch || is_listed(path, keys_of_programs) ? Lack::patch : Lack::values));
+  }
+}
+
+}  // namespace
+
+std::vector<Object> objects_of(const std::string& file, Documents& documents) {
+  std::vector<Object> objects;
+  const Documents::Parsed& parsed = documents.parsed(file);
+  for (std::size_t number = 0; parsed && number < parsed->size(); ++number)
+    add_objects((*parsed)[number], {file, number}, documents, objects);
+  return objects;
+}
+
+std::string release_label_of(const Value& object) {
+  const auto name = label_at(object, "app.kubernetes.io/name");
+  const auto instance = label_at(object, "app.kubernetes.io/instance");
+  return name.empty() || instance.empty() ? "" : name + '/' + instance;
+}
+
+Gap unfollowed(Place place, std::string_view key, Lack lack) {
+  return {std::move(place), in_quotes(key) + " is not followed, and may change Tempo's settings",
+          lack};
+}
+
+bool may_change_tempo(const Value& patch) {
+  return mentions(patch, {"ConfigMap", ".yaml", "image", "args", "command", "configMap"});
+}
+
+void note_unknown_keys(const Value& mapping, std::string_view known, const Documents& documents,
+                       std::vector<Gap>& gaps) {
+  note_unknown_keys(mapping, {}, ' ' + std::string(known), documents, gaps);
+}
+
+void declare(const Object& object, Documents& documents, Declarations& declared) {
+  if (object.kind == "ConfigMap" || object.kind == "Secret")
+    return declared.stores.push_back(store_of(object, documents));
+  if (object.kind == "Service") return declared.services.push_back(service_of(object));
+  if (helm::is_for_operator(*object.tree))
+    return declared.resources.push_back({.place = object.origin.place,
+                                         .tool = Tool::tempo_operator,
+                                         .name = object.name,
+                                         .gaps = object.origin.gaps,
+                                         .build = object.origin.build});
+  append(declared.containers, containers_in(object));
+  add_references(object, documents, declared);
+}
+
+}  // namespace tempo_admission::discovery

@@ -1,0 +1,94 @@
+// A Kubernetes object, or another document, as it is written or as kustomize has changed it:
+// what it declares, and which of its keys are not understood. Knows nothing of other objects.
+#pragma once
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+#include "discovery/text/trees.hpp"
+#include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+
+namespace tempo_admission::discovery {
+
+struct Object {
+  // The object as it was first written, or one of its merge patches.
+  struct Manifest {
+    const yaml::Value* tree = nullptr;
+    Address address;
+    bool is_in_file = true;  // false: in a string
+  };
+  const yaml::Value* tree = nullptr;
+  Address address = {};
+  Origin origin = {};
+  std::string kind = {};
+  std::string name = {};  // without prefix and suffix
+  std::string first_namespace = {};
+  std::vector<Manifest> manifests = {};
+  std::vector<Entry> generated = {};               // they win over the keys in `tree`
+  std::map<std::string, std::string> labels = {};  // that kustomize adds
+};
+
+// The documents of a file, with the items of Lists in their place. None if it is not valid YAML.
+[[nodiscard]] std::vector<Object> objects_of(const std::string& file, Documents& documents);
+
+// "NAME/INSTANCE" of the labels app.kubernetes.io/name and instance; empty if one is missing.
+[[nodiscard]] std::string release_label_of(const yaml::Value& object);
+
+// Whether a patch of the objects that a chart renders may change what Tempo reads, or how.
+[[nodiscard]] bool may_change_tempo(const Value& patch);
+
+// The gap that a key or a flag leaves which is not understood.
+[[nodiscard]] Gap unfollowed(Place place, std::string_view key, Lack lack = Lack::values);
+
+// Adds a gap for each key of the mapping that is not among the `known` ones. A known key is "key",
+// "key.inner" if only some keys below it are known, or "key=value" if only that value is.
+void note_unknown_keys(const Value& mapping, std::string_view known, const Documents& documents,
+                       std::vector<Gap>& gaps);
+
+// Whether values have a setting that only Tempo's charts have, also below the name of a subchart.
+[[nodiscard]] bool has_tempo_values(const yaml::Value& values);
+// The same for a mapping, or for a string that holds one.
+[[nodiscard]] bool holds_tempo_values(const yaml::Value& value, helm::Packing packing,
+                                      Documents& documents);
+
+// Whether the chart is one of Tempo's, or has one of them as a subchart.
+[[nodiscard]] bool installs_tempo(std::string_view chart);
+
+// `name` is what Helm is given: "grafana/tempo", "oci://host/tempo:1.24.4" or "./chart".
+void set_chart_name(const std::string& name, ReleaseReference& release);
+
+// Adds the releases and chart sources of a document.
+void add_references(const Object& object, Documents& documents, Declarations& declared);
+
+[[nodiscard]] Store store_of(const Object& object, Documents& documents);
+
+struct Generated {
+  Object object;
+  std::string behavior;  // "merge" and "replace" change an object of a base
+};
+
+// What the configMapGenerator and secretGenerator of a kustomization make.
+[[nodiscard]] std::vector<Generated> generated_by(const yaml::Value& kustomization,
+                                                  Documents& documents);
+
+// The value of per_tenant_override_config in the text of a tempo.yaml, which need not be valid.
+[[nodiscard]] std::string overrides_path_in(std::string_view config);
+
+// Anything but an object with pods has none.
+[[nodiscard]] std::vector<Container> containers_in(const Object& object);
+[[nodiscard]] Service service_of(const Object& object);
+
+// Sets the image and the command line, of which it reads a shell's. Returns false if the container
+// cannot be one that reads a tempo.yaml. `name` is the container's own.
+[[nodiscard]] bool describe_process(Container& container, std::string_view name, std::string image,
+                                    std::vector<std::string> words);
+
+// "registry:5000/grafana/tempo" of "registry:5000/grafana/tempo:2.10.1@sha256:...".
+[[nodiscard]] std::string_view image_name(std::string_view image);
+
+// Adds what the object says about releases, their values and containers.
+void declare(const Object& object, Documents& documents, Declarations& declared);
+
+}  // namespace tempo_admission::discovery

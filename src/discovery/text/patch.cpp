@@ -1,0 +1,160 @@
+// Sources: kyaml/yaml/merge2 and api/filters/patchjson6902 of kustomize. tests/e2e compares the
+// results with it.
+#include <utility>
+
+#include <algorithm>
+#include <map>
+#include <string>
+#include "discovery/text/trees.hpp"
+
+namespace tempo_admission::discovery {
+namespace {
+
+// kustomize merges the lists of the kinds whose schema it knows, and replaces all others.
+std::string_view merge_key_of(std::string_view kind, std::string_view list) {
+  if (!is_listed(kind, "Deployment StatefulSet DaemonSet ReplicaSet Pod Job CronJob Service"))
+    return {};
+  if (is_listed(list, "containers initContainers volumes env")) return "name";
+  if (list == "ports") return kind == "Service" ? "port" : "containerPort";
+  return list == "volumeMounts" ? "mountPath" : "";
+}
+
+class StrategicMerge {
+ public:
+  explicit StrategicMerge(std::string kind) : kind_(std::move(kind)) {}
+
+  // Returns false if the value is to be removed.
+  bool merge(Value& value, const Value& patch, std::string_view key) {
+    const auto directive = text_at(patch, "$patch");
+    if (is_null(patch) || directive == "delete") return false;
+    if (!is_one_of(directive, {"", "merge", "replace"})) is_understood = false;
+    if (directive == "replace" || value.kind != patch.kind)
+      value = {.kind = patch.kind, .members = {}};
+    const auto merge_key = merge_key_of(kind_, key);
+    if (patch.kind == NodeKind::mapping)
+      merge_members(value, patch);
+    else if (patch.kind == NodeKind::sequence && !merge_key.empty())
+      merge_items(value, patch, merge_key);
+    else
+      value = patch;
+    value.source = patch.source;
+    value.text = patch.text;
+    return true;
+  }
+
+  bool is_understood = true;
+
+ private:
+  void merge_members(Value& value, const Value& patch) {
+    const bool is_top = std::exchange(is_top_, false);
+    std::map<std::string, Member> merged;
+    std::vector<std::string> order;
+    for (Member& member : value.members) merged[order.emplace_back(member.key)] = std::move(member);
+    for (const Member& change : patch.members) {
+      if (change.key == "$patch" || (is_top && is_listed(change.key, "apiVersion kind"))) continue;
+      if (change.key.starts_with('$') && !change.key.starts_with("${")) is_understood = false;
+      const auto [found, is_new] = merged.try_emplace(change.key);
+      if (is_new) order.push_back(change.key);
+      Value inner = std::move(found->second.value);
+      if (merge(inner, change.value, change.key))
+        found->second = {.key = change.key, .written = change.written, .value = std::move(inner)};
+      else
+        merged.erase(found);
+    }
+    value.members.clear();
+    for (const std::string& key : order)
+      if (merged.contains(key)) value.members.push_back(std::move(merged[key]));
+  }
+
+  // The items of the patch come first.
+  void merge_items(Value& value, const Value& patch, std::string_view merge_key) {
+    std::vector<Value> rest = std::exchange(value.items, {});
+    for (const Value& change : patch.items) {
+      if (change.members.size() == 1 && text_at(change, "$patch") == "replace") {
+        rest.clear();
+        continue;
+      }
+      const auto name = text_at(change, merge_key);
+      if (name.empty()) is_understood = false;
+      const auto same =
+          std::ranges::find(rest, name, [&](auto& one) { return text_at(one, merge_key); });
+      Value item = same == rest.end() ? Value() : std::move(*same);
+      if (same != rest.end()) rest.erase(same);
+      if (merge(item, change, {})) value.items.push_back(std::move(item));
+    }
+    append(value.items, rest);
+  }
+
+  std::string kind_;
+  bool is_top_ = true;  // a patch with a target need not have its kind
+};
+
+// A merge also removes each key without a value, but not one with the word null.
+void remove_bare_keys(Value& value) {
+  std::erase_if(value.members, [](const Member& member) {
+    return is_null(member.value) && member.value.source && member.value.source.text().empty();
+  });
+  for (Member& member : value.members) remove_bare_keys(member.value);
+}
+
+std::string unescaped_token(std::string_view token) {
+  std::string key;
+  for (std::size_t i = 0; i < token.size(); ++i) {
+    const bool is_escape = token[i] == '~' && i + 1 < token.size();
+    key += !is_escape ? token[i] : token[++i] == '1' ? '/' : '~';
+  }
+  return key;
+}
+
+Value* child_of(Value& value, const std::string& key) {
+  const auto index = index_of(key);
+  if (value.kind != NodeKind::sequence) return find_member(value, key);
+  return index && *index < value.items.size() ? &value.items[*index] : nullptr;
+}
+
+// `added` is null to remove the item.
+bool change_item(Value& list, const std::string& key, std::string_view op, const Value* added) {
+  const auto index = key == "-" ? list.items.size() : index_of(key).value_or(key.npos);
+  if (index > list.items.size() || (op != "add" && index == list.items.size())) return false;
+  auto at = list.items.begin() + static_cast<std::ptrdiff_t>(index);
+  if (op != "add") at = list.items.erase(at);
+  if (added != nullptr) list.items.insert(at, *added);
+  return true;
+}
+
+// kustomize lets `replace` add a key, too. A new key counts as written at the operation's path.
+bool apply_operation(Value& object, const Value& operation) {
+  const auto op = text_at(operation, "op");
+  const auto path = text_at(operation, "path");
+  if (op == "test") return true;  // if it does not hold, nothing is deployed
+  const Value* added = is_listed(op, "add replace") ? find_member(operation, "value") : nullptr;
+  if (!path.starts_with('/') || (op != "remove" && added == nullptr)) return false;
+  const auto last = path.rfind('/');
+  Value* parent = &object;
+  for (const auto token : split(std::string_view(path).substr(1, last), '/'))
+    if (parent != nullptr) parent = child_of(*parent, unescaped_token(token));
+  if (parent == nullptr || parent->kind == NodeKind::scalar) return false;
+  const auto key = unescaped_token(path.substr(last + 1));
+  if (parent->kind == NodeKind::sequence) return change_item(*parent, key, op, added);
+  const auto removed = std::erase_if(parent->members, [&](auto& one) { return one.key == key; });
+  if (added == nullptr) return removed > 0;
+  parent->members.push_back({key, find_member(operation, "path")->source, *added});
+  return true;
+}
+
+}  // namespace
+
+std::optional<Value> apply_patch(Value object, const Value& patch) {
+  if (patch.kind == NodeKind::sequence) {
+    for (const Value& operation : patch.items)
+      if (!apply_operation(object, operation)) return std::nullopt;
+    return object;
+  }
+  if (patch.kind != NodeKind::mapping) return std::nullopt;
+  remove_bare_keys(object);
+  StrategicMerge merge(text_at(object, "kind"));
+  if (!merge.merge(object, patch, {})) object = {};
+  return merge.is_understood ? std::optional(std::move(object)) : std::nullopt;
+}
+
+}  // namespace tempo_admission::discovery

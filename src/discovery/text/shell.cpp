@@ -1,0 +1,150 @@
+// Source: POSIX, Shell Command Language, "Token Recognition".
+#include "discovery/text/shell.hpp"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <utility>
+
+#include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/line_index.hpp"
+
+namespace tempo_admission::discovery {
+namespace {
+
+// What is one word whatever is in it. The last is a variable of just.
+struct ShellGroup {
+  std::string_view start;
+  char end;
+  std::string_view written_start;
+};
+constexpr auto groups = std::to_array<ShellGroup>({{"$(", ')', "$("},
+                                                   {"${", '}', "${"},
+                                                   {"<(", ')', "$(run "},
+                                                   {"`", '`', "$(run "},
+                                                   {"{{", '}', "{{"}});
+
+class ShellReader {
+ public:
+  explicit ShellReader(std::string_view text) : text_(text), rest_(text), lines_(text) {}
+
+  std::vector<ShellCommand> run() {
+    while (!rest_.empty()) {
+      if (skip("\\\n") || skip("\\\r\n") || skip(" ") || skip("\t") || skip("\r")) continue;
+      if (rest_.front() == '#')
+        rest_.remove_prefix(std::min(rest_.find('\n'), rest_.size()));
+      else if (starts_with_any("\n;&|()"))
+        end_command();
+      else if (!skip_redirection())
+        add_word();
+    }
+    std::erase_if(commands_, [](const ShellCommand& command) { return command.words.empty(); });
+    return std::move(commands_);
+  }
+
+ private:
+  bool skip(std::string_view start) {
+    const bool is_there = rest_.starts_with(start);
+    if (is_there) rest_.remove_prefix(start.size());
+    return is_there;
+  }
+
+  char take() {
+    const char c = rest_.front();
+    rest_.remove_prefix(1);
+    return c;
+  }
+
+  [[nodiscard]] bool starts_with_any(std::string_view characters) const {
+    return !rest_.empty() && characters.find(rest_.front()) != characters.npos;
+  }
+
+  void end_command() {
+    if (!commands_.back().words.empty()) commands_.emplace_back();
+    if (take() != '\n' || !here_end_) return;
+    while (!rest_.empty() && without_blanks_around(take_line(rest_)) != *here_end_) continue;
+    here_end_.reset();
+  }
+
+  bool skip_redirection() {
+    const std::size_t digits = starts_with_any("012") ? 1 : 0;
+    const auto sign = rest_.substr(digits, 3);
+    if (sign.find_first_of("<>") != 0 || sign.starts_with("<(")) return false;
+    rest_.remove_prefix(digits);
+    while (starts_with_any("<>&- \t")) take();
+    auto target = read_word();
+    if (sign.starts_with("<<") && sign != "<<<") here_end_ = std::move(target);
+    return true;
+  }
+
+  void add_word() {
+    ShellCommand& command = commands_.back();
+    if (command.words.empty()) command.line = lines_.position(text_.size() - rest_.size()).line;
+    command.words.push_back(read_word());
+  }
+
+  bool copy_group(std::string& word) {
+    const auto* const group =
+        std::ranges::find_if(groups, [this](auto& one) { return rest_.starts_with(one.start); });
+    if (group == groups.end()) return false;
+    skip(group->start);
+    word += group->written_start;
+    for (int open = group->start == "{{" ? 2 : 1; !rest_.empty();) {
+      const char c = take();
+      if (c == group->end && --open == 0) break;
+      if (c != group->end && c == group->start.back()) ++open;
+      word += c;
+    }
+    word += group->written_start[1] == '(' ? ')' : '}';
+    return true;
+  }
+
+  static void add_literal(char c, std::string& word) { word.append(c == '$' ? 2 : 1, c); }
+
+  void read_double_quoted(std::string& word) {
+    while (!rest_.empty() && !skip("\"")) {
+      if (skip("\\\n") || copy_group(word)) continue;
+      const char c = take();
+      if (c == '\\' && starts_with_any("\"\\$`"))
+        add_literal(take(), word);
+      else
+        word += c;
+    }
+  }
+
+  std::string read_word() {
+    std::string word;
+    while (!rest_.empty()) {
+      if (skip("\\\n") || skip("\\\r\n") || copy_group(word)) continue;
+      if (starts_with_any(" \t\r\n;&|()<>")) break;
+      const char c = take();
+      if (c == '"')
+        read_double_quoted(word);
+      else if (c == '\'')
+        read_single_quoted(word);
+      else if (c == '\\' && !rest_.empty())
+        add_literal(take(), word);
+      else
+        word += c;
+    }
+    return word;
+  }
+
+  void read_single_quoted(std::string& word) {
+    while (!rest_.empty() && !skip("'")) add_literal(take(), word);
+  }
+
+  std::string_view text_;
+  std::string_view rest_;
+  LineIndex lines_;
+  std::vector<ShellCommand> commands_{1};
+  std::optional<std::string> here_end_;  // of a here-document that starts in the next line
+};
+
+}  // namespace
+
+std::vector<ShellCommand> shell_commands(std::string_view text) {
+  return ShellReader(text).run();
+}
+
+}  // namespace tempo_admission::discovery

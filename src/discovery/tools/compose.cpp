@@ -1,0 +1,330 @@
+// Source: the Compose specification on interpolation, merging and `extends`. tests/e2e compares the
+// results with Compose.
+#include <map>
+#include <set>
+#include <utility>
+#include "discovery/text/object.hpp"
+#include "discovery/text/shell.hpp"
+#include "discovery/text/variables.hpp"
+#include "discovery/tools/commands.hpp"
+#include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/words.hpp"
+
+namespace tempo_admission::discovery {
+namespace {
+
+constexpr std::string_view keys_of_service =
+    "image build command entrypoint volumes configs ports working_dir extends annotations attach "
+    "cap_add cap_drop cgroup container_name cpus cpu_shares cpuset depends_on deploy develop dns "
+    "dns_search domainname env_file environment expose external_links extra_hosts group_add "
+    "healthcheck hostname init ipc labels links logging mem_limit mem_reservation memswap_limit "
+    "mem_swappiness network_mode networks oom_kill_disable oom_score_adj pid pids_limit platform "
+    "privileged profiles pull_policy read_only restart runtime scale secrets security_opt shm_size "
+    "stdin_open stop_grace_period stop_signal sysctls tmpfs tty ulimits user userns_mode";
+constexpr int max_extends = 16;
+
+// The lines "NAME=VALUE" of a .env file.
+Variables environment_of(std::string_view text) {
+  Variables variables{
+      .has_braces = true, .has_bare = true, .unset = Variables::Unset::default_or_unknown};
+  variables.defined["PWD"] = ".";
+  while (!text.empty()) {
+    auto line = without_blanks_around(take_line(text));
+    if (line.starts_with("export ")) line.remove_prefix(line.find(' '));
+    const auto equals = line.find_first_of("=:");
+    if (line.starts_with('#') || equals == line.npos) continue;
+    auto value = without_blanks_around(line.substr(equals + 1));
+    const char quote = value.find_first_of("\"'") == 0 ? value.front() : '\0';
+    value = quote ? value.substr(1, value.find(quote, 1) - 1)
+                  : without_blanks_around(value.substr(0, value.find(" #")));
+    auto [result, unknown] =
+        quote == '\'' ? Expanded{std::string(value)} : expand(value, variables);
+    variables.defined[std::string(without_blanks_around(line.substr(0, equals)))] =
+        unknown.empty() ? std::optional(std::move(result)) : std::nullopt;
+  }
+  return variables;
+}
+
+// Compose splits a string as a shell would, but runs none.
+std::vector<std::string> words_in(const std::string& text) {
+  std::vector<std::string> words;
+  for (const ShellCommand& command : shell_commands(text)) append(words, command.words);
+  return words;
+}
+
+// A service, after the definitions that were merged so far.
+struct ComposeService {
+  std::string image = {};
+  std::string dockerfile = {};  // as a path, which need not lead to a file
+  std::string context = {};
+  std::string directory = {};
+  std::optional<std::vector<std::string>> entrypoint = {};
+  std::optional<std::vector<std::string>> command = {};
+  std::map<std::string, Mount> mounts = {};                 // by path
+  std::map<std::string, FileSystem::Is> file_systems = {};  // by path
+  std::vector<ExposedPort> ports = {};
+  std::vector<Gap> gaps = {};
+
+  void mount(const std::string& path, const std::string& from, const std::string& source) {
+    const bool is_here = !source.empty() && source.find_first_of("/~$") != 0;
+    mounts[shortest_path(path)] = {path, is_here ? "" : "Volume/", is_here ? from + source : ""};
+  }
+
+  void set_access(const std::string& path, bool is_read_only) {
+    file_systems[path] = is_read_only ? FileSystem::Is::read_only : FileSystem::Is::writable;
+  }
+};
+
+void add_instruction(const std::string& verb, const std::vector<std::string>& words,
+                     Variables& arguments, ComposeService& stage) {
+  const auto equals = words[0].find('=');
+  if (verb == "arg" && equals != std::string::npos)
+    arguments.defined[words[0].substr(0, equals)] = words[0].substr(equals + 1);
+  if (verb == "from") stage = {.image = words[0], .context = stage.context};
+  if (verb == "cmd" || verb == "entrypoint")
+    (verb == "cmd" ? stage.command : stage.entrypoint) = words;
+  if (verb != "copy" || words.size() < 2) return;
+  const std::string& source = words.end()[-2];
+  stage.mount(words.back() + (words.back().ends_with('/') ? std::string(name_of(source)) : ""),
+              stage.context, source);
+}
+
+// "FROM", "COPY", "CMD" and "ENTRYPOINT" of the last stage, where the service says nothing else.
+void add_dockerfile(std::string_view text, ComposeService& service) {
+  Variables arguments{
+      .has_braces = true, .has_bare = true, .unset = Variables::Unset::default_or_unknown};
+  ComposeService stage{.context = service.context};
+  for (auto& [words, line] : shell_commands(text)) {
+    const auto verb = lower_case(words[0]);
+    words.erase(words.begin());
+    if (verb == "from") std::erase_if(words, [](auto& word) { return word.starts_with("--"); });
+    for (std::string& word : words)
+      word = expand(without_blanks_around(word, "[],"), arguments).text;
+    std::erase(words, "");
+    if (!words.empty()) add_instruction(verb, words, arguments, stage);
+  }
+  service.image = stage.image;
+  if (!service.command && !service.entrypoint) service.command = stage.command;
+  if (!service.entrypoint) service.entrypoint = stage.entrypoint;
+  service.mounts.merge(stage.mounts);
+}
+
+class Project {
+ public:
+  // A later file overrides the earlier ones.
+  Project(std::vector<std::string> files, Repository& repository, std::set<std::string>& extended)
+      : files_(std::move(files)),
+        directory_(directory_of(files_.front())),
+        repository_(repository),
+        documents_(repository.documents),
+        extended_(extended),
+        variables_(environment_of(
+            documents_.text(repository.first_of(directory_, {".env"})).value_or(""))) {}
+
+  // `declared` is one of its services in one of its files.
+  std::optional<Container> container(const Member& declared) {
+    ComposeService service;
+    for (const std::string& file : files_) merge(file, declared.key, directory_, service, 0);
+    const auto dockerfile = repository_.names.from(service.context + service.dockerfile, "");
+    if (!service.dockerfile.empty())
+      add_dockerfile(documents_.text(dockerfile).value_or(""), service);
+    const Place place = documents_.place(declared);
+    Container container{
+        .tool = Tool::compose,
+        .origin = {.place = place,
+                   .gaps = std::move(service.gaps),
+                   .build = std::make_shared<BuildRecipe>(BuildRecipe{Renderer::compose, files_})},
+        .name = declared.key,
+        .reader = {place}};
+    auto words = service.entrypoint.value_or(std::vector<std::string>());
+    if (service.command) append(words, *service.command);
+    if (!service.dockerfile.empty() && service.image.empty())
+      container.origin.gaps.push_back(unfollowed(place, "build"));
+    if (!describe_process(container, declared.key, service.image, std::move(words))) return {};
+    TempoContainer& process = container.reader.process;
+    process.name = "the service " + in_quotes(declared.key);
+    process.ports = std::move(service.ports);
+    process.directory = service.directory;
+    process.has_own_image = process.has_own_image || !service.dockerfile.empty();
+    for (const auto& [path, is] : service.file_systems) process.file_systems.push_back({path, is});
+    for (auto& [path, mount] : service.mounts) container.reader.mounts.push_back(std::move(mount));
+    return container;
+  }
+
+ private:
+  [[nodiscard]] std::string text_of(const Value& value, std::string_view path) const {
+    return expand(text_at(value, path), variables_).text;
+  }
+
+  // Paths in the definition are from the directory `from`.
+  void merge(const std::string& file, const std::string& name, const std::string& from,
+             ComposeService& service, int depth) {
+    const Value* all = documents_.find({file, {}, {{"services"}}});
+    if (!documents_.parsed(file))
+      service.gaps.push_back({{file}, "is not valid YAML", Lack::patch});
+    const Value* written = all == nullptr ? nullptr : find_member(*all, name);
+    if (written == nullptr) return;
+    if (const Value* base = find_member(*written, "extends"))
+      extend(*base, file, from, service, depth);
+    note_unknown_keys(*written, keys_of_service, documents_, service.gaps);
+    for (const Member& member : written->members) {
+      if (is_one_of(member.value.source.tag(), {"!reset", "!override"}))
+        service.gaps.push_back(
+            unfollowed(documents_.place(member), member.value.source.tag(), Lack::patch));
+      merge_key(member, from, service);
+      merge_file_systems(member, service);
+    }
+    for (const Value& config : items_at(*written, "configs")) add_config(config, service);
+  }
+
+  void extend(const Value& base, const std::string& file, const std::string& from,
+              ComposeService& service, int depth) {
+    const auto name = text_of(base, "service") + text_of(base, "");
+    const auto path = text_of(base, "file");
+    const auto other = path.empty() ? file : repository_.names.from(from, path);
+    if (other.empty() || depth == max_extends)
+      return service.gaps.push_back(unfollowed(documents_.place(base), "extends"));
+    if (other != file) extended_.insert(other + ':' + name);
+    merge(other, name, other == file ? from : std::string(directory_of(other)), service, depth + 1);
+  }
+
+  void merge_key(const Member& member, const std::string& from, ComposeService& service) const {
+    const auto& [key, value] = std::tie(member.key, member.value);
+    if (key == "image") service.image = text_of(value, "");
+    if (key == "working_dir") service.directory = text_of(value, "");
+    if (key == "command" || key == "entrypoint") {
+      auto& words = (key == "command" ? service.command : service.entrypoint) =
+          words_in(text_of(value, ""));
+      for (const Value& item : value.items) words->push_back(text_of(item, ""));
+    }
+    if (key == "build") {
+      service.context = from + "./" + text_of(value, "context") + text_of(value, "") + '/';
+      service.dockerfile = text_or(value, "dockerfile", "Dockerfile");
+      note_unknown_keys(value, "context dockerfile", documents_, service.gaps);
+    }
+    for (const Value& item : value.items) {
+      if (key == "volumes") add_volume(item, from, service);
+      if (key == "ports") add_port(item, service);
+    }
+  }
+
+  // `tmpfs` is "PATH:OPTIONS", or a list of them.
+  void merge_file_systems(const Member& member, ComposeService& service) const {
+    const auto text = text_of(member.value, "");
+    if (member.key == "read_only") service.set_access("/", text == "true");
+    if (member.key != "tmpfs") return;
+    for (const Value& one : text.empty() ? member.value.items : std::span(&member.value, 1)) {
+      const auto mount = text_of(one, "");
+      service.set_access(mount.substr(0, mount.find(':')), false);
+    }
+  }
+
+  // A volume is "SOURCE:TARGET:MODE" or a mapping. A source without a dot names a volume.
+  void add_volume(const Value& volume, const std::string& from, ComposeService& service) const {
+    const auto text = text_of(volume, "");
+    const auto parts = split(text, ':');
+    const auto source = parts.size() > 1 ? std::string(parts[0]) : text_of(volume, "source");
+    const bool is_path = source.starts_with('.') || text_at(volume, "type") == "bind";
+    const auto target =
+        parts.empty() ? text_of(volume, "target") : std::string(parts[parts.size() > 1]);
+    service.mount(target, from, is_path ? source : "");
+    service.set_access(target, parts.size() > 2 ? is_one_of("ro", split(parts[2], ','))
+                                                : text_of(volume, "read_only") == "true");
+  }
+
+  // A port is a number, "HOST:CONTAINER/PROTOCOL" or a mapping. Of a range, the first one counts.
+  void add_port(const Value& port, ComposeService& service) const {
+    const auto text = text_of(port, "target") + text_of(port, "");
+    const auto last = text.substr(text.rfind(':') + 1);
+    if (const auto number = index_of(last.substr(0, last.find_first_of("-/"))))
+      service.ports.push_back({static_cast<std::int64_t>(*number), "a published port"});
+  }
+
+  void add_config(const Value& config, ComposeService& service) const {
+    const auto name = text_at(config, "source") + text_at(config, "");
+    std::string source;
+    for (const std::string& file : files_)
+      if (const Value* defined = documents_.find({file, {}, {{"configs"}, {name}}}))
+        source = text_of(*defined, "file");
+    const auto target = text_of(config, "target");
+    service.mount(target.empty() ? '/' + name : target, directory_, source);
+  }
+
+  std::vector<std::string> files_;
+  std::string directory_;
+  Repository& repository_;
+  Documents& documents_;
+  std::set<std::string>& extended_;  // "FILE:SERVICE"
+  Variables variables_;
+};
+
+std::string main_file_beside(const std::string& file, const Repository& repository) {
+  return repository.first_of(directory_of(file), {"compose.yaml", "compose.yml",
+                                                  "docker-compose.yml", "docker-compose.yaml"});
+}
+
+// A file of another name that only changes a service of the main file is used with it: -f MAIN -f
+// FILE. Otherwise it is a project of its own.
+std::vector<std::string> files_of_project(const std::string& file, const Member& service,
+                                          Repository& repository) {
+  const auto main = main_file_beside(file, repository);
+  const auto overrides = repository.first_of(
+      directory_of(file), {"compose.override.yml", "compose.override.yaml",
+                           "docker-compose.override.yml", "docker-compose.override.yaml"});
+  if (main.empty()) return {file};
+  if (file == main || file == overrides)
+    return overrides.empty() ? std::vector{main} : std::vector{main, overrides};
+  const auto has = [&](std::string_view key) { return find_member(service.value, key) != nullptr; };
+  const bool is_whole =
+      has("extends") || ((has("image") || has("build")) && has("volumes") && has("command"));
+  const bool is_in_main = repository.documents.find({main, {}, {{"services"}, {service.key}}});
+  return is_in_main && !is_whole ? std::vector{main, file} : std::vector{file};
+}
+
+// An included file is a project of its own, unless the including one has variables or files for it.
+void note_includes(const std::string& file, Repository& repository,
+                   std::vector<Container>& containers) {
+  const auto here = directory_of(file);
+  for (const Value& item : items_at(repository.documents.top_of(file), "include")) {
+    const bool has_more =
+        mentions(item, {"env_file", "project_directory"}) || !items_at(item, "path").empty();
+    for (Container& container : containers) {
+      const std::string& own = container.origin.place.file;
+      const bool has_other_variables = directory_of(own) != here &&
+                                       !repository.first_of(here, {".env"}).empty() &&
+                                       has_any_word(*repository.documents.text(own), {"$"});
+      if (!(has_more || has_other_variables) || !mentions(item, {name_of(own)})) continue;
+      container.origin.gaps.push_back(
+          unfollowed(repository.documents.place(item), "include", Lack::patch));
+      container.origin.build =
+          std::make_shared<BuildRecipe>(BuildRecipe{Renderer::compose, {file}});
+    }
+  }
+}
+
+}  // namespace
+
+std::vector<Container> containers_of_compose(std::span<const std::string> files,
+                                             Repository& repository) {
+  std::vector<Container> containers;
+  std::set<std::string> extended;
+  std::set<std::string> done;
+  for (const std::string& file : files) {
+    for (const Member& service : members_at(repository.documents.top_of(file), "services")) {
+      auto project = files_of_project(file, service, repository);
+      if (!done.insert(joined(project) + ':' + service.key).second) continue;
+      if (auto container = Project(std::move(project), repository, extended).container(service))
+        containers.push_back(*std::move(container));
+    }
+  }
+  for (const std::string& file : files) note_includes(file, repository, containers);
+  std::erase_if(containers, [&](const Container& container) {
+    const auto& file = container.origin.place.file;
+    return extended.contains(file + ':' + container.name) &&
+           file != main_file_beside(file, repository);
+  });
+  return containers;
+}
+
+}  // namespace tempo_admission::discovery

@@ -1,0 +1,299 @@
+// Sources: api/internal/target/kusttarget.go of kustomize, docs/spec/v1/kustomizations.md of
+// kustomize-controller, and docs/user-guide/kustomize.md of Argo CD.
+#include "discovery/tools/kustomize.hpp"
+
+#include <algorithm>
+#include <map>
+#include <memory>
+#include <utility>
+#include "discovery/text/object.hpp"
+#include "discovery/tools/deployments.hpp"
+#include "tempo_admission/base/ascii.hpp"
+
+namespace tempo_admission::discovery {
+namespace {
+
+// `generators` can only add objects, and what needs one of those has a gap of its own.
+constexpr std::string_view keys_of_kustomization =
+    "apiVersion kind metadata resources bases components configMapGenerator secretGenerator "
+    "generators generatorOptions helmCharts helmGlobals patches patchesStrategicMerge images "
+    "patchesJson6902 namespace namePrefix nameSuffix labels commonLabels commonAnnotations "
+    "replicas "
+    "replacements configurations crds sortOptions buildMetadata";
+constexpr std::string_view keys_of_deployment =
+    "path patches images components namespace targetNamespace namePrefix nameSuffix postBuild "
+    "replicas commonMetadata commonLabels commonAnnotations interval retryInterval timeout prune "
+    "sourceRef dependsOn wait force healthChecks healthCheckExprs decryption serviceAccountName "
+    "kubeConfig suspend deletionPolicy ignoreMissingComponents version forceCommonLabels "
+    "forceCommonAnnotations labelWithoutSelector commonAnnotationsEnvsubst";
+constexpr std::size_t max_depth = 100;
+constexpr std::size_t max_inclusions = 100'000;  // in all builds together
+
+void add_gap(const Gap& gap, std::vector<Object>& objects) {
+  for (Object& object : objects) object.origin.gaps.push_back(gap);
+}
+
+bool is_in_path(char c) {
+  return is_letter_or_digit(c) || std::string_view("./_-").find(c) != std::string_view::npos;
+}
+
+bool is_relevant(const FileFacts& facts) {
+  const Declarations& declared = facts.declared;
+  return !declared.releases.empty() || !declared.containers.empty() || !declared.resources.empty();
+}
+
+class Builder {
+ public:
+  explicit Builder(Repository& repository)
+      : repository_(repository), documents_(repository.documents) {}
+
+  Builds run() {
+    if (std::ranges::any_of(repository_.facts, is_relevant)) find_relevant();
+    // A cluster's directory often has the Flux Kustomization that deploys it.
+    for (const std::string& file : deploying_itself_) build_root(file);
+    for (const std::string& file : relevant_)
+      if (!includers_.contains(file)) build_root(file);
+    for (const std::string& file : relevant_) build_root(file);  // what is left is a cycle
+    return std::move(builds_);
+  }
+
+ private:
+  [[nodiscard]] std::string kustomization_in(std::string_view directory) const {
+    return repository_.first_of(directory,
+                                {"kustomization.yaml", "kustomization.yml", "Kustomization"});
+  }
+
+  [[nodiscard]] std::string resolve(std::string_view directory, const std::string& path) const {
+    auto file = repository_.names.from(directory, path);
+    return file.empty() && !path.starts_with('/')
+               ? kustomization_in(std::string(directory) + path + '/')
+               : file;
+  }
+
+  // Of a file that is not a valid kustomization, every word may be a resource.
+  std::vector<std::string> paths_in(const std::string& file, Words lists) {
+    std::vector<std::string> paths;
+    if (const Value* tree = kustomization_at(file)) {
+      for (const auto list : lists)
+        for (const Value& item : items_at(*tree, list)) paths.push_back(text_at(item, ""));
+      return paths;
+    }
+    std::string text(documents_.text(file).value_or(""));
+    std::ranges::replace_if(text, [](char c) { return !is_in_path(c); }, ' ');
+    for (const auto word : split(text, ' '))
+      if (!word.empty()) paths.emplace_back(word);
+    return paths;
+  }
+
+  // Null unless all its keys are words, as a no-break space is not.
+  const Value* kustomization_at(const std::string& file) {
+    const Value* tree = documents_.find({file});
+    const auto is_word = [](const Member& member) {
+      return std::ranges::all_of(member.key, is_in_path);
+    };
+    const Value* resources = tree ? find_member(*tree, "resources") : nullptr;
+    const bool is_valid = tree && tree->kind == NodeKind::mapping &&
+                          std::ranges::all_of(tree->members, is_word) &&
+                          !(resources && !text_at(*resources, "").empty());
+    return is_valid ? tree : nullptr;
+  }
+
+  // The root of the repository is not known: it is the outermost directory from which the path
+  // leads to files.
+  [[nodiscard]] std::optional<std::string> deployed_directory(std::string_view from,
+                                                              const std::string& path,
+                                                              bool needs_no_kustomization) const {
+    const auto here = directory_of(from);
+    for (std::size_t end = 0;; end = here.find('/', end) + 1) {
+      auto directory = shortest_path(std::string(here.substr(0, end)) +
+                                     (path.starts_with('/') ? "." : "") + path);
+      if (!directory.empty() && directory != "/") directory += '/';
+      if (needs_no_kustomization ? !repository_.names.below(directory).empty()
+                                 : !kustomization_in(directory).empty())
+        return directory;
+      if (end == here.size()) return std::nullopt;
+    }
+  }
+
+  // Flux takes all files of a directory without a kustomization, and those of its subdirectories.
+  [[nodiscard]] std::vector<std::string> files_deployed_from(const std::string& directory) const {
+    if (auto own = kustomization_in(directory); !own.empty()) return {own};
+    std::vector<std::string> files;
+    for (const std::string_view file : repository_.names.below(directory)) {
+      if (!is_kustomization(file) && repository_.facts_of(file).file.empty()) continue;
+      std::string outermost;
+      for (auto at = directory_of(file); at.size() > directory.size(); at = parent_of(at))
+        if (auto found = kustomization_in(at); !found.empty()) outermost = std::move(found);
+      if (outermost.empty() || outermost == file) files.emplace_back(file);
+    }
+    return files;
+  }
+
+  void add_edges_of(const FileFacts& facts) {
+    for (const auto& [path, is_flux] : facts.deployed) {
+      const auto directory = deployed_directory(facts.file, path, is_flux);
+      if (!directory) continue;
+      for (const std::string& file : files_deployed_from(*directory))
+        includers_[file].push_back(facts.file);
+      if (facts.file.starts_with(*directory) && is_flux) deploying_itself_.insert(facts.file);
+    }
+  }
+
+  void find_relevant() {
+    for (const std::string_view name : repository_.names.below("")) {
+      const std::string file(name);
+      if (!is_kustomization(file)) continue;
+      for (const std::string& path : paths_in(file, {"resources", "bases", "components"}))
+        if (auto included = resolve(directory_of(file), path);
+            !included.empty() && included != file)
+          includers_[included].push_back(file);
+    }
+    std::vector<std::string> todo;
+    for (const FileFacts& facts : repository_.facts) {
+      add_edges_of(facts);
+      if (is_relevant(facts)) todo.push_back(facts.file);
+    }
+    while (!todo.empty()) {
+      const auto [file, is_new] = relevant_.insert(std::move(todo.back()));
+      todo.pop_back();
+      if (const auto above = includers_.find(*file); is_new && above != includers_.end())
+        append(todo, above->second);
+    }
+  }
+
+  void build_root(const std::string& file) {
+    if (!relevant_.contains(file) || builds_.used.contains(file) || !roots_.insert(file).second)
+      return;
+    root_ = {file};
+    std::vector<Object> objects;
+    if (!is_kustomization(file)) {
+      if (!repository_.facts_of(file).deployed.empty()) deploy_all(objects_of(file, documents_));
+      return;
+    }
+    if (const Value* tree = kustomization_at(file); tree && text_at(*tree, "kind") == "Component")
+      return;
+    include(file, objects);
+    finish(std::move(objects), {.inputs = {file}});
+  }
+
+  void finish(std::vector<Object> objects, BuildRecipe recipe) {
+    recipe.files = std::exchange(files_, {});
+    builds_.used.insert(recipe.files.begin(), recipe.files.end());
+    const auto build = std::make_shared<BuildRecipe>(std::move(recipe));
+    for (Object& object : objects) {
+      object.origin.build = build;
+      for (Gap& gap : object.origin.gaps) gap.closed_by = Renderer::kustomize;
+      for (const Entry& entry : object.generated) build->files.insert(repository_.source_of(entry));
+    }
+    deploy_all(objects);
+    builds_.all.push_back({root_, std::move(objects)});
+  }
+
+  // A component works on the objects that are there. Any other kustomization only adds its own.
+  void include(const std::string& file, std::vector<Object>& objects) {
+    if (!is_kustomization(file)) {
+      if (repository_.facts_of(file).file.empty()) return;
+      files_.insert(file);
+      return append(objects, objects_of(file, documents_));
+    }
+    if (++inclusions_ > max_inclusions || active_.size() == max_depth ||
+        !active_.insert(file).second)
+      return add_gap({{file}, "is part of a cycle, or of too many kustomizations", Lack::patch},
+                     objects);
+    files_.insert(file);
+    const Value* tree = kustomization_at(file);
+    const bool is_component = tree != nullptr && text_at(*tree, "kind") == "Component";
+    std::vector<Object> own = is_component ? std::exchange(objects, {}) : std::vector<Object>();
+    for (const std::string& path : paths_in(file, {"resources", "bases"}))
+      if (const auto included = resolve(directory_of(file), path);
+          !included.empty() && included != file)
+        include(included, own);
+    if (tree != nullptr)
+      customize(*tree, file, own);
+    else
+      add_gap({{file}, "is not a valid kustomization", Lack::patch}, own);
+    append(objects, own);
+    active_.erase(file);
+  }
+
+  void customize(const Value& tree, const std::string& file, std::vector<Object>& objects) {
+    if (!items_at(tree, rendered_charts).empty())
+      objects.push_back({.tree = &tree,
+                         .address = {file},
+                         .origin = {{file}},
+                         .kind = std::string(rendered_charts)});
+    generate(tree, documents_, objects);
+    apply({file}, directory_of(file), keys_of_kustomization, objects);
+  }
+
+  // Returns the gaps of the keys that are not `known`.
+  std::vector<Gap> apply(const Address& address, std::string_view directory, std::string_view known,
+                         std::vector<Object>& objects) {
+    const Value* options = documents_.find(address);
+    if (options == nullptr) return {};
+    for (const Value& item : items_at(*options, "components")) {
+      const auto component = resolve(directory, text_at(item, ""));
+      if (component.empty())
+        add_gap({documents_.place(item), "this component is not among the files", Lack::patch},
+                objects);
+      else
+        include(component, objects);
+    }
+    transform(address, repository_, objects, files_);
+    std::vector<Gap> gaps;
+    note_unknown_keys(*options, known, documents_, gaps);
+    for (const Gap& gap : gaps) add_gap(gap, objects);
+    return gaps;
+  }
+
+  void deploy_all(const std::vector<Object>& objects) {
+    for (const Object& object : objects)
+      for (const Deployment& deployment : deployments_in(object))
+        deploy(deployment, object, objects);
+  }
+
+  void deploy(const Deployment& deployment, const Object& deployer,
+              const std::vector<Object>& beside) {
+    const auto directory =
+        deployed_directory(deployer.origin.place.file, deployment.path, deployment.is_flux);
+    if (!directory) return;
+    const auto files = files_deployed_from(*directory);
+    const bool leads_to_tempo =
+        std::ranges::any_of(files, [&](auto& one) { return relevant_.contains(one); });
+    if (!leads_to_tempo || ++inclusions_ > max_inclusions || !active_.insert(*directory).second)
+      return;
+    std::vector<Object> objects;
+    for (const std::string& file : files) include(file, objects);
+    auto gaps = apply(deployment.options, *directory, keys_of_deployment, objects);
+    append(gaps, deployer.origin.gaps);
+    for (const Gap& gap : deployer.origin.gaps) add_gap(gap, objects);
+    const auto variables = post_build(deployer, beside, root_, repository_);
+    for (Object& object : objects)
+      object.origin.variables =
+          has_substitution(object) ? variables : std::make_shared<const Variables>();
+    if (active_.size() == 1 && !is_kustomization(root_.file)) root_ = deployer.origin.place;
+    finish(std::move(objects),
+           {Renderer::kustomize, files, {}, deployment.options, *directory, variables, gaps});
+    active_.erase(*directory);
+  }
+
+  Repository& repository_;
+  Documents& documents_;
+  std::map<std::string, std::vector<std::string>> includers_;
+  std::set<std::string> relevant_;  // the files that lead to a release or a container
+  std::set<std::string> deploying_itself_;
+  std::set<std::string> roots_;
+  std::set<std::string> active_;  // kustomizations and directories
+  std::set<std::string> files_;   // of the current build
+  std::size_t inclusions_ = 0;
+  Place root_;
+  Builds builds_;
+};
+
+}  // namespace
+
+Builds run_kustomize(Repository& repository) {
+  return Builder(repository).run();
+}
+
+}  // namespace tempo_admission::discovery

@@ -1,0 +1,37 @@
+// Gathers and changes objects as `kustomize build` does, and as Flux and Argo CD do with the
+// directories that they deploy. Only files that were examined give objects.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+#include "discovery/text/object.hpp"
+#include "discovery/text/repository.hpp"
+
+namespace tempo_admission::discovery {
+
+struct Build {
+  Place root;  // the outermost kustomization
+  std::vector<Object> objects;
+};
+
+struct Builds {
+  std::vector<Build> all;
+  std::set<std::string> used;  // the files that are in a build, or patch one
+};
+
+// Builds each kustomization that leads to a release or a container and that nothing includes.
+[[nodiscard]] Builds run_kustomize(Repository& repository);
+
+// The kind of the object that stands for all that the `helmCharts` of a kustomization render.
+inline constexpr std::string_view rendered_charts = "helmCharts";
+
+// Adds what the generators of a kustomization make, or merges it into the objects.
+void generate(const yaml::Value& kustomization, Documents& documents, std::vector<Object>& objects);
+
+// Applies the patches, names, labels and images at the address, in kustomize's order. An object to
+// which something happens that is not understood gets a gap. Files that patch one are `used`.
+void transform(const Address& address, Repository& repository, std::vector<Object>& objects,
+               std::set<std::string>& used);
+
+}  // namespace tempo_admission::discovery

@@ -1,0 +1,94 @@
+#include "discovery/tools/local_charts.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+#include "discovery/text/trees.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/kube/chart_range.hpp"
+
+namespace tempo_admission::discovery {
+namespace {
+
+// Each release of lgtm-distributed, newest first, was packaged with the newest tempo-distributed of
+// its day. Source: the tags of grafana/helm-charts.
+constexpr auto bundled_versions =
+    std::to_array<std::pair<std::string_view, std::string_view>>({{"3.0.1", "1.52.5"},
+                                                                  {"3.0.0", "1.52.5"},
+                                                                  {"2.1.0", "1.13.2"},
+                                                                  {"2.0.0", "1.10.0"},
+                                                                  {"1.0.1", "1.7.5"},
+                                                                  {"1.0.0", "1.6.8"}});
+
+}  // namespace
+
+LocalCharts local_charts(const Repository& repository) {
+  LocalCharts charts;
+  std::vector<const ReleaseReference*> parents;
+  for (const FileFacts& facts : repository.facts) {
+    for (const ReleaseReference& chart : facts.declared.releases) {
+      if (chart.is_chart && chart.directory.empty())
+        charts[std::string(directory_of(facts.file))].push_back(chart);
+      else if (chart.is_chart)
+        parents.push_back(&chart);
+    }
+  }
+  for (const ReleaseReference* parent : parents) {
+    const Place& place = parent->origin.place;
+    const auto file =
+        repository.names.from(directory_of(place.file), parent->directory + "/Chart.yaml");
+    const auto inner = charts.find(directory_of(file));
+    if (file.empty() || inner == charts.end()) continue;
+    for (ReleaseReference& chart : inner->second)
+      chart.origin.gaps.push_back({.place = place,
+                                   .reason = "the values of this chart for its subchart " +
+                                             in_quotes(parent->name) + " are not followed",
+                                   .closed_by = Renderer::helm});
+  }
+  return charts;
+}
+
+// `helm dependency build`, which Argo CD runs, installs the locked version.
+helm::ChartVersion locked_chart(const ReleaseReference& release, Repository& repository,
+                                std::vector<Gap>& gaps) {
+  helm::ChartVersion chart = release.chart;
+  const auto here = directory_of(release.origin.place.file);
+  const auto file = release.tool == Tool::helmfile ? repository.first_of(here, {"helmfile.lock"})
+                    : release.tool == Tool::umbrella_chart
+                        ? repository.first_of(here, {"Chart.lock", "requirements.lock"})
+                        : "";
+  const auto wanted = kube::parse_constraint(chart.version.empty() ? "*" : chart.version);
+  const bool is_exact = chart.version.find_first_not_of("0123456789.") == std::string::npos &&
+                        std::ranges::count(chart.version, '.') == 2;
+  if (file.empty() || !wanted || is_exact) return chart;
+  for (const Value& item : items_at(repository.documents.top_of(file), "dependencies"))
+    if (text_at(item, "name") == helm::base_name(chart.name) &&
+        kube::allows(*wanted, text_at(item, "version")))
+      return {chart.name, text_at(item, "version"), chart.repository};
+  gaps.push_back({{file}, "has no version of the chart that fits; update it"});
+  return chart;
+}
+
+std::string chart_file_of(const ReleaseReference& release, const FileNames& names) {
+  if (release.directory.empty()) return {};
+  const auto here = directory_of(release.origin.place.file);
+  const auto path = release.directory + "/Chart.yaml";
+  const auto file = release.directory.starts_with('.') ? names.from(here, path) : "";
+  return file.empty() ? names.from_root(here, path) : file;
+}
+
+void unpack_bundle(Release& release) {
+  if (helm::base_name(release.chart.name) != "lgtm-distributed") return;
+  const auto wanted =
+      kube::parse_constraint(release.chart.version.empty() ? "*" : release.chart.version);
+  const auto bundled = std::ranges::find_if(bundled_versions, [&](const auto& row) {
+    return wanted && kube::allows(*wanted, row.first);
+  });
+  release.chart = {"tempo-distributed",
+                   bundled == bundled_versions.end() ? "unknown" : std::string(bundled->second)};
+  release.subchart += release.subchart.empty() ? "tempo" : ".tempo";
+  release.conditions.push_back(release.subchart + ".enabled");
+}
+
+}  // namespace tempo_admission::discovery

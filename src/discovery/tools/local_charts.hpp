@@ -1,0 +1,27 @@
+// The charts in a repository that install Tempo, and what a chart's name and version come to. Knows
+// nothing of values.
+#pragma once
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+#include "discovery/text/repository.hpp"
+
+namespace tempo_admission::discovery {
+
+// By directory: each of Tempo's charts that the chart there is or depends on.
+using LocalCharts = std::map<std::string, std::vector<ReleaseReference>, std::less<>>;
+[[nodiscard]] LocalCharts local_charts(const Repository& repository);
+
+// The Chart.yaml that a release installs; empty if it is not among the files.
+[[nodiscard]] std::string chart_file_of(const ReleaseReference& release, const FileNames& names);
+
+// The chart of a dependency or of a helmfile's release, in the version of the lock file beside it.
+[[nodiscard]] helm::ChartVersion locked_chart(const ReleaseReference& release,
+                                              Repository& repository, std::vector<Gap>& gaps);
+
+// If the release is one of lgtm-distributed, makes it one of the tempo-distributed in that chart.
+void unpack_bundle(Release& release);
+
+}  // namespace tempo_admission::discovery

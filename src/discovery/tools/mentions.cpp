@@ -1,0 +1,128 @@
+#include "discovery/tools/mentions.hpp"
+
+#include <re2/re2.h>
+
+#include <utility>
+#include "discovery/text/trees.hpp"
+#include "tempo_admission/base/ascii.hpp"
+
+namespace tempo_admission::discovery {
+namespace {
+
+constexpr int max_nested_strings = 3;  // a file in values in a ConfigMap
+
+bool may_have_mentions(std::string_view text) {
+  return has_any_word(text, {"atasource", "ataSource", "exporters", "join_members"});
+}
+
+// A variable or an extension of the collector may supply any header.
+bool may_name_tenant(const Value& client) {
+  return std::ranges::any_of(client.members, [](const Member& member) {
+    const auto text = lower_case(member.key + ' ' + text_at(member.value, ""));
+    const bool is_open = text.starts_with("httpheadername") || text.starts_with("headers ");
+    return has_any_word(text, {"x-scope-orgid", "authenticator "}) || member.key.starts_with('$') ||
+           (is_open && has_any_word(text, {"$", "{{", "enc["})) || may_name_tenant(member.value) ||
+           std::ranges::any_of(member.value.items, may_name_tenant);
+  });
+}
+
+// Without pipelines, another layer of values has them.
+bool is_in_pipeline(const Value& collector, const std::string& exporter) {
+  const auto pipelines = members_at(collector, "service.pipelines");
+  return pipelines.empty() || std::ranges::any_of(pipelines, [&](const Member& pipeline) {
+           return std::ranges::any_of(items_at(pipeline.value, "exporters"),
+                                      [&](auto& item) { return text_at(item, "") == exporter; });
+         });
+}
+
+struct MentionReader {
+  Documents& documents;
+  const Value& object;
+  std::vector<Mention>& found;
+
+  void add_client(Use use, const Value& client, std::string_view key) const {
+    const Value* address = find_member(client, key);
+    if (address == nullptr) return;
+    Mention mention = mention_of(use, *address, target_namespace(object), documents);
+    mention.is_in_cluster = mention.is_in_cluster || is_object(object);
+    mention.may_name_tenant = may_name_tenant(client);
+    if (!mention.name.empty()) found.push_back(std::move(mention));
+  }
+
+  void add_clients(const Value& value) const {
+    if (text_at(value, "type") == "tempo") add_client(Use::query, value, "url");
+    for (const Member& one : members_at(value, "exporters")) {
+      const auto type = one.key.substr(0, one.key.find('/'));
+      if (!is_in_pipeline(value, one.key)) continue;
+      if (is_listed(type, "otlp otlp_grpc")) add_client(Use::otlp_grpc, one.value, "endpoint");
+      if (is_listed(type, "otlphttp otlp_http"))
+        add_client(Use::otlp_http, one.value,
+                   find_member(one.value, "traces_endpoint") ? "traces_endpoint" : "endpoint");
+    }
+  }
+
+  void visit(const Value& value, int depth) const {
+    add_clients(value);
+    for (const Value& item : value.items) visit(item, depth);
+    for (const Member& member : value.members) visit(member.value, depth);
+    const auto* text = std::get_if<std::string>(&value.scalar);
+    if (text == nullptr || depth == max_nested_strings || !may_have_mentions(*text)) return;
+    if (const Documents::Parsed& inner = documents.inside(value))
+      for (const Value& document : *inner) visit_document(document, depth + 1);
+  }
+
+  // Only a whole configuration shows that it has no label: a chart may add one to its values.
+  void visit_document(const Value& document, int depth) const {
+    const Value* ring = unlabelled_ring(document);
+    if (ring && (find_member(document, "schema_config") || find_member(document, "blocks_storage")))
+      found.push_back(mention_of(Use::ring, *ring, {}, documents));
+    visit(document, depth);
+  }
+};
+
+}  // namespace
+
+// Sources: Kubernetes' "DNS for Services and Pods", gRPC's naming.md, and dskit's dns/provider.go.
+Mention mention_of(Use use, const Value& address, std::string namespace_name,
+                   const Documents& documents) {
+  static const RE2 form(
+      R"((?:(https?)://(?:[^/]*@)?|dns:///|dns[a-z]*\+(?:_[\w-]+\._tcp\.)?)?([\w-]+))"
+      R"((?:\.([\w-]+)(\.svc(?:\.cluster\.local\.?)?)?)?(?::(\d{1,5}))?(?:/.*)?)");
+  Mention mention{use, documents.place(address), documents.position(address).column};
+  std::string scheme;
+  std::string space;
+  std::string domain;
+  std::string port;
+  RE2::FullMatch(lower_case(text_at(address, "")), form, &scheme, &mention.name, &space, &domain,
+                 &port);
+  if (port.empty() && !scheme.empty()) port = scheme == "http" ? "80" : "443";
+  mention.port = static_cast<std::int64_t>(index_of(port).value_or(0));
+  mention.is_in_cluster = !space.empty();
+  mention.may_be_outside = !space.empty() && domain.empty();
+  mention.place.namespace_name = space.empty() ? std::move(namespace_name) : space;
+  return mention;
+}
+
+std::string target_namespace(const Value& object) {
+  return text_or(object, "spec.destination.namespace",
+                 text_or(object, "spec.targetNamespace", text_at(object, "metadata.namespace")));
+}
+
+const Value* unlabelled_ring(const Value& config) {
+  const Value* members = find_path(config, "memberlist.join_members");
+  if (members == nullptr || !text_at(config, "memberlist.cluster_label").empty()) return nullptr;
+  if (!members->items.empty()) return members->items.data();
+  return text_at(*members, "").empty() ? nullptr : members;
+}
+
+std::vector<Mention> mentions_in(const std::string& file, Documents& documents) {
+  std::vector<Mention> found;
+  const auto text = documents.text(file).value_or("");
+  if (has_any_word(text, {"-memberlist.cluster-label"})) found.push_back({Use::ring_flag, {file}});
+  if (may_have_mentions(text))
+    for (const Object& object : objects_of(file, documents))
+      MentionReader{documents, *object.tree, found}.visit_document(*object.tree, 0);
+  return found;
+}
+
+}  // namespace tempo_admission::discovery

@@ -1,0 +1,23 @@
+// Finds Grafana's data sources, collectors' exporters and the rings of Loki and Mimir, wherever a
+// file has them. Knows nothing of other files.
+#pragma once
+
+#include <string>
+#include <vector>
+#include "discovery/text/object.hpp"
+
+namespace tempo_admission::discovery {
+
+[[nodiscard]] std::vector<Mention> mentions_in(const std::string& file, Documents& documents);
+
+// `namespace_name` is that of whoever uses the address.
+[[nodiscard]] Mention mention_of(Use use, const yaml::Value& address, std::string namespace_name,
+                                 const Documents& documents);
+
+// Where the object is, or where it deploys to; empty if it does not say.
+[[nodiscard]] std::string target_namespace(const yaml::Value& object);
+
+// The members that a configuration joins without a cluster label; null if there are none.
+[[nodiscard]] const yaml::Value* unlabelled_ring(const yaml::Value& config);
+
+}  // namespace tempo_admission::discovery

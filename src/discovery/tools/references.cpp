@@ -1,0 +1,307 @@
+// The ways in which tools refer to a chart and its values, as rows of one table, and the objects
+// that name charts. Reads one document and knows nothing of other files.
+#include <algorithm>
+#include <array>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include "discovery/text/file_names.hpp"
+#include "discovery/text/object.hpp"
+#include "discovery/text/variables.hpp"
+#include "discovery/tools/tools.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/helm/charts.hpp"
+
+namespace tempo_admission::discovery {
+namespace {
+
+using By = LayerReference::By;
+
+// An empty cell of the table finds nothing.
+const Value* find_cell(const Value& mapping, std::string_view path) {
+  return path.empty() ? nullptr : find_path(mapping, path);
+}
+
+// A patch of an Application may have nothing but values.
+const ToolRow* row_of(const Value& mapping, std::string_view within, std::string_view kind) {
+  if (kind.starts_with("Application") && find_path(mapping, "helm.values") != nullptr)
+    return tool_rows.data();
+  if (within == "HelmChartConfig") within = "HelmChart";
+  const auto found = std::ranges::find_if(tool_rows, [&](const ToolRow& row) {
+    const auto has = [&](std::string_view key) { return find_cell(mapping, key) != nullptr; };
+    return (!within.empty() && row.within == within) || std::ranges::any_of(row.marks, has);
+  });
+  return found == tool_rows.end() ? nullptr : &*found;
+}
+
+std::string known_keys(const ToolRow& row) {
+  std::string known = joined(std::array{row.harmless, row.chart, row.version, row.repository}, " ");
+  for (const LayerKey& key : row.layers) (known += ' ') += key.path;
+  return known;
+}
+
+LayerReference file_reference(std::string name, Holds holds) {
+  if (holds != Holds::chart_files) return {By::file, std::move(name)};
+  if (name.starts_with('$')) return {By::repository_file, name.substr(name.find('/') + 1)};
+  const bool is_charts_own = name == "values.yaml";
+  return {name.starts_with('/') ? By::repository_file : By::chart_file,
+          std::move(name),
+          {},
+          is_charts_own};
+}
+
+// Flux sets a value with a targetPath as --set does.
+LayerReference object_reference(const Value& item) {
+  return {.by = By::entry,
+          .name = text_at(item, "kind") + '/' + text_at(item, "name") + '/' +
+                  text_or(item, "valuesKey", "values.yaml"),
+          .layer = {.address = {},
+                    .parameter = text_at(item, "targetPath"),
+                    .typing = Layer::Typing::quotes_count}};
+}
+
+Layer::Typing typing_of(const Value& value, Holds holds) {
+  const bool is_text = std::holds_alternative<std::string>(value.scalar) &&
+                       !is_listed(text_at(value, ""), "true false null");
+  const bool is_string = holds == Holds::strings || (holds == Holds::typed && is_text);
+  return is_string ? Layer::Typing::string : Layer::Typing::as_set;
+}
+
+class ReferenceReader {
+ public:
+  ReferenceReader(const Object& object, Documents& documents, Declarations& declared)
+      : object_(object), documents_(documents), declared_(declared), here_(object.address) {}
+
+  void read() {
+    const Value& value = *object_.tree;
+    if (text_at(value, "apiVersion").starts_with("source.toolkit.fluxcd.io/")) {
+      const auto address = text_of(value, "spec.url");
+      const auto version = text_of(value, find_path(value, "spec.version")      ? "spec.version"
+                                          : find_path(value, "spec.ref.semver") ? "spec.ref.semver"
+                                                                                : "spec.ref.tag");
+      if (is_listed(object_.kind, "OCIRepository HelmChart HelmRepository"))
+        declared_.sources.push_back({object_.origin,
+                                     object_.kind + '/' + object_.name,
+                                     {text_or(value, "spec.chart", address), version, address}});
+      return;
+    }
+    // A copy of one of Tempo's charts. Other charts may have the same name.
+    if (text_at(value, "name") == helm::tenants_chart ||
+        is_one_of(text_at(value, "description"),
+                  {"Grafana Tempo Single Binary Mode", "Grafana Tempo in MicroService mode"}))
+      add_chart({.tool = Tool::chart,
+                 .origin = origin_of(value),
+                 .name = text_at(value, "name"),
+                 .chart = {text_at(value, "name"), text_at(value, "version")}});
+    visit(value, {});
+  }
+
+ private:
+  [[nodiscard]] Origin origin_of(const Value& value) const {
+    Origin origin = object_.origin;
+    if (Place place = documents_.place(value); place.file == origin.place.file)
+      origin.place.line = place.line;
+    return origin;
+  }
+  // With the variables that Flux fills in.
+  [[nodiscard]] std::string text_of(const Value& mapping, std::string_view path) const {
+    auto text = path.empty() ? "" : text_at(mapping, path);
+    return object_.origin.variables ? expand(text, *object_.origin.variables).text : text;
+  }
+
+  void visit(const Value& value, std::string_view within) {
+    const auto descend = [this](const Value& inner, const std::string& key, std::string_view list) {
+      if (inner.kind == NodeKind::scalar) return;
+      here_.steps.push_back({key});
+      visit(inner, list);
+      here_.steps.pop_back();
+    };
+    for (std::size_t i = 0; i < value.items.size(); ++i)
+      descend(value.items[i], std::to_string(i), within);
+    if (value.members.empty()) return;
+    const ToolRow* row = row_of(value, within, object_.kind);
+    if (row != nullptr) add_release(value, *row);
+    const auto kind = text_at(value, "kind");
+    const std::string no_name;
+    for (const Member& member : value.members) {
+      // A label may be called `chart`, and the `chart` of a release has one of its own.
+      if (is_one_of(member.key, {"labels", "matchLabels"}) ||
+          (row != nullptr && member.key == "chart"))
+        continue;
+      const bool is_list = member.value.kind == NodeKind::sequence;
+      descend(member.value, member.key,
+              is_list                ? member.key
+              : member.key == "spec" ? kind
+                                     : no_name);
+    }
+  }
+
+  // The chart of a release may also be a directory, or be named by another object.
+  void read_chart(const Value& mapping, const ToolRow& row, ReleaseReference& release) const {
+    const auto name = text_of(mapping, row.chart);
+    release.chart = {{}, text_of(mapping, row.version), text_of(mapping, row.repository)};
+    release.directory = name.find('/') == name.npos ? text_at(mapping, "chartPath") : name;
+    set_chart_name(name, release);
+    const auto reference = [&](const std::string& key, const std::string& kind) {
+      const auto object = text_at(mapping, key + ".name");
+      return object.empty() ? "" : text_or(mapping, key + ".kind", kind) + '/' + object;
+    };
+    release.source = reference("chartRef", "OCIRepository");
+    release.repository = reference("chart.spec.sourceRef", "HelmRepository");
+    release.source_namespace =
+        text_at(mapping, "chartRef.namespace") + text_at(mapping, "chart.spec.sourceRef.namespace");
+    const auto address = text_at(mapping, "repoURL");
+    if (!name.empty() || address.empty()) return;
+    if (address.starts_with("oci://")) return set_chart_name(address, release);
+    release.chart = {};  // in Git, the revision is not the chart's
+    release.source = address + '/';
+    release.directory = text_at(mapping, "path");
+  }
+
+  void add_all_layers(const Value& mapping, const ToolRow& row, ReleaseReference& release) {
+    for (const LayerKey& key : row.layers) {
+      const Value* value = find_cell(mapping, key.path);
+      if (value == nullptr || find_cell(mapping, key.unless) != nullptr) continue;
+      Address at = here_;
+      for (const auto step : names_in_path(key.path)) at.steps.push_back({std::string(step)});
+      add_layers(*value, key.holds, at, release);
+    }
+    for (LayerReference& one : release.layers) one.layer.variables = variables_of(one, row.fills);
+  }
+
+  void add_release(const Value& mapping, const ToolRow& row) {
+    if (text_at(mapping, "installed") == "false") return;
+    ReleaseReference release{.tool = row.tool,
+                             .origin = origin_of(mapping),
+                             .name = text_or(mapping, "name", object_.name)};
+    read_chart(mapping, row, release);
+    release.release_name = text_or(mapping, "helm.releaseName", text_of(mapping, "releaseName"));
+    release.target_namespace = text_of(mapping, "targetNamespace") + text_of(mapping, "namespace") +
+                               text_of(*object_.tree, "spec.destination.namespace");
+    note_unknown_keys(mapping, known_keys(row), documents_, release.origin.gaps);
+    for (const auto& [path, word] : row.outer)
+      if (const Value* outer = find_cell(*object_.tree, path); outer && mentions(*outer, {word}))
+        release.origin.gaps.push_back(unfollowed(documents_.place(*outer), path));
+    if (row.tool == Tool::umbrella_chart) {
+      release.subchart = text_or(mapping, "alias", release.name);
+      release.condition = text_at(mapping, "condition");
+      return add_chart(std::move(release));
+    }
+    add_all_layers(mapping, row, release);
+    if (row.tool != Tool::helm || !release.layers.empty() ||
+        (installs_tempo(release.chart.name) && !release.chart.version.empty()))
+      declared_.releases.push_back(std::move(release));
+  }
+
+  [[nodiscard]] std::shared_ptr<const Variables> variables_of(const LayerReference& layer,
+                                                              Fills fills) const {
+    const bool is_here = layer.by == By::content;
+    Variables variables;
+    if (fills == Fills::references) variables.marks.emplace_back("ref+");
+    if (is_here && (fills == Fills::references || fills == Fills::templates ||
+                    object_.kind == "ApplicationSet"))
+      variables.marks.emplace_back("{{");
+    variables.has_bare = fills == Fills::environment && !layer.layer.parameter.empty();
+    variables.has_braces = variables.has_bare || fills == Fills::braces;
+    if (variables.marks.empty() && !variables.has_braces) return object_.origin.variables;
+    return std::make_shared<const Variables>(std::move(variables));
+  }
+
+  void add_parameters(const Value& value, Holds holds, const Address& at, const std::string& name,
+                      ReleaseReference& release) {
+    if (!name.empty() && value.kind != NodeKind::mapping)
+      return release.layers.push_back(
+          {.layer = {.address = at, .parameter = name, .typing = typing_of(value, holds)}});
+    for (const Member& member : value.members)
+      add_parameters(member.value, holds, at.below(member.key),
+                     name.empty() ? member.key : name + '.' + member.key, release);
+    for (std::size_t i = 0; i < value.items.size(); ++i) {
+      const Value& item = value.items[i];
+      note_unknown_keys(item, "name value forceString", documents_, release.origin.gaps);
+      const Value* given = find_member(item, "value");
+      if (given == nullptr || text_at(item, "name").empty()) continue;
+      add_parameters(*given, text_at(item, "forceString") == "true" ? Holds::strings : holds,
+                     at.below(std::to_string(i)).below("value"), text_at(item, "name"), release);
+    }
+  }
+
+  void add_layers(const Value& value, Holds holds, const Address& at, ReleaseReference& release) {
+    if (holds >= Holds::parameters) return add_parameters(value, holds, at, {}, release);
+    for (std::size_t i = 0; i < value.items.size(); ++i) {
+      const Value& item = value.items[i];
+      if (holds == Holds::objects)
+        release.layers.push_back(object_reference(item));
+      else if (const auto name = text_at(item, ""); !name.empty() && name.find('\n') == name.npos)
+        release.layers.push_back(file_reference(name, holds));
+      else
+        add_layers(item, holds, at.below(std::to_string(i)), release);
+    }
+    if (value.kind == NodeKind::sequence || is_null(value)) return;
+    if (holds > Holds::patch)
+      return release.layers.push_back(file_reference(text_at(value, ""), holds));
+    release.layers.push_back({.layer = {.address = at, .is_patch = holds == Holds::patch}});
+    if (holds_tempo_values(value, Packing::none, documents_)) release.has_tempo_values = true;
+  }
+
+  // A chart is a release of its own values.yaml. A dependency in a directory has only that.
+  void add_chart(ReleaseReference release) {
+    const std::string& repository = release.chart.repository;
+    if (!is_listed(name_of(object_.origin.place.file), "Chart.yaml requirements.yaml")) return;
+    if (release.tool != Tool::chart && (repository.empty() || repository.starts_with("file://")))
+      release.directory = repository.empty() ? "charts/" + release.name : repository.substr(7);
+    else if (!installs_tempo(release.chart.name))
+      return;
+    release.is_chart = true;
+    release.layers.push_back({.by = By::file, .name = "values.yaml", .is_optional = true});
+    declared_.releases.push_back(std::move(release));
+  }
+
+  const Object& object_;
+  Documents& documents_;
+  Declarations& declared_;
+  Address here_;
+};
+
+}  // namespace
+
+bool has_tempo_values(const Value& values) {
+  return helm::has_declaration(values) || helm::names_tokens_passwords(values) ||
+         has_any_path(values, {"per_tenant_overrides", "global_overrides",
+                               "traces.otlp.grpc.enabled", "traces.otlp.http.enabled",
+                               "traces.jaeger", "storage.trace", "metricsGenerator", "tempoQuery",
+                               "tempo.structuredConfig", "tempo.receivers", "tempo.overrides"}) ||
+         std::ranges::any_of(values.members, [](const yaml::Member& member) {
+           return installs_tempo(member.key) && has_tempo_values(member.value);
+         });
+}
+
+bool holds_tempo_values(const Value& value, Packing packing, Documents& documents) {
+  if (!std::holds_alternative<std::string>(value.scalar)) return has_tempo_values(value);
+  const Documents::Parsed& inner = documents.inside(value, packing);
+  return inner && std::ranges::any_of(*inner, has_tempo_values);
+}
+
+bool installs_tempo(std::string_view chart) {
+  return helm::is_in_table(helm::base_name(chart)) || helm::base_name(chart) == "lgtm-distributed";
+}
+
+void set_chart_name(const std::string& name, ReleaseReference& release) {
+  const auto tag =
+      name.starts_with("oci://") ? name.find_first_of(":@", name.rfind('/')) : name.npos;
+  if (tag != name.npos)
+    release.chart.version = name.substr(tag + 1, name.find('@', tag + 1) - tag - 1);
+  if (name.starts_with('.') && !name.ends_with(".tgz"))
+    release.directory = name;
+  else
+    release.chart.name = name.substr(0, tag);
+  if (!name.empty() && !release.chart.repository.empty() && !name.starts_with('.'))
+    release.directory.clear();
+}
+
+void add_references(const Object& object, Documents& documents, Declarations& declared) {
+  ReferenceReader(object, documents, declared).read();
+}
+
+}  // namespace tempo_admission::discovery

@@ -1,0 +1,195 @@
+// The containers that may run Tempo, with their flags, mounts and ports, and the Services in front
+// of them. Reads one object and knows nothing of other files.
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <utility>
+#include "discovery/text/file_names.hpp"
+#include "discovery/text/object.hpp"
+#include "discovery/text/shell.hpp"
+#include "discovery/text/trees.hpp"
+#include "discovery/text/variables.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/tempo/version.hpp"
+
+namespace tempo_admission::discovery {
+namespace {
+
+bool is_tempos_image(std::string_view image) {
+  const auto program = name_of(image_name(image));
+  return program == "tempo" || program.ends_with("-tempo") || program == "enterprise-traces";
+}
+
+bool has_config_flag(const std::vector<std::string>& words) {
+  return std::ranges::count(words, "config.file", go_flag_name) > 0;
+}
+
+// The words of the last command with -config.file in `sh -c SCRIPT`; otherwise the words.
+std::vector<std::string> without_shell(std::vector<std::string> words) {
+  const auto flag = std::ranges::find_if(
+      words, [](auto& word) { return word.starts_with('-') && word.ends_with('c'); });
+  if (words.empty() || !is_listed(name_of(words[0]), "sh bash ash dash busybox") ||
+      words.end() - flag < 2)
+    return words;
+  for (ShellCommand& command : shell_commands(std::string(flag[1])))
+    if (has_config_flag(command.words)) words = std::move(command.words);
+  return words;
+}
+
+// A variable in place of an argument may become any flag.
+bool hides_flags(const std::string& word) {
+  return word.starts_with('$') ||
+         (go_flag_name(word) == "config.expand-env" && has_any_word(word, {"$"}));
+}
+
+// `source` is a volume or one of the sources of a projected one.
+void add_volume(const Value& source, const Value& mount, std::vector<Mount>& mounts) {
+  for (const Value& part : items_at(source, "projected.sources")) add_volume(part, mount, mounts);
+  const auto path = text_at(mount, "mountPath");
+  const bool is_secret = find_member(source, "secret") != nullptr;
+  const Value* from = find_member(source, is_secret ? "secret" : "configMap");
+  if (from == nullptr) return mounts.push_back({path, "Volume/" + text_at(source, "name"), {}});
+  const auto object = (is_secret ? "Secret/" : "ConfigMap/") + text_at(*from, "name") +
+                      text_at(*from, "secretName");
+  const auto part = text_at(mount, "subPath");
+  const auto& items = items_at(*from, "items");
+  if (items.empty()) mounts.push_back({path, object, part});
+  for (const Value& item : items) {
+    const auto file = text_at(item, "path");
+    if (part.empty() || part == file)
+      mounts.push_back({part.empty() ? path + '/' + file : path, object, text_at(item, "key")});
+  }
+}
+
+// The kubelet mounts the volumes that it fills with keys read-only, whatever the mount says.
+void add_mount(const Value& mount, const Value& owner, Reader& reader) {
+  using Is = FileSystem::Is;
+  Is is = text_at(mount, "readOnly") == "true" ? Is::read_only : Is::writable;
+  for (const Value& volume : items_at(owner, "spec.volumes")) {
+    if (text_at(volume, "name") != text_at(mount, "name")) continue;
+    add_volume(volume, mount, reader.mounts);
+    if (text_at(volume, "persistentVolumeClaim.readOnly") == "true") is = Is::read_only;
+    for (const Member& member : volume.members)
+      if (is_listed(member.key, "configMap secret projected downwardAPI")) is = Is::of_keys;
+  }
+  reader.process.file_systems.push_back({text_at(mount, "mountPath"), is});
+}
+
+// "tempo-distributed-1.61.3", as the label helm.sh/chart has it.
+helm::ChartVersion chart_in_label(const std::string& label) {
+  const auto dash = label.rfind('-', label.find('.'));
+  if (dash == label.npos) return {label, {}};
+  return {label.substr(0, dash), label.substr(dash + 1)};
+}
+
+std::set<std::string> pairs_at(const Value& value, std::string_view path) {
+  std::set<std::string> pairs;
+  for (const Member& member : members_at(value, path))
+    pairs.insert(member.key + '=' + text_at(member.value, ""));
+  return pairs;
+}
+
+std::optional<std::int64_t> number_at(const Value& value, std::string_view path) {
+  const auto number = index_of(text_at(value, path));
+  return number ? std::optional(static_cast<std::int64_t>(*number)) : std::nullopt;
+}
+
+// Kubernetes runs `command`, then `args`, and replaces $(NAME) in both.
+std::vector<std::string> command_of(const Value& container, const Variables& of_flux) {
+  Variables environment{.has_parentheses = true};
+  for (const Value& one : items_at(container, "env"))
+    if (find_member(one, "value") != nullptr)
+      environment.defined[text_at(one, "name")] = text_at(one, "value");
+  std::vector<std::string> words;
+  for (const char* list : {"command", "args"})
+    for (const Value& item : items_at(container, list))
+      words.push_back(expand(expand(text_at(item, ""), of_flux).text, environment).text);
+  return words;
+}
+
+// `owner` is the pod, or the template for it.
+std::optional<Container> pod_container(const Object& workload, const Value& owner,
+                                       const Value& written) {
+  const Variables none;
+  const Variables& of_flux = workload.origin.variables ? *workload.origin.variables : none;
+  Container container{
+      .origin = workload.origin, .name = workload.name, .reader = {workload.origin.place}};
+  if (!describe_process(container, text_at(written, "name"),
+                        expand(text_at(written, "image"), of_flux).text,
+                        command_of(written, of_flux)))
+    return std::nullopt;
+  container.release = release_label_of(*workload.tree);
+  container.chart = chart_in_label(label_at(*workload.tree, "helm.sh/chart"));
+  container.reader.process.directory = text_at(written, "workingDir");
+  container.labels = pairs_at(owner, "metadata.labels");
+  container.is_alone = items_at(owner, "spec.containers").size() <= 1;
+  container.reader.process.name = workload.kind + ' ' + in_quotes(workload.name);
+  container.reader.process.replicas = number_at(*workload.tree, "spec.replicas");
+  for (const Value& port : items_at(written, "ports"))
+    if (const auto number = number_at(port, "containerPort"))
+      container.ports.emplace(text_at(port, "name"), *number);
+  if (text_at(written, "securityContext.readOnlyRootFilesystem") == "true")
+    container.reader.process.file_systems = {{"/", FileSystem::Is::read_only}};
+  for (const Value& mount : items_at(written, "volumeMounts"))
+    add_mount(mount, owner, container.reader);
+  return container;
+}
+
+}  // namespace
+
+std::string_view image_name(std::string_view image) {
+  image = image.substr(0, image.find('@'));
+  return image.substr(0, image.find(':', image.rfind('/') + 1));
+}
+
+// Loki, Mimir and Tempo's own tools have -config.file, too.
+bool describe_process(Container& container, std::string_view name, std::string image,
+                      std::vector<std::string> words) {
+  const auto program = name_of(image_name(image));
+  if (is_listed(program, "tempo-query tempo-cli tempo-vulture tempo-operator")) return false;
+  container.is_evident = is_tempos_image(image) || name == "tempo";
+  Reader& reader = container.reader;
+  reader.process.arguments = words = without_shell(std::move(words));
+  reader.process.has_own_image = program != "tempo";
+  const bool is_wrapped =
+      !words.empty() && !words[0].starts_with('-') && name_of(words[0]) != "tempo";
+  if (!has_config_flag(words) && !(is_tempos_image(image) && is_wrapped)) return false;
+  std::vector<Gap>& gaps = container.origin.gaps;
+  if (std::ranges::any_of(words, hides_flags))
+    gaps.push_back(
+        {reader.place, "a variable in its command may be any flag", Lack::variable, "${"});
+  if (const auto at = image.find('$', image.rfind('/') + 1); at != image.npos)
+    gaps.push_back(variable_gap(reader.place, image.substr(at)));
+  const auto tag = image.substr(0, image.find('@')).substr(image_name(image).size());
+  if (!tag.empty() && tempo::parse_version(tag.substr(1))) reader.tag = tag.substr(1);
+  reader.image = std::move(image);
+  return true;
+}
+
+std::vector<Container> containers_in(const Object& object) {
+  std::vector<Container> found;
+  if (!is_object(*object.tree)) return found;
+  const Value* owner = find_path(*object.tree, "spec.jobTemplate.spec.template");
+  if (owner == nullptr) owner = find_path(*object.tree, "spec.template");
+  if (owner == nullptr) owner = object.tree;
+  for (const char* list : {"spec.containers", "spec.initContainers"})
+    for (const Value& written : items_at(*owner, list))
+      if (auto container = pod_container(object, *owner, written))
+        found.push_back(*std::move(container));
+  if (std::ranges::any_of(found, &Container::is_evident))
+    std::erase_if(found, [](const Container& sidecar) { return !sidecar.is_evident; });
+  return found;
+}
+
+Service service_of(const Object& object) {
+  Service service{object.origin, object.name, pairs_at(*object.tree, "spec.selector")};
+  for (const Value& port : items_at(*object.tree, "spec.ports")) {
+    const auto target = text_at(port, "targetPort");
+    const auto own = text_at(port, "port");
+    service.targets.emplace(own, target.empty() || target == "0" ? own : target);
+  }
+  service.is_headless = text_at(*object.tree, "spec.clusterIP") == "None";
+  return service;
+}
+
+}  // namespace tempo_admission::discovery
