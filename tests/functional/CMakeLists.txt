@@ -1,8 +1,8 @@
 # The real program from outside: pytest against the binary, one ctest test for each file.
-file(GLOB functional_tests CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/test_*.py)
+file(GLOB_RECURSE functional_tests CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/test_*.py)
 foreach(file ${functional_tests})
   get_filename_component(name ${file} NAME_WE)
-  string(REPLACE "test_" "" name ${name})
+  string(REGEX REPLACE "^test_" "" name ${name})
   add_test(NAME functional.${name}
            COMMAND ${Python3_EXECUTABLE} -m pytest -q -p no:cacheprovider
                    --junitxml=${CMAKE_CURRENT_BINARY_DIR}/${name}-results.xml ${file})

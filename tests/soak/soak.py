@@ -25,6 +25,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests" / "functional"))
+sys.path.insert(0, str(ROOT / "tests" / "functional" / "serve"))
 
 import program  # noqa: E402  (found only through the line above)
 from reviews import GOOD_TENANT, TYPO, overrides, review, service  # noqa: E402

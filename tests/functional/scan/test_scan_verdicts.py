@@ -7,7 +7,7 @@ import pytest
 import yaml
 from fake_api_server import FakeApiServer, status
 from program import ROOT, check_json, run
-from test_scan import GOOD, MISSPELT, TEMPO, codes, manifest, overrides, querier, report_of, workload
+from stored_objects import GOOD, MISSPELT, TEMPO, codes, manifest, overrides, querier, report_of, workload
 
 CONFIG = "storage: {trace: {backend: local, local: {path: /var/tempo}}}\n"
 WITH_TENANTS = CONFIG + "overrides: {per_tenant_override_config: /runtime/overrides.yaml}\n"

@@ -7,52 +7,16 @@ from pathlib import Path
 import pytest
 from fake_api_server import FakeApiServer, Scanner, status
 from program import ROOT, check_json, is_sanitized
+from stored_objects import GOOD, MISSPELT, TEMPO, codes, manifest, monitor, overrides, querier, report_of, workload
 
-TEMPO = {"app.kubernetes.io/name": "tempo", "app.kubernetes.io/instance": "t"}
-GOOD = "overrides:\n  team-a:\n    ingestion: {rate_limit_bytes: 1000000, burst_size_bytes: 2000000}\n"
-MISSPELT = GOOD + "    global: {max_bytes_per_trase: 1}\n"
 FINDINGS = "tempo_admission_scan_findings"
 COMPLETE = "tempo_admission_scan_complete"
-
-
-def manifest(kind, name, labels=TEMPO, api_version="v1", **fields):
-    return {"apiVersion": api_version, "kind": kind, "metadata": {"name": name, "namespace": "tempo", "labels": labels}, **fields}
-
-
-def overrides(text, name="runtime"):
-    return manifest("ConfigMap", name, data={"overrides.yaml": text})
-
-
-def querier(name="querier", labels=TEMPO):
-    return manifest("Service", name, labels, spec={"ports": [{"name": "http-metrics", "port": 3200}]})
-
-
-def workload(volume, kind="StatefulSet", image="grafana/tempo:2.9.0", labels=TEMPO):
-    container = {"name": "main", "image": image, "args": ["-config.file=/conf/tempo.yaml"],
-                 "volumeMounts": [{"name": "config", "mountPath": "/conf"}]}
-    pod = {"containers": [container], "volumes": [{"name": "config", **volume}]}
-    return manifest(kind, "ingester", labels, "apps/v1", spec={"template": {"spec": pod}})
-
-
-def monitor(name, selector, **more):
-    spec = {"selector": {"matchLabels": selector}, "endpoints": [{"port": "http-metrics"}], **more}
-    return manifest("ServiceMonitor", name, {}, "monitoring.coreos.com/v1", spec=spec)
 
 
 @pytest.fixture
 def api(certs, tmp_path):
     with FakeApiServer(certs, tmp_path) as server:
         yield server
-
-
-def report_of(api, *arguments):
-    done = api.scan("--format", "json", *arguments)
-    assert done.returncode in (0, 1), done.stderr.decode()
-    return json.loads(done.stdout)
-
-
-def codes(report):
-    return [finding["code"] for result in report["results"] for finding in result["findings"]]
 
 
 @pytest.mark.parametrize("kind", ["Deployment", "StatefulSet", "DaemonSet"])

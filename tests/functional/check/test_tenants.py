@@ -9,7 +9,7 @@ import recordings
 import yaml
 from fake_api_server import FakeApiServer
 from program import run
-from test_scan import manifest, workload
+from stored_objects import manifest, workload
 
 RATE, SIZE, RETENTION = "ingestion.rate_limit_bytes", "global.max_bytes_per_trace", "compaction.block_retention"
 PROCESSORS = "metrics_generator.processors"

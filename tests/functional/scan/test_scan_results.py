@@ -4,7 +4,7 @@ import time
 
 import pytest
 from fake_api_server import FakeApiServer, Scanner
-from test_scan import GOOD, MISSPELT, TEMPO, manifest, overrides, querier
+from stored_objects import GOOD, MISSPELT, TEMPO, manifest, overrides, querier
 
 
 @pytest.fixture
