@@ -25,9 +25,8 @@ spec:
       description: Tempo version to check for, in quotes ("2.10"); if empty, what the manifests say
       default: ""
     fail-on:
-      description: Minimum severity that fails the job
+      description: What fails the job (error, warning, not-judged or never), or a list such as warning,not-judged
       default: error
-      options: [error, warning, not-judged, never]
     render:
       description: Whether to run the image's Helm, kustomize or Compose for installations that the files alone do not settle
       type: boolean

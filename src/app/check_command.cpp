@@ -3,6 +3,9 @@
 #include "tempo_admission/tempo/secret.hpp"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <iterator>
 #include <memory>
 #include <set>
 #include <string>
@@ -143,7 +146,7 @@ class Output {
     if (command_.lists_endpoints) print_document(write_endpoints(endpoints_, command_.format));
     if (has_failed_) return exit_cannot_run;
     const bool is_empty_plan = command_.plans_upgrade && summary_.tempo_verdicts == 0;
-    if (is_empty_plan && command_.fail_on != FailOn::never) return exit_findings;
+    if (is_empty_plan && !command_.fail_on.is_never()) return exit_findings;
     return command_.lists_endpoints ? exit_ok : exit_code(summary_, command_.fail_on);
   }
 

@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "app/fail_on.hpp"
 #include "app/terminal_text.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/check/options.hpp"
@@ -52,8 +53,6 @@ struct ReviewCommand {
 using check::InputKind;
 
 enum class ReportFormat : std::uint8_t { text, json, sarif, junit, code_quality, markdown };
-// not_judged: an error, or an object that looks like Tempo's and is not judged.
-enum class FailOn : std::uint8_t { error, warning, not_judged, never };
 
 // diff: print the changes, write nothing.
 enum class FixMode : std::uint8_t { none, write, diff };
@@ -63,7 +62,7 @@ struct ReportCommand {
   PolicyChoice policy;
   check::CheckOptions options;  // what the policy and the clock say is filled in later
   ReportFormat format = ReportFormat::text;
-  FailOn fail_on = FailOn::error;
+  FailOn fail_on = {FailCause::error};
   std::optional<Colour> colour;  // nullopt: if standard output is a terminal
   bool plans_upgrade = false;    // print what breaks and changes instead of the report
   tempo::ParsedVersion upgrade_to;

@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <cctype>
 #include <charconv>
+#include <cstddef>
 #include <cstdint>
 #include <cstdlib>
 #include <functional>
 #include <limits>
 #include <optional>
+#include <ranges>
 #include <span>
 #include <string>
 #include <string_view>
@@ -225,15 +227,32 @@ CLI::Option* add_color(CLI::App& app, std::optional<Colour>& colour) {
 }
 
 CLI::Option* add_fail_on(CLI::App& app, FailOn& fail_on) {
-  return add_choice<FailOn>(
-             app, "--fail-on",
-             {{"error", FailOn::error},
-              {"warning", FailOn::warning},
-              {"not-judged", FailOn::not_judged},
-              {"never", FailOn::never}},
-             [&fail_on](FailOn chosen) { fail_on = chosen; },
-             "Minimum severity of a finding for exit code 1; not-judged: an error, or anything "
-             "that is listed as not judged")
+  using enum FailCause;
+  static const std::vector<std::pair<std::string, FailOn>> words = {
+      {"error", {error}},
+      {"warning", {error, warning}},
+      {"not-judged", {error, not_judged}},
+      {"never", FailOn()},
+  };
+  const auto names = std::views::keys(words);
+  const std::vector<std::string> known(names.begin(), names.end());
+  const auto store = [&fail_on](const std::vector<std::string>& given) {
+    fail_on = FailOn();
+    for (const auto& [word, causes] : words)
+      if (std::ranges::count(given, word) > 0) fail_on.add(causes);
+    if (std::ranges::count(given, "never") > 0 && !fail_on.is_never())
+      throw CLI::ValidationError("--fail-on", "'never' cannot be combined with another word");
+  };
+  return app
+      .add_option_function<std::vector<std::string>>(
+          "--fail-on", store,
+          "What gives exit code 1; a list with commas, such as warning,not-judged. An error fails "
+          "under every word but never; not-judged: anything that is listed as not judged")
+      ->allow_extra_args(false)
+      ->delimiter(',')
+      ->check(CLI::IsMember(known).description(""))
+      ->envname(environment_twin("--fail-on"))
+      ->type_name(joined(known, "|"))
       ->default_str("error");
 }
 

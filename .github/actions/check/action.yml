@@ -13,7 +13,7 @@ inputs:
     description: Tempo version to check for, in quotes ("2.10"); if empty, what the files say
     default: ""
   fail-on:
-    description: Minimum severity that fails the job (error, warning, not-judged or never)
+    description: What fails the job (error, warning, not-judged or never), or a list such as warning,not-judged
     default: error
   only-new:
     description: Whether a pull request fails only for findings that its base does not have

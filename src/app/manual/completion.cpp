@@ -1,5 +1,8 @@
 #include "app/manual/help.hpp"
 
+#include <algorithm>
+#include <cstddef>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -69,6 +72,16 @@ std::string fish_condition(const Place& place) {
                        : text + "; and not __fish_seen_subcommand_from " + joined(names, " ");
 }
 
+// After a comma in a list, only the last word is completed.
+constexpr const char* end_of_bash_function = R"(        esac
+    fi
+    local listed=
+    if [[ $previous == --fail-on && $current == *,* ]]; then listed=${current%,*},; current=${current##*,}; fi
+    COMPREPLY=($(compgen -P "$listed" -W "$words" -- "$current"))
+}
+complete -o default -F _tempo_admission tempo-admission
+)";
+
 // A file in zsh's search path is read at the first use, which it has to answer, too.
 constexpr const char* first_use_in_zsh =
     "[[ ${funcstack[1]} != _tempo-admission ]] || _bash_complete -o default -F _tempo_admission\n";
@@ -109,12 +122,7 @@ std::string bash_completion(const CLI::App& program, bool for_zsh) {
     if [[ -z $words && ($current == -* || -z $command || $command == policy || $command == schema || $command == completion || $command == help*) ]]; then
         case "$command" in
 )" + words +
-         R"(        esac
-    fi
-    COMPREPLY=($(compgen -W "$words" -- "$current"))
-}
-complete -o default -F _tempo_admission tempo-admission
-)" + (for_zsh ? first_use_in_zsh : "");
+         end_of_bash_function + (for_zsh ? first_use_in_zsh : "");
 }
 
 std::string fish_completion(const CLI::App& program) {

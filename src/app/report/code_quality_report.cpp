@@ -1,6 +1,9 @@
 // GitLab's report of code quality, for the widget of a merge request.
 #include <array>
+#include <cstddef>
+#include <cstdint>
 #include <map>
+#include <memory>
 #include <nlohmann/json.hpp>
 #include <string>
 #include <string_view>
@@ -53,7 +56,7 @@ class CodeQualityWriter : public ReportWriter {
     for (const NotJudgedObject& object : part.not_judged)
       add_issue("not judged: " + why_not_judged(object), not_judged_code,
                 object.file + '\0' + why_not_judged(object),
-                fail_on_ == FailOn::not_judged ? "major" : "info", object.file, object.line);
+                fail_on_.has(FailCause::not_judged) ? "major" : "info", object.file, object.line);
     if (part.old > 0U) add_issue(left_out(*part.old), "base", "base", "info", ".", 1);
     return text;
   }

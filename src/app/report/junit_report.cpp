@@ -1,5 +1,9 @@
 // JUnit XML, as CI systems read it: one suite per file, one case per object.
+#include <cstddef>
 #include <map>
+#include <memory>
+#include <string>
+#include <string_view>
 
 #include "app/report/report.hpp"
 #include "tempo_admission/base/clean_text.hpp"
@@ -8,8 +12,8 @@ namespace tempo_admission::app {
 namespace {
 
 bool fails(const ReportedFinding& reported, FailOn fail_on) {
-  if (fail_on == FailOn::never) return false;
-  return fail_on == FailOn::warning || reported.finding.what.severity == Severity::error;
+  const bool is_error = reported.finding.what.severity == Severity::error;
+  return fail_on.has(is_error ? FailCause::error : FailCause::warning);
 }
 
 std::string failure_of(std::string_view code, std::string_view message, const std::string& xml) {
@@ -48,7 +52,7 @@ struct Suite {
 
   void add(const NotJudgedObject& object, FailOn fail_on) {
     const std::string why = place_of(object) + ": not judged: " + why_not_judged(object);
-    if (fail_on == FailOn::not_judged)
+    if (fail_on.has(FailCause::not_judged))
       return add_case(object, failure_of(not_judged_code, why, xml_text(why)), "");
     add_case(object, "", "      <skipped message=\"" + xml_text(why) + "\"/>\n");
   }

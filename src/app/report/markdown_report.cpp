@@ -1,4 +1,6 @@
 // The report as Markdown, for the summary page of a CI job.
+#include <cstddef>
+#include <memory>
 #include <string>
 
 #include "app/report/markdown_text.hpp"
@@ -43,7 +45,7 @@ class MarkdownWriter : public ReportWriter {
       text += "| where | | what | code |\n| --- | --- | --- | --- |\n" + lines_ + '\n';
     if (findings_ > max_findings) text += std::to_string(findings_ - max_findings) + " more.\n\n";
     if (summary_.not_judged > 0)
-      text += (fail_on_ == FailOn::not_judged ? "**error**: " : "") +
+      text += (fail_on_.has(FailCause::not_judged) ? "**error**: " : "") +
               std::to_string(summary_.not_judged) +
               " not judged\n\n| where | why |\n| --- | --- |\n" + not_judged_ + '\n';
     return text + counted(summary_.objects, "object") + ", " + std::to_string(summary_.selected) +

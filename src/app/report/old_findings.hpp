@@ -33,7 +33,7 @@ class OldFindings {
       if (file != name) prefix_ = (fs::path(name) / "").lexically_normal();
     }
     command.excluded.push_back("./" + fs::proximate(own_, other_, error).string());
-    has_gaps_ = command.fail_on == FailOn::not_judged;
+    has_gaps_ = command.fail_on.has(FailCause::not_judged);
     if (fs::current_path(own_, error); !error) {
       judge(in_base);
       fs::current_path(here, error);

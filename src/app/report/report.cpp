@@ -3,6 +3,8 @@
 #include <unistd.h>
 
 #include <cstdlib>
+#include <memory>
+#include <string>
 #include <string_view>
 
 #include "app/output.hpp"
@@ -57,10 +59,10 @@ void redact_urls(CheckReport& report) {
 }
 
 int exit_code(const Summary& summary, FailOn fail_on) {
-  if (fail_on == FailOn::never) return exit_ok;
-  if (summary.errors > 0) return exit_findings;
-  if (fail_on == FailOn::not_judged && summary.not_judged > 0) return exit_findings;
-  return fail_on == FailOn::warning && summary.warnings > 0 ? exit_findings : exit_ok;
+  const bool fails = (fail_on.has(FailCause::error) && summary.errors > 0) ||
+                     (fail_on.has(FailCause::warning) && summary.warnings > 0) ||
+                     (fail_on.has(FailCause::not_judged) && summary.not_judged > 0);
+  return fails ? exit_findings : exit_ok;
 }
 
 std::unique_ptr<ReportWriter> writer_of(const ReportCommand& command, Listed listed) {

@@ -1,8 +1,12 @@
 // SARIF 2.1.0 (OASIS): one run, one rule per code, one result per finding.
 #include <algorithm>
+#include <cstddef>
+#include <memory>
 #include <nlohmann/json.hpp>
 #include <ranges>
+#include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "app/program_version.hpp"
@@ -80,7 +84,7 @@ OrderedJson result_of(const NotJudgedObject& object, FailOn fail_on, std::size_t
   const OrderedJson place = location_of(object.file, {object.line, 0});
   return {{"ruleId", not_judged_code},
           {"ruleIndex", rule},
-          {"level", fail_on == FailOn::not_judged ? "error" : "note"},
+          {"level", fail_on.has(FailCause::not_judged) ? "error" : "note"},
           {"message", {{"text", "not judged: " + why_not_judged(object)}}},
           {"locations", OrderedJson::array({{{"physicalLocation", place}}})}};
 }

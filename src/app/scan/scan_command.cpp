@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <csignal>
+#include <string>
 #include <utility>
 
 #include "app/cluster_access.hpp"
@@ -41,8 +42,7 @@ int scan_once(const ScanCommand& command, ScanSetup& setup) {
   // The report of an incomplete scan must not be one that says "0 errors".
   if (scan.failures.empty() || summary.errors > 0) print_document(write_scan(scan, command));
   const bool is_empty_plan = command.plans_upgrade && summary.tempo_verdicts == 0;
-  if (scan.failures.empty() && is_empty_plan && command.fail_on != FailOn::never)
-    return exit_findings;
+  if (scan.failures.empty() && is_empty_plan && !command.fail_on.is_never()) return exit_findings;
   if (scan.failures.empty()) return exit_code(summary, command.fail_on);
   scan.failures.emplace_back("the scan is incomplete");
   return report_failure(scan.failures);

@@ -12,13 +12,13 @@ namespace {
 using testing::HasSubstr;
 
 TEST(JunitReport, EscapesWhatXmlWouldRead) {
-  const std::string xml = write_junit(one_typo(), FailOn::error);
+  const std::string xml = write_junit(one_typo(), {FailCause::error});
   EXPECT_THAT(xml, HasSubstr("unknown field &lt;b&gt;"));
   EXPECT_THAT(xml, HasSubstr("failures=\"1\""));
 }
 
 TEST(JunitReport, FailsNothingWhereNothingShallFail) {
-  EXPECT_THAT(write_junit(one_typo(), FailOn::never), HasSubstr("failures=\"0\""));
+  EXPECT_THAT(write_junit(one_typo(), FailOn()), HasSubstr("failures=\"0\""));
 }
 
 }  // namespace

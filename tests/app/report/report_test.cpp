@@ -41,7 +41,7 @@ TEST(Reports, LetNothingThroughInAnyFormat) {
   const CheckReport report = hostile_report();
   for (const std::string& text :
        {write_text(report, Colour::never), write_json(report), write_sarif(report),
-        write_junit(report, FailOn::error), write_junit(report, FailOn::never)}) {
+        write_junit(report, {FailCause::error}), write_junit(report, FailOn())}) {
     EXPECT_THAT(text, Not(HasSubstr("\x1b")));
     EXPECT_THAT(text, Not(HasSubstr("\nforged")));
     EXPECT_THAT(text, Not(HasSubstr("\xE2\x80\xAE")));

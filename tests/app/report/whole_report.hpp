@@ -20,16 +20,16 @@ inline std::string write_json(const CheckReport& report) {
   return written_by(json_writer(), report);
 }
 inline std::string write_sarif(const CheckReport& report) {
-  return written_by(sarif_writer(FailOn::error), report);
+  return written_by(sarif_writer({FailCause::error}), report);
 }
 inline std::string write_junit(const CheckReport& report, FailOn fail_on) {
   return written_by(junit_writer(fail_on), report);
 }
 inline std::string write_code_quality(const CheckReport& report) {
-  return written_by(code_quality_writer(FailOn::error), report);
+  return written_by(code_quality_writer({FailCause::error}), report);
 }
 inline std::string write_markdown(const CheckReport& report) {
-  return written_by(markdown_writer(FailOn::error), report);
+  return written_by(markdown_writer({FailCause::error}), report);
 }
 
 }  // namespace tempo_admission::app
