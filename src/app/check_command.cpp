@@ -8,6 +8,7 @@
 #include <iterator>
 #include <memory>
 #include <set>
+#include <span>
 #include <string>
 #include <thread>
 #include <tuple>
@@ -91,6 +92,13 @@ std::vector<std::string> without_urls(std::vector<std::string> lines) {
   return lines;
 }
 
+// A failure is written "FILE: why" or "FILE:LINE:COLUMN: why". Empty if it is of none of the files.
+std::string file_of_failure(const std::string& message, std::span<const std::string> files) {
+  for (const std::string& file : files)
+    if (message.starts_with(file + ':')) return file;
+  return {};
+}
+
 int show_render(const std::string& place, const check::Plan& plan) {
   for (const auto& [name, one] : plan.rendered) {
     if (one.render.address != place && "./" + one.render.address != place) continue;
@@ -116,7 +124,7 @@ class Output {
   void add(CheckRun group, const check::Group& planned) {
     if (command_.is_quiet) group.notes = group.fix_notes = {};
     print_notes(without_urls(group.fix_notes));
-    fail(group.failures);
+    fail(group.failures, planned.files);
     if (!group.notes.empty()) progress_.clear();
     print_warnings(without_urls(group.notes));
     leave_out(group.report);
@@ -160,10 +168,14 @@ class Output {
     old_.leave_out(report);
   }
 
-  void fail(const std::vector<std::string>& failures) {
-    if (failures.empty()) return;
+  // `files` are those that the messages may be about.
+  void fail(const std::vector<std::string>& messages, std::span<const std::string> files = {}) {
+    if (messages.empty()) return;
     progress_.clear();
-    report_failure(without_urls(failures));
+    const auto redacted = without_urls(messages);
+    report_failure(redacted);
+    for (const std::string& message : redacted)
+      writer_->add_failure({.file = file_of_failure(message, files), .message = message});
     has_failed_ = true;
   }
 
@@ -188,12 +200,18 @@ class Output {
   bool has_failed_ = false;
 };
 
+int end_before_judging(const CheckCommand& command, const std::vector<std::string>& messages) {
+  const bool prints_report =
+      !prints_texts(command) && !command.lists_endpoints && command.shown_render.empty();
+  return prints_report ? report_failed_run(command, messages) : report_failure(messages);
+}
+
 }  // namespace
 
 int run(CheckCommand command) {
   if (!command.explain.empty()) return explain(command.explain, command.format);
   const auto loaded = load_chosen_policy(command.policy);
-  if (!loaded) return report_failure(loaded.error());
+  if (!loaded) return end_before_judging(command, loaded.error());
   print_warnings(command.adjusted_flags);
   print_warnings(loaded->warnings);
   command.options.now = command.now.value_or(now_in_seconds());
@@ -210,7 +228,7 @@ int run(CheckCommand command) {
       old.add(judge(in_base, loaded->policy, base, group, git).report);
     old.add(known_in(base.plan));
   });
-  if (!compared) return report_failure(compared.error());
+  if (!compared) return end_before_judging(command, {compared.error().message});
   const Inputs inputs = find_inputs(command, threads);
   if (!command.shown_render.empty()) return show_render(command.shown_render, inputs.plan);
   Output output(command, inputs, old);

@@ -61,7 +61,18 @@ class CodeQualityWriter : public ReportWriter {
     return text;
   }
 
-  std::string end() override { return issues_.end() + '\n'; }
+  std::string end() override {
+    std::string text;
+    for (const RunFailure& failure : failures()) {
+      const std::string path = failure.file.empty() ? "." : failure.file;
+      text += issues_.add({{"description", "the run failed: " + failure.message},
+                           {"check_name", run_failed_code},
+                           {"fingerprint", crypto::sha256_hex(failure.message)},
+                           {"severity", "blocker"},
+                           {"location", {{"path", path}, {"lines", {{"begin", 1}}}}}});
+    }
+    return text + issues_.end() + '\n';
+  }
 
  private:
   FailOn fail_on_;

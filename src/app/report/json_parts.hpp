@@ -27,6 +27,15 @@ template <class Value>
   return value == Value{} ? nlohmann::ordered_json() : nlohmann::ordered_json(value);
 }
 
+// Each failure has a `file`, which may be empty, and a `message`.
+template <class Failures>
+[[nodiscard]] nlohmann::ordered_json failures_as_json(const Failures& failures) {
+  auto list = nlohmann::ordered_json::array();
+  for (const auto& failure : failures)
+    list.push_back({{"file", or_null(failure.file)}, {"message", failure.message}});
+  return list;
+}
+
 // A document up to the end of its one long list. Both members return what to print next.
 class JsonList {
  public:

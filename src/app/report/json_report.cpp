@@ -1,5 +1,7 @@
 // The report for programs: the exact shape is a contract (docs/cli.md). Every field is always
 // present.
+#include <cstddef>
+#include <memory>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
@@ -143,6 +145,7 @@ class JsonReportWriter : public ReportWriter {
     if (summary_.old) summary["old"] = *summary_.old;
     return results_.end() + ",\n  \"notJudged\": " + json_part(not_judged_, 1) +
            ",\n  \"installations\": " + json_part(installations_, 1) +
+           ",\n  \"failures\": " + json_part(failures_as_json(failures()), 1) +
            ",\n  \"summary\": " + json_part(summary, 1) + "\n}\n";
   }
 

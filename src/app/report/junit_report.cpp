@@ -25,6 +25,7 @@ struct Suite {
   std::string cases;
   std::size_t tests = 0;
   std::size_t failures = 0;
+  std::size_t errors = 0;
 
   template <class Object>
   void add_case(const Object& object, const std::string& failure, const std::string& rest) {
@@ -57,9 +58,20 @@ struct Suite {
     add_case(object, "", "      <skipped message=\"" + xml_text(why) + "\"/>\n");
   }
 
+  // JUnit calls a test that could not run an error.
+  void add_error(const std::string& name, const std::string& message) {
+    cases +=
+        "    <testcase classname=\"" + xml_text(name) + "\" name=\"" + xml_text(name) + "\">\n";
+    cases += "      <error type=\"" + xml_text(run_failed_code) + "\" message=\"" +
+             xml_text(message) + "\">" + xml_text(message) + "</error>\n";
+    cases += "    </testcase>\n";
+    ++tests;
+    ++errors;
+  }
+
   [[nodiscard]] std::string counts() const {
     return "tests=\"" + std::to_string(tests) + "\" failures=\"" + std::to_string(failures) +
-           "\" errors=\"0\"";
+           "\" errors=\"" + std::to_string(errors) + '"';
   }
 };
 
@@ -78,10 +90,15 @@ class JunitWriter : public ReportWriter {
   }
 
   std::string end() override {
+    for (const RunFailure& failure : failures()) {
+      const std::string name = failure.file.empty() ? "tempo-admission" : failure.file;
+      suites_[name].add_error(name, failure.message);
+    }
     Suite all;
     for (const auto& [file, suite] : suites_) {
       all.tests += suite.tests;
       all.failures += suite.failures;
+      all.errors += suite.errors;
       all.cases += "  <testsuite name=\"" + xml_text(file) + "\" " + suite.counts() + ">\n" +
                    suite.cases + "  </testsuite>\n";
     }

@@ -1,7 +1,10 @@
 // The report as Markdown, for the summary page of a CI job.
+#include <algorithm>
 #include <cstddef>
 #include <memory>
+#include <span>
 #include <string>
+#include <vector>
 
 #include "app/report/markdown_text.hpp"
 #include "app/report/report.hpp"
@@ -51,7 +54,8 @@ class MarkdownWriter : public ReportWriter {
     return text + counted(summary_.objects, "object") + ", " + std::to_string(summary_.selected) +
            " judged: " + std::to_string(summary_.denied) + " denied, " +
            std::to_string(summary_.patched) + " patched" +
-           (summary_.old ? "; " + left_out(*summary_.old) : "") + ".\n";
+           (summary_.old ? "; " + left_out(*summary_.old) : "") + ".\n" +
+           failures_as_markdown(failures());
   }
 
  private:
@@ -63,6 +67,16 @@ class MarkdownWriter : public ReportWriter {
 };
 
 }  // namespace
+
+std::string failures_as_markdown(const std::vector<RunFailure>& failures) {
+  if (failures.empty()) return {};
+  std::string text = "\n**error**: the run failed, so this report is incomplete\n\n";
+  for (const RunFailure& one : std::span(failures).first(std::min(max_findings, failures.size())))
+    text += "- " + markdown_text(one.message) + '\n';
+  if (failures.size() > max_findings)
+    text += "- and " + std::to_string(failures.size() - max_findings) + " more\n";
+  return text;
+}
 
 std::unique_ptr<ReportWriter> markdown_writer(FailOn fail_on) {
   return std::make_unique<MarkdownWriter>(fail_on);

@@ -2,12 +2,18 @@
 
 #include <unistd.h>
 
+#include <algorithm>
+#include <cstddef>
 #include <cstdlib>
 #include <memory>
+#include <span>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "app/output.hpp"
+#include "tempo_admission/base/clean_text.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::app {
@@ -63,6 +69,30 @@ int exit_code(const Summary& summary, FailOn fail_on) {
                      (fail_on.has(FailCause::warning) && summary.warnings > 0) ||
                      (fail_on.has(FailCause::not_judged) && summary.not_judged > 0);
   return fails ? exit_findings : exit_ok;
+}
+
+// Standard error has the reasons, so a file is only named here.
+std::string failures_as_text(const std::vector<RunFailure>& failures) {
+  constexpr std::size_t shown = 10;
+  if (failures.empty()) return {};
+  std::vector<std::string> parts;
+  for (const RunFailure& one : std::span(failures).first(std::min(shown, failures.size())))
+    parts.push_back(one.file.empty() ? one.message : one.file + " could not be checked");
+  if (failures.size() > shown)
+    parts.push_back("and " + std::to_string(failures.size() - shown) + " more");
+  return one_terminal_line("the run failed: " + joined(parts, "; ")) + '\n';
+}
+
+int report_failed_run(const ReportCommand& command, const std::vector<std::string>& messages) {
+  if (command.format != ReportFormat::text) {
+    const auto writer = writer_of(command, Listed::all);
+    for (std::string message : messages) {
+      tempo::redact_urls(message);
+      writer->add_failure({.file = {}, .message = std::move(message)});
+    }
+    print_document(writer->end());
+  }
+  return report_failure(messages);
 }
 
 std::unique_ptr<ReportWriter> writer_of(const ReportCommand& command, Listed listed) {

@@ -1,10 +1,12 @@
 // Writes the results of `check` in each output format.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "app/command.hpp"
@@ -73,6 +75,18 @@ enum class Listed : std::uint8_t { all, by_installation, of_cluster, quiet };
 // True for the findings that the text of a scan gathers in one line for each release.
 [[nodiscard]] bool is_told_by_release(const ReportedFinding& found);
 
+// Why a run ends with exit code 2.
+struct RunFailure {
+  std::string file;     // empty: it is not about one known file
+  std::string message;  // as on standard error; it names the file
+};
+// Stands in for the code of a finding where a format needs one.
+inline constexpr std::string_view run_failed_code = "run-failed";
+
+// The last line of a text report, and the last section of one in Markdown; empty without failures.
+[[nodiscard]] std::string failures_as_text(const std::vector<RunFailure>& failures);
+[[nodiscard]] std::string failures_as_markdown(const std::vector<RunFailure>& failures);
+
 // A report that is printed while files are judged. More results take no more memory, except in
 // JUnit, the plan of an upgrade, and the text of the installations of a search.
 class ReportWriter {
@@ -85,7 +99,21 @@ class ReportWriter {
   // Both return what to print next; together it ends with a newline.
   [[nodiscard]] virtual std::string add(CheckReport part) = 0;
   [[nodiscard]] virtual std::string end() = 0;
+
+  // Every format shows these at its end, whatever --fail-on says.
+  void add_failure(RunFailure failure) { failures_.push_back(std::move(failure)); }
+
+ protected:
+  [[nodiscard]] const std::vector<RunFailure>& failures() const { return failures_; }
+
+ private:
+  std::vector<RunFailure> failures_;
 };
+
+// Ends a run that failed before it judged anything, and returns its exit code. Standard error says
+// why. So does a report in any format but text, because CI shows such a report on its own.
+[[nodiscard]] int report_failed_run(const ReportCommand& command,
+                                    const std::vector<std::string>& messages);
 
 // Every format cleans what comes from files, and lists what was not judged. Unless the command
 // says otherwise, text is coloured if standard output is a terminal and NO_COLOR is not set.
@@ -109,6 +137,7 @@ struct Upgrade {
   std::string_view to;
   std::string to_patch = {};      // `to` with its patch, if that is known
   std::string unknown_from = {};  // "2.3", if the flag names a release that is not known here
+  std::vector<RunFailure> failures = {};
 };
 [[nodiscard]] std::string write_upgrade(const CheckReport& report, const Upgrade& upgrade,
                                         ReportFormat format);

@@ -89,6 +89,21 @@ OrderedJson result_of(const NotJudgedObject& object, FailOn fail_on, std::size_t
           {"locations", OrderedJson::array({{{"physicalLocation", place}}})}};
 }
 
+// SARIF keeps what the tool could not do apart from its results (section 3.20.21).
+OrderedJson invocations_of(const std::vector<RunFailure>& failures) {
+  OrderedJson notifications = OrderedJson::array();
+  for (const RunFailure& failure : failures) {
+    OrderedJson notification{{"level", "error"}, {"message", {{"text", failure.message}}}};
+    if (!failure.file.empty())
+      notification["locations"].push_back(
+          {{"physicalLocation", location_of(failure.file, {1, 0})}});
+    notifications.push_back(std::move(notification));
+  }
+  const OrderedJson invocation{{"executionSuccessful", failures.empty()},
+                               {"toolExecutionNotifications", std::move(notifications)}};
+  return OrderedJson::array({invocation});
+}
+
 // What a viewer shows beside each result of the rule.
 OrderedJson rule_of(const std::string& code) {
   OrderedJson rule{{"id", code}};
@@ -149,6 +164,7 @@ class SarifWriter : public ReportWriter {
     const OrderedJson driver{
         {"name", "tempo-admission"}, {"version", program_version}, {"rules", std::move(rules)}};
     return results_.end() + ",\n      \"tool\": " + json_part({{"driver", driver}}, 3) +
+           ",\n      \"invocations\": " + json_part(invocations_of(failures()), 3) +
            ",\n      \"properties\": " + json_part(properties_, 3) + "\n    }\n  ]\n}\n";
   }
 

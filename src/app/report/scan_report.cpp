@@ -1,7 +1,13 @@
 // What the report of a scan has beyond that of `check`.
 #include "app/report/report.hpp"
+
+#include <algorithm>
+#include <map>
+#include <string>
+#include <utility>
 #include "tempo_admission/base/clean_text.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::app {
 
@@ -25,6 +31,10 @@ std::string write_scan(check::StoredReport scan, const ScanCommand& command) {
              " patch service"] += ' ' + result.name;
   }
   const auto writer = writer_of(command, Listed::of_cluster);
+  for (std::string& message : scan.failures) {
+    tempo::redact_urls(message);
+    writer->add_failure({.file = {}, .message = std::move(message)});
+  }
   std::string text = writer->add(std::move(scan.report));
   if (command.format == ReportFormat::text && !command.plans_upgrade)
     for (const auto& [start, names] : services)

@@ -1,10 +1,16 @@
 // The report for people: every finding with its position, its line and a caret below.
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
 #include <iterator>
 #include <map>
+#include <memory>
 #include <set>
 #include <span>
+#include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "app/report/report.hpp"
 #include "tempo_admission/base/line_index.hpp"
@@ -268,7 +274,7 @@ class TextWriter : public ReportWriter {
     if (listed_ != Listed::quiet)
       put_counts(text, has_answers ? answers_of(summary_) : counted(summary_.files, "file") + ": ",
                  summary_);
-    return text.take();
+    return text.take() + failures_as_text(failures());
   }
 
  private:
@@ -343,7 +349,7 @@ class SearchWriter : public ReportWriter {
                installations_.empty() ? "no Tempo installation found: "
                                       : counted(installations_.size(), "Tempo installation") + ": ",
                summary_);
-    return report + text.take();
+    return report + text.take() + failures_as_text(failures());
   }
 
  private:

@@ -2,9 +2,12 @@
 #include <algorithm>
 #include <cstddef>
 #include <iterator>
+#include <memory>
 #include <nlohmann/json.hpp>
 #include <set>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 #include "app/report/json_parts.hpp"
@@ -203,7 +206,8 @@ std::string as_page(const CheckReport& report, const std::vector<Part>& parts,
   for (const auto& [object, reason] : unjudged)
     text += escape("- " + object + ": " + reason) + '\n';
   if (!unjudged.empty()) text += '\n';
-  return text + summary_of(report, parts, std::string(upgrade.to));
+  text += summary_of(report, parts, std::string(upgrade.to));
+  return text + (is_markdown ? failures_as_markdown : failures_as_text)(upgrade.failures);
 }
 
 OrderedJson list_of(const std::vector<Item>& items, const CheckResult& result) {
@@ -243,7 +247,8 @@ std::string as_json(const CheckReport& report, const std::vector<Part>& parts,
   const OrderedJson whole{{"from", versions_in(report, upgrade).front()},
                           {"to", name_of_goal(report, upgrade)},
                           {"objects", std::move(objects)},
-                          {"notJudged", std::move(unjudged)}};
+                          {"notJudged", std::move(unjudged)},
+                          {"failures", failures_as_json(upgrade.failures)}};
   return json_part(whole, 0) + '\n';
 }
 
@@ -266,6 +271,7 @@ class UpgradeWriter : public ReportWriter {
     if (const auto given = tempo::release_of(command_.policy.tempo_version_text);
         given != upgrade.from)
       upgrade.unknown_from = given;
+    upgrade.failures = failures();
     return write_upgrade(whole_, upgrade, command_.format);
   }
 

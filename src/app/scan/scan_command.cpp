@@ -39,13 +39,17 @@ Result<ScanSetup, Lines> set_up_scan(const ScanCommand& command) {
 int scan_once(const ScanCommand& command, ScanSetup& setup) {
   check::StoredReport scan = scan_cluster(setup.api, command, setup.policy);
   const Summary summary = summarize(scan.report);
-  // The report of an incomplete scan must not be one that says "0 errors".
-  if (scan.failures.empty() || summary.errors > 0) print_document(write_scan(scan, command));
+  if (!scan.failures.empty()) {
+    scan.failures.emplace_back("the scan is incomplete");
+    // Counts of "0 errors" on a terminal would read as success.
+    const bool has_report = summary.errors > 0 || command.format != ReportFormat::text;
+    if (has_report) print_document(write_scan(scan, command));
+    return report_failure(scan.failures);
+  }
+  print_document(write_scan(std::move(scan), command));
   const bool is_empty_plan = command.plans_upgrade && summary.tempo_verdicts == 0;
-  if (scan.failures.empty() && is_empty_plan && !command.fail_on.is_never()) return exit_findings;
-  if (scan.failures.empty()) return exit_code(summary, command.fail_on);
-  scan.failures.emplace_back("the scan is incomplete");
-  return report_failure(scan.failures);
+  if (is_empty_plan && !command.fail_on.is_never()) return exit_findings;
+  return exit_code(summary, command.fail_on);
 }
 
 Result<void, Lines> scan_and_publish(const ScanCommand& command, ScanGauges& gauges,
@@ -105,9 +109,9 @@ int scan_repeatedly(const ScanCommand& command) {
 int run(const ScanCommand& given) {
   ScanCommand command = given;
   const auto kubectl = prepare_access(command.cluster, CurrentContext::used, command.timeout);
-  if (!kubectl) return report_failure(kubectl.error());
+  if (!kubectl) return report_failed_run(command, {kubectl.error().message});
   auto setup = set_up_scan(command);
-  if (!setup) return report_failure(setup.error());
+  if (!setup) return report_failed_run(command, setup.error());
   print_warnings(command.adjusted_flags);
   print_warnings(setup->policy.warnings);
   return command.every.count() == 0 ? scan_once(command, *setup) : scan_repeatedly(command);
