@@ -1,5 +1,6 @@
 // The page of an upgrade: what breaks, what changes meaning, and what --fix does about it.
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <iterator>
 #include <memory>
@@ -106,10 +107,35 @@ std::string summary_of(const CheckReport& report, const std::vector<Part>& parts
   return text;
 }
 
+// The findings that keep Tempo's verdict open.
+bool is_in_way_of_verdict(const ReportedFinding& found) {
+  constexpr std::array codes = {code::yaml_too_large.code,        code::yaml_too_many_nodes.code,
+                                code::yaml_too_deep.code,         code::yaml_too_costly.code,
+                                code::overrides_older_field.code, code::config_older_field.code,
+                                code::overrides_newer_field.code, code::config_newer_field.code,
+                                code::config_leaving_field.code};
+  return std::ranges::count(codes, found.finding.what.code) > 0;
+}
+
+std::string why_no_verdict(const CheckResult& result) {
+  if (result.is_partial)
+    return "no verdict: its installation is partial, so what is listed as a change may break";
+  const auto found = std::ranges::find_if(result.findings, is_in_way_of_verdict);
+  if (found != result.findings.end()) return found->finding.what.message;
+  for (const ReportedFinding& other : result.findings)
+    if (other.finding.what.code != code::config_changed_default.code)
+      return other.finding.what.message;
+  return result.findings.empty() ? "not read to the end" : "no verdict on the whole file";
+}
+
+bool has_tempo_file(const CheckResult& result) {
+  return !result.tempo_version.empty() || has_tempo_verdict(result);
+}
+
 // Objects with their reasons, because silence would look like success.
 auto not_judged_in(const CheckReport& report) {
   std::vector<std::pair<std::string, std::string>> all;
-  if (!has_verdict(report))
+  if (std::ranges::none_of(report.results, has_tempo_file))
     all.emplace_back("Tempo's files",
                      "found no tempo.yaml or overrides file that could be judged; pass their "
                      "ConfigMaps, or a file with --config or --overrides");
@@ -122,10 +148,8 @@ auto not_judged_in(const CheckReport& report) {
   for (const CheckResult& result : report.results) {
     if (std::ranges::any_of(result.findings, ends_cut_list))
       all.emplace_back(name_of(result), "too many findings to list; fix these and check again");
-    if (result.tempo_version.empty() || has_tempo_verdict(result)) continue;
-    const auto& findings = result.findings;
-    all.emplace_back(name_of(result), findings.empty() ? "not read to the end"
-                                                       : findings.front().finding.what.message);
+    if (has_tempo_file(result) && !has_tempo_verdict(result))
+      all.emplace_back(name_of(result), why_no_verdict(result));
   }
   return all;
 }
@@ -185,6 +209,22 @@ std::vector<std::string> versions_in(const CheckReport& report, const Upgrade& u
   return names;
 }
 
+// What was not judged, and the counts. These must not pass for the whole truth if there is any.
+std::string end_of_page(const CheckReport& report, const std::vector<Part>& parts,
+                        const Upgrade& upgrade, Escape escape) {
+  std::string summary = summary_of(report, parts, std::string(upgrade.to));
+  const auto unjudged = not_judged_in(report);
+  if (unjudged.empty()) return summary;
+  std::string text = "Not judged:\n\n";
+  for (const auto& [object, reason] : unjudged)
+    text += escape("- " + object + ": " + reason) + '\n';
+  text += '\n' + summary;
+  const bool has_plan = !parts.empty() || has_verdict(report);
+  if (has_plan)
+    text += "The plan is not complete: " + std::to_string(unjudged.size()) + " not judged.\n";
+  return text;
+}
+
 std::string as_page(const CheckReport& report, const std::vector<Part>& parts,
                     const Upgrade& upgrade, bool is_markdown) {
   const Escape escape = is_markdown ? markdown_text : one_terminal_line;
@@ -201,12 +241,7 @@ std::string as_page(const CheckReport& report, const std::vector<Part>& parts,
     put_items(text, "Breaks:", part.breaks, result, escape);
     put_items(text, "Changes:", part.changes, result, escape);
   }
-  const auto unjudged = not_judged_in(report);
-  if (!unjudged.empty()) text += "Not judged:\n\n";
-  for (const auto& [object, reason] : unjudged)
-    text += escape("- " + object + ": " + reason) + '\n';
-  if (!unjudged.empty()) text += '\n';
-  text += summary_of(report, parts, std::string(upgrade.to));
+  text += end_of_page(report, parts, upgrade, escape);
   return text + (is_markdown ? failures_as_markdown : failures_as_text)(upgrade.failures);
 }
 
