@@ -10,6 +10,13 @@
 #include <algorithm>
 #include <array>
 #include <csignal>
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "app/signals.hpp"
 
 namespace tempo_admission::app {
 
@@ -22,6 +29,14 @@ std::vector<char*> pointers_to(std::vector<std::string>& words) {
   std::vector<char*> pointers(words.size() + 1);
   for (std::size_t i = 0; i < words.size(); ++i) pointers[i] = words[i].data();
   return pointers;
+}
+
+// Appends what can be read now. Returns false at the end of the stream.
+bool read_piece(int descriptor, std::string& text) {
+  std::array<char, 4096> piece{};
+  const ssize_t size = ::read(descriptor, piece.data(), piece.size());
+  if (size > 0) text.append(piece.data(), static_cast<std::size_t>(size));
+  return size > 0;
 }
 
 }  // namespace
@@ -65,26 +80,34 @@ ChildProcess::~ChildProcess() {
     ::waitpid(id_, nullptr, 0);
 }
 
+std::optional<Error> ChildProcess::why_to_stop(std::chrono::steady_clock::time_point deadline,
+                                               std::size_t output_bytes) const {
+  if (DeferredEnd::is_requested()) return Error{name_ + " was interrupted"};
+  if (std::chrono::steady_clock::now() >= deadline) return Error{name_ + " timed out"};
+  const auto error_bytes =
+      static_cast<std::size_t>(std::max<off_t>(0, ::lseek(errors_, 0, SEEK_CUR)));
+  if (output_bytes + error_bytes > output_limit_bytes)
+    return Error{name_ + " printed more than 64 MiB"};
+  return std::nullopt;
+}
+
+// The output is read to its end before the exit of the child counts.
 Result<std::string> ChildProcess::read(std::chrono::milliseconds limit, char until) {
   const auto deadline = std::chrono::steady_clock::now() + limit;
   std::string text;
-  std::array<char, 4096> piece{};
   pollfd output{.fd = output_, .events = POLLIN, .revents = 0};
-  for (siginfo_t end{}; id_ > 0 && end.si_status != exit_not_started;) {
-    if (std::chrono::steady_clock::now() >= deadline) return failure(name_ + " timed out");
-    const auto error_bytes =
-        static_cast<std::size_t>(std::max<off_t>(0, ::lseek(errors_, 0, SEEK_CUR)));
-    if (text.size() + error_bytes > output_limit_bytes)
-      return failure(name_ + " printed more than 64 MiB");
+  siginfo_t end{};
+  while (id_ > 0 && end.si_status != exit_not_started) {
+    if (auto why = why_to_stop(deadline, text.size())) return tl::unexpected(*std::move(why));
     if (::poll(&output, 1, 1) > 0) {
-      const ssize_t size = ::read(output_, piece.data(), piece.size());
-      if (size <= 0) output.fd = -1;  // poll() then only waits
-      if (size > 0) text.append(piece.data(), static_cast<std::size_t>(size));
+      if (!read_piece(output_, text)) output.fd = -1;  // poll() then only waits
       if (until != '\0' && text.find(until) != std::string::npos) return text;
-    } else if (end.si_pid != 0) {
-      return end.si_status == 0 ? Result<std::string>(text) : failure(name_ + " failed");
-    } else {  // WNOWAIT keeps the id from being reused before the destructor's signal
+    } else if (end.si_pid == 0) {
+      // WNOWAIT keeps the id from being reused before the destructor's signal.
       ::waitid(P_PID, static_cast<id_t>(id_), &end, WEXITED | WNOHANG | WNOWAIT);
+    } else {
+      has_failed_ = end.si_status != 0;
+      return has_failed_ ? failure(name_ + " failed") : Result<std::string>(text);
     }
   }
   return failure("cannot run " + name_ + "; check that it is in PATH");

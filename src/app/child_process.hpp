@@ -2,6 +2,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <vector>
@@ -31,16 +32,21 @@ class ChildProcess {
 
   // Returns the standard output once the child has exited with 0, or has printed `until`.
   [[nodiscard]] Result<std::string> read(std::chrono::milliseconds limit, char until = '\0');
+  // Whether read() has seen the child run and exit with another code than 0.
+  [[nodiscard]] bool has_failed() const { return has_failed_; }
   // The start of what a detached child has written to standard error.
   [[nodiscard]] std::string errors() const;
 
  private:
   [[nodiscard]] bool detach(const Detached& detached) const;
+  [[nodiscard]] std::optional<Error> why_to_stop(std::chrono::steady_clock::time_point deadline,
+                                                 std::size_t output_bytes) const;
 
   std::string name_;
   int id_ = -1;
   int output_ = -1;
   int errors_ = -1;  // a file in memory
+  bool has_failed_ = false;
 };
 
 }  // namespace tempo_admission::app

@@ -6,8 +6,13 @@
 
 #include <cstdlib>
 #include <filesystem>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
 
 #include "app/output.hpp"
+#include "app/signals.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -34,6 +39,7 @@ Result<Kubectl> keep_piped_token(std::string& file) {
 // `kubectl proxy` acts as the user for whoever connects. So it listens in a private directory that
 // is removed at once: only our descriptor then reaches the socket, and no file is left.
 Result<Kubectl> start_proxy(client::ClusterAccess& access, std::chrono::milliseconds limit) {
+  const DeferredEnd deferred_end;  // until the directory is removed
   std::error_code error;
   std::string folder = std::filesystem::temp_directory_path(error) / "tempo-admission-XXXXXX";
   if (error || ::mkdtemp(folder.data()) == nullptr)

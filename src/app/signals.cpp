@@ -6,7 +6,9 @@
 #include <atomic>
 #include <cerrno>
 #include <csignal>
+#include <cstddef>
 #include <cstdint>
+#include <optional>
 
 namespace tempo_admission::app {
 namespace {
@@ -18,6 +20,7 @@ std::atomic<int> wake_descriptor{-1};
 std::atomic<int> pending_end{0};  // the signal that asked for a drain
 std::atomic<bool> pending_reload{false};
 std::atomic<bool> draining{false};  // by a signal: the next one ends the process
+std::atomic<int> deferred_end{0};   // the signal that a DeferredEnd holds back
 static_assert(std::atomic<int>::is_always_lock_free && std::atomic<bool>::is_always_lock_free);
 
 void set_handler(int signal, void (*handler)(int)) {
@@ -59,6 +62,10 @@ void drain_or_end(int signal) {
   wake_loop();
 }
 
+void defer_end(int signal) {
+  deferred_end.store(signal);
+}
+
 void ask_for_reload(int /*signal*/) {
   pending_reload.store(true);
   wake_loop();
@@ -75,6 +82,22 @@ void end_on_signals() {
   sigemptyset(&ours);
   for (const int signal : {SIGTERM, SIGINT, SIGHUP}) sigaddset(&ours, signal);
   ::pthread_sigmask(SIG_UNBLOCK, &ours, nullptr);
+}
+
+DeferredEnd::DeferredEnd() {
+  for (std::size_t i = 0; i < signals.size(); ++i) {
+    ::sigaction(signals[i], nullptr, &before_[i]);
+    if (!is_ignored(signals[i])) set_handler(signals[i], defer_end);
+  }
+}
+
+DeferredEnd::~DeferredEnd() {
+  for (std::size_t i = 0; i < signals.size(); ++i) ::sigaction(signals[i], &before_[i], nullptr);
+  if (is_requested()) end_by(deferred_end.load());
+}
+
+bool DeferredEnd::is_requested() {
+  return deferred_end.load() != 0;
 }
 
 void leave_signals_to_main_thread() {

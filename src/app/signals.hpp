@@ -3,6 +3,8 @@
 // other threads block them.
 #pragma once
 
+#include <array>
+#include <csignal>
 #include <optional>
 
 namespace tempo_admission::app {
@@ -11,6 +13,24 @@ namespace tempo_admission::app {
 // blocked both; a SIGINT that the parent ignored stays ignored until `serve` starts. Installs
 // handlers, because in a container the kernel drops signals to process 1 that have none.
 void end_on_signals();
+
+// While one exists, SIGTERM, SIGINT and SIGHUP only ask for the end, so that temporary files can be
+// removed first. Its destructor then ends the process by that signal. An ignored signal stays
+// ignored. At most one instance at a time; declare it before what has to be cleaned up.
+class DeferredEnd {
+ public:
+  DeferredEnd();
+  ~DeferredEnd();
+  DeferredEnd(const DeferredEnd&) = delete;
+  DeferredEnd& operator=(const DeferredEnd&) = delete;
+
+  // Work that takes long must ask this, and give up. Any thread may call it.
+  [[nodiscard]] static bool is_requested();
+
+ private:
+  static constexpr std::array signals = {SIGTERM, SIGINT, SIGHUP};
+  std::array<struct sigaction, signals.size()> before_{};
+};
 
 // Blocks signals on the calling thread; call it first on each new thread.
 void leave_signals_to_main_thread();

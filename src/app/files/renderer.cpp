@@ -10,10 +10,17 @@
 #include <thread>
 
 #include <algorithm>
+#include <cstddef>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
 #include "app/child_process.hpp"
 #include "app/files/ordered_work.hpp"
 #include "app/files/progress.hpp"
 #include "app/output.hpp"
+#include "app/signals.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
@@ -58,20 +65,26 @@ Arguments environment_for(Renderer renderer) {
   return kept;
 }
 
-// Leaves what is there, so nothing is written through a link. A link keeps its target, and the tool
-// treats it as it would in the repository.
-void copy_to_stage(const fs::path& from, const fs::path& to) {
-  const auto status = fs::symlink_status(from);
-  const auto there = fs::symlink_status(to);
-  if (exists(there) && !(is_directory(there) && is_directory(status))) return;
-  fs::create_directories(is_directory(status) ? to : to.parent_path());
+// A link keeps its target, and the tool treats it as it would in the repository.
+void copy_file_to_stage(const fs::path& from, fs::file_status status, const fs::path& to) {
+  fs::create_directories(to.parent_path());
   if (is_symlink(status)) fs::create_symlink(fs::weakly_canonical(fs::absolute(from)), to);
   if (is_regular_file(status)) fs::copy_file(from, to);
-  if (!is_directory(status)) return;
-  for (const fs::directory_entry& entry : fs::directory_iterator(from))
-    if (entry.path().filename() != ".git" &&
-        !entry.path().filename().native().starts_with(stage_prefix))
-      copy_to_stage(entry, to / entry.path().filename());
+}
+
+// Leaves what is there, so nothing is written through a link.
+void copy_to_stage(const fs::path& from, const fs::path& to) {
+  if (DeferredEnd::is_requested()) return;
+  const auto status = fs::symlink_status(from);
+  const auto there = fs::symlink_status(to);
+  const bool merges_directories = is_directory(there) && is_directory(status);
+  if (exists(there) && !merges_directories) return;
+  if (!is_directory(status)) return copy_file_to_stage(from, status, to);
+  fs::create_directories(to);
+  for (const fs::directory_entry& entry : fs::directory_iterator(from)) {
+    const fs::path name = entry.path().filename();
+    if (name != ".git" && !name.native().starts_with(stage_prefix)) copy_to_stage(entry, to / name);
+  }
 }
 
 // One render, with its stage and one deadline for all its runs.
@@ -86,6 +99,7 @@ class RenderJob {
   }
 
   Result<check::RenderOutput> render(const discovery::Render& render) try {
+    if (DeferredEnd::is_requested()) return failure("interrupted");
     for (const auto& [path, text] : render.texts) write(path, text);
     for (const auto& [path, from] : render.copies)
       copy_to_stage(from.empty() ? "." : from, stage() / path);
@@ -139,9 +153,7 @@ class RenderJob {
       output = child.read(std::chrono::ceil<std::chrono::milliseconds>(deadline_ - Clock::now()));
       errors_ += child.errors();
       // docker-compose may be version 1, which lacks a flag. Any other failure would be repeated.
-      if (output || run.renderer != Renderer::compose ||
-          !output.error().message.ends_with("failed"))
-        break;
+      if (run.renderer != Renderer::compose || !child.has_failed()) break;
     }
     return output;
   }
@@ -195,7 +207,8 @@ std::vector<Result<check::RenderOutput>> run_renders(const CheckCommand& command
   constexpr std::size_t waiting = 64;
   const std::size_t jobs =
       command.jobs > 0 ? command.jobs : std::max(1U, std::thread::hardware_concurrency());
-  sem_t slots{};  // GCC 12's own semaphore can miss a release
+  const DeferredEnd deferred_end;  // each job removes its stage before a signal ends the process
+  sem_t slots{};                   // GCC 12's own semaphore can miss a release
   ::sem_init(&slots, 0, static_cast<unsigned>(jobs));
   Progress progress(renders.size(), "rendered", "installation");
   progress.show("");
@@ -211,6 +224,7 @@ std::vector<Result<check::RenderOutput>> run_renders(const CheckCommand& command
       },
       [&](auto done) {
         progress.clear();
+        if (DeferredEnd::is_requested()) return;
         if (!done.first) print_errors(renders[outputs.size()], done.second);
         outputs.push_back(std::move(done.first));
         progress.add(1);

@@ -1,12 +1,15 @@
 #include "app/files/replace_file.hpp"
+#include "app/signals.hpp"
 
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <cerrno>
+#include <cstddef>
 #include <cstdlib>
 #include <filesystem>
+#include <string>
 #include <string_view>
 #include <system_error>
 
@@ -73,6 +76,7 @@ Result<void> replace_file(const NamedText& before, const std::string& text) {
     return not_written(file, "a symbolic link; specify the file that it points to");
   if (!S_ISREG(old.st_mode)) return not_written(file, "not a regular file");
   if (old.st_nlink > 1) return not_written(file, "it has other names (hard links)");
+  const DeferredEnd deferred_end;  // until the new file is renamed or removed
   NewFile replacement(file);
   if (!replacement.is_open() || !replacement.write(text) || !replacement.resemble(old))
     return not_written(file, reason(errno));

@@ -1,0 +1,43 @@
+"""A signal that ends the program while it waits for another one leaves no temporary files."""
+
+import os
+import signal
+import subprocess
+import sys
+
+import pytest
+from program import BINARY
+from repositories import write
+
+# Its dependency has to be downloaded, into a copy of the chart.
+DEPENDENCY = {"name": "cache", "version": "1.0.0", "repository": "https://charts.example"}
+CHART = {"Chart.yaml": {"apiVersion": "v2", "name": "own", "version": "1.0.0", "dependencies": [DEPENDENCY]},
+         "values.yaml": "image: grafana/tempo:2.9.0\n", "templates/all.yaml": '{{ include "all" . }}\n'}
+# Stands in for Helm and kubectl: it writes a line to the pipe `started`, and never ends.
+WAITING = f"""#!{sys.executable} -IS
+import os, signal, sys
+if "view" in sys.argv:
+    sys.exit(print("lab\\nhttps://lab.example", end=""))
+with open(os.environ["HOME"] + "/started", "w") as started:
+    started.write("yes\\n")
+signal.pause()
+"""
+
+
+@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP])
+@pytest.mark.parametrize("tool, command", [("helm", ["check", "chart", "--render"]), ("kubectl", ["scan", "--context", "lab"])])
+def test_the_temporary_directory_is_removed_and_the_signal_ends_the_process(tmp_path, number, tool, command):
+    write(tmp_path / "chart", CHART)
+    write(tmp_path, {f"bin/{tool}": WAITING})
+    (tmp_path / "bin" / tool).chmod(0o755)
+    temporary = tmp_path / "tmp"
+    temporary.mkdir()
+    os.mkfifo(tmp_path / "started")
+    environment = {"PATH": str(tmp_path / "bin"), "HOME": str(tmp_path), "TMPDIR": str(temporary)}
+    with subprocess.Popen([BINARY, *command], cwd=tmp_path, env=environment,
+                          preexec_fn=lambda: signal.signal(number, signal.SIG_DFL)) as program:  # noqa: PLW1509
+        assert (tmp_path / "started").read_text() == "yes\n"
+        before = list(temporary.iterdir())
+        program.send_signal(number)
+    assert before
+    assert (program.returncode, list(temporary.iterdir())) == (-number, [])
