@@ -3,6 +3,8 @@
 #   kubectl -n tempo-admission create secret generic load-balancer \
 #     --from-literal=subnets=subnet-0123,subnet-4567 --from-literal=certificate=arn:aws:acm:...
 # Services that exist keep what they have: the controller warns against changing the type of one.
+# This policy has only these rules: it judges no ConfigMap, and adds no annotations for Prometheus.
+# To keep the checks of tenants and of tempo.yaml, add the line `extends: default`.
 apiVersion: tempo-admission.io/v1alpha1
 kind: Policy
 mode: enforce

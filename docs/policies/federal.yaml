@@ -25,6 +25,7 @@ configs:
 - name: config
   reason: what leaves the cluster, and who may read, is decided here
   mode: enforce
+  secrets: true  # with configStorageType: Secret, the chart keeps tempo.yaml in a Secret
   limits:
   - {path: multitenancy_enabled, allowed: [true]}
   - {path: usage_report.reporting_enabled, allowed: [false]}

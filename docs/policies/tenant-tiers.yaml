@@ -14,8 +14,8 @@ tenants:
   - {path: ingestion.rate_limit_bytes, min: 1, max: 1000000, tenants: ["free-*", "*"], except: ["team-*", "vip-*"]}
   - {path: ingestion.rate_limit_bytes, min: 1, max: 15000000, tenants: ["team-*"]}
   - {path: ingestion.rate_limit_bytes, min: 1, max: 100000000, tenants: ["vip-*"]}
-  - {path: compaction.block_retention, max: 72h, tenants: ["free-*"]}
-  - {path: compaction.block_retention, max: 720h, except: ["free-*"]}
+  - {path: compaction.block_retention, max: 72h, tenants: ["free-*", "*"], except: ["team-*", "vip-*"]}
+  - {path: compaction.block_retention, max: 720h, tenants: ["team-*", "vip-*"]}
   deleteProtection: true
   changes:
     removalAnnotation: example.com/remove-tenants

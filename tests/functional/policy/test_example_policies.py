@@ -113,3 +113,25 @@ def test_before_the_migration_people_are_warned_of_what_3_0_refuses(answer):
     response = answer("migration-2-to-3", "validate", review(config))
     assert response["allowed"]
     assert any("compactor" in warning for warning in response["warnings"])
+
+
+@pytest.mark.parametrize("tenant, hours, allowed", [
+    ("*", 72, True), ("*", 73, False), ("free-a", 73, False), ("team-a", 720, True), ("team-a", 721, False), ("vip-a", 721, False)])
+def test_each_tier_has_its_retention(answer, tenant, hours, allowed):
+    block = {"ingestion": {"rate_limit_bytes": 1, "burst_size_bytes": 1}, "compaction": {"block_retention": f"{hours}h"}}
+    assert answer("tenant-tiers", "validate", review(overrides(yaml.safe_dump({"overrides": {tenant: block}}))))["allowed"] is allowed
+
+
+def test_under_audit_the_webhook_is_sent_a_config_in_a_secret():
+    printed = yaml.safe_load_all(run("policy", "webhooks", "--policy", FOLDER / "federal.yaml").stdout)
+    assert any("secrets" in rule["resources"] for one in printed for webhook in one["webhooks"] for rule in webhook["rules"])
+
+
+@pytest.mark.parametrize("name", ["service-mesh", "aws-internal-nlb"])
+def test_the_line_that_a_comment_offers_brings_back_the_checks_of_tenants(name, flags, tmp_path):
+    written = (FOLDER / f"{name}.yaml").read_text()
+    assert "`extends: default`" in written
+    (tmp_path / "extended.yaml").write_text(written + "extends: default\n")
+    done = run("review", "--phase", "validate", "--policy", tmp_path / "extended.yaml", *flags(name)[2:], "-",
+               stdin=review(overrides("overrides:\n  team-a:\n")))
+    assert "overrides/null-tenant" in codes(json.loads(done.stdout)["response"])
