@@ -13,11 +13,12 @@ bool denies_edit(const policy::Finding& stored) {
   return denies(stored) || (stored.mode == enforce && stored.what.stops_tempo());
 }
 
-void note_unguarded(const policy::NotJudged& why, std::string hint, CheckResult& result) {
+void note_unguarded(const policy::NotJudged& why, std::string hint, const std::string& kubectl,
+                    CheckResult& result) {
   if (why.reason.empty()) return;
   if (!why.labels.empty())
-    hint = "fix its errors, if it has any, and label it:\nkubectl -n " + result.namespace_name +
-           " label configmap " + result.name + why.labels + " --overwrite";
+    hint = "fix its errors, if it has any, and label it:\n" + kubectl + " -n " +
+           result.namespace_name + " label configmap " + result.name + why.labels + " --overwrite";
   result.findings.emplace_back().finding = {
       "scan", audit, why.key,
       diagnostic(code::scan_unguarded, {}, why.key + " is unguarded: " + why.reason,
@@ -28,7 +29,7 @@ void note_unguarded(const policy::NotJudged& why, std::string hint, CheckResult&
 // Without the webhook, a port that a hint removes would stay removed, and all ports be scraped.
 void reword(policy::Finding& finding, const CheckResult& result, policy::Mode of_webhook) {
   std::string& hint = finding.what.hint;
-  const auto at = hint.find(hint.ends_with('-') ? "run: kubectl annotate" : "have them added");
+  const auto at = hint.find(hint.ends_with('-') ? "run: kubectl" : "have them added");
   if (at != hint.npos && (result.is_unguarded || std::min(finding.mode, of_webhook) != enforce))
     hint.insert(at, "once the webhook enforces this rule, ");
   if (result.allowed && denies(finding)) finding.mode = result.is_unguarded ? audit : warn;
@@ -45,10 +46,11 @@ void StoredObjects::judge_next_edit(kube::AdmissionRequest update, CheckResult& 
   const std::string selector = is_in_reach ? "objectSelector" : "namespaceSelector";
   for (const std::string& key : result.keys)
     if (is_sent)
-      note_unguarded(unguarded(of_webhook_, update, key), "add a policy rule for it", result);
+      note_unguarded(unguarded(of_webhook_, update, key), "add a policy rule for it",
+                     policy_.kubectl(), result);
     else
       note_unguarded({key, "the webhook's " + selector + " leaves it out"}, "widen the selector",
-                     result);
+                     policy_.kubectl(), result);
   policy::Decision decision;
   if (is_sent && (!result.allowed || result.kind == "Service"))
     decision = decide(of_webhook_, kube::Phase::mutate, update, options_.now);

@@ -90,7 +90,8 @@ bool is_about_missing_annotation(const policy::Finding& finding) {
 // One finding for all, because one command adds them all. An empty patch is a write that changes
 // nothing else; with `kubectl annotate`, a value would stop following the Service's ports.
 std::optional<policy::Finding> missing_annotations(std::vector<policy::Finding> findings,
-                                                   const kube::AdmissionRequest& service) {
+                                                   const kube::AdmissionRequest& service,
+                                                   const std::string& kubectl) {
   std::erase_if(findings, std::not_fn(is_about_missing_annotation));
   if (findings.empty()) return std::nullopt;
   std::vector<std::string> keys;
@@ -103,8 +104,9 @@ std::optional<policy::Finding> missing_annotations(std::vector<policy::Finding> 
   });
   all.what.path = "metadata.annotations";
   all.what.message = "missing annotations: " + joined(keys, ", ");
-  all.what.hint = "have them added with:\nkubectl -n " + std::string(service.namespace_name) +
-                  " patch service " + std::string(service.name) + " --type=json --patch='[]'";
+  all.what.hint = "have them added with:\n" + kubectl + " -n " +
+                  std::string(service.namespace_name) + " patch service " +
+                  std::string(service.name) + " --type=json --patch='[]'";
   return all;
 }
 
@@ -206,7 +208,7 @@ void StoredObjects::add_service(const Item& item) {
   if (decision.rules.empty() && !reaches_tempo) return;
   Kept& kept = keep(item, request.namespace_name);
   kept.service_labels = labels_as_json(request.object);
-  kept.missing = missing_annotations(std::move(decision.findings), request);
+  kept.missing = missing_annotations(std::move(decision.findings), request, policy_.kubectl());
 }
 
 // A monitor is judged with each namespace in which it may select one of Tempo's Services.

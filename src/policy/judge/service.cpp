@@ -175,7 +175,7 @@ class ServiceJudge {
     if (request_.name.empty() || (!is_put_back && std::holds_alternative<InjectedValue>(source)))
       return fix_manifest;
     const std::string command =
-        "kubectl annotate service " + for_shell(request_.name) + " -n " +
+        model_.kubectl + " annotate service " + for_shell(request_.name) + " -n " +
         for_shell(request_.namespace_name) + " " +
         (is_put_back ? key + "-" : "--overwrite " + for_shell(key + "=" + wanted.value));
     if (request_.old_object.present() && author_of(key) != kube::Author::client)

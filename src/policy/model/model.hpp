@@ -68,6 +68,7 @@ struct Model {
   std::vector<ServiceRule> services;
   std::vector<TextRule> texts;               // of `tenants`, then of `configs`
   std::vector<Policy::RuleName> rule_names;  // of `services`, then of `texts`
+  std::string kubectl = "kubectl";
 };
 
 // The policy's severity for the code of a Diagnostic or a tempo::UnlistedFinding, but always error

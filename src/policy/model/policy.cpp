@@ -38,6 +38,16 @@ InForce in_force(const Policy& policy) {
   return found;
 }
 
+const std::string& Policy::kubectl() const {
+  return model_->kubectl;
+}
+
+Policy Policy::with_kubectl(std::string command) const {
+  Model model = *model_;
+  model.kubectl = std::move(command);
+  return Policy(std::make_shared<const Model>(std::move(model)));
+}
+
 Policy with_flags(const Policy& policy, const TempoFlags& flags) {
   Model model = policy.model();
   if (flags.expand_env) model.tempo.expand_env = flags.expand_env;
