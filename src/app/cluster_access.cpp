@@ -4,15 +4,18 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "app/output.hpp"
 #include "app/signals.hpp"
+#include "tempo_admission/base/ascii.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -54,26 +57,53 @@ Result<Kubectl> start_proxy(client::ClusterAccess& access, std::chrono::millisec
   return listening ? Result<Kubectl>(std::move(proxy)) : tl::unexpected(listening.error());
 }
 
+std::string quoted_for_shell(const std::string& word) {
+  const auto is_plain = [](char c) {
+    return is_letter_or_digit(c) || std::string_view("-_./:@").find(c) != std::string_view::npos;
+  };
+  if (std::ranges::all_of(word, is_plain)) return word;
+  std::string text = "'";
+  for (const char c : word) text += c == '\'' ? std::string("'\\''") : std::string(1, c);
+  return text + '\'';
+}
+
+// The name of the context that kubectl would use. This asks no server. A context without a server
+// is an error, because the proxy would use localhost:8080.
+Result<std::string> find_context(const client::ClusterAccess& access,
+                                 std::chrono::milliseconds limit) {
+  const char* const output = R"(-o=jsonpath={.current-context}{"\n"}{.clusters[*].cluster.server})";
+  const auto found = start_kubectl(access, {"config", "view", "--minify", output})->read(limit);
+  if (!found) return failure("found no context (" + found.error().message + ')');
+  std::string name = found->substr(0, found->rfind('\n'));
+  const bool has_server = found->size() > name.size() + 1;
+  if (name.empty() || !has_server) return failure("found no context");
+  return name;
+}
+
 }  // namespace
+
+std::string kubectl_for(const client::ClusterAccess& access) {
+  std::string command = "kubectl";
+  if (!access.kubeconfig.empty()) command += " --kubeconfig=" + quoted_for_shell(access.kubeconfig);
+  if (!access.context.empty()) command += " --context=" + quoted_for_shell(access.context);
+  return command;
+}
 
 Result<Kubectl> prepare_access(client::ClusterAccess& access, CurrentContext current,
                                std::chrono::milliseconds limit) {
   const bool is_named = !(access.kubeconfig + access.context).empty();
-  if (!is_named && (!(access.url + access.token_file + access.ca_file).empty() ||
-                    std::getenv("KUBERNETES_SERVICE_HOST") != nullptr))
-    return keep_piped_token(access.token_file);
-  if (!(access.url + access.token_file + access.ca_file).empty())
+  const bool is_direct = !(access.url + access.token_file + access.ca_file).empty();
+  const bool is_in_pod = std::getenv("KUBERNETES_SERVICE_HOST") != nullptr;
+  if (!is_named && (is_direct || is_in_pod)) return keep_piped_token(access.token_file);
+  if (is_direct)
     return failure("--context and --kubeconfig cannot be combined with the flags --kube-*");
   if (current == CurrentContext::refused && access.context.empty())
     return failure("--apply does not write to the current context; give --context or --kube-url");
-  // This asks no server. Without a context or its server, the proxy would use localhost:8080.
-  const char* const output = R"(-o=jsonpath={.current-context}{"\n"}{.clusters[*].cluster.server})";
-  const auto found = start_kubectl(access, {"config", "view", "--minify", output})->read(limit);
-  access.context = found ? found->substr(0, found->rfind('\n')) : "";
-  if (access.context.empty() || found->size() <= access.context.size() + 1)
-    return failure((is_named ? "" : "not running in a pod, and ") +
-                   ("found no context" + (found ? "" : " (" + found.error().message + ')')) +
+  const auto context = find_context(access, limit);
+  if (!context)
+    return failure((is_named ? "" : "not running in a pod, and ") + context.error().message +
                    "; give --kube-url, or a --context that has a server");
+  access.context = *context;
   print_notes({"using the context '" + access.context + '\''});
   return start_proxy(access, limit);
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <string>
 
 #include "app/child_process.hpp"
 #include "tempo_admission/client/api_server.hpp"
@@ -15,5 +16,9 @@ enum class CurrentContext : bool { used, refused };
 [[nodiscard]] Result<std::unique_ptr<ChildProcess>> prepare_access(client::ClusterAccess& access,
                                                                    CurrentContext current,
                                                                    std::chrono::milliseconds limit);
+
+// How a user calls kubectl for the cluster of a prepared access: "kubectl --context=staging". It is
+// plain "kubectl" if the cluster was not reached through a context.
+[[nodiscard]] std::string kubectl_for(const client::ClusterAccess& access);
 
 }  // namespace tempo_admission::app

@@ -5,6 +5,7 @@
 #include <map>
 #include <string>
 #include <utility>
+#include "app/cluster_access.hpp"
 #include "tempo_admission/base/clean_text.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/secret.hpp"
@@ -27,8 +28,8 @@ std::string write_scan(check::StoredReport scan, const ScanCommand& command) {
     const std::string& release = scan.references.at(result.file).release;
     services[result.namespace_name + (release.empty() ? "" : '/' + release) +
              ": warning: missing annotations [" + what.code + "]; " +
-             what.hint.substr(0, what.hint.find('\n')) + " kubectl -n " + result.namespace_name +
-             " patch service"] += ' ' + result.name;
+             what.hint.substr(0, what.hint.find('\n')) + ' ' + kubectl_for(command.cluster) +
+             " -n " + result.namespace_name + " patch service"] += ' ' + result.name;
   }
   const auto writer = writer_of(command, Listed::of_cluster);
   for (std::string& message : scan.failures) {

@@ -3,8 +3,10 @@
 #include <chrono>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 
+#include "app/cluster_access.hpp"
 #include "app/files/progress.hpp"
 #include "app/input_file.hpp"
 #include "app/report/report.hpp"
@@ -93,7 +95,8 @@ check::StoredReport scan_cluster(client::ApiServer& api, const ScanCommand& comm
   options.now = now_in_seconds();
   options.tempo.version = command.policy.tempo_version;
   options.file_of_value = policy.file_of_value;
-  check::StoredObjects objects(policy.policy, std::move(options), command.webhook);
+  check::StoredObjects objects(policy.policy.with_kubectl(kubectl_for(command.cluster)),
+                               std::move(options), command.webhook);
   Progress progress(0);
   Lines failures = list_all(api, command, objects, progress);
   progress.show("; judging those of Tempo");
