@@ -3,7 +3,11 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 #include "discovery/installations/found.hpp"
 #include "discovery/text/object.hpp"
 #include "discovery/text/trees.hpp"
@@ -54,15 +58,15 @@ bool is_for_other_chart(const FileFacts& facts, const Repository& repository) {
 // Values that nothing refers to may be for a chart of the repository's own, or a template may name
 // them among others.
 void doubt_lone_values(std::span<const Gap> unread, Repository& repository, Installation& lone) {
-  for (const Gap& gap : unread) {
-    const bool is_chart = gap.reason == other_chart;
-    if (!is_chart &&
-        !has_any_word(repository.documents.text(gap.place.file).value_or(""), {lone.name}))
-      continue;
-    return lone.gaps.push_back({lone.place,
-                                "no release names this file; it may be used with " + gap.place.file,
-                                is_chart ? Lack::patch : Lack::values});
-  }
+  const auto user = std::ranges::find_if(unread, [&](const Gap& gap) {
+    return gap.is_of_unknown_chart ||
+           has_any_word(repository.documents.text(gap.place.file).value_or(""), {lone.name});
+  });
+  if (user == unread.end()) return;
+  lone.gaps.push_back(
+      {.place = lone.place,
+       .reason = "no release names this file; it may be used with " + user->place.file,
+       .lack = user->is_of_unknown_chart ? Lack::patch : Lack::values});
 }
 
 void add_lone_files(const Repository& repository, const std::set<std::string>& used,
@@ -81,7 +85,7 @@ void add_lone_files(const Repository& repository, const std::set<std::string>& u
            kind == Content::unrendered ? "is a template; render it first" : "is not valid YAML",
            Lack::file});
     else if (is_for_other_chart(facts, repository))
-      unread.push_back({{facts.file}, other_chart, Lack::file});
+      unread.push_back(unknown_chart_gap({facts.file}));
     else
       found.push_back(
           {lone_installation(facts, entry == generated.end() ? nullptr : entry->second)});

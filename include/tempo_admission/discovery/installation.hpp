@@ -46,6 +46,7 @@ struct Gap {
   std::string path = {};
   std::string source = {};
   std::optional<Renderer> closed_by = {};  // the real program knows what is missing here
+  bool is_of_unknown_chart = false;        // the file is for a chart whose templates are not known
 };
 
 // What declares an installation. The last three are files that nothing refers to.

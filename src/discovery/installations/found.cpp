@@ -1,9 +1,12 @@
 #include "discovery/installations/found.hpp"
 
 #include <algorithm>
+#include <cstdint>
 #include <map>
 #include <set>
+#include <string>
 #include <utility>
+#include <vector>
 #include "discovery/text/object.hpp"
 #include "discovery/text/trees.hpp"
 #include "discovery/tools/local_charts.hpp"
@@ -78,7 +81,7 @@ void apply_corrections(const Repository& repository, std::vector<Found>& all,
 void describe_chart(Installation& installation) {
   if (installation.needs_rendering) {
     installation.release.reset();
-    installation.gaps = {{installation.place, other_chart, Lack::file}};
+    installation.gaps = {unknown_chart_gap(installation.place)};
   }
   if (!installation.release) return;
   Release& release = *installation.release;

@@ -3,6 +3,7 @@
 
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 #include "discovery/installations/scopes.hpp"
 #include "discovery/text/repository.hpp"
@@ -10,8 +11,12 @@
 
 namespace tempo_admission::discovery {
 
-inline constexpr const char* other_chart =
-    "its chart or its values cannot be read; render it first, with helm template";
+[[nodiscard]] inline Gap unknown_chart_gap(Place place) {
+  return {.place = std::move(place),
+          .reason = "its chart or its values cannot be read; render it first, with helm template",
+          .lack = Lack::file,
+          .is_of_unknown_chart = true};
+}
 
 struct Found {
   Installation installation;

@@ -1,6 +1,14 @@
 // Chooses the installations that the real tools have to render.
 #include <algorithm>
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <set>
+#include <span>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 #include "discovery/installations/found.hpp"
 #include "discovery/installations/tool_runs.hpp"
 #include "discovery/text/object.hpp"
@@ -32,7 +40,7 @@ OwnCharts own_charts(std::span<const Gap> unread, Repository& repository) {
   for (const Gap& gap : unread) {
     const auto chart = chart_above(gap.place.file, repository);
     const auto path = gap.place.file.substr(directory_of(chart).size());
-    if (gap.reason == other_chart && !path.starts_with("charts/"))
+    if (gap.is_of_unknown_chart && !path.starts_with("charts/"))
       charts[chart].insert(gap.place.file);
     else if (has_any_word('/' + path, {"/templates/", "/files/", "/values.yaml"}))
       charts[chart];
