@@ -3,9 +3,15 @@
 #include "discovery/tools/kustomize.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <map>
 #include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 #include "discovery/text/object.hpp"
 #include "discovery/tools/deployments.hpp"
 #include "tempo_admission/base/ascii.hpp"
@@ -71,14 +77,15 @@ class Builder {
   }
 
   // Of a file that is not a valid kustomization, every word may be a resource.
-  std::vector<std::string> paths_in(const std::string& file, Words lists) {
+  static std::vector<std::string> paths_in(const std::string& file, Words lists,
+                                           Documents& documents) {
     std::vector<std::string> paths;
-    if (const Value* tree = kustomization_at(file)) {
+    if (const Value* tree = kustomization_at(file, documents)) {
       for (const auto list : lists)
         for (const Value& item : items_at(*tree, list)) paths.push_back(text_at(item, ""));
       return paths;
     }
-    std::string text(documents_.text(file).value_or(""));
+    std::string text(documents.text(file).value_or(""));
     std::ranges::replace_if(text, [](char c) { return !is_in_path(c); }, ' ');
     for (const auto word : split(text, ' '))
       if (!word.empty()) paths.emplace_back(word);
@@ -86,8 +93,8 @@ class Builder {
   }
 
   // Null unless all its keys are words, as a no-break space is not.
-  const Value* kustomization_at(const std::string& file) {
-    const Value* tree = documents_.find({file});
+  static const Value* kustomization_at(const std::string& file, Documents& documents) {
+    const Value* tree = documents.find({file});
     const auto is_word = [](const Member& member) {
       return std::ranges::all_of(member.key, is_in_path);
     };
@@ -139,15 +146,20 @@ class Builder {
     }
   }
 
-  void find_relevant() {
-    for (const std::string_view name : repository_.names.below("")) {
-      const std::string file(name);
-      if (!is_kustomization(file)) continue;
-      for (const std::string& path : paths_in(file, {"resources", "bases", "components"}))
-        if (auto included = resolve(directory_of(file), path);
-            !included.empty() && included != file)
-          includers_[included].push_back(file);
+  // Few kustomizations lead to Tempo, so each is forgotten again here.
+  void add_edges_of_kustomization(const std::string& file) {
+    Documents once = documents_.without_files();
+    for (const std::string& path : paths_in(file, {"resources", "bases", "components"}, once)) {
+      const auto included = resolve(directory_of(file), path);
+      const bool gives_objects =
+          is_kustomization(included) || !repository_.facts_of(included).file.empty();
+      if (gives_objects && included != file) includers_[included].push_back(file);
     }
+  }
+
+  void find_relevant() {
+    for (const std::string_view name : repository_.names.below(""))
+      if (is_kustomization(name)) add_edges_of_kustomization(std::string(name));
     std::vector<std::string> todo;
     for (const FileFacts& facts : repository_.facts) {
       add_edges_of(facts);
@@ -170,7 +182,8 @@ class Builder {
       if (!repository_.facts_of(file).deployed.empty()) deploy_all(objects_of(file, documents_));
       return;
     }
-    if (const Value* tree = kustomization_at(file); tree && text_at(*tree, "kind") == "Component")
+    if (const Value* tree = kustomization_at(file, documents_);
+        tree && text_at(*tree, "kind") == "Component")
       return;
     include(file, objects);
     finish(std::move(objects), {.inputs = {file}});
@@ -201,10 +214,10 @@ class Builder {
       return add_gap({{file}, "is part of a cycle, or of too many kustomizations", Lack::patch},
                      objects);
     files_.insert(file);
-    const Value* tree = kustomization_at(file);
+    const Value* tree = kustomization_at(file, documents_);
     const bool is_component = tree != nullptr && text_at(*tree, "kind") == "Component";
     std::vector<Object> own = is_component ? std::exchange(objects, {}) : std::vector<Object>();
-    for (const std::string& path : paths_in(file, {"resources", "bases"}))
+    for (const std::string& path : paths_in(file, {"resources", "bases"}, documents_))
       if (const auto included = resolve(directory_of(file), path);
           !included.empty() && included != file)
         include(included, own);
