@@ -173,6 +173,7 @@ Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> fi
     if (one.scope == nullptr && one.installation.release &&
         repository.facts_of(one.installation.place.file).corrections.empty())
       doubt_lone_values(result.unread, repository, one.installation);
+  append(result.unread, scopes.unfollowed());
   (rendering == Rendering::on ? conclude_with_renders : conclude)(std::move(found), scopes,
                                                                   repository, result);
   return result;

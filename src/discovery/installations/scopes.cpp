@@ -1,7 +1,11 @@
 #include "discovery/installations/scopes.hpp"
 
 #include <algorithm>
+#include <set>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 #include "discovery/text/trees.hpp"
 #include "discovery/tools/commands.hpp"
 #include "discovery/tools/kustomize.hpp"
@@ -33,6 +37,7 @@ Scopes::Scopes(Repository& repository) {
     }
   }
   built_ = std::move(builds.used);
+  unfollowed_ = std::move(builds.unfollowed);
   add_unbuilt(repository);
   for_each(&Declarations::stores, [this](auto& one, auto& scope) { stores_.add(one, scope); });
   for_each(&Declarations::sources, [this](auto& one, auto& scope) { sources_.add(one, scope); });

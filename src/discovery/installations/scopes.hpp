@@ -3,9 +3,11 @@
 #pragma once
 
 #include <deque>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 #include "discovery/text/repository.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
@@ -37,6 +39,8 @@ class Scopes {
 
   // The files that a kustomization builds or patches with, and those kustomizations.
   [[nodiscard]] const std::set<std::string>& built_files() const { return built_; }
+  // Where a run of kustomize has stopped, so that objects are missing from its scope.
+  [[nodiscard]] const std::vector<Gap>& unfollowed() const { return unfollowed_; }
 
   // `name` is "KIND/NAME". An object of another scope counts if the own one has none, unless that
   // scope is only another overlay of the same base.
@@ -84,6 +88,7 @@ class Scopes {
   void add_unbuilt(Repository& repository);
 
   std::set<std::string> built_;
+  std::vector<Gap> unfollowed_;
   std::deque<Declarations> made_;
   std::deque<Scope> scopes_;
   Index<Store> stores_;

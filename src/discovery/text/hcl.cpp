@@ -2,7 +2,11 @@
 #include "discovery/text/hcl.hpp"
 
 #include <algorithm>
+#include <cstddef>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"
@@ -101,13 +105,31 @@ class HclReader {
     return key;
   }
 
+  // Skips from an opening bracket to its closing one, so that what follows keeps its place.
+  void skip_brackets() {
+    for (std::size_t open = 0; !rest_.empty(); skip_blanks()) {
+      if (skip_any("{[(")) {
+        ++open;
+      } else if (skip_any("}])")) {
+        if (--open == 0) return;
+      } else {
+        term(max_depth);
+      }
+    }
+  }
+
+  // What is nested too deeply counts as an expression whose value is not known.
   Hcl term(int depth) {
     if (skip_any("\"")) return {.kind = Kind::string, .text = string()};
     if (rest_.starts_with("<<")) return {.kind = Kind::string, .text = heredoc()};
     Hcl value{.kind = Kind::word, .text = word()};
-    if (!value.text.empty() && !is_at("(")) return value;
-    if (!is_at("{[(") || depth == max_depth) {
+    if (!value.text.empty() && (!is_at("(") || depth == max_depth)) return value;
+    if (!is_at("{[(")) {
       skip_to(1);
+      return {};
+    }
+    if (depth == max_depth) {
+      skip_brackets();
       return {};
     }
     value.kind = is_at("{") ? Kind::object : is_at("[") ? Kind::list : Kind::call;

@@ -8,6 +8,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -59,6 +60,7 @@ class Builder {
     for (const std::string& file : deploying_itself_) build_root(file);
     for (const std::string& file : relevant_)
       if (!includers_.contains(file)) build_root(file);
+    while (!cut_off_.empty()) build_cut_off(cut_off_.extract(cut_off_.begin()).value());
     for (const std::string& file : relevant_) build_root(file);  // what is left is a cycle
     return std::move(builds_);
   }
@@ -202,25 +204,64 @@ class Builder {
     builds_.all.push_back({root_, std::move(objects)});
   }
 
-  // A component works on the objects that are there. Any other kustomization only adds its own.
-  void include(const std::string& file, std::vector<Object>& objects) {
-    if (!is_kustomization(file)) {
-      if (repository_.facts_of(file).file.empty()) return;
-      files_.insert(file);
-      return append(objects, objects_of(file, documents_));
+  // What lies beyond a limit is still judged, but what the kustomizations above do is not known.
+  void build_cut_off(const std::string& file) {
+    const std::size_t first = builds_.all.size();
+    build_root(file);
+    const Gap gap{.place = {file},
+                  .reason = "the kustomizations that include this one are not followed",
+                  .lack = Lack::patch};
+    for (Build& build : std::span(builds_.all).subspan(first)) add_gap(gap, build.objects);
+  }
+
+  // Counts one more inclusion. Returns false if that is beyond a limit.
+  bool is_within_limits() { return ++inclusions_ <= max_inclusions && active_.size() < max_depth; }
+
+  // The objects that are missing cannot carry a gap, so the root of the build gets one.
+  void note_unfollowed(const std::string& reason) {
+    if (stopped_roots_.insert(root_.text()).second)
+      builds_.unfollowed.push_back({.place = root_, .reason = reason, .lack = Lack::file});
+  }
+
+  void note_limit() {
+    note_unfollowed("is not followed to its end: the limits are " + std::to_string(max_depth) +
+                    " levels, and " + std::to_string(max_inclusions) +
+                    " kustomizations in all; check what kustomize build prints");
+  }
+
+  // Makes the kustomization active. If it cannot be, `objects` or the root get a gap.
+  bool enter(const std::string& file, std::vector<Object>& objects) {
+    const bool is_allowed = is_within_limits();
+    if (is_allowed && active_.insert(file).second) return true;
+    add_gap({{file}, "is part of a cycle, or of too many kustomizations", Lack::patch}, objects);
+    if (!relevant_.contains(file)) return false;
+    if (!is_allowed) {
+      note_limit();
+      cut_off_.insert(file);
+    } else if (objects.empty()) {
+      note_unfollowed("includes a cycle of kustomizations, which kustomize refuses");
     }
-    if (++inclusions_ > max_inclusions || active_.size() == max_depth ||
-        !active_.insert(file).second)
-      return add_gap({{file}, "is part of a cycle, or of too many kustomizations", Lack::patch},
-                     objects);
+    return false;
+  }
+
+  void include(const std::string& file, std::vector<Object>& objects) {
+    if (is_kustomization(file)) return include_kustomization(file, objects);
+    if (repository_.facts_of(file).file.empty()) return;
+    files_.insert(file);
+    append(objects, objects_of(file, documents_));
+  }
+
+  // A component works on the objects that are there. Any other kustomization only adds its own.
+  void include_kustomization(const std::string& file, std::vector<Object>& objects) {
+    if (!enter(file, objects)) return;
     files_.insert(file);
     const Value* tree = kustomization_at(file, documents_);
     const bool is_component = tree != nullptr && text_at(*tree, "kind") == "Component";
     std::vector<Object> own = is_component ? std::exchange(objects, {}) : std::vector<Object>();
-    for (const std::string& path : paths_in(file, {"resources", "bases"}, documents_))
-      if (const auto included = resolve(directory_of(file), path);
-          !included.empty() && included != file)
-        include(included, own);
+    for (const std::string& path : paths_in(file, {"resources", "bases"}, documents_)) {
+      const auto included = resolve(directory_of(file), path);
+      if (!included.empty() && included != file) include(included, own);
+    }
     if (tree != nullptr)
       customize(*tree, file, own);
     else
@@ -273,8 +314,9 @@ class Builder {
     const auto files = files_deployed_from(*directory);
     const bool leads_to_tempo =
         std::ranges::any_of(files, [&](auto& one) { return relevant_.contains(one); });
-    if (!leads_to_tempo || ++inclusions_ > max_inclusions || !active_.insert(*directory).second)
-      return;
+    if (!leads_to_tempo || active_.contains(*directory)) return;
+    if (!is_within_limits()) return note_limit();
+    active_.insert(*directory);
     std::vector<Object> objects;
     for (const std::string& file : files) include(file, objects);
     auto gaps = apply(deployment.options, *directory, keys_of_deployment, objects);
@@ -285,8 +327,11 @@ class Builder {
       object.origin.variables =
           has_substitution(object) ? variables : std::make_shared<const Variables>();
     if (active_.size() == 1 && !is_kustomization(root_.file)) root_ = deployer.origin.place;
-    finish(std::move(objects),
-           {Renderer::kustomize, files, {}, deployment.options, *directory, variables, gaps});
+    finish(std::move(objects), {.inputs = files,
+                                .options = deployment.options,
+                                .directory = *directory,
+                                .variables = variables,
+                                .gaps = gaps});
     active_.erase(*directory);
   }
 
@@ -296,8 +341,10 @@ class Builder {
   std::set<std::string> relevant_;  // the files that lead to a release or a container
   std::set<std::string> deploying_itself_;
   std::set<std::string> roots_;
-  std::set<std::string> active_;  // kustomizations and directories
-  std::set<std::string> files_;   // of the current build
+  std::set<std::string> stopped_roots_;  // the places of those that have a gap in `unfollowed`
+  std::set<std::string> cut_off_;        // kustomizations beyond a limit that are still to be built
+  std::set<std::string> active_;         // kustomizations and directories
+  std::set<std::string> files_;          // of the current build
   std::size_t inclusions_ = 0;
   Place root_;
   Builds builds_;

@@ -4,6 +4,7 @@
 
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 #include "discovery/text/object.hpp"
 #include "discovery/text/repository.hpp"
@@ -17,7 +18,8 @@ struct Build {
 
 struct Builds {
   std::vector<Build> all;
-  std::set<std::string> used;  // the files that are in a build, or patch one
+  std::set<std::string> used;   // the files that are in a build, or patch one
+  std::vector<Gap> unfollowed;  // where a build has stopped on its way to a release or a container
 };
 
 // Builds each kustomization that leads to a release or a container and that nothing includes.

@@ -1,0 +1,43 @@
+"""What a search cannot follow or read to its end is never taken for clean, or for absent."""
+
+import pytest
+from repositories import CONFIG, OLD, Report, config_map, deployer, deployment, run, terraform, text
+
+NEWER = [{"name": "grafana/tempo", "newTag": "3.0.3"}]
+
+
+def stack(levels, config):
+    """Each kustomization includes the next one, and the first moves the image to Tempo 3."""
+    files = {f"{level}/kustomization.yaml": {"resources": [f"../{level + 1}"]} for level in range(levels)}
+    files["0/kustomization.yaml"]["images"] = NEWER
+    return files | {f"{levels}/kustomization.yaml": {"resources": ["all.yaml"]},
+                    f"{levels}/all.yaml": text(deployment(), config_map({"main.yaml": config}))}
+
+
+def test_kustomizations_within_the_limit_are_followed(tmp_path):
+    report = Report(tmp_path, stack(99, OLD))
+    assert (report.code, report.complete, report.versions) == (1, [True], ["3.0.3"])
+
+
+@pytest.mark.parametrize("levels", [100, 130, 250])
+def test_kustomizations_beyond_the_limit_leave_a_gap_at_the_top_and_one_partial_installation(tmp_path, levels):
+    report = Report(tmp_path, stack(levels, OLD))
+    assert (report.code, report.complete) == (1, [False])
+    assert "0/kustomization.yaml" in {gap["file"] for gap in report.gaps}
+
+
+def test_a_cycle_that_comes_before_any_object_leaves_a_gap(tmp_path):
+    files = stack(1, CONFIG) | {"1/kustomization.yaml": {"resources": ["../0", "all.yaml"]}}
+    assert any("cycle" in gap["reason"] for gap in Report(tmp_path, files).gaps)
+
+
+def test_too_long_a_chain_of_flux_kustomizations_leaves_a_gap(tmp_path):
+    files = {f"{level}/next.yaml": deployer(f"./{level + 1}") for level in range(120)}
+    files["120/all.yaml"] = text(deployment(), config_map({"main.yaml": CONFIG}))
+    assert any("100 levels" in gap["reason"] for gap in Report(tmp_path, files).gaps)
+
+
+def test_a_deep_expression_of_terraform_hides_nothing_after_it(tmp_path):
+    body = f'  depends_on = {"[" * 60}{"]" * 60}\n  values = [file("limits.txt")]'
+    files = {"main.tf": terraform(body), "limits.txt": "per_tenant_overrides: {a: {ingestion: {rate_limit_byte: 1}}}\n"}
+    assert "limits.txt overrides/unknown-field" in Report(tmp_path, files).errors
