@@ -3,6 +3,13 @@
 #include <re2/re2.h>
 
 #include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
 #include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
 #include "discovery/text/trees.hpp"
@@ -10,6 +17,8 @@
 #include "discovery/tools/mentions.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/tempo/recognition.hpp"
 
@@ -44,16 +53,25 @@ bool is_named_like_values(std::string_view path) {
                           : name.starts_with("values") && helm::is_in_table(parent);
 }
 
+// Other charts have a key `tempo` too, so these count only in a file that is meant as values.
+constexpr auto paths_of_single_binary =
+    std::to_array<std::string_view>({"tempo.retention", "tempo.storage", "tempo.server"});
+
+bool is_meant_as_values(const FileText& file) {
+  return file.chosen == Chosen::by_name || has_any_word(file.path, {"values", "helm"});
+}
+
 bool are_values(const Value& mapping, const FileText& file) {
   if (mapping.members.empty() || has_any_path(mapping, {"datasources", "services", "apiVersion"}))
     return false;
   if (has_tempo_values(mapping) || is_named_like_values(file.path)) return true;
-  if (has_any_word(file.text, {"# tempo-admission/chart:"}) &&
-      !has_any_path(mapping, {"releases", "helm", "helmCharts", "dependencies"}))
-    return true;
+  const bool names_its_chart = has_any_word(file.text, {"# tempo-admission/chart:"});
+  const bool declares_releases =
+      has_any_path(mapping, {"releases", "helm", "helmCharts", "dependencies"});
+  if (names_its_chart && !declares_releases) return true;
   if (file.chosen == Chosen::by_name && helm::has_form_of_declaration(mapping)) return true;
-  return (file.chosen == Chosen::by_name || has_any_word(file.path, {"values", "helm"})) &&
-         has_any_path(mapping, {"tempo.retention", "tempo.storage", "tempo.server"});
+  const auto has_path = [&](std::string_view path) { return has_any_path(mapping, {path}); };
+  return is_meant_as_values(file) && std::ranges::any_of(paths_of_single_binary, has_path);
 }
 
 // Values may have nothing but `overrides` or `storage`, and then only their name says what they
@@ -117,6 +135,37 @@ Content content_of_lines(const FileText& file) {
   if (has_kind) return Content::manifests;
   if (is_named_like_values(file.path) || has_top_key(text, "tempo")) return Content::values;
   return is_named ? Content::manifests : Content::unreadable;
+}
+
+// The limits of the conversion to values have no code.
+bool is_beyond_limit(const Diagnostic& why) {
+  return why.code.empty() ||
+         is_one_of(why.code, {code::yaml_too_large.code, code::yaml_too_many_nodes.code,
+                              code::yaml_too_deep.code, code::yaml_too_costly.code,
+                              code::yaml_alias_expansion.code});
+}
+
+// Whether the text has the keys of a path in their order, in any style and at any depth.
+bool has_keys_of(std::string_view path, std::string_view text) {
+  std::string keys;
+  for (const auto key : split(path, '.'))
+    keys += R"((^|[\s{,"']))" + std::string(key) + R"(["']? *:.*)";
+  return has_match(text, pattern("(?s)" + keys));
+}
+
+// A text that is beyond a limit has no tree, so its keys have to show that it is Tempo's.
+bool has_keys_of_values(const FileText& file) {
+  const auto has_keys = [&](std::string_view path) { return has_keys_of(path, file.text); };
+  return std::ranges::any_of(paths_of_tempo_values, has_keys) ||
+         has_any_word(file.text, {"# tempo-admission/chart:"}) ||
+         (is_meant_as_values(file) && std::ranges::any_of(paths_of_single_binary, has_keys));
+}
+
+Content content_of_unparsed(const FileText& file, const Diagnostic& why) {
+  const Content content = content_of_lines(file);
+  const bool is_open = content == Content::other || content == Content::unreadable;
+  if (!is_open || !is_beyond_limit(why) || !has_keys_of_values(file)) return content;
+  return says_kind(file.text) ? Content::manifests : Content::values;
 }
 
 // Its kind may be misspelled or missing.
@@ -273,7 +322,7 @@ FileFacts examine(const FileText& file) {
   if (const Documents::Parsed& parsed = documents.parsed(name))
     add_documents(*parsed, file, facts);
   else
-    facts.content = content_of_lines(file);
+    facts.content = content_of_unparsed(file, parsed.error());
   facts.mentions = mentions_in(name, documents);
   facts.has_variables = has_any_word(file.text, {"${"});
   if (!is_filled_in(file, facts)) return facts;

@@ -2,6 +2,7 @@
 // what it declares, and which of its keys are not understood. Knows nothing of other objects.
 #pragma once
 
+#include <array>
 #include <map>
 #include <string>
 #include <string_view>
@@ -46,6 +47,12 @@ struct Object {
 // "key.inner" if only some keys below it are known, or "key=value" if only that value is.
 void note_unknown_keys(const Value& mapping, std::string_view known, const Documents& documents,
                        std::vector<Gap>& gaps);
+
+// No other chart than Tempo's has these values.
+inline constexpr auto paths_of_tempo_values = std::to_array<std::string_view>(
+    {"per_tenant_overrides", "global_overrides", "traces.otlp.grpc.enabled",
+     "traces.otlp.http.enabled", "traces.jaeger", "storage.trace", "metricsGenerator", "tempoQuery",
+     "tempo.structuredConfig", "tempo.receivers", "tempo.overrides"});
 
 // Whether values have a setting that only Tempo's charts have, also below the name of a subchart.
 [[nodiscard]] bool has_tempo_values(const yaml::Value& values);

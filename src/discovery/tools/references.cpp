@@ -2,6 +2,7 @@
 // that name charts. Reads one document and knows nothing of other files.
 #include <algorithm>
 #include <array>
+#include <cstddef>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -267,14 +268,13 @@ class ReferenceReader {
 }  // namespace
 
 bool has_tempo_values(const Value& values) {
+  const auto has_path = [&](std::string_view path) { return has_any_path(values, {path}); };
+  const auto is_tempos_subchart = [](const yaml::Member& member) {
+    return installs_tempo(member.key) && has_tempo_values(member.value);
+  };
   return helm::has_declaration(values) || helm::names_tokens_passwords(values) ||
-         has_any_path(values, {"per_tenant_overrides", "global_overrides",
-                               "traces.otlp.grpc.enabled", "traces.otlp.http.enabled",
-                               "traces.jaeger", "storage.trace", "metricsGenerator", "tempoQuery",
-                               "tempo.structuredConfig", "tempo.receivers", "tempo.overrides"}) ||
-         std::ranges::any_of(values.members, [](const yaml::Member& member) {
-           return installs_tempo(member.key) && has_tempo_values(member.value);
-         });
+         std::ranges::any_of(paths_of_tempo_values, has_path) ||
+         std::ranges::any_of(values.members, is_tempos_subchart);
 }
 
 bool holds_tempo_values(const Value& value, Packing packing, Documents& documents) {

@@ -41,3 +41,20 @@ def test_a_deep_expression_of_terraform_hides_nothing_after_it(tmp_path):
     body = f'  depends_on = {"[" * 60}{"]" * 60}\n  values = [file("limits.txt")]'
     files = {"main.tf": terraform(body), "limits.txt": "per_tenant_overrides: {a: {ingestion: {rate_limit_byte: 1}}}\n"}
     assert "limits.txt overrides/unknown-field" in Report(tmp_path, files).errors
+
+
+DEEP = "lists: " + "[" * 150 + "]" * 150 + "\n"
+ALIASES = "a0: &a0 [1, 1, 1, 1]\n" + "".join(f"a{n}: &a{n} [{', '.join([f'*a{n - 1}'] * 4)}]\n" for n in range(1, 16))
+
+
+@pytest.mark.parametrize("excess", [DEEP, ALIASES], ids=["depth", "aliases"])
+@pytest.mark.parametrize("values", [
+    "metricsGenerator: {enabled: true}\n", "tempo:\n  retention: 14d\n", "traces:\n  jaeger: {}\n", 'tempoQuery: {"enabled": true}\n'])
+def test_values_beyond_a_limit_fail_the_search(tmp_path, values, excess):
+    done = run(tmp_path, {"prod/values.yaml": excess + values}, ".")
+    assert done.returncode == 2 and "prod/values.yaml" in done.stderr
+
+
+@pytest.mark.parametrize("excess", [DEEP, ALIASES], ids=["depth", "aliases"])
+def test_the_values_of_another_program_beyond_a_limit_are_skipped(tmp_path, excess):
+    assert Report(tmp_path, {"values.yaml": "traces: {endpoint: 'http://tempo:4318'}\n" + excess}).code == 0
