@@ -28,6 +28,7 @@ add_room(discovery
     tools/mentions.cpp
     tools/references.cpp
     tools/stores.cpp
+    tools/templated_releases.cpp
     tools/terraform.cpp
     tools/transformers.cpp
     tools/workloads.cpp

@@ -11,6 +11,7 @@
 #include "discovery/installations/found.hpp"
 #include "discovery/text/object.hpp"
 #include "discovery/text/trees.hpp"
+#include "discovery/tools/templated_releases.hpp"
 #include "tempo_admission/discovery/examine.hpp"
 #include "tempo_admission/helm/charts.hpp"
 
@@ -46,13 +47,20 @@ Installation lone_installation(const FileFacts& facts, const Entry* generated) {
 
 // Values in a chart that is not Tempo's mean what its templates make of them.
 bool is_for_other_chart(const FileFacts& facts, const Repository& repository) {
-  if (!facts.corrections.empty() || (facts.content != Content::values && !facts.may_be_values))
-    return false;
-  const auto directory = directory_of(facts.file);
-  const bool is_below = is_listed(name_of(directory.substr(0, directory.size() - 1)),
-                                  "ci values env envs environments");
-  return !repository.first_of(directory, {"Chart.yaml"}).empty() ||
-         (is_below && !repository.first_of(parent_of(directory), {"Chart.yaml"}).empty());
+  const bool may_be_values = facts.content == Content::values || facts.may_be_values;
+  return may_be_values && facts.corrections.empty() &&
+         chart_of_values(facts.file, repository).has_value();
+}
+
+Gap template_gap(const std::string& file) {
+  return {.place = {file}, .reason = "is a template; render it first", .lack = Lack::file};
+}
+
+// Those that show by themselves that they are Tempo's are among the lone files.
+void add_templates_of_releases(const Repository& repository, std::vector<Gap>& unread) {
+  for (const std::string& file : templates_of_releases(repository))
+    if (repository.facts_of(file).content != Content::unrendered)
+      unread.push_back(template_gap(file));
 }
 
 // Values that nothing refers to may be for a chart of the repository's own, or a template may name
@@ -69,26 +77,29 @@ void doubt_lone_values(std::span<const Gap> unread, Repository& repository, Inst
        .lack = user->is_of_unknown_chart ? Lack::patch : Lack::values});
 }
 
+// A declaration that kustomize makes a ConfigMap of is not the values of a chart.
+bool is_declaration(const FileFacts& facts, const Entry* generated) {
+  return generated != nullptr && generated->key == "tenants.yaml" &&
+         facts.content == Content::values;
+}
+
 void add_lone_files(const Repository& repository, const std::set<std::string>& used,
                     std::vector<Found>& found, std::vector<Gap>& unread) {
   const auto generated = generated_files(repository);
   for (const FileFacts& facts : repository.facts) {
     const Content kind = facts.content;
-    const auto entry = generated.find(facts.file);
-    // A declaration that kustomize makes a ConfigMap of is not the values of a chart.
-    const bool is_declaration =
-        entry != generated.end() && entry->second->key == "tenants.yaml" && kind == Content::values;
-    if (kind <= Content::manifests || used.contains(facts.file) || is_declaration) continue;
-    if (kind >= Content::unrendered)
-      unread.push_back(
-          {{facts.file},
-           kind == Content::unrendered ? "is a template; render it first" : "is not valid YAML",
-           Lack::file});
+    if (kind <= Content::manifests || used.contains(facts.file)) continue;
+    const auto made = generated.find(facts.file);
+    const Entry* entry = made == generated.end() ? nullptr : made->second;
+    if (is_declaration(facts, entry)) continue;
+    if (kind == Content::unrendered)
+      unread.push_back(template_gap(facts.file));
+    else if (kind == Content::unreadable)
+      unread.push_back({.place = {facts.file}, .reason = "is not valid YAML", .lack = Lack::file});
     else if (is_for_other_chart(facts, repository))
       unread.push_back(unknown_chart_gap({facts.file}));
     else
-      found.push_back(
-          {lone_installation(facts, entry == generated.end() ? nullptr : entry->second)});
+      found.push_back({.installation = lone_installation(facts, entry)});
   }
 }
 
@@ -169,6 +180,7 @@ Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> fi
                   [&](auto& one, auto& scope) { found.push_back({one, &scope}); });
   Survey result;
   add_lone_files(repository, used, found, result.unread);
+  add_templates_of_releases(repository, result.unread);
   for (Found& one : found)
     if (one.scope == nullptr && one.installation.release &&
         repository.facts_of(one.installation.place.file).corrections.empty())

@@ -1,0 +1,95 @@
+#include "discovery/tools/templated_releases.hpp"
+
+#include <re2/re2.h>
+
+#include <algorithm>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "discovery/text/file_names.hpp"
+#include "discovery/text/object.hpp"
+#include "discovery/text/trees.hpp"
+
+namespace tempo_admission::discovery {
+namespace {
+
+// "http://tempo" is the address of a server, and "oci://registry/tempo" that of a chart.
+bool is_name_of_tempos_chart(std::string_view text) {
+  return !text.starts_with("http") && installs_tempo(text);
+}
+
+// Whether any key or string in the value is the name of one of Tempo's charts.
+bool has_name_of_tempos_chart(const Value& value) {
+  const auto is_in_member = [](const Member& member) {
+    return is_name_of_tempos_chart(member.key) || has_name_of_tempos_chart(member.value);
+  };
+  return is_name_of_tempos_chart(text_at(value, "")) ||
+         std::ranges::any_of(value.items, has_name_of_tempos_chart) ||
+         std::ranges::any_of(value.members, is_in_member);
+}
+
+// Only a plain path into the values is looked up. A loop or a helper may take any of them.
+bool may_give_tempos_chart(const std::string& expression, const Value& values) {
+  static const RE2 path_in_values(R"(\.Values\.([\w.]+))", RE2::Latin1);
+  re2::StringPiece rest(expression);
+  bool has_path = false;
+  for (std::string path; RE2::FindAndConsume(&rest, path_in_values, &path);) {
+    has_path = true;
+    const Value* value = find_path(values, path);
+    if (value != nullptr && has_name_of_tempos_chart(*value)) return true;
+  }
+  return !has_path && has_name_of_tempos_chart(values);
+}
+
+bool may_print_release_of_tempo(std::string_view text, const Value& values) {
+  static const RE2 release_kind(R"(kind\W{1,5}(HelmRelease|HelmChart|Application|OCIRepository))",
+                                RE2::Latin1);
+  static const RE2 templated_chart(R"((?:[\s{,]chart: *|\burl: *["']?oci://)([^\n]*\{\{[^\n]*))",
+                                   RE2::Latin1);
+  static const RE2 templated_source(R"((?s)kind\W{1,5}OCIRepository.*?\burl: *([^\n]*\{\{[^\n]*))",
+                                    RE2::Latin1);
+  const re2::StringPiece whole(text.data(), text.size());
+  if (!RE2::PartialMatch(whole, release_kind)) return false;
+  for (const RE2* place : {&templated_chart, &templated_source}) {
+    re2::StringPiece rest = whole;
+    for (std::string expression; RE2::FindAndConsume(&rest, *place, &expression);)
+      if (may_give_tempos_chart(expression, values)) return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+std::optional<std::string_view> chart_of_values(std::string_view file,
+                                                const Repository& repository) {
+  const auto is_chart = [&](std::string_view directory) {
+    return !repository.first_of(directory, {"Chart.yaml"}).empty();
+  };
+  const auto directory = directory_of(file);
+  if (is_chart(directory)) return directory;
+  const auto name = name_of(directory.substr(0, directory.size() - 1));
+  if (is_listed(name, "ci values env envs environments") && is_chart(parent_of(directory)))
+    return parent_of(directory);
+  return std::nullopt;
+}
+
+// Values that name Tempo's chart say "tempo", so they are among the files that were examined.
+std::set<std::string> templates_of_releases(const Repository& repository) {
+  std::set<std::string> templates;
+  for (const FileFacts& facts : repository.facts) {
+    const auto chart = chart_of_values(facts.file, repository);
+    if (!chart || facts.has_commands || name_of(facts.file) == "Chart.yaml") continue;
+    Documents once = repository.documents.without_files();
+    const Value& values = once.top_of(facts.file);
+    if (!has_name_of_tempos_chart(values)) continue;
+    for (const std::string_view name : repository.names.below(std::string(*chart) + "templates/")) {
+      const std::string file(name);
+      if (may_print_release_of_tempo(once.text(file).value_or(""), values)) templates.insert(file);
+    }
+  }
+  return templates;
+}
+
+}  // namespace tempo_admission::discovery
