@@ -78,8 +78,9 @@ bool are_values(const Value& mapping, const FileText& file) {
 // are.
 Content own_content(const FileText& file) {
   using Kind = tempo::Recognition::Kind;
-  const auto [kind, is_evident] = tempo::recognize(
-      file.text, has_any_word(name_of(file.path), {"overrides"}) ? Kind::overrides : Kind::config);
+  const Kind by_name =
+      has_any_word(name_of(file.path), {"overrides"}) ? Kind::overrides : Kind::config;
+  const auto [kind, is_evident] = tempo::recognize(file.text, by_name);
   const bool is_called_tempo = file.chosen == Chosen::by_name ||
                                name_of(file.path).starts_with("tempo.") ||
                                (kind == Kind::overrides && says_tempo(file.path));
@@ -87,6 +88,14 @@ Content own_content(const FileText& file) {
   const bool is_config = has_any_word(file.text, {" receivers:"}) && is_evident;
   if (is_named_like_values(file.path) && !is_config) return Content::other;
   return kind == Kind::config ? Content::config : Content::overrides;
+}
+
+bool has_lines_of_config(std::string_view text) {
+  const bool has_receivers =
+      has_any_word(text, {"distributor:"}) && has_any_word(text, {"receivers:"});
+  const bool has_storage =
+      has_any_word(text, {"storage:"}) && has_any_word(text, {" trace:", "\ttrace:"});
+  return has_receivers || has_storage;
 }
 
 // A mention is not enough: the files of Grafana and of collectors have Tempo's address.
@@ -98,12 +107,11 @@ bool has_tempo_lines(std::string_view text, std::string_view path) {
   static const RE2 lists_chart = pattern(R"(name\W{1,5}tempo(-distributed)?([^\w./-]|$))");
   static const RE2 has_release =
       pattern(R"(kind\W{1,5}(HelmRelease|HelmChart|Application)|helmCharts\W|dependencies\W)");
-  const bool is_called_tempo = says_tempo(name_of(path));
-  return (has_any_word(text, {"distributor:"}) && has_any_word(text, {"receivers:"})) ||
-         (has_any_word(text, {"storage:"}) && has_any_word(text, {" trace:", "\ttrace:"})) ||
-         is_named_like_values(path) || has_match(text, names_tempo) ||
-         (has_match(text, has_release) && (is_called_tempo || has_match(text, lists_chart))) ||
-         (is_called_tempo && (has_top_key(text, "tempo") || has_top_key(text, "overrides")));
+  if (has_lines_of_config(text) || is_named_like_values(path) || has_match(text, names_tempo))
+    return true;
+  const bool declares_release = has_match(text, has_release);
+  if (!says_tempo(name_of(path))) return declares_release && has_match(text, lists_chart);
+  return declares_release || has_top_key(text, "tempo") || has_top_key(text, "overrides");
 }
 
 // A README, a dashboard, a data source, a helper for labels or an Ingress can hold none of Tempo's

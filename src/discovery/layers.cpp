@@ -2,9 +2,12 @@
 
 #include <algorithm>
 #include <set>
+#include <span>
+#include <string>
 #include <string_view>
 #include <utility>
 #include <variant>
+#include <vector>
 #include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
 #include "discovery/text/trees.hpp"
@@ -257,12 +260,14 @@ class LayerReader {
       fill(member.value, layer, drops_quotes);
     }
     auto* text = std::get_if<std::string>(&value.scalar);
-    const auto result = text == nullptr ? "" : filled(*text, layer);
-    if (text == nullptr || result == *text) return;
+    if (text == nullptr) return;
+    const auto result = filled(*text, layer);
+    if (result == *text) return;
     *text = result;
     const auto style = value.source.style();
-    if (style != yaml::ScalarStyle::plain && (!drops_quotes || style >= yaml::ScalarStyle::literal))
-      return;
+    const bool is_block = style >= yaml::ScalarStyle::literal;
+    const bool has_no_quotes = style == yaml::ScalarStyle::plain || (drops_quotes && !is_block);
+    if (!has_no_quotes) return;
     const Value retyped = texts_.read_made("a: " + result, documents_.position(value));
     if (retyped.members.size() == 1 && retyped.members[0].value.kind == NodeKind::scalar)
       value.scalar = retyped.members[0].value.scalar;

@@ -117,6 +117,11 @@ void add_linking_names(const ReleaseReference& release, std::set<std::string_vie
       names.insert(name_of(object.substr(0, object.size() - 1)));
 }
 
+void add_mounted_names(const Container& container, std::set<std::string_view>& names) {
+  for (const Mount& mount : container.reader.mounts)
+    if (!mount.object.starts_with("Volume/")) names.insert(name_of(mount.object));
+}
+
 bool has_kind(const std::vector<Value>& documents, Words kinds) {
   return std::ranges::any_of(documents, [&](const Value& document) {
     return std::ranges::any_of(helm::objects_in(document), [&](const Value* object) {
@@ -186,8 +191,10 @@ Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> fi
         repository.facts_of(one.installation.place.file).corrections.empty())
       doubt_lone_values(result.unread, repository, one.installation);
   append(result.unread, scopes.unfollowed());
-  (rendering == Rendering::on ? conclude_with_renders : conclude)(std::move(found), scopes,
-                                                                  repository, result);
+  if (rendering == Rendering::on)
+    conclude_with_renders(std::move(found), scopes, repository, result);
+  else
+    conclude(std::move(found), scopes, repository, result);
   return result;
 }
 
@@ -201,9 +208,7 @@ std::vector<std::string> linking_names(std::span<const FileFacts> facts) {
     for (const ReleaseReference& release : file.declared.releases)
       add_linking_names(release, names);
     for (const Container& container : file.declared.containers)
-      for (const Mount& mount : container.reader.mounts)
-        if (container.is_evident && !mount.object.starts_with("Volume/"))
-          names.insert(name_of(mount.object));
+      if (container.is_evident) add_mounted_names(container, names);
   }
   std::erase_if(names, [](std::string_view name) { return name.empty() || says_tempo(name); });
   return {names.begin(), names.end()};

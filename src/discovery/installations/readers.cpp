@@ -1,10 +1,16 @@
 // Follows the containers that run Tempo to the files that they read, and to their Services.
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
 #include <deque>
 #include <map>
 #include <optional>
+#include <set>
+#include <string>
+#include <string_view>
 #include <tuple>
 #include <utility>
+#include <vector>
 #include "discovery/installations/found.hpp"
 #include "discovery/text/object.hpp"
 #include "discovery/text/trees.hpp"
@@ -64,29 +70,43 @@ class ServicePorts {
   [[nodiscard]] std::vector<Door> of(const Container& container, const Scope& scope,
                                      std::vector<ExposedPort>& ports) const {
     if (container.tool == Tool::compose) return {{Door::Kind::compose, container.name}};
+    std::vector<Door> doors;
+    for (const std::string& name : names_that_may_select(container, scope)) {
+      const Service* service = services_.at(&scope).find(name, container.origin.place);
+      if (service == nullptr || !std::ranges::includes(container.labels, service->selector))
+        continue;
+      if (!scope.root && has_nearer_twin(container, service->origin.place)) continue;
+      doors.push_back(door_of(*service, name, container, ports));
+    }
+    return doors;
+  }
+
+  // The Services that select by at least one of the container's labels.
+  [[nodiscard]] std::set<std::string> names_that_may_select(const Container& container,
+                                                            const Scope& scope) const {
     std::set<std::string> names;
     for (const std::string& label : container.labels)
       if (const auto found = selecting_.find({&scope, label}); found != selecting_.end())
         names.insert(found->second.begin(), found->second.end());
-    std::vector<Door> doors;
-    for (const std::string& name : names) {
-      const Service* service = services_.at(&scope).find(name, container.origin.place);
-      if (service == nullptr || !std::ranges::includes(container.labels, service->selector) ||
-          (!scope.root && has_nearer_twin(container, service->origin.place)))
-        continue;
-      Door& door = doors.emplace_back(
-          Door{.kind = service->is_headless ? Door::Kind::headless : Door::Kind::cluster_ip,
-               .name = service->origin.prefix + name + service->origin.suffix,
-               .namespace_name = service->origin.place.namespace_name,
-               .pods = container.reader.process.replicas.value_or(1)});
-      std::set<std::int64_t> numbers;
-      for (const auto& [port, target] : service->targets)
-        numbers.insert(door.targets[static_cast<std::int64_t>(index_of(port).value_or(0))] =
-                           number_of(target, container));
-      numbers.erase(0);
-      for (const auto number : numbers) ports.push_back({number, "Service " + in_quotes(name)});
+    return names;
+  }
+
+  // Adds the container's ports to which the Service leads to `ports`.
+  [[nodiscard]] static Door door_of(const Service& service, const std::string& name,
+                                    const Container& container, std::vector<ExposedPort>& ports) {
+    Door door{.kind = service.is_headless ? Door::Kind::headless : Door::Kind::cluster_ip,
+              .name = service.origin.prefix + name + service.origin.suffix,
+              .namespace_name = service.origin.place.namespace_name,
+              .pods = container.reader.process.replicas.value_or(1)};
+    std::set<std::int64_t> reached;
+    for (const auto& [port, target] : service.targets) {
+      const auto own_number = static_cast<std::int64_t>(index_of(port).value_or(0));
+      const auto target_number = number_of(target, container);
+      door.targets[own_number] = target_number;
+      if (target_number != 0) reached.insert(target_number);
     }
-    return doors;
+    for (const auto number : reached) ports.push_back({number, "Service " + in_quotes(name)});
+    return door;
   }
 
   // Whether a file outside of kustomize that is closer to the place defines the same workload.
@@ -129,6 +149,20 @@ class ReaderSurvey {
   }
 
  private:
+  // `source` is a key of the mount's object, or without an object a path among the files.
+  [[nodiscard]] Mounted mounted_from(const Mount& mount, const std::string& source,
+                                     const Origin& origin, const Scope& scope) const {
+    Mounted mounted{.source = mount.object + '/' + source};
+    if (mount.object.empty()) mounted.file = repository_.names.from(source, "");
+    mounted.store = scopes_.store(mount.object, origin, scope);
+    mounted.entry = find_entry(mounted.store, source);
+    if (mounted.entry != nullptr && !mounted.entry->generated_from.empty()) {
+      mounted.file = repository_.source_of(*mounted.entry);
+      if (mounted.file.empty()) mounted.entry = nullptr;
+    }
+    return mounted;
+  }
+
   // The deepest mount counts. A projected volume has several at one path.
   [[nodiscard]] Mounted find_mounted(const Container& container, std::string_view path,
                                      const Origin& origin, const Scope& scope) const {
@@ -142,13 +176,7 @@ class ReaderSurvey {
       const auto own_depth = shortest_path('/' + mount.path).size();
       if (!source || own_depth < depth || (own_depth == depth && best)) continue;
       depth = own_depth;
-      best = {.source = mount.object + '/' + *source};
-      if (mount.object.empty()) best.file = repository_.names.from(*source, "");
-      best.store = scopes_.store(mount.object, origin, scope);
-      best.entry = find_entry(best.store, *source);
-      if (best.entry == nullptr || best.entry->generated_from.empty()) continue;
-      best.file = repository_.source_of(*best.entry);
-      if (best.file.empty()) best.entry = nullptr;
+      best = mounted_from(mount, *source, origin, scope);
     }
     return best;
   }
@@ -168,6 +196,20 @@ class ReaderSurvey {
     }
   }
 
+  void add_gaps_of_store(const Mounted& mounted, const Place& place, Installation& installation) {
+    const Origin& origin = mounted.store->origin;
+    append(installation.gaps, origin.gaps);
+    const bool has_variables =
+        mounted.entry->has_variables || has_any_word(text_of(mounted.file), {"${"});
+    const bool is_filled_in = origin.variables && origin.variables->has_braces;
+    if (has_variables && is_filled_in)
+      installation.gaps.push_back(
+          {.place = place,
+           .reason = "Flux fills in its variables; check what flux build prints",
+           .lack = Lack::variable,
+           .variable = "${"});
+  }
+
   void add_file(const Mounted& mounted, Content kind, Installation& installation) {
     TempoFile file =
         mounted.file.empty() ? mounted.entry->written : TempoFile{.file = mounted.file};
@@ -177,16 +219,7 @@ class ReaderSurvey {
     file.is_config_map = generated.starts_with("ConfigMap/");
     if (std::ranges::count(installation.files, file) > 0) return;
     const Place place = mounted.file.empty() ? mounted.entry->place : Place{mounted.file};
-    if (mounted.store != nullptr) {
-      const Origin& origin = mounted.store->origin;
-      append(installation.gaps, origin.gaps);
-      const bool has_variables =
-          mounted.entry->has_variables || has_any_word(text_of(mounted.file), {"${"});
-      if (has_variables && origin.variables && origin.variables->has_braces)
-        installation.gaps.push_back({place,
-                                     "Flux fills in its variables; check what flux build prints",
-                                     Lack::variable, "${"});
-    }
+    if (mounted.store != nullptr) add_gaps_of_store(mounted, place, installation);
     used_.insert(mounted.file);
     if (repository_.facts_of(mounted.file).content == Content::unrendered)
       installation.gaps.push_back({place, "is a template; render it first", Lack::file});
@@ -210,9 +243,13 @@ class ReaderSurvey {
       installation.config = config.file.empty() ? config.entry->config : text_of(config.file);
     installation.is_config_secret = config.source.starts_with("Secret/");
     if (path.empty()) path = overrides_path_in(installation.config);
-    if (path.empty()) return;
-    // Not every component mounts the tenants, so the first one that does says whether they are
-    // there.
+    if (!path.empty()) add_overrides(tempo, path, origin);
+  }
+
+  // Not every component mounts the tenants, so the first one that does says whether they are there.
+  void add_overrides(Tempo& tempo, const std::string& path, const Origin& origin) {
+    Installation& installation = tempo.found.installation;
+    const Container& container = *tempo.containers.back();
     const Mounted overrides = find_mounted(container, path, origin, *tempo.found.scope);
     const auto is_unmounted = [&](const Gap& gap) { return gap.source == path; };
     const bool is_first =

@@ -2,7 +2,11 @@
 #include <algorithm>
 #include <map>
 #include <memory>
+#include <set>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 #include "discovery/installations/found.hpp"
 #include "discovery/text/object.hpp"
 #include "discovery/text/trees.hpp"
@@ -44,19 +48,10 @@ class Resolver {
   std::vector<Found> run() {
     if (std::ranges::any_of(repository_.facts, &FileFacts::has_post_build))
       undeployed_ = std::make_shared<const Variables>(Variables{.has_braces = true});
-    for (const FileFacts& facts : repository_.facts)
-      for (const ReleaseReference& release : facts.declared.releases)
-        for (const LayerReference& layer : release.layers) named_entries_.insert(layer.name);
+    note_named_entries();
     scopes_.for_each(&Declarations::releases,
                      [this](auto& one, auto& scope) { declare(one, scope); });
-    for (const Declared& declared : declared_) {
-      const ReleaseReference& own = *declared.own;
-      found_.push_back(resolve(declared, own.origin));
-      by_name_.add(own.name, own.origin.place, declared);
-      for (const LayerReference& layer : own.layers)
-        if (layer.by == By::entry && declared.scope == &unbuilt_)
-          by_store_.add(layer.name.substr(0, layer.name.rfind('/')), own.origin.place, declared);
-    }
+    for (const Declared& declared : declared_) add_release(declared);
     scopes_.for_each(&Declarations::releases, [this](auto& one, auto& scope) {
       if (is_patch(one)) add_patch(one, scope);
     });
@@ -69,6 +64,25 @@ class Resolver {
   }
 
  private:
+  void note_named_entries() {
+    for (const FileFacts& facts : repository_.facts)
+      for (const ReleaseReference& release : facts.declared.releases)
+        for (const LayerReference& layer : release.layers) named_entries_.insert(layer.name);
+  }
+
+  // Patches find the release later by its name, and unused values by the objects that it names.
+  void add_release(const Declared& declared) {
+    const ReleaseReference& own = *declared.own;
+    found_.push_back(resolve(declared, own.origin));
+    by_name_.add(own.name, own.origin.place, declared);
+    if (declared.scope != &unbuilt_) return;
+    for (const LayerReference& layer : own.layers) {
+      if (layer.by != By::entry) continue;
+      const std::string object = layer.name.substr(0, layer.name.rfind('/'));
+      by_store_.add(object, own.origin.place, declared);
+    }
+  }
+
   // An umbrella chart may have both of Tempo's charts.
   void declare(const ReleaseReference& reference, const Scope& scope) {
     if (is_patch(reference) && reference.tool == Tool::k3s)
@@ -114,8 +128,6 @@ class Resolver {
     return recipe;
   }
 
-  // Anybody may choose the name of a directory or an object, so "tempo" does not say which of
-  // Tempo's charts it is.
   void choose_chart(const Declared& declared, Found& found) const {
     const ReleaseReference& reference = declared.chart ? *declared.chart : *declared.own;
     Release& release = *found.installation.release;
@@ -127,7 +139,13 @@ class Resolver {
     const bool is_bitnamis = helm::base_name(release.chart.name) == "grafana-tempo";
     found.installation.needs_rendering = is_own_chart || is_bitnamis;
     found.is_tempos = is_bitnamis || installs_tempo(release.chart.name);
-    if (!release.chart.name.empty() && !is_own_chart) return;
+    if (release.chart.name.empty() || is_own_chart) guess_chart(reference, found);
+  }
+
+  // Anybody may choose the name of a directory or an object, so "tempo" does not say which of
+  // Tempo's charts it is.
+  static void guess_chart(const ReleaseReference& reference, Found& found) {
+    Release& release = *found.installation.release;
     const auto name = reference.source + reference.directory;
     release.is_chart_unknown = !says_tempo(name + ' ' + reference.name);
     release.chart = {};

@@ -5,6 +5,15 @@
 #include <re2/re2.h>
 
 #include <algorithm>
+#include <cstddef>
+#include <iterator>
+#include <map>
+#include <set>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
 #include "discovery/text/trees.hpp"
 #include "discovery/text/variables.hpp"
 #include "discovery/tools/local_charts.hpp"
@@ -65,6 +74,29 @@ bool is_vendored(const std::string& name, const std::string& directory, const Fi
   });
 }
 
+// The Chart.yaml of a dependency with a repository "file://PATH"; empty if it is not among the
+// files.
+std::string local_chart_file(const helm::ChartVersion& dependency, const std::string& directory,
+                             const FileNames& names) {
+  constexpr std::string_view scheme = "file://";
+  if (!dependency.repository.starts_with(scheme)) return {};
+  return names.from(directory, dependency.repository.substr(scheme.size()) + "/Chart.yaml");
+}
+
+// Adds the run that downloads a dependency of the chart in `directory`, in its locked version.
+Result<void> pull_dependency(const helm::ChartVersion& dependency, const std::string& directory,
+                             const std::string& staged, Repository& repository, Render& render) {
+  const ReleaseReference reference{.tool = Tool::umbrella_chart,
+                                   .origin = {.place = {directory + "Chart.yaml"}},
+                                   .chart = dependency};
+  std::vector<std::string> pull{"pull", "--destination=" + staged + "charts"};
+  const auto source = add_download(locked_chart(reference, repository, render.gaps), pull);
+  if (!source) return failure("a dependency of " + source.error().message);
+  pull.push_back(*source);
+  render.runs.push_back({.renderer = Renderer::helm, .arguments = std::move(pull)});
+  return {};
+}
+
 // Puts the chart on the stage, with what it does not vendor. `helm dependency build` would refuse a
 // repository that the user has not added, and `update` ignores the lock.
 Result<void> stage_chart(const std::string& directory, const std::string& staged,
@@ -84,26 +116,12 @@ Result<void> stage_chart(const std::string& directory, const std::string& staged
         !done.insert(chart.name + chart.version).second)
       continue;
     render.texts[staged + "charts/.keep"] = {};  // so that the directory is never a link
-    const auto local =
-        chart.repository.starts_with("file://")
-            ? repository.names.from(directory, chart.repository.substr(7) + "/Chart.yaml")
-            : "";
-    if (!local.empty()) {
-      const auto below = staged + "charts/local-" + std::to_string(done.size()) + '/';
-      if (auto added = stage_chart(std::string(directory_of(local)), below, repository, render);
-          !added)
-        return added;
-      continue;
-    }
-    std::vector<std::string> pull{"pull", "--destination=" + staged + "charts"};
-    const auto source = add_download(
-        locked_chart(
-            {.tool = Tool::umbrella_chart, .origin = {{directory + "Chart.yaml"}}, .chart = chart},
-            repository, render.gaps),
-        pull);
-    if (!source) return failure("a dependency of " + source.error().message);
-    pull.push_back(*source);
-    render.runs.push_back({Renderer::helm, std::move(pull)});
+    const auto local = local_chart_file(chart, directory, repository.names);
+    const auto below = staged + "charts/local-" + std::to_string(done.size()) + '/';
+    auto added = local.empty()
+                     ? pull_dependency(chart, directory, staged, repository, render)
+                     : stage_chart(std::string(directory_of(local)), below, repository, render);
+    if (!added) return added;
   }
   return {};
 }
@@ -189,23 +207,28 @@ void add_compose_run(const BuildRecipe& build, Render& render) {
   render.sources = build.inputs;
 }
 
+// How a command that is shown names the chart; empty if that needs an address or a variable.
+std::string chart_arguments(const ChartRecipe& recipe) {
+  const std::string& file = recipe.chart_file;
+  if (!file.empty()) return shell_word(file.ends_with(".tgz") ? file : directory_of(file));
+  const helm::ChartVersion& chart = recipe.chart;
+  if (!chart.repository.empty() || has_any_word(chart.name + chart.version, {"://", "$"}))
+    return {};
+  if (chart.version.empty()) return shell_word(chart.name);
+  return shell_word(chart.name) + " --version " + shell_word(chart.version);
+}
+
 }  // namespace
 
 std::string helm_command(const ChartRecipe& recipe) {
-  const helm::ChartVersion& chart = recipe.chart;
-  const std::string& file = recipe.chart_file;
-  auto command = "helm template " + release_name_of(recipe) + ' ';
-  if (!file.empty())
-    command += shell_word(file.ends_with(".tgz") ? file : directory_of(file));
-  else if (chart.repository.empty() && !has_any_word(chart.name + chart.version, {"://", "$"}))
-    command += shell_word(chart.name) +
-               (chart.version.empty() ? "" : " --version " + shell_word(chart.version));
-  else
-    return {};
+  const std::string chart = chart_arguments(recipe);
+  if (chart.empty()) return {};
+  auto command = "helm template " + release_name_of(recipe) + ' ' + chart;
   if (is_dns_name(recipe.namespace_name)) command += " --namespace " + recipe.namespace_name;
   for (const Layer& layer : recipe.release.layers) {
-    if (!is_whole_file(layer) || layer.variables || has_any_word(layer.address.file, {",", "\""}))
-      return {};
+    // Helm reads the value of --values as a line of CSV.
+    const bool has_plain_name = !has_any_word(layer.address.file, {",", "\""});
+    if (!is_whole_file(layer) || layer.variables || !has_plain_name) return {};
     command += " --values " + shell_word(layer.address.file);
   }
   return command;

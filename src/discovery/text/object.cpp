@@ -1,6 +1,10 @@
 #include "discovery/text/object.hpp"
 
+#include <cstddef>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 #include "discovery/text/trees.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/operator_files.hpp"
@@ -38,22 +42,28 @@ bool is_empty(const Value& value) {
                                         : value.items.empty() && value.members.empty();
 }
 
+// `known` may allow a key with one value only: "valuesMerge=override". "x-" marks an extension.
+bool is_harmless_key(const std::string& path, const Value& value, std::string_view known) {
+  return is_listed(path, known) || is_listed(path + '=' + text_at(value, ""), known) ||
+         is_empty(value) || path.starts_with("x-");
+}
+
 void note_unknown_keys(const Value& mapping, const std::string& prefix, std::string_view known,
                        const Documents& documents, std::vector<Gap>& gaps) {
   for (const Member& member : mapping.members) {
     const std::string path = prefix + member.key;
-    if (is_listed(path, known) || is_listed(path + '=' + text_at(member.value, ""), known) ||
-        is_empty(member.value) || path.starts_with("x-"))
-      continue;
-    if (member.value.kind == NodeKind::mapping && has_any_word(known, {' ' + path + '.'})) {
+    if (is_harmless_key(path, member.value, known)) continue;
+    const bool has_known_keys =
+        member.value.kind == NodeKind::mapping && has_any_word(known, {' ' + path + '.'});
+    if (has_known_keys) {
       note_unknown_keys(member.value, path + '.', known, documents, gaps);
       continue;
     }
     const bool is_patch = is_listed(path, keys_of_patches);
     if (is_patch && !may_change_tempo(member.value)) continue;
-    gaps.push_back(
-        unfollowed(documents.place(member), path,
-                   is_patch || is_listed(path, keys_of_programs) ? Lack::patch : Lack::values));
+    const bool may_change_anything = is_patch || is_listed(path, keys_of_programs);
+    gaps.push_back(unfollowed(documents.place(member), path,
+                              may_change_anything ? Lack::patch : Lack::values));
   }
 }
 

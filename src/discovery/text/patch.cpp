@@ -3,8 +3,12 @@
 #include <utility>
 
 #include <algorithm>
+#include <cstddef>
 #include <map>
+#include <optional>
 #include <string>
+#include <string_view>
+#include <vector>
 #include "discovery/text/trees.hpp"
 
 namespace tempo_admission::discovery {
@@ -122,23 +126,32 @@ bool change_item(Value& list, const std::string& key, std::string_view op, const
   return true;
 }
 
+// The value that holds the last token of a JSON pointer; null if there is none.
+Value* holder_of(Value& object, std::string_view pointer) {
+  Value* parent = &object;
+  for (const auto token : split(pointer.substr(1, pointer.rfind('/')), '/')) {
+    parent = child_of(*parent, unescaped_token(token));
+    if (parent == nullptr) return nullptr;
+  }
+  return parent->kind == NodeKind::scalar ? nullptr : parent;
+}
+
 // kustomize lets `replace` add a key, too. A new key counts as written at the operation's path.
 bool apply_operation(Value& object, const Value& operation) {
   const auto op = text_at(operation, "op");
   const auto path = text_at(operation, "path");
   if (op == "test") return true;  // if it does not hold, nothing is deployed
   const Value* added = is_listed(op, "add replace") ? find_member(operation, "value") : nullptr;
-  if (!path.starts_with('/') || (op != "remove" && added == nullptr)) return false;
-  const auto last = path.rfind('/');
-  Value* parent = &object;
-  for (const auto token : split(std::string_view(path).substr(1, last), '/'))
-    if (parent != nullptr) parent = child_of(*parent, unescaped_token(token));
-  if (parent == nullptr || parent->kind == NodeKind::scalar) return false;
-  const auto key = unescaped_token(path.substr(last + 1));
+  const bool is_understood = op == "remove" || added != nullptr;
+  if (!is_understood || !path.starts_with('/')) return false;
+  Value* parent = holder_of(object, path);
+  if (parent == nullptr) return false;
+  const auto key = unescaped_token(path.substr(path.rfind('/') + 1));
   if (parent->kind == NodeKind::sequence) return change_item(*parent, key, op, added);
   const auto removed = std::erase_if(parent->members, [&](auto& one) { return one.key == key; });
   if (added == nullptr) return removed > 0;
-  parent->members.push_back({key, find_member(operation, "path")->source, *added});
+  parent->members.push_back(
+      {.key = key, .written = find_member(operation, "path")->source, .value = *added});
   return true;
 }
 

@@ -4,7 +4,10 @@
 #include <utility>
 
 #include <algorithm>
+#include <cstddef>
 #include <optional>
+#include <string>
+#include <string_view>
 #include "discovery/text/trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -21,39 +24,53 @@ std::size_t name_length(std::string_view text) {
   return static_cast<std::size_t>(std::ranges::find_if(text, is_other) - text.begin());
 }
 
-// The length of the variable that starts at the '$'; 0 if this tool has none that starts so.
-std::size_t variable_length(std::string_view text, const Variables& variables) {
-  const bool is_brace = text.starts_with("${");
-  if (!is_brace && !text.starts_with("$(")) {
-    const auto name = name_length(text.substr(1));
-    return variables.has_bare && name > 0 ? name + 1 : 0;
-  }
-  if (!(is_brace ? variables.has_braces : variables.has_parentheses)) return 0;
+// The length up to the bracket that closes the one after the '$'; all of the text if none does.
+std::size_t bracketed_length(std::string_view text, char closing) {
+  const char opening = text[1];
   std::size_t open = 0;
   for (std::size_t at = 1; at < text.size(); ++at) {
-    if (text[at] == text[1]) ++open;
-    if (text[at] == (is_brace ? '}' : ')') && --open == 0) return at + 1;
+    if (text[at] == opening) ++open;
+    if (text[at] == closing && --open == 0) return at + 1;
   }
   return text.size();
 }
 
+// The length of the variable that starts at the '$'; 0 if this tool has none that starts so.
+std::size_t variable_length(std::string_view text, const Variables& variables) {
+  if (text.starts_with("${")) return variables.has_braces ? bracketed_length(text, '}') : 0;
+  if (text.starts_with("$(")) return variables.has_parentheses ? bracketed_length(text, ')') : 0;
+  const auto name = name_length(text.substr(1));
+  return variables.has_bare && name > 0 ? name + 1 : 0;
+}
+
 Expanded expand(std::string_view text, const Variables& variables, int depth);
 
-// `name` and `rest` are "A" and ":-b" of "${A:-b}".
+// The value of a variable that is not set. `rest` is "-b" of "${A:-b}".
+std::optional<std::string> default_of(std::string_view rest, const Variables& variables,
+                                      int depth) {
+  const bool has_default = rest.starts_with('-') || rest.starts_with('=');
+  if (!has_default)
+    return variables.unset == Variables::Unset::default_or_empty ? std::optional("") : std::nullopt;
+  if (depth == max_nesting) return std::nullopt;
+  Expanded otherwise = expand(rest.substr(1), variables, depth + 1);
+  if (!otherwise.unknown.empty()) return std::nullopt;
+  return std::move(otherwise.text);
+}
+
+// `name` and `rest` are "A" and ":-b" of "${A:-b}". Returns nullopt if the value is not known.
 std::optional<std::string> value_of(const std::string& name, std::string_view rest,
                                     const Variables& variables, int depth) {
   const auto defined = variables.defined.find(name);
   const bool is_set = defined != variables.defined.end();
-  if (is_set ? !defined->second : variables.unset == Variables::Unset::unknown) return {};
+  const bool is_known =
+      is_set ? defined->second.has_value() : variables.unset != Variables::Unset::unknown;
+  if (!is_known) return std::nullopt;
   const bool empty_is_unset = rest.starts_with(':');
   if (empty_is_unset) rest.remove_prefix(1);
-  if (rest.substr(0, 1).find_first_not_of("-=?") == 0) return {};
-  if (is_set && !(empty_is_unset && defined->second->empty())) return defined->second;
-  if (rest.find_first_of("-=") != 0)
-    return variables.unset == Variables::Unset::default_or_empty ? std::optional("") : std::nullopt;
-  if (depth == max_nesting) return {};
-  Expanded otherwise = expand(rest.substr(1), variables, depth + 1);
-  return otherwise.unknown.empty() ? std::optional(std::move(otherwise.text)) : std::nullopt;
+  const bool is_understood = rest.empty() || is_one_of(rest.substr(0, 1), {"-", "=", "?"});
+  if (!is_understood) return std::nullopt;
+  const bool has_value = is_set && !(empty_is_unset && defined->second->empty());
+  return has_value ? defined->second : default_of(rest, variables, depth);
 }
 
 std::optional<std::string> value_of(std::string_view written, const Variables& variables,

@@ -2,9 +2,15 @@
 #include "discovery/tools/commands.hpp"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
 #include <memory>
+#include <optional>
 #include <span>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 #include "discovery/text/object.hpp"
 #include "discovery/text/shell.hpp"
 #include "discovery/text/variables.hpp"
@@ -36,19 +42,28 @@ void define(const std::string& name, const std::string& text, Variables& variabl
   if (!value.unknown.empty() || defined->second != value.text) defined->second.reset();
 }
 
+// Without the keywords of the shell, and the targets of make, that may precede an assignment.
+std::span<const std::string> without_keywords(std::span<const std::string> words) {
+  const auto is_keyword = [](const std::string& word) {
+    return is_listed(word, "export readonly local declare then else do {") || word.ends_with(':');
+  };
+  while (words.size() > 1 && is_keyword(words[0])) words = words.subspan(1);
+  return words;
+}
+
 // "NAME=VALUE", also after `export`; in a makefile "NAME ?= WORDS".
-void note_assignment(std::span<const std::string> words, Variables& variables) {
-  while (words.size() > 1 && (is_listed(words[0], "export readonly local declare then else do {") ||
-                              words[0].ends_with(':')))
-    words = words.subspan(1);
-  if (words.size() > 1 && is_listed(words[1], "= := ?= +="))
+void note_assignment(std::span<const std::string> command, Variables& variables) {
+  const auto words = without_keywords(command);
+  const bool has_more_words = words.size() > 1;
+  if (has_more_words && is_listed(words[1], "= := ?= +="))
     return define(words[0], joined(words.subspan(2), " "), variables);
-  if (words.size() > 1 && is_listed(words[0], "for read")) variables.defined[words[1]].reset();
+  if (has_more_words && is_listed(words[0], "for read")) variables.defined[words[1]].reset();
   const auto equals = words[0].find('=');
   if (equals == std::string::npos || equals == 0) return;
   const auto name = words[0].substr(0, words[0].find_first_of(":?+="));
   define(name, words[0].substr(equals + 1), variables);
-  if (words.size() > 1) variables.defined[name].reset();
+  // "NAME=VALUE COMMAND" sets the variable for that command only.
+  if (has_more_words) variables.defined[name].reset();
 }
 
 // "a=1" and "b={2,3}" of "a=1,b={2,3}". A comma after a backslash is part of the value.
@@ -122,18 +137,24 @@ class HelmCommand {
 
   void read_option(const std::string& flag, const std::string& value) {
     if (flag == "-f" || flag == "--values") {
-      for (const auto& file : assignments_in(value))
-        release_.layers.push_back({.by = LayerReference::By::any_file,
-                                   .name = path_in_script(file, *variables_),
-                                   .within = file.starts_with('$') ? "" : directory_});
-    } else if (flag == "--version" || flag == "--repo") {
-      (flag == "--repo" ? release_.chart.repository : release_.chart.version) = text_of(value);
-    } else if (flag == "--set" || flag == "--set-string") {
+      for (const auto& file : assignments_in(value)) add_file(file);
+    } else if (flag == "--version") {
+      release_.chart.version = text_of(value);
+    } else if (flag == "--repo") {
+      release_.chart.repository = text_of(value);
+    } else if (is_listed(flag, "--set --set-string")) {
       for (const auto& assignment : assignments_in(value)) add_parameter(flag, assignment);
     } else {
-      release_.origin.gaps.push_back(unfollowed(
-          release_.origin.place, flag, flag == "--post-renderer" ? Lack::patch : Lack::values));
+      const Lack lack = flag == "--post-renderer" ? Lack::patch : Lack::values;
+      release_.origin.gaps.push_back(unfollowed(release_.origin.place, flag, lack));
     }
+  }
+
+  // A path that starts with a variable does not depend on the directory that the script is in.
+  void add_file(const std::string& file) {
+    release_.layers.push_back({.by = LayerReference::By::any_file,
+                               .name = path_in_script(file, *variables_),
+                               .within = file.starts_with('$') ? "" : directory_});
   }
 
   void add_parameter(const std::string& flag, const std::string& assignment) {

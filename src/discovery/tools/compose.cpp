@@ -1,8 +1,15 @@
 // Source: the Compose specification on interpolation, merging and `extends`. tests/e2e compares the
 // results with Compose.
+#include <cstdint>
 #include <map>
+#include <memory>
+#include <optional>
 #include <set>
+#include <span>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 #include "discovery/text/object.hpp"
 #include "discovery/text/shell.hpp"
 #include "discovery/text/variables.hpp"
@@ -189,24 +196,32 @@ class Project {
     merge(other, name, other == file ? from : std::string(directory_of(other)), service, depth + 1);
   }
 
+  // A command is one string, or a list of its words.
+  [[nodiscard]] std::vector<std::string> words_of(const Value& command) const {
+    auto words = words_in(text_of(command, ""));
+    for (const Value& item : command.items) words.push_back(text_of(item, ""));
+    return words;
+  }
+
+  // `build` is the path of the context, or a mapping that has it.
+  void merge_build(const Value& build, const std::string& from, ComposeService& service) const {
+    service.context = from + "./" + text_of(build, "context") + text_of(build, "") + '/';
+    service.dockerfile = text_or(build, "dockerfile", "Dockerfile");
+    note_unknown_keys(build, "context dockerfile", documents_, service.gaps);
+  }
+
   void merge_key(const Member& member, const std::string& from, ComposeService& service) const {
-    const auto& [key, value] = std::tie(member.key, member.value);
+    const std::string& key = member.key;
+    const Value& value = member.value;
     if (key == "image") service.image = text_of(value, "");
     if (key == "working_dir") service.directory = text_of(value, "");
-    if (key == "command" || key == "entrypoint") {
-      auto& words = (key == "command" ? service.command : service.entrypoint) =
-          words_in(text_of(value, ""));
-      for (const Value& item : value.items) words->push_back(text_of(item, ""));
-    }
-    if (key == "build") {
-      service.context = from + "./" + text_of(value, "context") + text_of(value, "") + '/';
-      service.dockerfile = text_or(value, "dockerfile", "Dockerfile");
-      note_unknown_keys(value, "context dockerfile", documents_, service.gaps);
-    }
-    for (const Value& item : value.items) {
-      if (key == "volumes") add_volume(item, from, service);
-      if (key == "ports") add_port(item, service);
-    }
+    if (key == "command") service.command = words_of(value);
+    if (key == "entrypoint") service.entrypoint = words_of(value);
+    if (key == "build") merge_build(value, from, service);
+    if (key == "volumes")
+      for (const Value& volume : value.items) add_volume(volume, from, service);
+    if (key == "ports")
+      for (const Value& port : value.items) add_port(port, service);
   }
 
   // `tmpfs` is "PATH:OPTIONS", or a list of them.

@@ -2,7 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 #include "discovery/text/trees.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/charts.hpp"
@@ -20,6 +23,14 @@ constexpr auto bundled_versions =
                                                                   {"2.0.0", "1.10.0"},
                                                                   {"1.0.1", "1.7.5"},
                                                                   {"1.0.0", "1.6.8"}});
+
+// Empty if the release's tool has none, or it is not among the files.
+std::string lock_file_of(const ReleaseReference& release, const Repository& repository) {
+  const auto here = directory_of(release.origin.place.file);
+  if (release.tool == Tool::helmfile) return repository.first_of(here, {"helmfile.lock"});
+  if (release.tool != Tool::umbrella_chart) return {};
+  return repository.first_of(here, {"Chart.lock", "requirements.lock"});
+}
 
 }  // namespace
 
@@ -53,11 +64,7 @@ LocalCharts local_charts(const Repository& repository) {
 helm::ChartVersion locked_chart(const ReleaseReference& release, Repository& repository,
                                 std::vector<Gap>& gaps) {
   helm::ChartVersion chart = release.chart;
-  const auto here = directory_of(release.origin.place.file);
-  const auto file = release.tool == Tool::helmfile ? repository.first_of(here, {"helmfile.lock"})
-                    : release.tool == Tool::umbrella_chart
-                        ? repository.first_of(here, {"Chart.lock", "requirements.lock"})
-                        : "";
+  const auto file = lock_file_of(release, repository);
   const auto wanted = kube::parse_constraint(chart.version.empty() ? "*" : chart.version);
   const bool is_exact = chart.version.find_first_not_of("0123456789.") == std::string::npos &&
                         std::ranges::count(chart.version, '.') == 2;

@@ -1,9 +1,14 @@
 // Sources: docs/resources/release.md of terraform-provider-helm, and Terraform's documentation of
 // input variables.
 #include <algorithm>
+#include <cstdint>
 #include <map>
 #include <memory>
+#include <span>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 #include "discovery/text/hcl.hpp"
 #include "discovery/text/object.hpp"
 #include "discovery/text/variables.hpp"
@@ -91,14 +96,17 @@ class Module {
   // that the text cannot grow exponentially.
   [[nodiscard]] std::string yaml_of(const Hcl& written, bool follows = true) const {
     const Hcl& value = resolved(written);
+    const bool is_reference = &value != &written;
     const bool is_list = value.kind == Hcl::Kind::list;
-    if ((!is_list && value.kind != Hcl::Kind::object) || (&value != &written && !follows))
+    const bool has_items = is_list || value.kind == Hcl::Kind::object;
+    if (!has_items || (is_reference && !follows))
       return is_literal(value) ? value.text : yaml_string(template_of(&value));
     std::vector<std::string> items;
-    for (const Hcl& item : value.items)
-      items.push_back((is_list ? "" : yaml_string(item.key) + ": ") +
-                      yaml_of(item, follows && &value == &written));
-    return (is_list ? '[' : '{') + joined(items) + (is_list ? ']' : '}');
+    for (const Hcl& item : value.items) {
+      const std::string text = yaml_of(item, follows && !is_reference);
+      items.push_back(is_list ? text : yaml_string(item.key) + ": " + text);
+    }
+    return is_list ? '[' + joined(items) + ']' : '{' + joined(items) + '}';
   }
 
  private:

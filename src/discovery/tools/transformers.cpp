@@ -3,10 +3,16 @@
 #include <re2/re2.h>
 
 #include <algorithm>
+#include <cstddef>
+#include <map>
 #include <memory>
 #include <optional>
+#include <set>
+#include <span>
 #include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 #include "discovery/text/object.hpp"
 #include "discovery/text/trees.hpp"
 #include "discovery/tools/kustomize.hpp"
@@ -145,21 +151,35 @@ class Transformer {
 
   void apply_list(const char* list) {
     std::size_t number = 0;
-    for (const Value& item : items_at(spec_, list)) {
-      const Address at = address_.below(list).below(std::to_string(number++));
-      const Value* text = item.kind == NodeKind::scalar ? &item : find_member(item, "patch");
-      const bool is_inline =
-          text == &item ? has_any_word(text_at(item, ""), {"\n", "{"}) : text != nullptr;
-      const auto file = file_at(text_or(item, "path", text_at(item, "")));
-      const Documents::Parsed& patches =
-          is_inline ? documents_.inside(*text) : documents_.parsed(file);
-      if (!patches) apply(item, nullptr, {});
-      for (std::size_t i = 0; patches && i < patches->size() && !is_null((*patches)[i]); ++i)
-        apply(item, &(*patches)[i],
-              is_inline ? (text == &item ? at : at.below("patch")).below(std::to_string(i))
-                        : Address{file, i});
-    }
+    for (const Value& item : items_at(spec_, list))
+      apply_item(item, address_.below(list).below(std::to_string(number++)));
     std::erase_if(objects_, [](const Object& object) { return is_null(*object.tree); });
+  }
+
+  // The text of a patch that is written in the item; null if the item names a file.
+  static const Value* inline_text_of(const Value& item) {
+    if (item.kind != NodeKind::scalar) return find_member(item, "patch");
+    return has_any_word(text_at(item, ""), {"\n", "{"}) ? &item : nullptr;
+  }
+
+  // The text or the file of an item may have several patches, each in a document.
+  void apply_item(const Value& item, const Address& at) {
+    const Value* text = inline_text_of(item);
+    const auto file = file_at(text_or(item, "path", text_at(item, "")));
+    const Documents::Parsed& patches = text ? documents_.inside(*text) : documents_.parsed(file);
+    if (!patches) return apply(item, nullptr, {});
+    const Address of_text = text == &item ? at : at.below("patch");
+    for (std::size_t i = 0; i < patches->size() && !is_null((*patches)[i]); ++i) {
+      const Address of_patch =
+          text ? of_text.below(std::to_string(i)) : Address{.file = file, .document = i};
+      apply(item, &(*patches)[i], of_patch);
+    }
+  }
+
+  // Without a target, a patch names its object. One that cannot be read may be for any object.
+  static bool is_meant(const Object& object, const Value* target, const Value* patch) {
+    if (target != nullptr) return selects(*target, object);
+    return patch == nullptr || names(*patch, object);
   }
 
   // `patch` is null if it cannot be read.
@@ -174,7 +194,7 @@ class Transformer {
       if (object.kind == rendered_charts) continue;
       // A patch that selects none of the objects of its kind is not for a base elsewhere.
       if (text_at(written, "kind") == object.kind) used_.insert(at.file);
-      if (target ? !selects(*target, object) : patch != nullptr && !names(*patch, object)) continue;
+      if (!is_meant(object, target, patch)) continue;
       is_taken |= object.name == name;
       if (!name.empty()) note_change(object, place);
       apply_to(object, patch, at, place);

@@ -1,9 +1,14 @@
 // The containers that may run Tempo, with their flags, mounts and ports, and the Services in front
 // of them. Reads one object and knows nothing of other files.
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <set>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 #include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
 #include "discovery/text/shell.hpp"
@@ -135,6 +140,18 @@ std::optional<Container> pod_container(const Object& workload, const Value& owne
   return container;
 }
 
+// Such as a script that starts Tempo in its turn.
+bool starts_other_program(const std::vector<std::string>& words) {
+  return !words.empty() && !words[0].starts_with('-') && name_of(words[0]) != "tempo";
+}
+
+// "2.9.0" of "grafana/tempo:2.9.0@sha256:..."; empty without a tag.
+std::string tag_of_image(const std::string& image) {
+  const std::string tagged = image.substr(0, image.find('@'));
+  const std::size_t start = image_name(image).size() + 1;
+  return start < tagged.size() ? tagged.substr(start) : std::string();
+}
+
 }  // namespace
 
 std::string_view image_name(std::string_view image) {
@@ -151,17 +168,15 @@ bool describe_process(Container& container, std::string_view name, std::string i
   Reader& reader = container.reader;
   reader.process.arguments = words = without_shell(std::move(words));
   reader.process.has_own_image = program != "tempo";
-  const bool is_wrapped =
-      !words.empty() && !words[0].starts_with('-') && name_of(words[0]) != "tempo";
-  if (!has_config_flag(words) && !(is_tempos_image(image) && is_wrapped)) return false;
+  const bool is_wrapped_tempo = is_tempos_image(image) && starts_other_program(words);
+  if (!has_config_flag(words) && !is_wrapped_tempo) return false;
   std::vector<Gap>& gaps = container.origin.gaps;
   if (std::ranges::any_of(words, hides_flags))
     gaps.push_back(
         {reader.place, "a variable in its command may be any flag", Lack::variable, "${"});
   if (const auto at = image.find('$', image.rfind('/') + 1); at != image.npos)
     gaps.push_back(variable_gap(reader.place, image.substr(at)));
-  const auto tag = image.substr(0, image.find('@')).substr(image_name(image).size());
-  if (!tag.empty() && tempo::parse_version(tag.substr(1))) reader.tag = tag.substr(1);
+  if (auto tag = tag_of_image(image); tempo::parse_version(tag)) reader.tag = std::move(tag);
   reader.image = std::move(image);
   return true;
 }
