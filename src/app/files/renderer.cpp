@@ -158,8 +158,8 @@ class RenderJob {
     return output;
   }
 
-  // Helm sends stored credentials only to a repository that is called by its name. As for Docker, a
-  // registry on this machine need not have TLS.
+  // A second try for a download that has failed; `failed` if there is no other way. As for Docker,
+  // a registry on this machine need not have TLS.
   Result<std::string> download_otherwise(ToolRun again, const Result<std::string>& failed) {
     Arguments& arguments = again.arguments;
     const auto is_local = arguments.back().starts_with("oci://127.0.0.1:") ||
@@ -168,21 +168,30 @@ class RenderJob {
       arguments.insert(arguments.begin() + 1, "--plain-http");
       return run(again);
     }
+    const bool may_lack_credentials = has_said(": 401") || has_said(": 403") || has_said(": 404");
+    return may_lack_credentials ? download_by_name(std::move(again), failed) : failed;
+  }
+
+  // Helm sends stored credentials only to a repository that is called by its name.
+  Result<std::string> download_by_name(ToolRun again, const Result<std::string>& failed) {
+    Arguments& arguments = again.arguments;
     const auto flag =
         std::ranges::find_if(arguments, [](auto& one) { return one.starts_with("--repo="); });
-    if (flag == arguments.end() || !(has_said(": 401") || has_said(": 403") || has_said(": 404")))
-      return failed;
-    const auto address = flag->substr(flag->find('=') + 1);
+    if (flag == arguments.end()) return failed;
+    const std::string name = name_of_repository(flag->substr(flag->find('=') + 1));
+    if (name.empty()) return failed;
+    arguments.erase(flag);
+    arguments.back().insert(0, name + '/');
+    const auto updated = run({.arguments = {"repo", "update", "--", name}});
+    return updated ? run(again) : updated;
+  }
+
+  // The name under which the user has added the address to Helm; empty if there is none.
+  std::string name_of_repository(const std::string& address) {
     std::istringstream known(run({.arguments = {"repo", "list"}}).value_or(""));
-    for (std::string name, url; known >> name >> url;) {
-      if (url != address && url != address + '/' && url + '/' != address) continue;
-      arguments.erase(flag);
-      arguments.back().insert(0, name + '/');
-      return run({.arguments = {"repo", "update", "--", name}}).and_then([&](const std::string&) {
-        return run(again);
-      });
-    }
-    return failed;
+    for (std::string name, url; known >> name >> url;)
+      if (url == address || url == address + '/' || url + '/' == address) return name;
+    return {};
   }
 
   Clock::time_point deadline_;

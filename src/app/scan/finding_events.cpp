@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <functional>
+#include <string>
 #include <thread>
 #include <utility>
 
@@ -69,12 +70,29 @@ client::Request event_creation(const check::CheckResult& result,
                         .uid = object.uid});
 }
 
+enum class Occasion : bool { change, renewal };
+
+// Returns false, and logs why, if the API server has not taken the Event.
+bool send_event(const check::CheckResult& result, const check::ObjectReference& object,
+                Occasion occasion, client::ApiServer& api, client::Deadline deadline, Log& log) {
+  const bool is_change = occasion == Occasion::change;
+  if (is_change)
+    log.say(LogLevel::info, "findings changed", result.file + ": " + event_message(result));
+  const char* reason = is_change ? "FindingsChanged" : "FindingsRemain";
+  const auto response = api.send(event_creation(result, object, reason), deadline);
+  if (response && response->is_success()) return true;
+  const std::string why = response ? client::refusal_text(*response) : response.error().message;
+  log.say(LogLevel::warn, "cannot write an Event", result.file + ": " + why);
+  return false;
+}
+
 }  // namespace
 
 void FindingEvents::write(const check::StoredReport& complete, client::ApiServer& api,
                           client::Deadline deadline, Log& log) {
   const client::Deadline now = client::Deadline::clock::now();
   auto before = std::exchange(written_, {});  // objects that are gone are forgotten
+  // By the time of the last Event, with news before all renewals.
   std::multimap<client::Deadline, const check::CheckResult*> due;
   for (const check::CheckResult& result : complete.report.results) {
     const std::string& uid = complete.references.at(result.file).uid;
@@ -89,18 +107,10 @@ void FindingEvents::write(const check::StoredReport& complete, client::ApiServer
       return log.say(LogLevel::warn, "cannot write an Event", "the rest wait for the next scan");
     std::this_thread::sleep_until(turn_);
     const check::ObjectReference& object = complete.references.at(result->file);
-    const char* reason = "FindingsRemain";
-    if (time == client::Deadline::min()) {
-      reason = "FindingsChanged";
-      log.say(LogLevel::info, "findings changed", result->file + ": " + event_message(*result));
-    }
-    const auto response = api.send(event_creation(*result, object, reason), deadline);
-    if (response && response->is_success())
+    const Occasion occasion =
+        time == client::Deadline::min() ? Occasion::change : Occasion::renewal;
+    if (send_event(*result, object, occasion, api, deadline, log))
       written_[object.uid] = {findings_digest(*result), now};
-    else
-      log.say(LogLevel::warn, "cannot write an Event",
-              result->file + ": " +
-                  (response ? client::refusal_text(*response) : response.error().message));
   }
 }
 

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <map>
+#include <string>
 #include <utility>
 
 #include "app/input_file.hpp"
@@ -10,29 +11,41 @@
 namespace tempo_admission::app {
 namespace {
 
+// By severity and code; the empty code has the sum.
+using FindingCounts = std::map<std::pair<std::string, std::string>, std::size_t>;
+
+FindingCounts counts_of(const check::CheckResult& result) {
+  FindingCounts counts;
+  const auto count = [&counts](const char* severity, const std::string& code, std::size_t number) {
+    counts[{severity, code}] += number;
+    counts[{severity, ""}] += number;
+  };
+  for (const check::ReportedFinding& found : result.findings) {
+    const Diagnostic& what = found.finding.what;
+    if (const auto& omitted = found.finding.omitted) {  // it stands for those beyond the cap
+      count("error", what.code, omitted->errors);
+      count("warning", what.code, omitted->warnings);
+    } else {
+      count(what.severity == Severity::error ? "error" : "warning", what.code, 1);
+    }
+  }
+  return counts;
+}
+
 // Prometheus gives each target a label `namespace`, so that of the object has another name.
 void add_finding_gauges(MetricsPage& page, const check::CheckReport& report) {
   auto& sums = page.gauge("tempo_admission_scan_findings", "Findings in stored objects");
   auto& codes = page.gauge("tempo_admission_scan_finding_codes", "Findings of each code");
   for (const check::CheckResult& result : report.results) {
-    // By severity and code; the empty code has the sum.
-    std::map<std::pair<std::string, std::string>, std::size_t> counts;
-    for (const check::ReportedFinding& found : result.findings) {
-      const auto& omitted = found.finding.omitted;  // it counts those beyond the cap
-      const bool is_error = found.finding.what.severity == Severity::error;
-      for (const std::string& code : {std::string(), found.finding.what.code}) {
-        counts[{"error", code}] += omitted ? omitted->errors : (is_error ? 1U : 0U);
-        counts[{"warning", code}] += omitted ? omitted->warnings : (is_error ? 0U : 1U);
-      }
-    }
-    for (const auto& [what, count] : counts) {
+    for (const auto& [what, count] : counts_of(result)) {
+      const auto& [severity, code] = what;
       if (count == 0) continue;
       Labels labels{{"object_namespace", result.namespace_name},
                     {"kind", result.kind},
                     {"object", result.name},
-                    {"severity", what.first}};
-      if (!what.second.empty()) labels.emplace_back("code", what.second);
-      add(what.second.empty() ? sums : codes, labels, count);
+                    {"severity", severity}};
+      if (!code.empty()) labels.emplace_back("code", code);
+      add(code.empty() ? sums : codes, labels, count);
     }
   }
 }
