@@ -32,6 +32,10 @@ class Documents {
   // Others that read the same files, and can be forgotten on their own.
   [[nodiscard]] Documents without_files() const { return Documents(read_); }
 
+  // Frees all texts and values, which are read again when they are needed. Does nothing if a file
+  // was added, because that cannot be read again.
+  void forget_files();
+
   // The text must outlive this.
   void add(const std::string& file, std::string_view text, std::uint32_t lines_before = 0);
 

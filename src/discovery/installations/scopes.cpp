@@ -28,13 +28,10 @@ void add_services(const std::set<std::string>& built, const Repository& reposito
 
 Scopes::Scopes(Repository& repository) {
   Builds builds = run_kustomize(repository);
-  for (const Build& build : builds.all) {
-    Declarations& declared = made_.emplace_back();
-    Scope& scope = scopes_.emplace_back(Scope{build.root, {&declared}});
-    for (const Object& object : build.objects) {
-      declare(object, repository.documents, declared);
-      scope.files.insert(object.origin.place.file);
-    }
+  for (Build& build : builds.all) {
+    const Declarations& declared = made_.emplace_back(std::move(build.declared));
+    scopes_.push_back(
+        {.root = build.root, .declared = {&declared}, .files = std::move(build.files)});
   }
   built_ = std::move(builds.used);
   unfollowed_ = std::move(builds.unfollowed);

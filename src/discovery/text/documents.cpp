@@ -2,6 +2,12 @@
 
 #include <iterator>
 
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
 #include <variant>
 #include "discovery/text/trees.hpp"
 
@@ -10,6 +16,13 @@ namespace tempo_admission::discovery {
 void Documents::add(const std::string& file, std::string_view text, std::uint32_t lines_before) {
   files_.try_emplace(file, File{text, lines_before});
   names_.try_emplace(lines_before, file);
+}
+
+void Documents::forget_files() {
+  const auto has_text = [](const auto& file) { return file.second.text.has_value(); };
+  const bool were_all_read =
+      std::cmp_equal(std::ranges::count_if(files_, has_text), read_texts_.size());
+  if (were_all_read) *this = without_files();
 }
 
 Documents::File& Documents::file_of(const std::string& name) {

@@ -35,6 +35,9 @@ constexpr std::string_view keys_of_deployment =
     "forceCommonAnnotations labelWithoutSelector commonAnnotationsEnvsubst";
 constexpr std::size_t max_depth = 100;
 constexpr std::size_t max_inclusions = 100'000;  // in all builds together
+// Parsed files are forgotten after this many builds. That bounds the memory, and a base that many
+// overlays share is still parsed seldom.
+constexpr std::size_t roots_per_cache = 64;
 
 void add_gap(const Gap& gap, std::vector<Object>& objects) {
   for (Object& object : objects) object.origin.gaps.push_back(gap);
@@ -178,6 +181,7 @@ class Builder {
   void build_root(const std::string& file) {
     if (!relevant_.contains(file) || builds_.used.contains(file) || !roots_.insert(file).second)
       return;
+    if (roots_.size() % roots_per_cache == 0) documents_.forget_files();
     root_ = {file};
     std::vector<Object> objects;
     if (!is_kustomization(file)) {
@@ -201,17 +205,26 @@ class Builder {
       for (const Entry& entry : object.generated) build->files.insert(repository_.source_of(entry));
     }
     deploy_all(objects);
-    builds_.all.push_back({root_, std::move(objects)});
+    add_build(std::move(objects));
+  }
+
+  // Only the declarations are kept, because they borrow nothing from the documents.
+  void add_build(std::vector<Object> objects) {
+    if (gap_above_root_) add_gap(*gap_above_root_, objects);
+    Build& build = builds_.all.emplace_back(Build{.root = root_});
+    for (const Object& object : objects) {
+      declare(object, documents_, build.declared);
+      build.files.insert(object.origin.place.file);
+    }
   }
 
   // What lies beyond a limit is still judged, but what the kustomizations above do is not known.
   void build_cut_off(const std::string& file) {
-    const std::size_t first = builds_.all.size();
+    gap_above_root_ = Gap{.place = {file},
+                          .reason = "the kustomizations that include this one are not followed",
+                          .lack = Lack::patch};
     build_root(file);
-    const Gap gap{.place = {file},
-                  .reason = "the kustomizations that include this one are not followed",
-                  .lack = Lack::patch};
-    for (Build& build : std::span(builds_.all).subspan(first)) add_gap(gap, build.objects);
+    gap_above_root_.reset();
   }
 
   // Counts one more inclusion. Returns false if that is beyond a limit.
@@ -347,6 +360,7 @@ class Builder {
   std::set<std::string> files_;          // of the current build
   std::size_t inclusions_ = 0;
   Place root_;
+  std::optional<Gap> gap_above_root_;  // while a kustomization of `cut_off_` is built
   Builds builds_;
 };
 

@@ -13,7 +13,8 @@ namespace tempo_admission::discovery {
 
 struct Build {
   Place root;  // the outermost kustomization
-  std::vector<Object> objects;
+  Declarations declared = {};
+  std::set<std::string> files = {};  // in which its objects are written
 };
 
 struct Builds {
@@ -23,6 +24,7 @@ struct Builds {
 };
 
 // Builds each kustomization that leads to a release or a container and that nothing includes.
+// Invalidates the texts and values that the documents of the repository have returned so far.
 [[nodiscard]] Builds run_kustomize(Repository& repository);
 
 // The kind of the object that stands for all that the `helmCharts` of a kustomization render.

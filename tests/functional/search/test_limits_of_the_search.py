@@ -1,7 +1,7 @@
 """What a search cannot follow or read to its end is never taken for clean, or for absent."""
 
 import pytest
-from repositories import CONFIG, OLD, Report, config_map, deployer, deployment, run, terraform, text
+from repositories import CONFIG, GOOD, OLD, TYPO, Report, config_map, deployer, deployment, flux, flux_patch, run, terraform, text
 
 NEWER = [{"name": "grafana/tempo", "newTag": "3.0.3"}]
 
@@ -58,3 +58,14 @@ def test_values_beyond_a_limit_fail_the_search(tmp_path, values, excess):
 @pytest.mark.parametrize("excess", [DEEP, ALIASES], ids=["depth", "aliases"])
 def test_the_values_of_another_program_beyond_a_limit_are_skipped(tmp_path, excess):
     assert Report(tmp_path, {"values.yaml": "traces: {endpoint: 'http://tempo:4318'}\n" + excess}).code == 0
+
+
+def test_each_of_many_overlays_keeps_its_own_patch(tmp_path):
+    """The search forgets parsed files between builds, and must find the patches again."""
+    files = {"base/kustomization.yaml": {"resources": ["release.yaml"]}, "base/release.yaml": flux(values=GOOD)}
+    for number in range(150):
+        files[f"{number}/kustomization.yaml"] = {"resources": ["../base"], "patches": [{"path": "patch.yaml"}]}
+        files[f"{number}/patch.yaml"] = flux_patch(values=TYPO if number % 50 == 0 else GOOD)
+    report = Report(tmp_path, files)
+    assert report.complete == [True] * 150
+    assert sorted(report.errors) == [f"{number}/patch.yaml overrides/unknown-field" for number in (0, 100, 50)]
