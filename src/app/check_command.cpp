@@ -75,8 +75,10 @@ bool has_only_manifests(const check::Plan& plan) {
 
 // What is known without judging. A file that cannot be read is an error of the group that has it;
 // of any other, nobody knows whether it is Tempo's.
-CheckReport known_in(const check::Plan& plan) {
+CheckReport known_in(const CheckCommand& command, const policy::Policy& policy,
+                     const check::Plan& plan) {
   CheckReport report = plan.report;
+  report.results = check::check_links(policy, command.options, plan.links).results;
   auto unread = std::exchange(report.skipped.unread, {});
   for (const check::Group& group : plan.groups)
     for (const std::string& file : group.files) unread.erase(file);
@@ -111,12 +113,13 @@ int show_render(const std::string& place, const check::Plan& plan) {
 // Prints what is found, group by group. URLs are redacted here, whichever message has them.
 class Output {
  public:
-  Output(const CheckCommand& command, const Inputs& inputs, OldFindings& old)
+  Output(const CheckCommand& command, const policy::Policy& policy, const Inputs& inputs,
+         OldFindings& old)
       : command_(command),
         old_(old),
         writer_(writer_of(command, listed_by(command, inputs))),
         progress_(inputs.files),
-        known_(known_in(inputs.plan)),
+        known_(known_in(command, policy, inputs.plan)),
         needs_object_(!inputs.is_search && has_only_manifests(inputs.plan)) {
     fail(inputs.failures);
   }
@@ -226,12 +229,12 @@ int run(CheckCommand command) {
     const Inputs base = find_inputs(in_base, threads);
     for (const check::Group& group : base.plan.groups)
       old.add(judge(in_base, loaded->policy, base, group, git).report);
-    old.add(known_in(base.plan));
+    old.add(known_in(in_base, loaded->policy, base.plan));
   });
   if (!compared) return end_before_judging(command, {compared.error().message});
   const Inputs inputs = find_inputs(command, threads);
   if (!command.shown_render.empty()) return show_render(command.shown_render, inputs.plan);
-  Output output(command, inputs, old);
+  Output output(command, loaded->policy, inputs, old);
   const auto& groups = inputs.plan.groups;
   auto group = groups.begin();
   work_in_order(

@@ -27,33 +27,50 @@ constexpr auto main_paths = std::to_array<std::string_view>(
     {"ingestion.rate_limit_bytes", "ingestion.burst_size_bytes", "ingestion.max_traces_per_user",
      "global.max_bytes_per_trace", "compaction.block_retention", "metrics_generator.processors"});
 
-Lines read_cluster(const TenantsCommand& command, const ReadyPolicy& policy) {
+// What was read of the installations.
+struct Parts {
+  std::vector<check::Installed> all;
+  Lines failures;
+};
+
+Parts read_cluster(const TenantsCommand& command, const ReadyPolicy& policy) {
   ScanCommand scan = command.scan;
   static_cast<ReportCommand&>(scan) = command;
+  scan.options.wants_parts = true;
   const auto kubectl = prepare_access(scan.cluster, CurrentContext::used, scan.timeout);
   auto api = kubectl ? client::ApiServer::open(scan.cluster) : tl::unexpected(kubectl.error());
-  return api ? scan_cluster(*api, scan, policy).failures : Lines{api.error().message};
+  if (!api) return {{}, {api.error().message}};
+  auto scanned = scan_cluster(*api, scan, policy);
+  return {std::move(scanned.parts), std::move(scanned.failures)};
 }
 
-Result<Installed, Lines> read_tenants(TenantsCommand command, const ReadyPolicy& policy) {
-  std::vector<check::FoundText> texts;
-  command.options.found = &texts;
-  command.options.tempo.version = command.policy.tempo_version;
-  const Inputs inputs = command.reads_cluster ? Inputs() : find_inputs(command, 1);
-  Lines failures = command.reads_cluster ? read_cluster(command, policy) : inputs.failures;
-  for (const auto& one : inputs.plan.installations) texts.push_back({one});
+Parts read_files(const TenantsCommand& command, const policy::Policy& policy) {
+  const Inputs inputs = find_inputs(command, 1);
+  Parts parts{.all = {}, .failures = inputs.failures};
+  for (const auto& one : inputs.plan.installations)
+    if (!one.is_rendered) parts.all.push_back({one});
   for (const check::Group& group : inputs.plan.groups) {
     // What a chart has made of a Secret's values stays unknown, like the Secret.
     const auto made = inputs.plan.rendered.find(group.files.front());
     if (made != inputs.plan.rendered.end() && made->second.render.has_secrets) continue;
-    const auto run = check::check_all(policy.policy, check::options_for(group, command.options),
-                                      read(group.files, inputs, failures));
-    failures.insert(failures.end(), run.failures.begin(), run.failures.end());
+    auto run = check::resolve_all(policy, check::options_for(group, command.options),
+                                  read(group.files, inputs, parts.failures));
+    std::ranges::move(run.failures, std::back_inserter(parts.failures));
+    std::ranges::move(run.parts, std::back_inserter(parts.all));
     for (const auto& one : run.report.not_judged)
       if (one.installation.empty()) print_warnings({one.file + ": " + one.reason});
   }
-  if (!failures.empty()) return tl::unexpected(failures);
-  return check::tenant_limits(with_flags(policy.policy, command.options.tempo), texts);
+  return parts;
+}
+
+Result<Installed, Lines> read_tenants(TenantsCommand command, const ReadyPolicy& policy) {
+  policy::Terms& terms = command.options.tempo;
+  terms.version = command.policy.tempo_version;
+  Parts parts =
+      command.reads_cluster ? read_cluster(command, policy) : read_files(command, policy.policy);
+  if (!parts.failures.empty()) return tl::unexpected(parts.failures);
+  return check::tenant_limits(policy.policy, terms,
+                              check::assemble(policy.policy, terms, std::move(parts.all)));
 }
 
 const Limit& limit_in(const InstalledTenants& one, const std::string& name, std::string_view path) {

@@ -1,7 +1,10 @@
 add_room(check
   SOURCES
     check.cpp
+    compare/hidden_errors.cpp
+    compare/unpinned_images.cpp
     endpoints.cpp
+    engine.cpp
     fix/edited_text.cpp
     fix/fix.cpp
     fix/fix_texts.cpp
@@ -13,33 +16,42 @@ add_room(check
     input/entry.cpp
     input/joined_files.cpp
     input/manifests.cpp
-    input/overrides_file.cpp
+    input/request_reader.cpp
     input/strings_only.cpp
+    installed.cpp
     json_conversion.cpp
+    judge/chart_config.cpp
+    judge/gaps.cpp
+    judge/judge.cpp
+    judge/neighbours.cpp
+    judge/object.cpp
+    judge/open_gateways.cpp
+    judge/reading.cpp
+    judge/scraped_twice.cpp
+    judge/tenants_twice.cpp
+    judge/unfinished_fixes.cpp
+    judge/upgrade_start.cpp
     line_diff.cpp
     next_edit.cpp
+    place/chart_words.cpp
+    place/excerpt.cpp
+    place/place.cpp
+    place/shared_files.cpp
+    place/shown_lines.cpp
+    place/source_map.cpp
+    place/trace.cpp
     plan.cpp
     rendered.cpp
-    trace.cpp
+    resolve/listing.cpp
+    resolve/loose_file.cpp
+    resolve/made_files.cpp
+    resolve/parts.cpp
+    resolve/releases.cpp
+    resolve/resolve.cpp
+    resolve/setups.cpp
+    resolve/unjudged_parts.cpp
+    resolve/values.cpp
     result.cpp
-    result/excerpt.cpp
-    result/shown_lines.cpp
-    run/checker.cpp
-    run/config_file.cpp
-    run/helm_values.cpp
-    run/hidden_errors.cpp
-    run/neighbours.cpp
-    run/open_gateways.cpp
-    run/partial.cpp
-    run/readings.cpp
-    run/release.cpp
-    run/scraped_twice.cpp
-    run/shared_files.cpp
-    run/source_map.cpp
-    run/text_check.cpp
-    run/unfinished_fixes.cpp
-    run/upgrade_start.cpp
-    run/values_config.cpp
     stored_objects.cpp
     tenant_limits.cpp
   PUBLIC policy discovery nlohmann_json::nlohmann_json)

@@ -1,18 +1,24 @@
 #include "tempo_admission/check/check.hpp"
 
+#include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 #include <string>
 #include <utility>
 #include <variant>
-
+#include <vector>
+#include "check/compare/hidden_errors.hpp"
+#include "check/compare/unpinned_images.hpp"
+#include "check/engine.hpp"
 #include "check/fix/fix_texts.hpp"
 #include "check/fix/upgrade_plan.hpp"
-#include "check/run/checker.hpp"
-#include "check/run/partial.hpp"
-#include "check/run/scraped_twice.hpp"
-#include "check/run/text_check.hpp"
-#include "check/run/upgrade_start.hpp"
+#include "check/judge/neighbours.hpp"
+#include "check/judge/scales.hpp"
+#include "check/judge/upgrade_start.hpp"
+#include "check/resolve/listing.hpp"
+#include "check/resolve/parts.hpp"
+#include "check/resolve/resolve.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -33,62 +39,79 @@ void hide_file_values(std::vector<kube::PatchOp>& patch,
   }
 }
 
-// Adds what only all objects together show.
-CheckRun finished(Judged judged, const CheckOptions& options, Checker& checker) {
-  judged.endpoints = judged.objects.endpoints();
-  note_double_scrapes(judged.endpoints, judged.report);
-  judged.releases.check(checker, judged.report);
-  note_installations(options.installations, judged.report);
-  leave_upgraded_alone(options, judged.report);
-  for (CheckResult& result : judged.report.results)
+CheckRun finished(CheckRun run, const CheckOptions& options) {
+  note_installations(options.installations, run.report);
+  leave_upgraded_alone(options, run.report);
+  for (CheckResult& result : run.report.results)
     hide_file_values(result.patch, options.file_of_value);
-  return std::move(static_cast<CheckRun&>(judged));
+  return run;
+}
+
+// Of values that the user has named, each file is looked at, too.
+CheckRun check_with_layers(const policy::Policy& policy, const CheckOptions& options,
+                           std::vector<NamedText> texts) {
+  if (options.input != InputKind::helm_values || !options.installations.empty())
+    return check_texts(policy, options, std::move(texts));
+  CheckRun run = check_texts(policy, options, texts);
+  note_hidden_errors(policy, options, std::move(texts), run.report);
+  return run;
 }
 
 CheckReport report_for(const policy::Policy& policy, CheckOptions options, tempo::Version version,
                        const std::vector<NamedText>& texts) {
   options.tempo.version = tempo::ParsedVersion{.version = version};
   options.tempo.upgraded_from.reset();
-  Checker checker(policy, options);
-  Judged judged;
-  check_texts(options, texts, checker, judged);
-  return std::move(judged.report);
+  return check_with_layers(policy, options, texts).report;
 }
 
 }  // namespace
 
 CheckRun check_all(const policy::Policy& policy, const CheckOptions& options,
                    std::vector<NamedText> texts) {
-  Checker checker(policy, options);
-  Judged judged;
   const auto is_unpinned = [](const auto* one) { return unpinned_reader(*one) != nullptr; };
-  const bool is_judged_again = std::ranges::any_of(options.installations, is_unpinned);
-  check_texts(options, is_judged_again ? texts : std::exchange(texts, {}), checker, judged);
+  if (std::ranges::none_of(options.installations, is_unpinned))
+    return finished(check_with_layers(policy, options, std::move(texts)), options);
+  CheckRun run = check_with_layers(policy, options, texts);
   const auto again = [&](auto version) { return report_for(policy, options, version, texts); };
-  if (is_judged_again) note_unpinned_images(options, again, judged.report);
-  return finished(std::move(judged), options, checker);
+  note_unpinned_images(options, again, Scales(policy, options.now), run.report);
+  return finished(std::move(run), options);
+}
+
+CheckRun resolve_all(const policy::Policy& policy, const CheckOptions& options,
+                     std::vector<NamedText> texts) {
+  Resolved resolved = resolve(policy, options, std::move(texts));
+  resolved.known.parts = installed_parts(policy, resolved);
+  return std::move(resolved.known);
 }
 
 CheckRun fix_all(const policy::Policy& policy, const CheckOptions& options,
                  std::vector<NamedText> texts, const FixTarget& target) {
-  Checker checker(policy, options);
-  Judged judged;
-  fix_texts(options, std::move(texts), checker, target, judged);
-  return finished(std::move(judged), options, checker);
+  const Check check = [&](const CheckOptions& own, std::vector<NamedText> some) {
+    return check_with_layers(policy, own, std::move(some));
+  };
+  return finished(fix_texts(options, std::move(texts), check, target), options);
 }
 
 CheckRun plan_upgrade(const policy::Policy& policy, const CheckOptions& options,
                       const std::vector<NamedText>& texts) {
-  Checker checker(policy, options);
-  Judged judged;
-  check_texts(options, texts, checker, judged);
+  const Check check = [&](const CheckOptions& own, std::vector<NamedText> some) {
+    return check_with_layers(policy, own, std::move(some));
+  };
+  CheckRun run = check(options, texts);
   std::set<tempo::Version> running;
-  for (const CheckResult& result : judged.report.results)
+  for (const CheckResult& result : run.report.results)
     if (result.upgraded_from) running.insert(*result.upgraded_from);
   for (const tempo::Version version : running)
-    note_new_findings(report_for(policy, options, version, texts), version, judged.report);
-  note_fix_outcomes(report_after_fix(options, texts, checker), judged.report);
-  return finished(std::move(judged), options, checker);
+    note_new_findings(report_for(policy, options, version, texts), version, run.report);
+  note_fix_outcomes(report_after_fix(options, texts, check), run.report);
+  return finished(std::move(run), options);
+}
+
+CheckReport check_links(const policy::Policy& policy, const CheckOptions& options,
+                        std::span<const discovery::Link> links) {
+  CheckReport report;
+  judge_links(links, options.namespace_name, Scales(policy, options.now), report);
+  return report;
 }
 
 }  // namespace tempo_admission::check

@@ -8,8 +8,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "check/result/shown_lines.hpp"
-#include "check/run/unfinished_fixes.hpp"
+#include "check/judge/unfinished_fixes.hpp"
+#include "check/place/shown_lines.hpp"
 
 namespace tempo_admission::check {
 namespace {

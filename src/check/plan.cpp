@@ -4,8 +4,7 @@
 #include <map>
 #include <set>
 #include <utility>
-#include "check/run/neighbours.hpp"
-#include "check/run/partial.hpp"
+#include "check/resolve/listing.hpp"
 #include "tempo_admission/base/utf16.hpp"
 #include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/discovery/layers.hpp"
@@ -77,7 +76,7 @@ void add_readers(Plan& plan) {
 // Of Compose's output, only the files that it mounts are judged.
 void add_outputs(Plan& plan) {
   for (const auto& [name, one] : plan.rendered)
-    if (one.render.renderer != discovery::Renderer::compose)
+    if (one.render.renderer != Renderer::compose)
       plan.groups.push_back({InputKind::manifests, {name}});
 }
 
@@ -154,8 +153,8 @@ Plan Planner::plan(std::vector<std::string_view> files, const discovery::ReadFil
   describe_groups(plan);
   for (const Installation& one : plan.installations)
     if (!one.release) list_installation(one, one.gaps, namespace_name_, plan.report);
-  judge_links(survey.links, namespace_name_, plan.report);
-  for (const discovery::Gap& gap : survey.unread)
+  plan.links = std::move(survey.links);
+  for (const Gap& gap : survey.unread)
     plan.report.not_judged.push_back({.file = gap.place.file,
                                       .line = gap.place.line,
                                       .kind = "File",

@@ -52,7 +52,7 @@ class RenderedSurvey {
         if (added) continue;
         for (const std::size_t number : renders[i].installations)
           survey_.installations[number].gaps.push_back(
-              {{}, "not rendered: " + added.error().message, discovery::Lack::file});
+              {{}, "not rendered: " + added.error().message, Lack::file});
       }
     }
     remove_replaced();
@@ -103,8 +103,8 @@ class RenderedSurvey {
 
   void keep_variable_gaps(Render& render) const {
     for (const std::size_t number : render.installations)
-      for (const discovery::Gap& gap : survey_.installations[number].gaps)
-        if (gap.lack == discovery::Lack::variable) render.gaps.push_back(gap);
+      for (const Gap& gap : survey_.installations[number].gaps)
+        if (gap.lack == Lack::variable) render.gaps.push_back(gap);
   }
 
   // What the output has is listed where the user has declared it.
@@ -132,14 +132,17 @@ class RenderedSurvey {
     }
   }
 
-  // A file of a build that was not rendered is still judged as it is written.
+  // A file of a build that was not rendered is still judged as it is written. A release stays for
+  // the findings about its values, which no output can show.
   void remove_replaced() {
     const auto is_covered = [this](auto& one) { return made_.covered.contains(one.place.file); };
     std::erase_if(survey_.unread, is_covered);
     std::size_t number = 0;
     for (Installation& one : std::exchange(survey_.installations, {})) {
       const bool is_part = number < written_ && !one.recipe && !one.build && is_covered(one);
-      if (!replaced_.contains(number++) && !is_part)
+      one.is_rendered = replaced_.contains(number++);
+      if (one.is_rendered) one.build.reset();
+      if (one.is_rendered ? one.release.has_value() : !is_part)
         survey_.installations.push_back(std::move(one));
     }
     for (const Installation& one : survey_.installations)

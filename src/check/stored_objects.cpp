@@ -5,13 +5,13 @@
 #include <iterator>
 #include <nlohmann/json.hpp>
 
-#include "check/run/open_gateways.hpp"
+#include "check/judge/open_gateways.hpp"
+#include "check/judge/scales.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/check.hpp"
 #include "tempo_admission/check/plan.hpp"
-#include "tempo_admission/check/tenant_limits.hpp"
 #include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
@@ -53,7 +53,7 @@ std::string file_of_text(std::string name) {
 }
 
 // A file that a container reads may be in a Secret, or in no object.
-NotJudgedObject unseen_file(const discovery::Gap& gap) {
+NotJudgedObject unseen_file(const Gap& gap) {
   const std::string& namespace_name = gap.place.namespace_name;
   NotJudgedObject unseen{.file = file_of_text(gap.place.file),
                          .kind = "Container",
@@ -73,7 +73,7 @@ NotJudgedObject unseen_file(const discovery::Gap& gap) {
 }
 
 // The file may also be in another source of a projected volume, or have a variable in its path.
-bool is_missing(const discovery::Installation& installation, const discovery::Gap& gap) {
+bool is_missing(const discovery::Installation& installation, const Gap& gap) {
   for (const discovery::Reader& reader : installation.readers)
     for (const auto& [path, object, source] : reader.mounts)
       if (!object.starts_with("ConfigMap/") && gap.path.starts_with(path) &&
@@ -107,6 +107,7 @@ std::optional<policy::Finding> missing_annotations(std::vector<policy::Finding> 
   all.what.hint = "have them added with:\n" + kubectl + " -n " +
                   std::string(service.namespace_name) + " patch service " +
                   std::string(service.name) + " --type=json --patch='[]'";
+  all.step = {.start = 0, .needs_webhook = true};
   return all;
 }
 
@@ -169,6 +170,10 @@ Result<void> StoredObjects::add(const StoredKind& kind, std::string_view json) {
   return {};
 }
 
+policy::Question StoredObjects::question_about(const Item& item) const {
+  return {.request = item.request, .now = options_.now, .terms = options_.tempo};
+}
+
 void StoredObjects::add_workload(const Item& item) {
   for (const std::string& name : config_maps_beside_tokens(item.request.object)) {
     keep(item, item.request.namespace_name);
@@ -189,7 +194,7 @@ void StoredObjects::add_workload(const Item& item) {
 }
 
 void StoredObjects::add_config_map(const Item& item) {
-  if (!mounted_.contains(item.file()) && policy::judged_keys(policy_, item.request).empty() &&
+  if (!mounted_.contains(item.file()) && judged_keys(policy_, question_about(item)).empty() &&
       !is_open_gateway(item.request.object))
     return note_not_judged(item);
   keep(item, item.request.namespace_name);
@@ -198,7 +203,7 @@ void StoredObjects::add_config_map(const Item& item) {
 // Whatever its labels, a Service in front of Tempo's pods says which ports must be served.
 void StoredObjects::add_service(const Item& item) {
   const kube::AdmissionRequest& request = item.request;
-  auto decision = policy::decide(policy_, kube::Phase::validate, request, options_.now);
+  auto decision = policy::decide(policy_, question_about(item));
   kube::LabelSelector pods;
   for (const auto& [key, value] : request.object.json()["spec"]["selector"])
     pods.requirements.push_back(
@@ -208,7 +213,7 @@ void StoredObjects::add_service(const Item& item) {
   if (decision.rules.empty() && !reaches_tempo) return;
   Kept& kept = keep(item, request.namespace_name);
   kept.service_labels = labels_as_json(request.object);
-  kept.missing = missing_annotations(std::move(decision.findings), request, policy_.kubectl());
+  kept.missing = missing_annotations(std::move(decision.findings), request, options_.tempo.kubectl);
 }
 
 // A monitor is judged with each namespace in which it may select one of Tempo's Services.
@@ -242,13 +247,14 @@ bool StoredObjects::selects_kept(const kube::LabelSelector& selector, std::strin
 
 // The object may be somebody else's and large, so it is checked alone and not kept.
 void StoredObjects::note_not_judged(const Item& item) {
-  if (policy::not_judged(policy_, item.request).empty()) return;
+  if (not_judged(policy_, question_about(item)).empty()) return;
   Namespace none;
   take(check_all(policy_, options_, {{item.file(), item.manifest()}}), none);
 }
 
 void StoredObjects::take(CheckRun run, Namespace& objects) {
   std::ranges::move(run.failures, std::back_inserter(stored_.failures));
+  std::ranges::move(run.parts, std::back_inserter(stored_.parts));
   for (NotJudgedObject& object : run.report.not_judged) {
     object.file = stored_file(object.namespace_name, object.kind, object.name);
     not_judged_[object.file + '/' + object.key] = object;
@@ -271,7 +277,7 @@ void StoredObjects::take(CheckRun run, Namespace& objects) {
 }
 
 // It is an error of the workload, because there may be no ConfigMap to have it.
-void StoredObjects::note_missing(const discovery::Gap& gap, Namespace& objects) {
+void StoredObjects::note_missing(const Gap& gap, Namespace& objects) {
   const NotJudgedObject at = unseen_file(gap);
   const auto source = gap.source.substr(0, gap.source.rfind('/'));  // "ConfigMap/NAME"
   const bool exists = objects.contains(at.namespace_name + '/' + lower_case(source));
@@ -284,8 +290,9 @@ void StoredObjects::note_missing(const discovery::Gap& gap, Namespace& objects) 
   const auto why = source + (exists ? " has no key " + in_quotes(at.key) : " does not exist");
   auto what = diagnostic(code::scan_missing_file, {}, why + ": new pods need " + gap.path,
                          "create the file, or correct its path");
-  auto& findings = std::ranges::find(results, at.file, &CheckResult::file)->findings;
-  findings.emplace_back().finding = {"scan", policy::Mode::audit, {}, std::move(what)};
+  Scales(policy_, options_.now)
+      .add({{"scan", policy::Mode::audit, {}, std::move(what)}},
+           *std::ranges::find(results, at.file, &CheckResult::file));
 }
 
 void StoredObjects::judge_namespace(Namespace objects) {
@@ -304,13 +311,13 @@ void StoredObjects::judge_namespace(Namespace objects) {
   for (const discovery::Installation& one : survey.installations) {
     if (one.release) continue;
     installations.push_back(&one);
-    if (options_.found != nullptr) options_.found->push_back({one});
+    if (options_.wants_parts) stored_.parts.push_back({one});
     stored_.report.installations.push_back({{file_of_text(one.place.file), one.place.line},
                                             one.tool,
                                             one.chart,
                                             one.tempo_version,
                                             one.gaps.empty()});
-    for (const discovery::Gap& gap : one.gaps) {
+    for (const Gap& gap : one.gaps) {
       const NotJudgedObject unseen = unseen_file(gap);
       if (stored_.failures.empty() && !options_.tempo.upgraded_from && is_missing(one, gap))
         note_missing(gap, objects);
@@ -322,7 +329,6 @@ void StoredObjects::judge_namespace(Namespace objects) {
   for (auto& [file, text] : manifests) texts.push_back({file, std::move(text)});
   CheckOptions options = options_;
   options.installations = installations;
-  options.tempo.is_stored = true;
   take(options.tempo.upgraded_from ? plan_upgrade(policy_, options, texts)
                                    : check_all(policy_, options, std::move(texts)),
        objects);

@@ -3,8 +3,7 @@
 #include "tempo_admission/base/go_duration.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
-#include "tempo_admission/helm/charts.hpp"
-#include "tempo_admission/policy/bare_config.hpp"
+#include "tempo_admission/policy/assumptions.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/declared_objects.hpp"
@@ -105,18 +104,25 @@ bool is_zero(std::string_view path, const Limit& limit) {
          (limit.value == false && path.ends_with("client_server_prefix"));
 }
 
-discovery::Place place_of(const FoundText& found, Position position) {
-  const auto at = found.origin ? found.origin->in_file(position) : std::nullopt;
-  if (!at || !at->known()) return {{}, 0};
-  const auto& [lines_before, file] = *std::prev(found.files.lower_bound(at->line));
-  return {file, at->line - lines_before};
+// A text of a setup, and where it is written.
+struct SourcedText {
+  std::string_view bytes;
+  const TextSource* source = nullptr;
+};
+
+std::vector<SourcedText> texts_of(const Installed& one, TextFormat format) {
+  std::vector<SourcedText> texts;
+  for (std::size_t i = 0; i < one.sources.size(); ++i)
+    if (one.setup.texts[i].format == format)
+      texts.push_back({one.setup.texts[i].bytes, &one.sources[i]});
+  return texts;
 }
 
 // A tempo.yaml as one version reads it. Without a file, no setting is known.
 struct LimitSettings {
-  const FoundText* file;
+  const SourcedText* file;
   tempo::ConfigSettings process;
-  tempo::ConfigContents contents = tempo::config_contents(file ? file->text : "", process);
+  tempo::ConfigContents contents = tempo::config_contents(file ? file->bytes : "", process);
 
   // Whether a variable or a flag may set it. The name of a flag ends like that of its field.
   [[nodiscard]] bool is_open(const std::string& path) const {
@@ -144,7 +150,7 @@ struct LimitSettings {
       if (own->value.has_placeholder || own->value.value.index() != value.value.index()) return {};
       value.value = own->value.value;
       limit = limit_of(field, value, Limit::From::defaults);
-      limit.place = place_of(*file, own->value.position);
+      limit.place = file->source->place_of(own->value.position);
     }
     return is_open(path) ? Limit() : limit;
   }
@@ -207,14 +213,14 @@ Limit written_limit(const tempo::Tenant& tenant, tempo::Field field, const Colum
   return limit;
 }
 
-Limits block_of(const tempo::Tenant& tenant, const Columns& columns, const FoundText& file) {
+Limits block_of(const tempo::Tenant& tenant, const Columns& columns, const TextSource& file) {
   Limits block;
   std::vector<tempo::Field> open = tenant.placeholders;
   for (const tempo::Field& field : tenant.fields) {
     if (field.value.has_placeholder) open.push_back(field);
     if (!columns.contains(field.path)) continue;
     Limit& limit = block[field.path] = written_limit(tenant, field, columns.at(field.path));
-    if (!columns.at(field.path).ignores_block) limit.place = place_of(file, field.value.position);
+    if (!columns.at(field.path).ignores_block) limit.place = file.place_of(field.value.position);
   }
   for (const tempo::Field& one : open)
     for (const auto& [path, column] : columns)
@@ -222,121 +228,104 @@ Limits block_of(const tempo::Tenant& tenant, const Columns& columns, const Found
   return block;
 }
 
-const FoundText no_tenants{.installation = {}, .text = "overrides: {}"};
+// Works out what the tenants of one installation get.
+class LimitResolver {
+ public:
+  LimitResolver(const policy::Policy& policy, const policy::Terms& terms, const Installed& one)
+      : configs_(texts_of(one, TextFormat::config)),
+        overrides_(texts_of(one, TextFormat::overrides)),
+        result_{one.installation} {
+    for (const Gap& gap : one.setup.gaps) {
+      result_.notes.insert(gap.reason);
+      is_unknown_ |= gap.lack != Lack::file;
+    }
+    is_unknown_ |= overrides_.size() > 1;
+    const auto chosen = policy::config_versions(policy, one.setup, terms).front();
+    versions_ = chosen.others;
+    versions_.push_back(chosen.version);
+    process_.is_newer = chosen.is_newer;
+    process_.is_older = chosen.is_older;
+    process_.expand_env = policy::expands_env(policy, one.setup, terms).value_or(false);
+    process_.containers = one.setup.containers;
+    for (const TempoContainer& container : process_.containers)
+      process_.legacy_overrides |= container.enables("config.enable-legacy-overrides");
+  }
 
-// The texts of one installation.
-struct LimitSources : InstalledTenants {
-  tempo::ConfigSettings process = {};
-  std::vector<tempo::Version> versions = {};   // that may run, ascending
-  std::vector<const FoundText*> configs = {};  // tempo.yaml is one of them
-  const FoundText* overrides = nullptr;        // null: it is not known
-  bool is_unknown = false;                     // something may change any value
+  InstalledTenants resolve() && {
+    Columns columns = read_configs();
+    const tempo::OverridesJudgement file = read_tenants();
+    for (auto& [path, column] : columns) {
+      if (is_unknown_) column = {.others = {}, .omitted = {}, .ignores_block = true};
+      result_.tenants["*"][path] = file.hides_tenants ? Limit() : column.others;
+      result_.omitted[path] = limit_if_omitted(column);
+    }
+    for (const tempo::Tenant& tenant : file.tenants)
+      result_.tenants[tenant.name] = block_of(tenant, columns, *overrides_.back().source);
+    return std::move(result_);
+  }
 
-  void add(const policy::Policy& policy, const FoundText& found) {
-    for (const discovery::Gap& gap : found.installation.gaps) {
-      notes.insert(gap.reason);
-      is_unknown |= gap.lack != discovery::Lack::file;
-    }
-    const auto informed = policy::with_flags(policy, found.flags);
-    const auto chosen = policy::config_versions(informed, std::nullopt).front();
-    if (versions.empty() || (found.format && chosen.others.empty())) {
-      versions = chosen.others;
-      versions.push_back(chosen.version);
-      std::tie(process.is_newer, process.is_older) = std::tie(chosen.is_newer, chosen.is_older);
-    }
-    process.expand_env |= found.format && policy::expands_env(informed);
-    for (const TempoContainer& one : found.flags.containers) {
-      process.containers.push_back(one);
-      process.legacy_overrides |= one.enables("config.enable-legacy-overrides");
-    }
-    if (found.format == TextFormat::config) configs.push_back(&found);
-    if (found.format != TextFormat::overrides) return;
-    is_unknown |= overrides != nullptr && overrides->text != found.text;
-    overrides = &found;
+ private:
+  static Limit limit_if_omitted(const Column& column) {
+    Limit unset = column.omitted;
+    if (unset.value.is_null()) return unset;
+    unset.from = Limit::From::unset;
+    const bool loses_default =
+        column.others.from != Limit::From::unknown && column.others.value != unset.value;
+    if (loses_default) unset.lost = column.others.text;
+    return unset;
+  }
+
+  // Returns whether this version loads the file; null is a file that is not known.
+  bool read_config(const SourcedText* file, Columns& columns) {
+    if (file && tempo::judge_config(file->bytes, process_).tempo_accepts == false) return false;
+    const LimitSettings config{file, process_};
+    add_columns(config, columns);
+    process_.legacy_overrides |= config.at("overrides.enable_legacy_overrides").value == true;
+    return true;
   }
 
   // Leaves the versions that load tempo.yaml.
-  Columns columns() {
-    Columns all;
-    for (const tempo::Version version : std::exchange(versions, {})) {
-      process.version = version;
-      for (const FoundText* file : configs.empty() ? decltype(configs)(1) : configs) {
-        if (file && tempo::judge_config(file->text, process).tempo_accepts == false) continue;
-        const LimitSettings config{file, process};
-        add_columns(config, all);
-        process.legacy_overrides |= config.at("overrides.enable_legacy_overrides").value == true;
-        if (versions.empty() || versions.back() != version) versions.push_back(version);
-      }
+  Columns read_configs() {
+    Columns columns;
+    for (const tempo::Version version : std::exchange(versions_, {})) {
+      process_.version = version;
+      bool loads = configs_.empty() && read_config(nullptr, columns);
+      for (const SourcedText& file : configs_) loads |= read_config(&file, columns);
+      if (loads) versions_.push_back(version);
     }
-    if (configs.empty()) notes.insert("tempo.yaml is not known");
-    if (versions.empty()) add_columns({nullptr, process}, all);
-    return all;
+    if (configs_.empty()) result_.notes.insert("tempo.yaml is not known");
+    if (versions_.empty()) add_columns({nullptr, process_}, columns);
+    return columns;
   }
 
   // Returns the blocks that Tempo reads.
-  tempo::OverridesJudgement blocks() {
-    const bool loads_config = !versions.empty();
-    if (loads_config) process.version = versions.back();
-    std::erase(versions, process.version);
-    const FoundText& found = overrides ? *overrides : no_tenants;
-    auto file = tempo::judge_overrides_of_any(found.text, {process}, versions);
-    if (!is_unknown && (!loads_config || file.tempo_runs == false || !file.is_complete))
-      is_unknown = notes.insert("Tempo does not run with these files; see check").second;
-    const auto& files = installation.files;
-    const bool reads_none =
-        !installation.readers.empty() && installation.gaps.empty() && !configs.empty() &&
-        std::ranges::count(files, discovery::Content::overrides, &discovery::TempoFile::kind) == 0;
-    file.hides_tenants |= overrides == nullptr && !reads_none;
-    if (file.hides_tenants) notes.insert("not all of the overrides file is known");
+  tempo::OverridesJudgement read_tenants() {
+    const bool loads_config = !versions_.empty();
+    if (loads_config) process_.version = versions_.back();
+    std::erase(versions_, process_.version);
+    const std::string_view text = overrides_.empty() ? "overrides: {}" : overrides_.back().bytes;
+    auto file = tempo::judge_overrides_of_any(text, {process_}, versions_);
+    const bool runs = loads_config && file.tempo_runs != false && file.is_complete;
+    if (!runs && !is_unknown_)
+      result_.notes.insert("Tempo does not run with these files; see check");
+    is_unknown_ |= !runs;
+    file.hides_tenants |= overrides_.empty();
+    if (file.hides_tenants) result_.notes.insert("not all of the overrides file is known");
     return file;
   }
 
-  InstalledTenants resolve() {
-    Columns all = columns();
-    const auto file = blocks();
-    for (auto& [path, column] : all) {
-      if (is_unknown) column = {{}, {}, true};
-      tenants["*"][path] = file.hides_tenants ? Limit() : column.others;
-      Limit& unset = omitted[path] = column.omitted;
-      if (unset.value.is_null()) continue;
-      unset.from = Limit::From::unset;
-      if (column.others.from == Limit::From::unknown || column.others.value == unset.value)
-        continue;
-      unset.lost = column.others.text;
-    }
-    for (const auto& one : file.tenants) tenants[one.name] = block_of(one, all, *overrides);
-    return std::move(*this);
-  }
-
-  // Whether the tempo.yaml of an installation means this overrides file by `path`.
-  [[nodiscard]] bool is_named(const std::string& path, const discovery::Installation& of) const {
-    const std::string key = overrides ? overrides->key : "";
-    const auto& [file, line, space] = installation.place;
-    return !key.empty() && ('/' + path).ends_with('/' + key.substr(key.rfind('/') + 1)) &&
-           (of.name == installation.name || of.tool == discovery::Tool::config) &&
-           of.place.namespace_name == space && discovery::are_on_one_path(of.place.file, file);
-  }
-
-  // Where no container says it, tempo.yaml reads the one file of its name on the same path.
-  void find_overrides(std::map<std::string, LimitSources>& all) {
-    const LimitSettings config{configs.back(), process};
-    const std::string path = config.at("overrides.per_tenant_override_config").text;
-    const bool is_of_chart = installation.release && is_one_of(path, helm::overrides_paths);
-    if (!is_of_chart && !is_named(path, installation)) overrides = nullptr;
-    if (overrides == nullptr && (is_of_chart || path == "none")) overrides = &no_tenants;
-    std::vector<LimitSources*> named;
-    for (auto& [unused, other] : all)
-      if (other.configs.empty() && other.is_named(path, installation)) named.push_back(&other);
-    if (overrides || named.size() != 1) return;
-    overrides = named[0]->overrides;
-    process.expand_env |= named[0]->process.expand_env;
-    named[0]->versions.clear();  // it is not listed on its own
-  }
+  const std::vector<SourcedText> configs_;  // tempo.yaml is one of them
+  const std::vector<SourcedText> overrides_;
+  InstalledTenants result_;
+  tempo::ConfigSettings process_;
+  std::vector<tempo::Version> versions_;  // that may run, ascending
+  bool is_unknown_ = false;               // something may change any value
 };
 
 // A declaration does not name its Tempo, so the nearest one gets it.
-void add_tokens(const FoundText& found, std::vector<InstalledTenants>& all) {
-  auto declared = tempo::read_written_objects({{found.key, found.text}}, {});
+void add_tokens(const Installed& found, std::vector<InstalledTenants>& all) {
+  auto declared = tempo::read_written_objects(
+      {{found.sources.front().key, found.setup.texts.front().bytes}}, {});
   const auto closeness = [&file = found.installation.place.file](const InstalledTenants& one) {
     return discovery::closeness(one.installation.place.file, file);
   };
@@ -354,46 +343,15 @@ void add_tokens(const FoundText& found, std::vector<InstalledTenants>& all) {
   }
 }
 
-bool is_of_tempo(const FoundText& found) {
-  const discovery::Installation& one = found.installation;
-  if (found.format) return found.format != TextFormat::declared_tenants;
-  return !one.readers.empty() || !one.gaps.empty() || one.tool == discovery::Tool::tempo_operator;
-}
-
 }  // namespace
 
-void add_found(FoundText found, std::span<const discovery::Installation* const> installations,
-               std::vector<FoundText>& all) {
-  using enum discovery::Content;
-  if (installations.empty() || found.format == TextFormat::declared_tenants)
-    return all.push_back(std::move(found));
-  for (const discovery::Installation* one : installations)
-    for (const discovery::TempoFile& file : one->files)
-      if (file.kind == (found.format == TextFormat::config ? config : overrides) &&
-          !file.is_secret && !file.is_replaced && file.file == found.installation.place.file &&
-          (file.object.empty() || file.key == found.key))
-        all.emplace_back(found).installation = *one;
-}
-
 std::vector<InstalledTenants> tenant_limits(const policy::Policy& policy,
-                                            const std::vector<FoundText>& texts) {
-  std::map<std::string, LimitSources> sources;
-  const auto add = [&](const FoundText& found) {
-    const discovery::Installation& one = found.installation;
-    const std::string key = one.place.text() + (one.readers.empty() ? "" : one.name);
-    sources.try_emplace(key, LimitSources{{one}}).first->second.add(policy, found);
-  };
-  for (const FoundText& found : texts)
-    if (is_of_tempo(found)) add(found);
-  if (sources.empty() && !texts.empty()) add(texts[0]);
-  for (auto& [unused, own] : sources)
-    if (!own.configs.empty() && own.installation.readers.empty()) own.find_overrides(sources);
-  std::erase_if(sources, [](const auto& one) { return one.second.versions.empty(); });
-  std::vector<InstalledTenants> all;
-  for (auto& [unused, own] : sources) all.push_back(own.resolve());
-  for (const FoundText& found : texts)
-    if (found.format == TextFormat::declared_tenants) add_tokens(found, all);
-  return all;
+                                            const policy::Terms& terms, const Assembled& all) {
+  std::vector<InstalledTenants> tenants;
+  for (const Installed& one : all.tempos)
+    tenants.push_back(LimitResolver(policy, terms, one).resolve());
+  for (const Installed& declaration : all.declarations) add_tokens(declaration, tenants);
+  return tenants;
 }
 
 }  // namespace tempo_admission::check

@@ -10,7 +10,9 @@ add_room(helm
     chart_config.cpp
     chart_data.cpp
     charts.cpp
+    extra_objects.cpp
     ignored_keys.cpp
+    images.cpp
     installed_config.cpp
     operator_files.cpp
     passage.cpp

@@ -53,4 +53,9 @@ struct Installation {
 void add_config(const Installation& installation, const std::vector<ChartValues>& releases,
                 const Texts& texts, const Settings& settings, TenantFiles& result);
 
+// Adds the ConfigMaps and Secrets that the values ask the chart to print as well. One that may hold
+// a file of Tempo, and that only Helm can finish, is added as unread.
+void add_extra_objects(const Installation& installation, const ChartValues& values, Texts& texts,
+                       TenantFiles& result);
+
 }  // namespace tempo_admission::helm

@@ -250,7 +250,7 @@ void add_config(const Installation& installation, const std::vector<ChartValues>
   TenantFile& file = result.configs.back().back();
   auto refusal = refusal_of(read, file.position);
   if (is_upgrade) {
-    file.tempo.of_chart = today.release->tempo;
+    file.tempo.of_chart = file.tempo.label = today.release->tempo;
     file.is_exact = true;
     if (refusal) file.changes.push_back(*std::move(refusal));
   } else if (refusal) {

@@ -80,16 +80,34 @@ TempoContainer described(const ChartContainer& container, const Installation& in
 }
 
 // A number does not count: Helm writes 2.10 as 2.1.
-void read_tag(const ChartContainer& container, const Value& values, const Texts& texts,
-              RunningTempo& tempo) {
+Image image_of(const ChartContainer& container, const Value& values, const Texts& texts) {
   for (const std::string_view path : container.tags) {
     const Value* value = find_path(values, path);
-    const auto tag = string_of(value);
-    if (tag.empty()) continue;
-    tempo.image_tag = tag.substr(0, tag.find('@'));
-    tempo.tag_position = texts.place(value->source, value->text);
-    return;
+    if (const auto tag = string_of(value); !tag.empty())
+      return {std::string(tag.substr(0, tag.find('@'))), texts.place(value->source, value->text)};
   }
+  return {};
+}
+
+// The chart `tempo` writes the tag of its image into the label, and tempo-distributed its own
+// version. Source: _helpers.tpl of both.
+std::string version_label_of(const RunningTempo& tempo) {
+  const bool follows_tag = tempo.chart == "tempo" && tempo.tag_position.known();
+  return follows_tag ? tempo.image_tag : tempo.of_chart;
+}
+
+// Sets what follows from the images.
+void name_versions(RunningTempo& tempo) {
+  const auto own = std::ranges::find_if_not(tempo.images, &std::string::empty, &Image::tag);
+  if (own != tempo.images.end()) {
+    tempo.image_tag = own->tag;
+    tempo.tag_position = own->position;
+  }
+  // Nothing says that an old chart was made for another Tempo than this old image.
+  if (tempo.of_chart == tempo_before_records &&
+      is_in_range("image-" + tempo.image_tag, "image <2.4"))
+    tempo.of_chart.clear();
+  tempo.label = version_label_of(tempo);
 }
 
 std::string how_to_expand(const ChartContainer& container, const std::string& root) {
@@ -125,13 +143,11 @@ RunningTempo running_tempo(const Installation& installation, const ChartValues& 
     tempo.some_expand_env = tempo.some_expand_env || expands_env;
     if (const auto target = one.value_of("target"); !target.empty())
       tempo.targets.emplace_back(target);
-    if (tempo.image_tag.empty() && !has_other_image)
-      read_tag(container, *installation.values, texts, tempo);
+    const bool reads_tag = installation.image_tag.empty() && !has_other_image;
+    tempo.images.push_back(reads_tag ? image_of(container, *installation.values, texts)
+                                     : Image{.tag = installation.image_tag});
   }
-  // Nothing says that an old chart was made for another Tempo than this old image.
-  if (tempo.of_chart == tempo_before_records &&
-      is_in_range("image-" + tempo.image_tag, "image <2.4"))
-    tempo.of_chart.clear();
+  name_versions(tempo);
   return tempo;
 }
 

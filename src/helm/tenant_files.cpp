@@ -36,7 +36,7 @@ bool is_empty(const Value& value) {
 // Renders the files of one installation.
 class Renderer {
  public:
-  Renderer(const Installation& installation, const Texts& texts, const Settings& settings,
+  Renderer(const Installation& installation, Texts& texts, const Settings& settings,
            TenantFiles& result)
       : installation_(installation), texts_(texts), settings_(settings), result_(result) {}
 
@@ -45,6 +45,7 @@ class Renderer {
     const auto tempo = running_tempo(installation_, releases.back(), texts_);
     for (const Found& found : installation_.keys) render_key(found, tempo);
     add_config(installation_, releases, texts_, settings_, result_);
+    add_extra_objects(installation_, releases.back(), texts_, result_);
     if (auto open = check_gateway_values(installation_, texts_))
       result_.open_gateways.push_back(*std::move(open));
   }
@@ -147,7 +148,7 @@ class Renderer {
   }
 
   const Installation& installation_;
-  const Texts& texts_;
+  Texts& texts_;
   const Settings& settings_;
   TenantFiles& result_;
 };

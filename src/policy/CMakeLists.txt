@@ -13,10 +13,10 @@ add_room(policy
     tenants/announced_removals.cpp
     tenants/change_control.cpp
     judge/config_map_text.cpp
+    assumptions.cpp
     decide.cpp
     stored_declaration.cpp
     answer/denial.cpp
-    example_object.cpp
     tenants/field_limits.cpp
     load/findings.cpp
     lint/annotation_lint.cpp
@@ -24,8 +24,8 @@ add_room(policy
     lint/value_grammar.cpp
     answer/finding_text.cpp
     judge/gzip.cpp
+    judge/held_files.cpp
     judge/kept_elsewhere.cpp
-    judge/bare_config.cpp
     judge/both_files.cpp
     judge/config.cpp
     judge/config_beside.cpp
@@ -56,6 +56,7 @@ add_room(policy
     load/rule_conflicts.cpp
     judge/tempo_version.cpp
     judge/tenant_diff.cpp
+    judge/unjudged.cpp
     judge/unlabelled.cpp
     judge/config_map_under_rule.cpp
     judge/wanted_annotations.cpp

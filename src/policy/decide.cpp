@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include <vector>
 #include "policy/answer/answer.hpp"
+#include "policy/judge/held_files.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/model/model.hpp"
 #include "tempo_admission/tempo/secret.hpp"
@@ -32,34 +34,44 @@ void redact(Finding& finding) {
     tempo::redact(*text);
 }
 
-void conclude(const Policy& policy, kube::Phase phase, const kube::AdmissionRequest& request,
-              Decision& decision) {
+void conclude(const Policy& policy, Decision& decision) {
   for (auto& finding : decision.findings) redact(finding);
   for (auto& suppressed : decision.suppressed) redact(suppressed.finding);
+  if (decision.findings.empty()) return;
+  if (decision.rules.size() > 1) order_findings(policy, decision);
+  decision.allowed = std::ranges::none_of(decision.findings, denies);
+  if (!decision.allowed) decision.patch.clear();
+}
+
+// Adds what only the API server and its caller get.
+void answer(const Policy& policy, const Question& question, Decision& decision) {
+  const kube::AdmissionRequest& request = question.request;
   if (!decision.findings.empty()) {
-    if (decision.rules.size() > 1) order_findings(policy, decision);
     note_would_deny(policy, decision);
     decision.denial = denial_of(decision, request);
-    decision.allowed = !decision.denial;
-    if (!decision.allowed) decision.patch.clear();
     decision.warnings = caller_warnings(
         decision.findings, request.name.empty() ? request.object.generate_name() : request.name);
   }
-  decision.audit_annotations = audit_annotations(decision, policy, phase, request);
+  decision.audit_annotations = audit_annotations(decision, policy, question.phase, request);
 }
 
 }  // namespace
 
-Decision decide(const Policy& policy, kube::Phase phase, const kube::AdmissionRequest& request,
-                std::optional<std::chrono::sys_seconds> now) {
+Decision decide(const Policy& policy, const Question& question) {
   Decision decision;
   const Model& model = policy.model();
-  if (!request.sub_resource.empty() || is_exempt(model.exempt, request)) return decision;
-  const Review review{model, phase, request, now};
+  const kube::AdmissionRequest& request = question.request;
+  const bool is_object = question.holder.is == Holder::Is::object;
+  if (!request.sub_resource.empty() || (is_object && is_exempt(model.exempt, request)))
+    return decision;
+  Review review{question, model};
+  std::vector<TextRule> rules;
+  if (!question.holder.keys.empty()) review.rules = rules = rules_for_holder(model, question);
   if (request.is_core("Service")) judge_service(review, decision);
   if (request.is_core("ConfigMap")) judge_config_map(review, decision);
   if (request.is_core("Secret")) judge_secret(review, decision);
-  conclude(policy, phase, request, decision);
+  conclude(policy, decision);
+  if (is_object) answer(policy, question, decision);
   return decision;
 }
 

@@ -37,14 +37,15 @@ std::set<std::string> keys_of_declaration(const Policy& policy, const Decision& 
 
 StoredDeclaration read_stored_declaration(const Policy& policy, const kube::Object& config_map,
                                           std::chrono::sys_seconds now) {
-  const Decision decision =
-      decide(policy, kube::Phase::validate, creation_by_nobody(config_map), now);
+  const kube::AdmissionRequest creation = creation_by_nobody(config_map);
+  const Question question{.request = creation, .now = now};
+  const Decision decision = decide(policy, question);
   StoredDeclaration stored{.findings = decision.findings, .text = {}, .objects = {}};
   // Who stored it is unknown here, and was judged by the webhook.
   std::erase_if(stored.findings,
                 [](const Finding& each) { return each.what.cause == Cause::caller; });
   Effort effort(policy.model().text_steps);
-  Readings readings(policy.model(), config_map, effort);
+  Readings readings({question, policy.model()}, config_map, effort);
   std::vector<tempo::DeclaredTenantsPart> parts;
   bool has_error = std::ranges::any_of(
       stored.findings, [](const Finding& each) { return each.what.severity == Severity::error; });

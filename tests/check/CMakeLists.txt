@@ -1,6 +1,7 @@
 add_room_test(check
   SOURCES
     endpoints_test.cpp
+    engine_test.cpp
     finding_examples_test.cpp
     fix/edited_text_test.cpp
     fix/fix_test.cpp
@@ -11,15 +12,14 @@ add_room_test(check
     input/entry_test.cpp
     input/joined_files_test.cpp
     input/manifests_test.cpp
-    input/overrides_file_test.cpp
     input/strings_only_test.cpp
     json_conversion_test.cpp
+    judge/config_file_test.cpp
+    judge/object_test.cpp
+    judge/scraped_twice_test.cpp
+    judge/unfinished_fixes_test.cpp
     line_diff_test.cpp
-    result/excerpt_test.cpp
-    result/shown_lines_test.cpp
-    run/checker_test.cpp
-    run/config_file_test.cpp
-    run/helm_values_test.cpp
-    run/scraped_twice_test.cpp
-    run/text_check_test.cpp
-    run/unfinished_fixes_test.cpp)
+    place/excerpt_test.cpp
+    place/shown_lines_test.cpp
+    resolve/loose_file_test.cpp
+    resolve/values_test.cpp)

@@ -9,15 +9,12 @@
 #include <string>
 #include <vector>
 
+#include "check/engine.hpp"
 #include "check/input/subject.hpp"
 #include "check/installations.hpp"
-#include "check/run/checker.hpp"
-#include "check/run/neighbours.hpp"
-#include "check/run/release.hpp"
-#include "check/run/scraped_twice.hpp"
-#include "check/run/unfinished_fixes.hpp"
 #include "finding_example.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/check.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 
 namespace tempo_admission::check::finding_examples_test {
@@ -66,13 +63,16 @@ std::string manifest_of(const FindingExample& example) {
   return text;
 }
 
-// The update that the last two documents are, if the first of them is the object before.
-Subject updated(Subject after, const FindingExample& example) {
+// The manifests; or the update that the last two documents are, if the first of them is the object
+// before.
+std::string input_of(const FindingExample& example) {
+  std::string text = manifest_of(example);
   const auto documents = documents_of(example);
   const auto& old_text = documents[std::max<std::size_t>(documents.size(), 2) - 2];
-  if (!old_text.starts_with(object_before)) return after;
+  if (!old_text.starts_with(object_before)) return text;
+  const auto after = read_manifests(text, LineIndex(text), "default");
   const auto before = read_manifests(old_text, LineIndex(old_text), "default");
-  const auto& object = std::get<Creation>(after.asked);
+  const auto& object = std::get<Creation>(after->front().asked);
   const nlohmann::json request = {
       {"uid", "1"},
       {"operation", "UPDATE"},
@@ -84,9 +84,8 @@ Subject updated(Subject after, const FindingExample& example) {
       {"userInfo", {{"username", "jane@example.com"}}},
       {"object", nlohmann::json::parse(object.object)},
       {"oldObject", nlohmann::json::parse(std::get<Creation>(before->front().asked).object)}};
-  after.asked = dump(
+  return dump(
       {{"apiVersion", "admission.k8s.io/v1"}, {"kind", "AdmissionReview"}, {"request", request}});
-  return after;
 }
 
 // One a line.
@@ -95,34 +94,18 @@ std::string codes_found(const FindingExample& example) {
   if (option(example, "mode") == "audit") options.ceiling = policy::Mode::audit;
   auto loaded = policy::load_policy(policy_of(example), options);
   if (!loaded) return "no policy: " + loaded.error().front().message;
-  const auto file = std::make_shared<const SourceFile>(manifest_of(example));
-  const auto& [text, lines] = *file;
-  auto subjects = read_manifests(text, lines, "default");
-  if (!subjects) return subjects.error().code + "\n";
+  const std::string text = input_of(example);
+  if (const auto subjects = read_manifests(text, LineIndex(text), "default"); !subjects)
+    return subjects.error().code + "\n";
   const bool validates = option(example, "phase") == "validate";
   const InstallationsIn installations({{"example", text}});
-  Checker checker(std::move(loaded->policy),
-                  {.phase = validates ? std::optional(kube::Phase::validate) : std::nullopt,
-                   .installations = installations.all});
-  CheckReport report;
-  RenderedObjects rendered;
-  Releases releases;
-  for (auto& subject : *subjects) {
-    subject.file = "example";
-    checker.note_gateway(subject);
-  }
-  for (const auto& subject : *subjects) {
-    const auto checked = checker.check(updated(subject, example), lines);
-    if (!checked) return checked.error().message;
-    rendered.add(checked->monitoring_object);
-    if (!checked->result) continue;
-    releases.add(subject, file, report.results.size());
-    report.results.push_back(*checked->result);
-  }
-  note_unfinished_fixes(lines, report.results);
-  note_double_scrapes(rendered.endpoints(), report);
-  releases.check(checker, report);
-  judge_links(installations.links, "default", report);
+  const CheckOptions how{.phase = validates ? std::optional(kube::Phase::validate) : std::nullopt,
+                         .installations = installations.all};
+  const CheckRun run = check_texts(loaded->policy, how, {{"example", text}});
+  if (!run.failures.empty()) return run.failures.front();
+  CheckReport report = run.report;
+  for (CheckResult& result : check_links(loaded->policy, how, installations.links).results)
+    report.results.push_back(std::move(result));
   std::string codes;
   for (const auto& result : report.results)
     for (const auto& found : result.findings) codes += found.finding.what.code + "\n";

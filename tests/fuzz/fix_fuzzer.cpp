@@ -27,8 +27,8 @@ std::pair<std::optional<bool>, Diagnostics> findings_in(const std::string& text)
   return {judgement.tempo_accepts, std::move(judgement.diagnostics)};
 }
 
-Judged judge(const std::vector<NamedText>& texts) {
-  Judged judged;
+CheckRun judge(const std::vector<NamedText>& texts) {
+  CheckRun judged;
   CheckResult& result = judged.report.results.emplace_back();
   auto [accepts, diagnostics] = findings_in(texts.front().text);
   result.tempo_accepts = accepts;

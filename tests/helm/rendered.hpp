@@ -29,7 +29,7 @@ void move_all(std::vector<Item>& from, std::vector<Item>& to) {
 inline void add_release(const discovery::Release& release, discovery::Documents& documents,
                         const Settings& settings, TenantFiles& all) {
   const auto merged = discovery::merge_values(release, documents);
-  for (const discovery::Gap& gap : merged.gaps) all.unread.push_back({{}, {}, gap.reason});
+  for (const Gap& gap : merged.gaps) all.unread.push_back({{}, {}, gap.reason});
   TenantFiles one = tenant_files(merged.values, documents.texts(), settings);
   move_all(one.files, all.files);
   move_all(one.configs, all.configs);

@@ -9,7 +9,6 @@ add_room_test(policy
     judge/config_map_text_test.cpp
     answer/denial_test.cpp
     env_references_test.cpp
-    example_object_test.cpp
     tenants/field_limits_test.cpp
     finding_examples_test.cpp
     golden_test.cpp

@@ -43,7 +43,6 @@ struct FindingInfo {
   std::string_view meaning;  // one line, for the list of all codes
   Cause cause = Cause::invalid;
   std::string_view otherwise = {};  // when it has another severity: "error if ..."; may be empty
-  bool check_only = false;          // only `check` finds it, so a policy cannot name it
 
   // Tempo refuses the file or crashes: always an error, whatever a policy says.
   [[nodiscard]] constexpr bool stops_tempo() const {

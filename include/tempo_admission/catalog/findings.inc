@@ -287,22 +287,19 @@ FINDING(declared_secret_in_clear, "declared/secret-in-clear", error,
 
 FINDING(values_ignored_key, "values/ignored-key", warning,
         "Helm values: a key that this version of the chart does not read",
-        .otherwise = "error if it is meant to hold tenants", .check_only = true)
+        .otherwise = "error if it is meant to hold tenants")
 FINDING(values_one_string, "values/one-string", warning,
-        "Helm values: tenants as one string, which only old charts render as a file",
-        .check_only = true)
+        "Helm values: tenants as one string, which only old charts render as a file")
 FINDING(values_second_document, "values/second-document", warning,
-        "Helm values: values in several documents, of which Helm 3 reads only the first",
-        .check_only = true)
+        "Helm values: values in several documents, of which Helm 3 reads only the first")
 FINDING(values_changed_key, "values/changed-key", warning,
-        "Helm values: a key that Helm changes because YAML does not read it as a string",
-        .check_only = true)
+        "Helm values: a key that Helm changes because YAML does not read it as a string")
 FINDING(values_changed_value, "values/changed-value", warning,
-        "Helm values: a value that Helm changes", .check_only = true)
+        "Helm values: a value that Helm changes")
 FINDING(values_lost_value, "values/lost-value", warning,
-        "Helm values: a value that Helm drops because of a duplicate key", .check_only = true)
+        "Helm values: a value that Helm drops because of a duplicate key")
 FINDING(values_not_rendered, "values/not-rendered", error,
-        "Helm values: a value that Helm cannot render", .check_only = true)
+        "Helm values: a value that Helm cannot render")
 
 FINDING(annotation_bad_value, "annotation/bad-value", warning,
         "a value that is ignored or rejected by whatever reads the annotation")
@@ -418,48 +415,46 @@ FINDING(manifest_unreadable, "manifest/unreadable", error,
 FINDING(manifest_not_json, "manifest/not-json", error,
         "`check`: a manifest that cannot be converted to JSON")
 FINDING(manifest_not_a_string, "manifest/not-a-string", error,
-        "`check`: a value of `data`, a label or an annotation that is not a string",
-        .check_only = true)
+        "`check`: a value of `data`, a label or an annotation that is not a string")
 FINDING(manifest_quoted_port, "manifest/quoted-port", error,
-        "`check`: a port of a Service whose number is in quotes", .check_only = true)
+        "`check`: a port of a Service whose number is in quotes")
 FINDING(manifest_unknown_kind, "manifest/unknown-kind", error,
-        "`check`: a misspelled `kind`, or the wrong `apiVersion` for it", .check_only = true)
+        "`check`: a misspelled `kind`, or the wrong `apiVersion` for it")
 FINDING(manifest_unknown_field, "manifest/unknown-field", error,
-        "`check`: a misspelled top-level field, such as `Data`", .check_only = true)
+        "`check`: a misspelled top-level field, such as `Data`")
 FINDING(manifest_too_large, "manifest/too-large", error,
-        "`check`: a ConfigMap or Secret with more than 1 MiB of data", .check_only = true)
+        "`check`: a ConfigMap or Secret with more than 1 MiB of data")
 FINDING(manifest_scraped_twice, "manifest/scraped-twice", warning,
-        "`check`: a Service that is scraped twice: by its annotations and by a ServiceMonitor",
-        .check_only = true)
+        "`check`: a Service that is scraped twice: by its annotations and by a ServiceMonitor")
 FINDING(manifest_tenant_twice, "manifest/tenant-twice", warning,
-        "`check`: a tenant in two ConfigMaps of one release", .check_only = true)
+        "`check`: a tenant in two ConfigMaps of one release")
 FINDING(manifest_open_gateway, "manifest/open-gateway", error,
         "`check`: a gateway that accepts the declared tokens without enforcing tenant and scope",
-        .otherwise = "warning if values that were not read may hold the rules", .check_only = true)
+        .otherwise = "warning if values that were not read may hold the rules")
 FINDING(manifest_version_differs, "manifest/version-differs", warning,
         "`check`: the image of Tempo is of another version than the label of its ConfigMap")
 FINDING(manifest_webhook_refuses, "manifest/webhook-refuses", error,
-        "`check`: a file that its Tempo loads, and that the webhook refuses", .check_only = true)
+        "`check`: a file that its Tempo loads, and that the webhook refuses")
 FINDING(manifest_unfinished_fix, "manifest/unfinished-fix", warning,
-        "`check`: a setting that `--fix` commented out and left to you", .check_only = true)
+        "`check`: a setting that `--fix` commented out and left to you")
 FINDING(manifest_unknown_flag, "manifest/unknown-flag", fatal_start,
-        "`check`: a flag that the container's Tempo lacks", .check_only = true)
+        "`check`: a flag that the container's Tempo lacks")
 FINDING(manifest_read_only_path, "manifest/read-only-path", fatal_start,
         "`check`: a path that Tempo writes, and that no writable volume covers",
-        .otherwise = "warning if Tempo may start without writing there", .check_only = true)
+        .otherwise = "warning if Tempo may start without writing there")
 FINDING(manifest_client_port, "manifest/client-port", warning,
-        "`check`: a client that names a port on which this Tempo is not reached", .check_only = true)
+        "`check`: a client that names a port on which this Tempo is not reached")
 FINDING(manifest_client_without_tenant, "manifest/client-without-tenant", warning,
-        "`check`: a client that sends no tenant to a Tempo with multitenancy", .check_only = true)
+        "`check`: a client that sends no tenant to a Tempo with multitenancy")
 FINDING(manifest_unlabelled_ring, "manifest/unlabelled-ring", warning,
-        "`check`: two gossip rings without a cluster label, which can merge", .check_only = true)
+        "`check`: two gossip rings without a cluster label, which can merge")
 FINDING(manifest_not_headless, "manifest/not-headless", warning,
-        "`check`: a Service with a cluster IP where Tempo must find each pod", .check_only = true)
+        "`check`: a Service with a cluster IP where Tempo must find each pod")
 
 FINDING(scan_missing_file, "scan/missing-file", error,
-        "a file that Tempo needs is not in the ConfigMap that it mounts", .check_only = true)
+        "a file that Tempo needs is not in the ConfigMap that it mounts")
 FINDING(scan_unguarded, "scan/unguarded", warning,
-        "a file of Tempo that the webhook never refuses, whatever it holds", .check_only = true)
+        "a file of Tempo that the webhook never refuses, whatever it holds")
 
 FINDING(policy_unknown_key, "policy/unknown-key", error, "an unknown key")
 FINDING(policy_duplicate_key, "policy/duplicate-key", error, "a duplicate key")

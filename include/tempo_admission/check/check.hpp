@@ -4,13 +4,20 @@
 
 #include <vector>
 
+#include <span>
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/result.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
 
 namespace tempo_admission::check {
 
 [[nodiscard]] CheckRun check_all(const policy::Policy& policy, const CheckOptions& options,
                                  std::vector<NamedText> texts);
+
+// Only the first step: the run has the parts of the installations and what is not known, but no
+// results.
+[[nodiscard]] CheckRun resolve_all(const policy::Policy& policy, const CheckOptions& options,
+                                   std::vector<NamedText> texts);
 
 // Applies the edits of all findings, and reports what is left.
 [[nodiscard]] CheckRun fix_all(const policy::Policy& policy, const CheckOptions& options,
@@ -20,5 +27,9 @@ namespace tempo_admission::check {
 // upgrade has it, and what fix_all() would do about it.
 [[nodiscard]] CheckRun plan_upgrade(const policy::Policy& policy, const CheckOptions& options,
                                     const std::vector<NamedText>& texts);
+
+// How installations fit their clients, their Services and other rings.
+[[nodiscard]] CheckReport check_links(const policy::Policy& policy, const CheckOptions& options,
+                                      std::span<const discovery::Link> links);
 
 }  // namespace tempo_admission::check

@@ -15,7 +15,7 @@
 #include "tempo_admission/helm/tenant_files.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/policy.hpp"
-#include "tempo_admission/policy/tempo_flags.hpp"
+#include "tempo_admission/policy/question.hpp"
 
 namespace tempo_admission::check {
 
@@ -29,29 +29,28 @@ struct NamedText {
 
 enum class InputKind : std::uint8_t { manifests, overrides, helm_values, config };
 
-struct FoundText;
-
 struct CheckOptions {
   InputKind input = InputKind::manifests;
   std::optional<kube::Phase> phase = {};     // nullopt: mutate, then validate the result
   std::optional<policy::Mode> ceiling = {};  // the mode of findings that no rule makes
   std::chrono::sys_seconds now = {};
   std::string namespace_name = "default";  // of objects that name none
-  policy::TempoFlags tempo = {};  // they win over those in the manifests and over the policy
+  policy::Terms tempo = {};
   // tempo.upgraded_from was given; otherwise it is a guess, and the files may say another version.
   bool names_running_version = false;
   helm::ChartVersion chart = {};  // of values; empty: the files say it, or their keys do
   // Those that read the texts; they must outlive the check. Without any, values say themselves how
   // they are merged, and other files have only the flags above.
   std::span<const discovery::Installation* const> installations = {};
-  std::span<const discovery::Gap> gaps = {};  // of the one that is being judged
-  bool is_config_map = false;  // Helm or kustomize puts the tempo.yaml being judged into one
   // The files were not named, so documents and objects in them that are not Tempo's are skipped.
   bool is_search = false;
   // The file that each secret annotation value came from. Results have its name in the value's
   // place, and no edit writes such a value.
   std::map<std::string, std::string> file_of_value = {};
-  std::vector<FoundText>* found = nullptr;  // if set, it gets Tempo's files, and none is judged
+  bool wants_parts = false;  // the run also has the parts of its installations
+
+  // Whether the user has said where objects without a namespace go.
+  [[nodiscard]] bool names_namespace() const { return namespace_name != "default"; }
 };
 
 // Where corrected texts go.

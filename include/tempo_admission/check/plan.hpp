@@ -49,6 +49,7 @@ struct Plan : Rendered {
 
   std::vector<discovery::Installation> installations;
   std::vector<Group> groups;
+  std::vector<discovery::Link> links;
   // What is known without judging: the installations that no chart makes, and what is not judged.
   CheckReport report;
 };

@@ -14,6 +14,7 @@
 
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/check/endpoints.hpp"
+#include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/kube/json_patch.hpp"
 #include "tempo_admission/policy/decision.hpp"
@@ -41,8 +42,8 @@ enum class FixOutcome : std::uint8_t { left, fixed, commented_out };
 
 struct ReportedFinding {
   policy::Finding finding;
-  std::optional<Position> in_file;  // position in the file; nullopt if it cannot be mapped
-  Excerpt excerpt;                  // the finding's line
+  std::optional<Position> in_file = {};  // position in the file; nullopt if it cannot be mapped
+  Excerpt excerpt = {};                  // the finding's line
   // Of each edit of the finding: the same in the file; nullopt if it cannot be mapped.
   std::vector<std::optional<Edit>> edits_in_file = {};
   std::string file = {};  // of these positions; empty: the file of the result
@@ -159,7 +160,7 @@ struct SkippedFiles {
 
 // An installation as a report lists it.
 struct ListedInstallation {
-  discovery::Place place;
+  Place place;
   discovery::Tool tool = discovery::Tool::manifests;
   helm::ChartVersion chart = {};
   std::string tempo_version = {};  // empty: not known
@@ -184,6 +185,7 @@ struct CheckRun {
   std::vector<std::string> failures;   // "FILE: why it could not be judged"
   std::vector<std::string> notes;      // what was assumed about the texts
   std::vector<std::string> fix_notes;  // what fix_all() corrected, and what it left
+  std::vector<Installed> parts = {};   // of the installations, if they were asked for
 };
 
 struct Summary {

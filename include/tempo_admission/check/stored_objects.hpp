@@ -60,15 +60,15 @@ struct StoredReport {
   CheckReport report;
   std::map<std::string, ObjectReference> references;  // by the file of a result
   std::vector<std::string> failures;                  // why an object could not be judged
+  std::vector<Installed> parts;  // of the installations, if the options ask for them
 };
 
 class StoredObjects {
  public:
   StoredObjects(const policy::Policy& policy, CheckOptions options, InstalledWebhook webhook)
-      : policy_(with_flags(policy, {.is_stored = true})),
-        of_webhook_(with_flags(policy, options.tempo)),
-        options_(std::move(options)),
-        webhook_(std::move(webhook)) {}
+      : policy_(policy), options_(std::move(options)), webhook_(std::move(webhook)) {
+    options_.tempo.is_stored = true;
+  }
 
   // `json` is an item of a list, which need not say its kind. An object that is handed in twice is
   // judged once. Error: it is not valid JSON.
@@ -100,14 +100,17 @@ class StoredObjects {
   // True if the selector matches these labels of an object that is kept for the namespace.
   [[nodiscard]] bool selects_kept(const kube::LabelSelector& selector, std::string Kept::* labels,
                                   std::string_view namespace_name) const;
+  [[nodiscard]] policy::Question question_about(const Item& item) const;
   void note_not_judged(const Item& item);
-  void note_missing(const discovery::Gap& gap, Namespace& objects);
+  void note_missing(const Gap& gap, Namespace& objects);
+  // `is_sent`: the selectors of the webhook let the update through to it.
+  void note_unguarded(const kube::AdmissionRequest& update, bool is_sent,
+                      CheckResult& result) const;
   void judge_next_edit(kube::AdmissionRequest update, CheckResult& result) const;
   void judge_namespace(Namespace objects);
   void take(CheckRun run, Namespace& objects);
 
-  policy::Policy policy_;      // for what is stored
-  policy::Policy of_webhook_;  // for the next edit
+  policy::Policy policy_;
   CheckOptions options_;
   InstalledWebhook webhook_;
   std::set<std::string, std::less<>> left_out_;  // namespaces, by the webhook's selector

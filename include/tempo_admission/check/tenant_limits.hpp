@@ -5,25 +5,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include "tempo_admission/check/options.hpp"
-#include "tempo_admission/yaml/text_origin.hpp"
+#include "tempo_admission/check/installed.hpp"
 
 namespace tempo_admission::check {
-
-struct FoundText {
-  discovery::Installation installation;
-  std::optional<policy::TextFormat> format = {};  // nullopt: only the installation is known
-  policy::TempoFlags flags = {};
-  std::string text = {};
-  std::string key = {};  // or the file's name; empty if a chart or the operator makes the text
-  std::optional<yaml::TextOrigin> origin = yaml::TextOrigin();
-  // Those that `origin` leads to, by the number of lines before each.
-  std::map<std::uint32_t, std::string> files = {{0, installation.place.file}};
-};
-
-// Adds it for each of the installations that reads it; if there are none, as it is.
-void add_found(FoundText found, std::span<const discovery::Installation* const> installations,
-               std::vector<FoundText>& all);
 
 // The value that takes effect. It holds no credential.
 struct Limit {
@@ -31,10 +15,10 @@ struct Limit {
 
   From from = From::unknown;
   nlohmann::json value = {};
-  std::string text = "unknown";      // in units that people read; equal for equal values
-  std::uint64_t size = 0;            // in bytes or nanoseconds
-  discovery::Place place = {{}, 0};  // without a file, the user did not write it
-  std::string lost = {};             // the text of the default that it does not inherit
+  std::string text = "unknown";  // in units that people read; equal for equal values
+  std::uint64_t size = 0;        // in bytes or nanoseconds
+  Place place = {{}, 0};         // without a file, the user did not write it
+  std::string lost = {};         // the text of the default that it does not inherit
 };
 [[nodiscard]] constexpr std::string_view to_string(Limit::From from) {
   constexpr std::array names = {"unknown", "tenant", "wildcard", "defaults", "builtin", "unset"};
@@ -52,6 +36,7 @@ struct InstalledTenants {
 
 // A value is known only if all versions and charts that may run agree on it.
 [[nodiscard]] std::vector<InstalledTenants> tenant_limits(const policy::Policy& policy,
-                                                          const std::vector<FoundText>& texts);
+                                                          const policy::Terms& terms,
+                                                          const Assembled& all);
 
 }  // namespace tempo_admission::check

@@ -11,43 +11,12 @@
 #include <string_view>
 #include <vector>
 
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/discovery/layer.hpp"
 #include "tempo_admission/helm/release.hpp"
 
 namespace tempo_admission::discovery {
-
-struct Place {
-  std::string file;
-  std::uint32_t line = 1;
-  std::string namespace_name = {};  // of the object there; empty: not said
-
-  [[nodiscard]] std::string text() const { return file + ':' + std::to_string(line); }
-};
-
-// What is missing decides which findings still hold.
-enum class Lack : std::uint8_t {
-  file,      // a file that Tempo reads; it changes nothing in the others
-  values,    // more settings, flags or the version: what seems absent may be there
-  variable,  // the same, and the values that hold the variable are not known
-  patch      // anything, also what is written, may be changed or removed
-};
-
-// The programs that render an installation.
-enum class Renderer : std::uint8_t { helm, kustomize, compose };
-
-// One reason why an installation is partial.
-struct Gap {
-  Place place;
-  std::string reason;  // never quotes a value
-  Lack lack = Lack::values;
-  std::string variable = {};  // as it is written: "${NAME}"
-  // Of a file that is not there: its path in the container, and "ConfigMap/NAME/KEY" or a path.
-  std::string path = {};
-  std::string source = {};
-  std::optional<Renderer> closed_by = {};  // the real program knows what is missing here
-  bool is_of_unknown_chart = false;        // the file is for a chart whose templates are not known
-};
 
 // What declares an installation. The last three are files that nothing refers to.
 enum class Tool : std::uint8_t {
@@ -161,6 +130,7 @@ struct Installation {
   std::vector<Reader> readers = {};     // none of a file that nothing refers to
   std::vector<TempoFile> files = {};
   bool needs_rendering = false;  // it is a release of a chart whose templates are not known
+  bool is_rendered = false;      // Helm's output is judged in its place, apart from its values
   bool has_variables = false;    // in a file without a known reader
   std::vector<Gap> gaps = {};    // none: it is complete
   std::optional<ChartRecipe> recipe = {};

@@ -8,24 +8,33 @@
 #include <string_view>
 #include <vector>
 
+#include <map>
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/yaml/text_origin.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
+
+struct Image {
+  std::string tag = {};  // empty: the chart's own
+  Position position = {};
+};
 
 // What values say about the Tempo that reads their files.
 struct RunningTempo {
   std::string_view chart = {};  // "tempo-distributed"; it may be a guess
-  std::string of_chart = {};    // "2.9.0": the version that the chart installs and labels
-  std::string image_tag = {};   // empty: the chart's own
+  std::string of_chart = {};    // "2.9.0": the version that the chart installs by default
+  std::string label = {};       // app.kubernetes.io/version of the chart's objects
+  std::string image_tag = {};   // the first that the values set; empty: the chart's own
   Position tag_position = {};
   bool expands_env = false;        // every process has -config.expand-env
   bool some_expand_env = false;    // at least one has
   std::string how_to_expand = {};  // a hint with the key, for a process that has not
   std::vector<std::string> targets = {};
   std::vector<TempoContainer> containers = {};
+  std::vector<Image> images = {};  // of each container
 };
 
 // The key of the values that sets a field of tempo.yaml.
@@ -61,6 +70,13 @@ struct TenantFile {
 // One tempo.yaml: a file for each release that the chart may be, oldest first. Never empty. Only
 // the last one has the `changes` that are about the values as a whole.
 using PossibleConfigs = std::vector<TenantFile>;
+
+// A ConfigMap or Secret that the chart prints as the values have it.
+struct ExtraObject {
+  yaml::Value value;
+  Position position;
+  std::map<std::string, yaml::TextOrigin> origins = {};  // by the key of its data
+};
 
 // A value that may hold tenants or tempo.yaml, and that no file was made of.
 struct UnreadValue {

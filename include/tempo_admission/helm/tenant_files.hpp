@@ -13,4 +13,8 @@ namespace tempo_admission::helm {
 [[nodiscard]] TenantFiles tenant_files(const ReleaseValues& values, Texts& texts,
                                        const Settings& settings);
 
+// If components run different images: the same files once for each image, with only the containers
+// that run it. Otherwise none.
+[[nodiscard]] std::vector<TenantFiles> split_by_image(const TenantFiles& made);
+
 }  // namespace tempo_admission::helm

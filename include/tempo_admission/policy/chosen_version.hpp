@@ -38,6 +38,10 @@ struct ChosenVersion {
   [[nodiscard]] bool is_same(const ChosenVersion& other) const {
     return is_same_release(other) && enables_legacy == other.enables_legacy;
   }
+  // The doubt follows from the rest.
+  friend bool operator==(const ChosenVersion& a, const ChosenVersion& b) {
+    return a.is_same(b) && a.from == b.from;
+  }
 };
 
 }  // namespace tempo_admission::policy

@@ -27,6 +27,12 @@ struct Omitted {
   bool is_cut = false;  // the search ended early, so there may be more
 };
 
+// The end of a hint that ends with a command for the shell.
+struct Step {
+  std::size_t start = 0;       // in the hint
+  bool needs_webhook = false;  // the command works only if the webhook enforces the rule
+};
+
 // A diagnostic and the rule that produced it.
 struct Finding {
   std::string rule;       // the rule's name in the policy
@@ -36,6 +42,7 @@ struct Finding {
   std::optional<Omitted> omitted = {};  // only in the finding that ends a capped list
   std::string missing = {};  // "key=value", if the finding is that a Service lacks this annotation
   bool is_of_unlabelled = false;  // no mode would deny the object, because no rule selects it
+  std::optional<Step> step = {};
 };
 
 // A request is denied if and only if one of its findings denies.

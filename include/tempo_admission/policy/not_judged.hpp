@@ -7,6 +7,7 @@
 
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
 
 namespace tempo_admission::policy {
 
@@ -18,15 +19,13 @@ struct NotJudged {
 
 // The keys of a ConfigMap or Secret that are called as Tempo's files are or hold tenants, where
 // decide() has no rule for them. Empty for other kinds, which hold none of Tempo's settings.
-[[nodiscard]] std::vector<NotJudged> not_judged(const Policy& policy,
-                                                const kube::AdmissionRequest& request);
+[[nodiscard]] std::vector<NotJudged> not_judged(const Policy& policy, const Question& question);
 
 // Why no rule selects this key of a ConfigMap for the request's operation; no reason if one does.
 [[nodiscard]] NotJudged unguarded(const Policy& policy, const kube::AdmissionRequest& request,
                                   const std::string& key);
 
 // The keys of a ConfigMap that decide() judges; empty for other kinds.
-[[nodiscard]] std::vector<std::string> judged_keys(const Policy& policy,
-                                                   const kube::AdmissionRequest& request);
+[[nodiscard]] std::vector<std::string> judged_keys(const Policy& policy, const Question& question);
 
 }  // namespace tempo_admission::policy

@@ -41,10 +41,6 @@ class Policy {
   // "rule" label of metrics.
   [[nodiscard]] const std::vector<RuleName>& rules() const;
 
-  // How the commands in hints start: "kubectl", or with the flags that choose a cluster.
-  [[nodiscard]] const std::string& kubectl() const;
-  [[nodiscard]] Policy with_kubectl(std::string command) const;
-
  private:
   std::shared_ptr<const Model> model_;
 };

@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include <string_view>
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::policy {
@@ -20,6 +22,11 @@ struct Suppression {
   // One with a last day has expired if the time is unknown.
   [[nodiscard]] bool has_expired(std::optional<std::chrono::sys_seconds> now) const;
 };
+
+// Gives the finding the policy's severity, and returns the suppression that turns it off, or null.
+// What stops Tempo stays an error. `tenant` is empty if the finding concerns none.
+[[nodiscard]] const Suppression* weigh(const Policy& policy, Diagnostic& finding,
+                                       std::string_view tenant, std::chrono::sys_seconds now);
 
 // In policy order.
 [[nodiscard]] const std::vector<Suppression>& suppressions(const Policy& policy);

@@ -160,7 +160,7 @@ std::size_t count_unrelated(std::span<const FoundFile> files, const check::Plan&
   for (const check::Group& group : plan.groups)
     related.insert(group.files.begin(), group.files.end());
   for (const auto& unread : plan.report.not_judged) related.insert(unread.file);
-  for (const auto& result : plan.report.results) related.insert(result.file);
+  for (const auto& link : plan.links) related.insert(link.mention.place.file);
   for (const auto& installation : plan.installations) related.insert(installation.place.file);
   return static_cast<std::size_t>(std::ranges::count_if(
       files, [&](const FoundFile& file) { return !related.contains(file.name); }));

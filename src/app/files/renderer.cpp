@@ -28,7 +28,6 @@ namespace tempo_admission::app {
 namespace {
 
 namespace fs = std::filesystem;
-using discovery::Renderer;
 using discovery::ToolRun;
 using Arguments = std::vector<std::string>;
 

@@ -95,8 +95,8 @@ check::StoredReport scan_cluster(client::ApiServer& api, const ScanCommand& comm
   options.now = now_in_seconds();
   options.tempo.version = command.policy.tempo_version;
   options.file_of_value = policy.file_of_value;
-  check::StoredObjects objects(policy.policy.with_kubectl(kubectl_for(command.cluster)),
-                               std::move(options), command.webhook);
+  options.tempo.kubectl = kubectl_for(command.cluster);
+  check::StoredObjects objects(policy.policy, std::move(options), command.webhook);
   Progress progress(0);
   Lines failures = list_all(api, command, objects, progress);
   progress.show("; judging those of Tempo");

@@ -56,7 +56,7 @@ struct Proposal {
   }
 };
 
-std::vector<Proposal> proposals_in(const Judged& judged) {
+std::vector<Proposal> proposals_in(const CheckRun& judged) {
   std::vector<Proposal> proposals;
   for (const CheckResult& result : judged.report.results) {
     if (!result.patch_edits.empty()) proposals.push_back({&result});
@@ -67,14 +67,14 @@ std::vector<Proposal> proposals_in(const Judged& judged) {
 }
 
 // Tempo stops at the first kind of fault: what comes after a refused file was there before.
-std::set<Object> refused_in(const Judged& judged) {
+std::set<Object> refused_in(const CheckRun& judged) {
   std::set<Object> refused;
   for (const CheckResult& result : judged.report.results)
     if (result.tempo_accepts == false) refused.insert(object_of(result));
   return refused;
 }
 
-std::multiset<Fault> errors_in(const Judged& judged, bool is_after,
+std::multiset<Fault> errors_in(const CheckRun& judged, bool is_after,
                                const std::set<Object>& refused) {
   std::multiset<Fault> errors;
   for (const CheckResult& result : judged.report.results) {
@@ -90,7 +90,7 @@ std::multiset<Fault> errors_in(const Judged& judged, bool is_after,
 }
 
 // The places of the errors that only `after` has.
-std::set<std::string> new_errors(const Judged& after, const Judged& before) {
+std::set<std::string> new_errors(const CheckRun& after, const CheckRun& before) {
   const auto errors = errors_in(after, true, refused_in(before));
   if (errors.empty()) return {};
   std::vector<Fault> added;
@@ -139,7 +139,7 @@ Blame blame_of(const Proposal& one, const std::set<std::string>& errors) {
 }
 
 // One proposal may fix many errors: all tenants leave the flat format at once.
-std::size_t errors_fixed(const Judged& after, const Judged& before) {
+std::size_t errors_fixed(const CheckRun& after, const CheckRun& before) {
   const auto errors = summarize(before.report).errors;
   return errors - std::min(errors, summarize(after.report).errors);
 }

@@ -6,17 +6,17 @@
 #include <functional>
 #include <vector>
 
-#include "check/run/text_check.hpp"
 #include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
 
 namespace tempo_admission::check {
 
 // What is found in these texts; it must not depend on anything else.
-using Judge = std::function<Judged(const std::vector<NamedText>&)>;
+using Judge = std::function<CheckRun(const std::vector<NamedText>&)>;
 
 struct Fixed {
   std::vector<NamedText> texts;    // in the order given
-  Judged judged;                   // of these texts
+  CheckRun judged;                 // of these texts
   std::size_t count = 0;           // of findings, and of Services that got annotations
   bool has_harmful_edits = false;  // some that are left would change other values
 };

@@ -9,7 +9,7 @@
 
 #include "check/fix/fix.hpp"
 #include "check/input/subject.hpp"
-#include "check/run/unfinished_fixes.hpp"
+#include "check/judge/unfinished_fixes.hpp"
 #include "tempo_admission/base/utf16.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -56,16 +56,15 @@ void note_what_is_left(const CheckOptions& options, const Fixed& fixed,
 
 using ObjectName = std::pair<std::string, std::string>;  // with its namespace
 
-// What the texts say about each other. Returns the Services that a ServiceMonitor selects:
-// annotations would have them scraped twice.
-std::set<ObjectName> note_others(const CheckOptions& options, const std::vector<NamedText>& texts,
-                                 Checker& checker) {
+// The Services that a ServiceMonitor selects: annotations would have them scraped twice.
+std::set<ObjectName> monitored_services(const CheckOptions& options,
+                                        const std::vector<NamedText>& texts, const Check& check) {
   std::set<ObjectName> monitored;
   const bool has_monitors = std::ranges::any_of(texts, [](const NamedText& one) {
     return as_utf8(one.text).value_or("").find("ServiceMonitor") != std::string::npos;
   });
-  if (texts.size() < 2 && !has_monitors) return monitored;
-  for (const Endpoint& endpoint : note_objects(options, texts, checker).endpoints())
+  if (!has_monitors) return monitored;
+  for (const Endpoint& endpoint : check(options, texts).endpoints)
     if (std::ranges::any_of(endpoint.scraped_by,
                             [](const std::string& who) { return who != by_annotations; }))
       monitored.emplace(endpoint.namespace_name, endpoint.service);
@@ -113,7 +112,7 @@ std::size_t fail_on_comments(const NamedText& fixed, CheckReport& report) {
   // A check finds them only in UTF-8, and only in files that have a result.
   const std::string text = as_utf8(fixed.text).value_or("");
   CheckResult own;
-  note_unfinished_fixes(LineIndex(text), {&own, 1});
+  own.findings = unfinished_fixes(LineIndex(text));
   const auto count = own.findings.size();
   const auto raise = [&](CheckResult& result) {
     std::size_t raised = 0;
@@ -134,76 +133,110 @@ std::size_t fail_on_comments(const NamedText& fixed, CheckReport& report) {
   return raise(report.results.emplace_back(std::move(own)));
 }
 
-// `judge` uses `checker`. The report is an ordinary check of what is written: with the caps and the
-// budget of the webhook, which the search for edits does not have.
-void fix_batch(const CheckOptions& options, const std::vector<NamedText>& before,
-               const Judge& judge, Checker& checker, const FixTarget& target, Judged& judged) {
-  checker.set_max_findings(tempo::no_findings_cap);
-  const Fixed fixed = fix_unless_sealed(before, judge);
-  checker.set_max_findings(0);
-  const auto known = judged.failures.size();
-  for (std::size_t i = 0; i < before.size(); ++i)
-    if (const auto written = target.write(before[i], fixed.texts[i].text); !written)
-      judged.failures.push_back(written.error().message);
-  if (judged.failures.size() > known) return add(judge(before), judged);
-  Judged left = judge(fixed.texts);
-  for (CheckResult& result : left.report.results)
-    result.is_preview = target.is_preview && fixed.texts != before;
-  auto& notes = judged.fix_notes;
-  const auto equal = std::ranges::mismatch(before, fixed.texts).in1 - before.begin();
-  const auto& file = before[static_cast<std::size_t>(equal) % before.size()].file;  // a changed one
+// Checks texts, and leaves out the annotations that must not be written. Borrows `check`.
+Judge judge_for_edits(const CheckOptions& options, std::set<ObjectName> monitored,
+                      const Check& check) {
+  return [options, &check, monitored = std::move(monitored)](const std::vector<NamedText>& some) {
+    CheckRun run = check(options, some);
+    const auto is_secret = [&](const auto& entry) {
+      return options.file_of_value.contains(entry.second);
+    };
+    for (CheckResult& result : run.report.results)
+      if (std::ranges::any_of(annotations_in(result.patch), is_secret) ||
+          monitored.contains({result.namespace_name, result.name}))
+        result.patch_edits.clear();
+    return run;
+  };
+}
+
+// Texts that were fixed together.
+struct Correction {
+  std::vector<NamedText> before;
+  Fixed fixed;
+  bool is_written = true;
+
+  [[nodiscard]] const std::vector<NamedText>& after() const {
+    return is_written ? fixed.texts : before;
+  }
+};
+
+std::vector<Correction> corrections_of(const CheckOptions& options, std::vector<NamedText> texts,
+                                       const Judge& judge) {
+  std::vector<Correction> corrections;
+  for (auto& batch : batches_of(options, std::move(texts)))
+    if (!batch.empty()) corrections.push_back({batch, fix_unless_sealed(batch, judge)});
+  return corrections;
+}
+
+std::vector<NamedText> texts_after(const std::vector<Correction>& corrections) {
+  std::vector<NamedText> texts;
+  for (const Correction& one : corrections)
+    texts.insert(texts.end(), one.after().begin(), one.after().end());
+  return texts;
+}
+
+void write_texts(const FixTarget& target, Correction& correction,
+                 std::vector<std::string>& failures) {
+  for (std::size_t i = 0; i < correction.before.size(); ++i) {
+    const auto written = target.write(correction.before[i], correction.fixed.texts[i].text);
+    if (written) continue;
+    failures.push_back(written.error().message);
+    correction.is_written = false;
+  }
+}
+
+void mark_as_preview(const std::vector<NamedText>& texts, CheckReport& report) {
+  for (CheckResult& result : report.results)
+    if (std::ranges::count(texts, result.file, &NamedText::file) > 0) result.is_preview = true;
+}
+
+// Says what was done to the texts, and what is left to the user.
+void describe_correction(const CheckOptions& options, const FixTarget& target,
+                         const Correction& correction, CheckRun& run) {
+  const auto& [before, fixed, is_written] = correction;
+  auto& notes = run.fix_notes;
+  const auto changed = std::ranges::mismatch(before, fixed.texts).in1;
+  const std::string& file = (changed == before.end() ? before.front() : *changed).file;
+  if (target.is_preview && changed != before.end()) mark_as_preview(before, run.report);
   if (fixed.count > 0)
     notes.push_back(file + ": " + counted(fixed.count, "finding") +
                     (target.is_preview ? " can be fixed" : " fixed"));
   for (const NamedText& one : fixed.texts)
-    if (const auto comments = fail_on_comments(one, left.report); comments > 0)
+    if (const auto comments = fail_on_comments(one, run.report); comments > 0)
       notes.push_back(one.file + ": decide what to do at each \"# tempo-admission:\" (" +
                       counted(comments, "comment") + ')');
   if (const auto why = why_sealed(before); why.empty())
     note_what_is_left(options, fixed, notes);
-  else if (!left.report.results.empty())
+  else if (!fixed.judged.report.results.empty())
     notes.push_back(file + ": not fixed: " + std::string(why));
-  add(std::move(left), judged);
-}
-
-// Borrows all but the texts.
-Judge judge_among(const CheckOptions& options, const std::vector<NamedText>& texts,
-                  Checker& checker) {
-  return [&options, &checker,
-          monitored = note_others(options, texts, checker)](const std::vector<NamedText>& some) {
-    Judged found;
-    check_texts(options, some, checker, found);
-    if (options.tempo.keeps_defaults)
-      std::exchange(found.releases, {}).check(checker, found.report);
-    const auto is_secret = [&](const auto& entry) {
-      return options.file_of_value.contains(entry.second);
-    };
-    for (CheckResult& result : found.report.results)
-      if (std::ranges::any_of(annotations_in(result.patch), is_secret) ||
-          monitored.contains({result.namespace_name, result.name}))
-        result.patch_edits.clear();
-    return found;
-  };
 }
 
 }  // namespace
 
-void fix_texts(const CheckOptions& options, std::vector<NamedText> texts, Checker& checker,
-               const FixTarget& target, Judged& judged) {
+// The report is an ordinary check of what is written: with the caps and the budget of the webhook,
+// which the search for edits does not have.
+CheckRun fix_texts(const CheckOptions& options, std::vector<NamedText> texts, const Check& check,
+                   const FixTarget& target) {
   std::set<std::string> names;
   std::erase_if(texts, [&](const NamedText& one) { return !names.insert(one.file).second; });
-  const Judge judge = judge_among(options, texts, checker);
-  for (const auto& batch : batches_of(options, std::move(texts)))
-    if (!batch.empty()) fix_batch(options, batch, judge, checker, target, judged);
+  const auto monitored = monitored_services(options, texts, check);
+  CheckOptions uncapped = options;
+  uncapped.tempo.max_findings = tempo::no_findings_cap;
+  auto corrections =
+      corrections_of(options, std::move(texts), judge_for_edits(uncapped, monitored, check));
+  std::vector<std::string> failures;
+  for (Correction& one : corrections) write_texts(target, one, failures);
+  CheckRun run = judge_for_edits(options, monitored, check)(texts_after(corrections));
+  run.failures.insert(run.failures.begin(), failures.begin(), failures.end());
+  for (const Correction& one : corrections)
+    if (one.is_written) describe_correction(options, target, one, run);
+  return run;
 }
 
 CheckReport report_after_fix(const CheckOptions& options, std::vector<NamedText> texts,
-                             Checker& checker) {
-  const Judge judge = judge_among(options, texts, checker);
-  Judged judged;
-  for (const auto& batch : batches_of(options, std::move(texts)))
-    add(fix_unless_sealed(batch, judge).judged, judged);
-  return std::move(judged.report);
+                             const Check& check) {
+  const Judge judge = judge_for_edits(options, monitored_services(options, texts, check), check);
+  return judge(texts_after(corrections_of(options, std::move(texts), judge))).report;
 }
 
 }  // namespace tempo_admission::check

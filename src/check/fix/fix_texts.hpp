@@ -1,19 +1,21 @@
-// Fixes the texts of one check, and says what was fixed and what was not.
+// Corrects texts, hands them over, and reports what is left.
 #pragma once
 
+#include <functional>
 #include <vector>
-
-#include "check/run/text_check.hpp"
 #include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
 
 namespace tempo_admission::check {
 
-// Hands each text to `target`, and adds what is left to `judged`.
-void fix_texts(const CheckOptions& options, std::vector<NamedText> texts, Checker& checker,
-               const FixTarget& target, Judged& judged);
+// An ordinary check of some texts.
+using Check = std::function<CheckRun(const CheckOptions&, std::vector<NamedText>)>;
 
-// What fix_texts() would leave to report.
+[[nodiscard]] CheckRun fix_texts(const CheckOptions& options, std::vector<NamedText> texts,
+                                 const Check& check, const FixTarget& target);
+
+// The report on the texts as fix_texts() would leave them.
 [[nodiscard]] CheckReport report_after_fix(const CheckOptions& options,
-                                           std::vector<NamedText> texts, Checker& checker);
+                                           std::vector<NamedText> texts, const Check& check);
 
 }  // namespace tempo_admission::check

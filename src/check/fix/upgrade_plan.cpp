@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "check/run/unfinished_fixes.hpp"
+#include "check/judge/unfinished_fixes.hpp"
 
 namespace tempo_admission::check {
 namespace {

@@ -7,8 +7,6 @@
 #include <utility>
 
 #include "tempo_admission/base/ascii.hpp"
-#include "tempo_admission/base/base64.hpp"
-#include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/check/json_conversion.hpp"
 
 namespace tempo_admission::check {
@@ -111,21 +109,6 @@ kube::AdmissionRequest request_of(const Creation& creation, const kube::JsonValu
   request.object = kube::Object(object);
   request.dry_run = true;
   return request;
-}
-
-Json config_map_of(const policy::ExampleObject& example, const std::string& name,
-                   const std::string& text) {
-  Json metadata{{"name", example.name.empty() ? name : example.name}, {"labels", example.labels}};
-  if (!example.namespace_name.empty()) metadata["namespace"] = example.namespace_name;
-  Json object{{"apiVersion", "v1"}, {"kind", "ConfigMap"}, {"metadata", std::move(metadata)}};
-  if (is_valid_utf8(text)) {
-    object["data"][example.key] = text;
-  } else {
-    TextBuffer encoded;
-    append_base64(encoded, text);
-    object["binaryData"][example.key] = encoded.take();
-  }
-  return object;
 }
 
 std::string dump(const Json& value) {

@@ -9,7 +9,6 @@
 
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
-#include "tempo_admission/policy/example_object.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::check {
@@ -41,11 +40,6 @@ struct Creation {
 // parsed; both must outlive the request.
 [[nodiscard]] kube::AdmissionRequest request_of(const Creation& creation,
                                                 const kube::JsonValue& object);
-
-// Returns a ConfigMap with one key that matches the example. Content that is not UTF-8 is put into
-// binaryData, as kubectl does. `name` is used for examples without a name.
-[[nodiscard]] nlohmann::json config_map_of(const policy::ExampleObject& example,
-                                           const std::string& name, const std::string& text);
 
 // Serializes as JSON; never throws for invalid UTF-8, but replaces it.
 [[nodiscard]] std::string dump(const nlohmann::json& value);

@@ -17,21 +17,33 @@
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/catalog/findings.hpp"
-#include "tempo_admission/discovery/installation.hpp"
-#include "tempo_admission/policy/example_object.hpp"
-#include "tempo_admission/policy/policy.hpp"
-#include "tempo_admission/policy/tempo_flags.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/yaml/text_origin.hpp"
 
 namespace tempo_admission::check {
 
+// One of Tempo's files that is in no object. The subject's file or `made` owns the text.
+struct LooseFile {
+  policy::TextFormat format = policy::TextFormat::config;
+  std::string key = {};  // that findings name, as if a ConfigMap held it
+  std::string_view text = {};
+};
+
+// Something in Helm values that has findings, and gives Tempo nothing to read.
+struct Remark {};
+
 struct Subject {
   std::string file = {};   // that it is in
   std::uint32_t line = 1;  // in the file, where the object starts
-  // The creation of an object, or the bytes of an AdmissionReview that the file is.
-  std::variant<Creation, std::string> asked;
-  std::map<std::string, yaml::TextOrigin>
-      origins;  // by key of data; without an entry, positions are unknown
+  // The creation of an object, the bytes of an AdmissionReview that the file is, or no object.
+  std::variant<Creation, std::string, LooseFile, Remark> asked;
+  Written written = Written::object;
+  std::string name = {};            // of the result, unless an object says it
+  std::string namespace_name = {};  // the same
+  // By the key of data; without an entry, positions are unknown.
+  std::map<std::string, yaml::TextOrigin> origins = {};
   // Where in the file the keys of data are, and annotations ("metadata.annotations[KEY]").
   std::map<std::string, Position> keys = {};
   // Of a Service: where its annotations are; nullopt if none can be written there.
@@ -40,10 +52,14 @@ struct Subject {
   std::vector<Diagnostic> refusals = {};
   // What Helm changes on the way from the file to the object; positions in the file.
   std::vector<Diagnostic> changes = {};
-  policy::TempoFlags reader = {};  // of the Tempo that reads it, where no container is known
-  std::span<const discovery::Gap> gaps = {};  // of that Tempo
-  bool is_bare_file = false;                  // the object only stands for the file
-  std::string version_label = {};  // that the chart will add, if the image decides in its place
+  // The file as a chart or tempo-operator makes it. A tempo.yaml has one for each release that the
+  // chart may be, oldest first.
+  std::span<const helm::TenantFile> made = {};
+  bool is_listed_if_clean = true;
+
+  [[nodiscard]] bool is_object() const {
+    return std::holds_alternative<Creation>(asked) || std::holds_alternative<std::string>(asked);
+  }
 };
 
 // Error: why the file cannot be judged.
@@ -71,14 +87,5 @@ inline constexpr std::string_view encrypted_value = "ENC[AES256_GCM,";
 [[nodiscard]] inline bool is_encrypted(std::string_view text) {
   return text.find(encrypted_value) != std::string_view::npos;
 }
-
-// Reads a per-tenant overrides file as the ConfigMaps that would contain it. Returns a subject for
-// each example ConfigMap of the policy's rules for overrides.
-[[nodiscard]] Subjects read_overrides_file(const std::string& text, const policy::Policy& policy,
-                                           const std::string& namespace_name);
-
-// The error if no rule of the policy applies to the format: a file named on the command line must
-// not pass unjudged.
-[[nodiscard]] tl::unexpected<Diagnostic> nobody_judges(policy::TextFormat format);
 
 }  // namespace tempo_admission::check

@@ -46,7 +46,8 @@ void add(const Finding& finding, std::string_view object_name, std::vector<std::
   // The API server drops duplicates anyway; dropping them here leaves room for others.
   if (std::find(warnings.begin(), warnings.end(), text) != warnings.end()) return;
   warnings.push_back(std::move(text));
-  if (!finding.what.hint.starts_with(command_hint) || warnings.size() == max_warnings) return;
+  const bool is_command = finding.step && finding.step->start == 0;
+  if (!is_command || warnings.size() == max_warnings) return;
   // A command that is cut or cleaned is another command, so it is shown as it is or not at all.
   auto command = (finding.mode == Mode::warn ? "[warn] " : "") + finding.what.hint;
   if (kube::clean_text(command, max_command_bytes) == command && command.find('\n') == command.npos)

@@ -8,10 +8,6 @@
 
 namespace tempo_admission::policy {
 
-// A hint that starts with this is one command for a shell. The caller gets it as a warning of its
-// own.
-inline constexpr std::string_view command_hint = "run: ";
-
 // "overrides.yaml:4:7 team-a.ingestion.rate_limit_byte: unknown field [overrides/unknown-field]",
 // at most max_bytes.
 [[nodiscard]] std::string describe(const Finding& finding, std::size_t max_bytes);

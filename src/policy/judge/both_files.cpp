@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include <limits>
 #include "policy/judge/comparison_cost.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -20,7 +21,6 @@ namespace {
 constexpr std::string_view defaults = "overrides.defaults.";
 constexpr std::string_view only_tenant = "single-tenant";
 constexpr std::string_view wildcard_tenant = "*";
-constexpr std::size_t max_named = 3;  // fields in one message
 
 constexpr std::uint64_t for_compared_name = 50;  // instructions
 constexpr std::uint64_t config_searches = 4;     // passes over what tempo.yaml sets
@@ -201,13 +201,13 @@ bool is_flat(const tempo::Tenant& tenant) {
 // Each edit is only a request, "PATH: VALUE" below the key at its position: the user's file may be
 // written otherwise than this text. A null that is written there stays.
 void check_defaults(const BothFiles& files, const std::vector<std::string_view>& set,
-                    const tempo::Tenant& tenant, std::size_t most_named, Diagnostics& found) {
+                    const tempo::Tenant& tenant, Diagnostics& found) {
   std::vector<std::string_view> lost;
   for (const auto path : set)
     if (!sets(tenant, path)) lost.push_back(path);
   if (lost.empty()) return;
   found.push_back(warning_of(code::configmap_defaults_lost,
-                             "the defaults in tempo.yaml have " + listed(lost, most_named) +
+                             "the defaults in tempo.yaml have " + listed(lost, files.max_named) +
                                  "; this tenant gets none: tenants do not inherit defaults",
                              &tenant,
                              "repeat them in the tenant, or run check --fix --keep-defaults"));
@@ -249,7 +249,7 @@ Diagnostics check_both_files(const BothFiles& files, Effort& effort) {
   const auto set = set_by_defaults(files.config);
   if (!effort.spend(steps_for(files, set.size()), "comparing the tenants with tempo.yaml"))
     return {yaml::too_costly(effort, {})};
-  check_file_name(files, found);
+  if (!files.is_mounted) check_file_name(files, found);
   const bool is_read = found.empty();
   if (!is_read && files.tenants.empty()) return {};
   if (is_read) check_processors(files, found);
@@ -258,25 +258,40 @@ Diagnostics check_both_files(const BothFiles& files, Effort& effort) {
   for (const auto& tenant : files.tenants) {
     if (tenant.is_null) continue;  // an error of its own
     if (knows_forwarders) check_forwarders(files, tenant, found);
-    if (tenant.placeholders.empty()) check_defaults(files, set, tenant, max_named, found);
+    check_defaults(files, set, tenant, found);
   }
   return found;
 }
 
-Diagnostics check_defaults_elsewhere(const ConfigMapUnderRule& config_map,
-                                     const std::vector<tempo::Tenant>& tenants) {
-  const TempoSettings& known = config_map.model.tempo;
-  Diagnostics found;
-  if (known.config.empty()) return found;
+Diagnostics check_against_setup(const ConfigMapUnderRule& config_map, std::string_view key,
+                                const std::vector<tempo::Tenant>& tenants) {
+  const Review& review = config_map.review;
+  const Text* text = review.setup.text(TextFormat::config);
+  if (text == nullptr) return {};
+  const ChosenVersion& version = config_map.new_version;
   tempo::ConfigSettings settings;
-  settings.version = config_map.new_version.version;
+  settings.version = version.version;
+  settings.is_newer = version.is_newer;
+  settings.is_older = version.is_older;
   settings.expand_env = config_map.readings.after.expands_variables();
-  settings.keeps_defaults = known.keeps_defaults;
-  ReadConfig config{{}, config_contents(known.config, settings, config_map.new_version.others)};
+  settings.keeps_defaults = review.terms.keeps_defaults && !text->is_secret;
+  ReadConfig config{{}, config_contents(text->bytes, settings, version.others)};
   config.as_tenant.fields = std::move(config.contents.fields);
+  config.as_tenant.placeholders = std::move(config.contents.placeholders);
+  const BothFiles files{.config = config,
+                        .tenants = tenants,
+                        .key = key,
+                        .is_mounted = review.holder.is_mounted,
+                        .max_named = config.as_tenant.fields.size()};
+  if (text->is_whole &&
+      tempo::judge_config_of_any(text->bytes, settings, version.others).tempo_accepts != false) {
+    Effort unbounded(std::numeric_limits<std::uint64_t>::max());
+    return check_both_files(files, unbounded);
+  }
+  Diagnostics found;
   const auto set = set_by_defaults(config);
-  for (const auto& tenant : tenants)
-    if (!tenant.is_null) check_defaults({config, tenants, {}}, set, tenant, set.size(), found);
+  for (const tempo::Tenant& tenant : tenants)
+    if (!tenant.is_null) check_defaults(files, set, tenant, found);
   return found;
 }
 

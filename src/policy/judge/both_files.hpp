@@ -15,15 +15,19 @@ namespace tempo_admission::policy {
 struct BothFiles {
   const ReadConfig& config;
   const std::vector<tempo::Tenant>& tenants;
-  std::string_view key;  // of the overrides file
+  std::string_view key;       // of the overrides file
+  bool is_mounted = false;    // Tempo is known to read that file, whatever its key
+  std::size_t max_named = 3;  // fields in one message
 };
 
 // Warnings, with positions in the overrides file; at most one for each tenant and kind. What
 // `effort` has no steps for is yaml/too-costly instead.
 [[nodiscard]] Diagnostics check_both_files(const BothFiles& files, Effort& effort);
 
-// Only configmap/defaults-lost, for the tempo.yaml of TempoFlags, and outside the review's budget.
-[[nodiscard]] Diagnostics check_defaults_elsewhere(const ConfigMapUnderRule& config_map,
-                                                   const std::vector<tempo::Tenant>& tenants);
+// The same for the tempo.yaml of the setup, which another object or file holds, outside the
+// review's budget. If that is not wholly known, only the defaults that tenants lose are reported.
+[[nodiscard]] Diagnostics check_against_setup(const ConfigMapUnderRule& config_map,
+                                              std::string_view key,
+                                              const std::vector<tempo::Tenant>& tenants);
 
 }  // namespace tempo_admission::policy

@@ -101,7 +101,7 @@ class ConfigJudge {
     findings_.note_unlisted(text_->key, judgement, after_.effort(),
                             [&](const auto&) { return are_old; });
     if (accepts != false) check_limits();
-    if (!config_map_.is_secret()) check_credentials();
+    if (config_map_.is_readable_by_many()) check_credentials();
   }
 
   void note(const Diagnostic& what, bool is_old) {

@@ -32,7 +32,7 @@ bool selects_config(const TextRule& rule, const kube::Object& object,
 Texts configs_in(const ConfigMapUnderRule& config_map, const kube::Object& object,
                  Readings& readings) {
   Texts found;
-  for (const auto& rule : config_map.model.texts) {
+  for (const auto& rule : config_map.review.rules) {
     if (!selects_config(rule, object, config_map)) continue;
     for (const auto& key : rule.keys)
       if (const auto* text = readings.plain_text(key)) found.push_back(text);
@@ -44,7 +44,7 @@ Texts configs_in(const ConfigMapUnderRule& config_map, const kube::Object& objec
 std::set<std::string> config_keys(const ConfigMapUnderRule& config_map) {
   const auto& request = config_map.request;
   std::set<std::string> keys;
-  for (const auto& rule : config_map.model.texts)
+  for (const auto& rule : config_map.review.rules)
     if (selects_config(rule, request.object, config_map) ||
         selects_config(rule, request.old_object, config_map))
       keys.insert(rule.keys.begin(), rule.keys.end());
@@ -208,7 +208,7 @@ std::vector<FindingBeside> check_beside_config(const ConfigMapUnderRule& config_
   const auto texts = configs_in(config_map, request.object, after);
   const auto* config = loaded_config(texts, after, config_map.new_version);
   for (auto& what : config ? check_both_files({*config, tenants, key}, after.effort())
-                           : check_defaults_elsewhere(config_map, tenants))
+                           : check_against_setup(config_map, key, tenants))
     findings.push_back({std::move(what)});
   if (findings.empty() || !config_map.was_selected) return findings;
 

@@ -38,8 +38,9 @@ bool was_under(const TextRule& rule, const kube::AdmissionRequest& request) {
   return gets_text || holds_any_key(rule, stored);
 }
 
-bool judges(const TextRule& rule, const kube::AdmissionRequest& request) {
-  if (rule.mode == Mode::off || !covers(rule.filter, request.operation)) return false;
+bool judges(const TextRule& rule, const Review& review) {
+  const kube::AdmissionRequest& request = review.request;
+  if (rule.mode == Mode::off || !review.is_covered_by(rule.filter)) return false;
   if (request.is_core("Secret") && kind_of(rule.format).secrets_webhook.name == nullptr)
     return false;
   return request.operation != kube::Operation::remove || judges_deletion(rule);
@@ -117,8 +118,7 @@ void judge_new_owner(ConfigMapUnderRule& config_map) {
   auto request = config_map.request;
   request.operation = kube::Operation::remove;
   request.object = {};
-  ConfigMapUnderRule deleted{config_map.model, config_map.rule, request, config_map.readings,
-                             config_map.now};
+  ConfigMapUnderRule deleted{config_map.review, config_map.rule, request, config_map.readings};
   deleted.was_selected = true;
   kind_of(deleted.rule.format).judge(deleted);
   add_unless_known(deleted.findings, "a new ownerReference can delete it: ", config_map.decision);
@@ -127,7 +127,7 @@ void judge_new_owner(ConfigMapUnderRule& config_map) {
 // An immutable ConfigMap can never be changed again, so only allowed changers may make it
 // immutable.
 void judge_freeze(ConfigMapUnderRule& config_map) {
-  TenantFindings findings(config_map.model, config_map.rule, config_map.now);
+  TenantFindings findings(config_map.model, config_map.rule, config_map.review.now);
   findings.note_all(config_map.rule.keys.front(),
                     check_changer(config_map.rule, config_map.request));
   add_unless_known(findings, "immutable: true ends all changes: ", config_map.decision);
@@ -169,7 +169,7 @@ void add_verdicts(const JudgedByRule& by_rule, Decision& decision) {
 
 // Returns the rule's part of the decision.
 Decision& judge_under_rule(ConfigMapUnderRule unjudged, JudgedByRule& by_rule) {
-  const auto place = static_cast<std::size_t>(&unjudged.rule - unjudged.model.texts.data());
+  const auto place = static_cast<std::size_t>(&unjudged.rule - unjudged.review.rules.data());
   ConfigMapUnderRule& config_map = by_rule.emplace(place, std::move(unjudged)).first->second;
   const TextRule& rule = config_map.rule;
   Decision& part = config_map.decision;
@@ -186,14 +186,14 @@ Decision& judge_under_rule(ConfigMapUnderRule unjudged, JudgedByRule& by_rule) {
 
 // A guess must not refuse anything, so these rules only warn, and get the budget that is left.
 void judge_unlabelled(const Review& review, ReviewReadings& readings, JudgedByRule& by_rule) {
-  const auto& [model, phase, request, now] = review;
+  const kube::AdmissionRequest& request = review.request;
   std::set<TextFormat> judged_kinds;
   for (const auto& [i, judged] : by_rule) judged_kinds.insert(judged.rule.format);
-  for (const auto& rule : model.texts) {
-    if (judged_kinds.contains(rule.format) || !judges(rule, request) ||
-        !is_unlabelled_under(model, rule, request, readings.after))
+  for (const auto& rule : review.rules) {
+    if (judged_kinds.contains(rule.format) || !judges(rule, review) ||
+        !is_unlabelled_under(review.model, rule, request, readings.after))
       continue;
-    ConfigMapUnderRule config_map{model, rule, request, readings, now};
+    ConfigMapUnderRule config_map{review, rule, request, readings};
     config_map.is_selected = config_map.is_unlabelled = true;
     Decision& part = judge_under_rule(std::move(config_map), by_rule);
     part.changes.clear();  // nothing was compared with the stored object
@@ -208,17 +208,17 @@ void judge_unlabelled(const Review& review, ReviewReadings& readings, JudgedByRu
 // Returns whether the other way to read variables may come to another decision.
 bool judge_reading(const Review& review, TextEffort& effort, Variables variables,
                    Decision& decision) {
-  const auto& [model, phase, request, now] = review;
-  ReviewReadings readings(model, request, effort, variables);
+  const kube::AdmissionRequest& request = review.request;
+  ReviewReadings readings(review, effort, variables);
   JudgedByRule by_rule;
   // Rules that deny are judged first: no other rule can use up what they need.
   for (const bool is_enforced : {true, false})
-    for (const auto& rule : model.texts) {
-      if ((rule.mode == Mode::enforce) != is_enforced || !judges(rule, request)) continue;
+    for (const auto& rule : review.rules) {
+      if ((rule.mode == Mode::enforce) != is_enforced || !judges(rule, review)) continue;
       const bool was_selected = was_under(rule, request);
       const bool is_selected = is_under(rule, request);
       if (was_selected || is_selected)
-        judge_under_rule({model, rule, request, readings, now, was_selected, is_selected}, by_rule);
+        judge_under_rule({review, rule, request, readings, was_selected, is_selected}, by_rule);
     }
   if (request.operation != kube::Operation::remove) judge_unlabelled(review, readings, by_rule);
   for (auto& [i, judged] : by_rule) append(judged.decision, decision);
@@ -237,8 +237,8 @@ bool finds_an_error(const Decision& decision) {
 // With `auto`, both readings share one budget. The literal one is cheaper and comes first, so that
 // whatever `false` allows is allowed.
 void judge_config_map(const Review& review, Decision& decision) {
-  const auto expands = review.model.tempo.expand_env;
-  TextEffort effort(review.model);
+  const auto expands = expands_env(review.model, review.setup, review.terms);
+  TextEffort effort(review);
   const auto first = expands.value_or(false) ? Variables::expanded : Variables::literal;
   const bool depends_on_variables = judge_reading(review, effort, first, decision);
   if (expands.has_value() || !depends_on_variables) return;

@@ -6,10 +6,9 @@
 namespace tempo_admission::policy {
 
 void ConfigMapUnderRule::choose_versions() {
-  new_version =
-      choose_version(model.tempo, rule, is_selected ? request.object : request.old_object);
-  stored_version =
-      was_selected ? choose_version(model.tempo, rule, request.old_object) : new_version;
+  const VersionFacts facts{.settings = model.tempo, .setup = review.setup, .terms = review.terms};
+  new_version = choose_version(facts, rule, is_selected ? request.object : request.old_object);
+  stored_version = was_selected ? choose_version(facts, rule, request.old_object) : new_version;
   decision.tempo_version = minor_of(new_version.version);
   decision.tempo_version_from = new_version.from;
   if (new_version.is_foreign) findings.withhold_edits();

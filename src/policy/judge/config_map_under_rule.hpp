@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "policy/judge/readings.hpp"
+#include "policy/judge/review.hpp"
 #include "policy/model/model.hpp"
 #include "policy/tenants/tenant_findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
@@ -41,17 +42,17 @@ struct TempoVerdict {
 
 // References must outlive it.
 struct ConfigMapUnderRule {
-  const Model& model;
+  const Review& review;
   const TextRule& rule;
-  const kube::AdmissionRequest& request;
+  const kube::AdmissionRequest& request;  // the review's, or one that it can cause
   ReviewReadings& readings;
-  std::optional<std::chrono::sys_seconds> now;
   bool was_selected = false;   // the stored object was under the rule, perhaps without a text
   bool is_selected = false;    // the new object is
   bool is_unlabelled = false;  // it is selected for its files, not for its labels
   ChosenVersion new_version = {};
   ChosenVersion stored_version = {};  // the same if the rule did not select the stored object
-  TenantFindings findings{model, rule, now};
+  const Model& model = review.model;
+  TenantFindings findings{model, rule, review.now, review.terms.max_findings};
   TempoVerdict verdict = {};
   Decision decision = {};  // the rule's part of it
 
@@ -66,8 +67,10 @@ struct ConfigMapUnderRule {
   [[nodiscard]] AnnouncedRemovals& announced() const {
     return request.object.present() ? readings.announced_after : readings.announced_before;
   }
-  // What is in it is the place for credentials, and stays there.
-  [[nodiscard]] bool is_secret() const { return request.is_core("Secret"); }
+  // Anyone who may read ConfigMaps will see its files.
+  [[nodiscard]] bool is_readable_by_many() const {
+    return !request.is_core("Secret") && review.holder.is != Holder::Is::file;
+  }
   [[nodiscard]] bool judges_new() const { return is_selected || is_left(); }
 
   // The values of one of the rule's keys and of its gzip variant, as far as the rule covers them.

@@ -46,7 +46,7 @@ class DeclaredJudge {
   explicit DeclaredJudge(ConfigMapUnderRule& config_map) : config_map_(config_map) {}
 
   void judge() {
-    const auto& [rule, now] = std::tie(config_map_.rule, config_map_.now);
+    const auto& [rule, now] = std::tie(config_map_.rule, config_map_.review.now);
     auto& readings = config_map_.readings;
     if (config_map_.judges_new()) new_texts_ = texts_of(rule.keys, readings.after);
     if (config_map_.was_selected) old_texts_ = texts_of(rule.keys, readings.before);

@@ -107,15 +107,19 @@ tempo::TempoProcess Readings::process_of(const ConfigMapText& text,
                               .legacy_overrides = model_.tempo.legacy_overrides.value_or(false),
                               .extensions = model_.tempo.extensions,
                               .yaml = limits_.at(&text)};
-  if (model_.tempo.max_findings > 0) process.max_diagnostics = model_.tempo.max_findings;
+  if (terms_.max_findings > 0) process.max_diagnostics = terms_.max_findings;
   return process;
 }
 
 tempo::ConfigSettings Readings::config_settings(const ConfigMapText& text,
                                                 const ChosenVersion& version) const {
-  const TempoSettings& known = model_.tempo;
-  return {process_of(text, version), known.targets, known.upgraded_from, known.containers,
-          known.keeps_defaults};
+  tempo::ConfigSettings settings{process_of(text, version)};
+  settings.targets = terms_.targets.empty() ? setup_.targets : terms_.targets;
+  settings.upgraded_from = terms_.upgraded_from;
+  settings.containers = setup_.containers;
+  settings.keeps_defaults = terms_.keeps_defaults;
+  settings.files_without_tenants = setup_.files_without_tenants;
+  return settings;
 }
 
 Readings::Config& Readings::config_entry(const ConfigMapText& text, const ChosenVersion& version) {
@@ -190,6 +194,7 @@ tempo::DeclaredTenantsJudgement Readings::judge(const TextRule& rule,
   auto settings = rule.declared;
   settings.backend = backend();
   settings.now = now;
+  if (terms_.max_findings > 0) settings.max_diagnostics = terms_.max_findings;
   settings.yaml = limits;
   auto judgement = tempo::judge_declared_tenants(parts, settings);
   judgement.is_complete = judgement.is_complete && is_complete;

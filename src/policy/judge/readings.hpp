@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "policy/judge/config_map_text.hpp"
+#include "policy/judge/review.hpp"
 #include "policy/judge/tempo_version.hpp"
 #include "policy/model/model.hpp"
 #include "policy/tenants/change_control.hpp"
@@ -49,9 +50,14 @@ enum class Variables : bool { literal, expanded };
 // hold for all texts together. Borrows everything it is given.
 class Readings {
  public:
-  Readings(const Model& model, const kube::Object& object, Effort& effort,
+  Readings(const Review& review, const kube::Object& object, Effort& effort,
            Variables variables = Variables::literal)
-      : model_(model), object_(object), left_(model.text_limits), variables_(variables) {
+      : model_(review.model),
+        setup_(review.setup),
+        terms_(review.terms),
+        object_(object),
+        left_(model_.text_limits),
+        variables_(variables) {
     left_.effort = &effort;
   }
   Readings(const Readings&) = delete;
@@ -122,6 +128,8 @@ class Readings {
                                                       std::size_t max_nodes);
 
   const Model& model_;
+  const Setup& setup_;
+  const Terms& terms_;
   const kube::Object& object_;
   yaml::Limits left_;  // the bytes and nodes that remain for the files of the object
   Variables variables_;
@@ -140,20 +148,27 @@ class Readings {
 // was accepted can be read again as the stored file, and a costly stored file never prevents
 // judging a new one.
 struct TextEffort {
-  explicit TextEffort(const Model& model)
-      : for_new(model.text_steps), for_stored(model.text_steps) {}
+  explicit TextEffort(const Review& review)
+      : for_new(steps_for(review)), for_stored(steps_for(review)) {}
+
+  // Describing thousands of findings takes more than the budget of a review.
+  static std::uint64_t steps_for(const Review& review) {
+    const Model& model = review.model;
+    if (review.terms.max_findings == 0) return model.text_steps;
+    return std::max(model.text_steps, yaml::ample_steps(model.text_limits.max_bytes));
+  }
+
   Effort for_new;
   Effort for_stored;
 };
 
 // What one review reads in one way, new and stored. `effort` must outlive it.
 struct ReviewReadings {
-  ReviewReadings(const Model& model, const kube::AdmissionRequest& request, TextEffort& effort,
-                 Variables variables)
-      : after(model, request.object, effort.for_new, variables),
-        before(model, request.old_object, effort.for_stored, variables),
-        announced_after(request.object, effort.for_new),
-        announced_before(request.old_object, effort.for_stored) {}
+  ReviewReadings(const Review& review, TextEffort& effort, Variables variables)
+      : after(review, review.request.object, effort.for_new, variables),
+        before(review, review.request.old_object, effort.for_stored, variables),
+        announced_after(review.request.object, effort.for_new),
+        announced_before(review.request.old_object, effort.for_stored) {}
 
   Readings after;
   Readings before;

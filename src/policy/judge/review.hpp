@@ -4,19 +4,33 @@
 #include <chrono>
 #include <optional>
 
+#include <span>
 #include "policy/model/model.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/question.hpp"
 
 namespace tempo_admission::policy {
 
-// References must outlive it. `now`: see decide().
-struct Review {
+// Borrows the model, the rules and all that the question refers to.
+struct Review : Question {
   const Model& model;
-  kube::Phase phase;
-  const kube::AdmissionRequest& request;
-  std::optional<std::chrono::sys_seconds> now;
+  std::span<const TextRule> rules = model.texts;  // as they apply to the question's holder
+
+  // Whether the rule is for the operation of the request.
+  [[nodiscard]] bool is_covered_by(const ObjectFilter& filter) const {
+    return covers(filter, request.operation) ||
+           (terms.is_stored && covers(filter, kube::Operation::update));
+  }
 };
+
+// Whether Tempo runs with -config.expand-env; nullopt if nobody says it.
+[[nodiscard]] inline std::optional<bool> expands_env(const Model& model, const Setup& setup,
+                                                     const Terms& terms) {
+  for (const auto said : {terms.expand_env, setup.expand_env, model.tempo.expand_env})
+    if (said.has_value()) return said;
+  return setup.likely_expand_env;
+}
 
 // A ConfigMap: adds hits, findings, tenant changes and Tempo's verdict to the decision. The same in
 // both phases.

@@ -46,15 +46,22 @@ struct Missing {
   }
 };
 
+// A hint, and the command that it ends with, if it does.
+struct Advice {
+  std::string hint;
+  std::optional<Step> step = {};
+};
+
 class ServiceJudge {
  public:
   ServiceJudge(const Review& review, Decision& decision)
-      : model_(review.model),
+      : review_(review),
+        model_(review.model),
         phase_(review.phase),
         request_(review.request),
         decision_(decision),
         suppressor_(review.model, review.now),
-        wanted_(review.model, review.request, review.request.object) {}
+        wanted_(review, review.request.object) {}
 
   void judge() {
     if (is_malformed_throughout()) return;
@@ -125,7 +132,7 @@ class ServiceJudge {
     if (!claim.is_templated() || request_.old_object.annotations().find(key) != present)
       return false;
     if (author_of(key) != kube::Author::webhook) return false;
-    WantedAnnotations stored(model_, request_, request_.old_object);
+    WantedAnnotations stored(review_, request_.old_object);
     return std::ranges::any_of(stored.claims(), [&](const Claim& old) {
       if (old.annotation->key != key || !old.is_templated()) return false;
       const auto value = stored.value_of(old);
@@ -167,20 +174,21 @@ class ServiceJudge {
 
   // An enforced rule puts a removed annotation back in the same request, and it has no owner again.
   // Under any other rule it would stay removed, so the value itself is written.
-  [[nodiscard]] std::string repair_of(const Missing& wanted) const {
+  [[nodiscard]] Advice repair_of(const Missing& wanted) const {
     const auto& [key, source] = *wanted.claim.annotation;
     const bool is_put_back =
         wanted.claim.is_enforced() && covers(wanted.claim.rule->filter, kube::Operation::update);
     std::string fix_manifest = "fix it where the Service is written";
     if (request_.name.empty() || (!is_put_back && std::holds_alternative<InjectedValue>(source)))
-      return fix_manifest;
+      return {fix_manifest};
     const std::string command =
-        model_.kubectl + " annotate service " + for_shell(request_.name) + " -n " +
+        review_.terms.kubectl + " annotate service " + for_shell(request_.name) + " -n " +
         for_shell(request_.namespace_name) + " " +
         (is_put_back ? key + "-" : "--overwrite " + for_shell(key + "=" + wanted.value));
     if (request_.old_object.present() && author_of(key) != kube::Author::client)
-      return std::string(command_hint) + command;
-    return fix_manifest + "; if it is not written there, run: " + command;
+      return {"run: " + command, Step{0, is_put_back}};
+    fix_manifest += "; if it is not written there, ";
+    return {fix_manifest + "run: " + command, Step{fix_manifest.size(), is_put_back}};
   }
 
   // The same message in both phases, so that the API server, which drops duplicates, shows it once.
@@ -306,16 +314,25 @@ class ServiceJudge {
 
   void note(const ServiceRule& rule, const FindingInfo& info, std::string message, std::string path,
             std::string hint, std::string missing = {}) {
-    Diagnostic what = diagnostic(info, {}, std::move(message), std::move(hint), std::move(path));
+    note(rule, info, std::move(message), std::move(path), Advice{std::move(hint)},
+         std::move(missing));
+  }
+
+  void note(const ServiceRule& rule, const FindingInfo& info, std::string message, std::string path,
+            Advice advice, std::string missing = {}) {
+    Diagnostic what =
+        diagnostic(info, {}, std::move(message), std::move(advice.hint), std::move(path));
     what.severity = severity_of(model_, what);
     Finding finding{.rule = rule.name,
                     .mode = rule.mode,
                     .key = {},
                     .what = std::move(what),
-                    .missing = std::move(missing)};
+                    .missing = std::move(missing),
+                    .step = advice.step};
     if (!suppressor_.takes(finding, {})) decision_.findings.push_back(std::move(finding));
   }
 
+  const Review& review_;
   const Model& model_;
   kube::Phase phase_;
   const kube::AdmissionRequest& request_;

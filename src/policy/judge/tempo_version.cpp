@@ -122,13 +122,14 @@ ChosenVersion by_label(const TempoSettings& settings, std::string_view label) {
 }
 
 // The image reads the file. The label still matters, for the webhook sees nothing else.
-ChosenVersion by_image(const TempoSettings& settings, std::optional<std::string_view> label) {
-  auto chosen = chosen_from(VersionSource::image, *settings.from_image);
-  chosen.doubt = doubt_about(*settings.from_image, "the image is Tempo " + settings.image_tag);
+ChosenVersion by_image(const TempoSettings& settings, const tempo::ParsedVersion& image,
+                       const std::string& tag, std::optional<std::string_view> label) {
+  auto chosen = chosen_from(VersionSource::image, image);
+  chosen.doubt = doubt_about(image, "the image is Tempo " + tag);
   if (!label) return chosen;
   auto labelled = by_label(settings, *label);
-  const bool is_same = labelled.from == VersionSource::label &&
-                       tempo::release_of(*label) == tempo::release_of(settings.image_tag);
+  const bool is_same =
+      labelled.from == VersionSource::label && tempo::release_of(*label) == tempo::release_of(tag);
   if (is_same) {
     if (chosen.version != minor_of(chosen.version)) labelled.version = chosen.version;
     return labelled;
@@ -136,22 +137,30 @@ ChosenVersion by_image(const TempoSettings& settings, std::optional<std::string_
   if (labelled.doubt && labelled.doubt->severity == Severity::error)
     chosen.doubt = not_allowed(settings, *label, chosen);
   else if (labelled.from == VersionSource::label)
-    chosen.doubt = diagnostic(code::manifest_version_differs, {},
-                              "the image is Tempo " + settings.image_tag + ", but " +
-                                  label_text(*label) + ": " + judged_as(chosen),
-                              "the webhook goes by the label; set tempoVersion in its rule, or use "
-                              "the chart for this Tempo");
+    chosen.doubt = diagnostic(
+        code::manifest_version_differs, {},
+        "the image is Tempo " + tag + ", but " + label_text(*label) + ": " + judged_as(chosen),
+        "the webhook goes by the label; set tempoVersion in its rule, or use "
+        "the chart for this Tempo");
   else
     chosen.doubt = unreadable_label(*label, chosen);
   return chosen;
 }
 
 // What the operator has fixed.
-std::optional<ChosenVersion> fixed_version(const TempoSettings& settings, const TextRule& rule) {
+std::optional<ChosenVersion> fixed_version(const VersionFacts& facts, const TextRule& rule) {
+  const TempoSettings& settings = facts.settings;
+  if (facts.terms.version) return chosen_from(VersionSource::flag, *facts.terms.version);
   if (settings.from_flag) return chosen_from(VersionSource::flag, *settings.from_flag);
   if (rule.tempo_version) return chosen_from(VersionSource::rule, *rule.tempo_version);
   if (settings.from_policy) return chosen_from(VersionSource::rule, *settings.from_policy);
   return std::nullopt;
+}
+
+std::optional<tempo::ParsedVersion> image_of(const Setup& setup) {
+  if (setup.image_tag.empty()) return std::nullopt;
+  const auto parsed = tempo::parse_version(setup.image_tag);
+  return parsed ? std::optional(*parsed) : std::nullopt;
 }
 
 void take_patch(const tempo::ParsedVersion& release, ChosenVersion& chosen) {
@@ -161,17 +170,17 @@ void take_patch(const tempo::ParsedVersion& release, ChosenVersion& chosen) {
 
 }  // namespace
 
-ChosenVersion choose_version(const TempoSettings& settings, const TextRule& rule,
+ChosenVersion choose_version(const VersionFacts& facts, const TextRule& rule,
                              const kube::Object& config_map) {
-  return choose_version(settings, rule, config_map.labels().find(kube::version_label));
-}
-
-ChosenVersion choose_version(const TempoSettings& settings, const TextRule& rule,
-                             std::optional<std::string_view> label) {
-  auto fixed = fixed_version(settings, rule);
-  if (!fixed && settings.from_image) return by_image(settings, label);
+  const auto& [settings, setup, terms] = facts;
+  if (setup.version) return *setup.version;
+  auto label = config_map.labels().find(kube::version_label);
+  if (!label && !setup.version_label.empty()) label = setup.version_label;
+  const auto image = image_of(setup);
+  auto fixed = fixed_version(facts, rule);
+  if (!fixed && image) return by_image(settings, *image, setup.image_tag, label);
   if (!fixed) return label ? by_label(settings, *label) : without_label(settings);
-  if (settings.from_image) take_patch(*settings.from_image, *fixed);
+  if (image) take_patch(*image, *fixed);
   if (const auto parsed = tempo::parse_version(label.value_or(""))) take_patch(*parsed, *fixed);
   return *std::move(fixed);
 }

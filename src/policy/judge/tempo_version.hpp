@@ -9,14 +9,20 @@
 #include "policy/model/model.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
+#include "tempo_admission/policy/question.hpp"
 
 namespace tempo_admission::policy {
 
-[[nodiscard]] ChosenVersion choose_version(const TempoSettings& settings, const TextRule& rule,
+// All that says which Tempo runs, apart from a rule and an object.
+struct VersionFacts {
+  const TempoSettings& settings;
+  const Setup& setup;
+  const Terms& terms;
+};
+
+// `config_map` need not be present.
+[[nodiscard]] ChosenVersion choose_version(const VersionFacts& facts, const TextRule& rule,
                                            const kube::Object& config_map);
-// The same for a file that would be in a ConfigMap with this version label.
-[[nodiscard]] ChosenVersion choose_version(const TempoSettings& settings, const TextRule& rule,
-                                           std::optional<std::string_view> label);
 
 // A warning if an update lowers or removes the label that gave the version. Where the policy lists
 // the versions that run, the list decides instead.

@@ -22,13 +22,13 @@ bool Claim::is_templated() const {
   return value != nullptr && !value->literal();
 }
 
-WantedAnnotations::WantedAnnotations(const Model& model, const kube::AdmissionRequest& request,
-                                     const kube::Object& service)
-    : request_(request), service_(service) {
+WantedAnnotations::WantedAnnotations(const Review& review, const kube::Object& service)
+    : request_(review.request), service_(service) {
+  const Model& model = review.model;
   std::size_t most = 0;
   for (const auto& rule : model.services) {
-    if (rule.mode == Mode::off || !covers(rule.filter, request.operation)) continue;
-    if (!selects(rule.filter, service, request)) continue;
+    if (rule.mode == Mode::off || !review.is_covered_by(rule.filter)) continue;
+    if (!selects(rule.filter, service, request_)) continue;
     if (looks_at_ports(rule) && !takes_ports(rule, ports())) continue;
     hits_.push_back(&rule);
     most += rule.annotations.size() + model.common_annotations.size();

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "policy/judge/review.hpp"
 #include "policy/model/model.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 
@@ -30,8 +31,7 @@ struct Claim {
 // `service` is the request's new or stored object. Borrows everything it is given.
 class WantedAnnotations {
  public:
-  WantedAnnotations(const Model& model, const kube::AdmissionRequest& request,
-                    const kube::Object& service);
+  WantedAnnotations(const Review& review, const kube::Object& service);
 
   // The rules that select the Service, in policy order.
   [[nodiscard]] const std::vector<const ServiceRule*>& hits() const { return hits_; }

@@ -9,21 +9,24 @@ namespace {
 
 constexpr std::string_view unread = "yaml/";
 
-// Returns null, and reports why, unless a rule can have a finding with this code.
+// The findings about a policy itself are made before it can weigh them.
+bool can_be_weighed(const FindingInfo& info) {
+  return !info.code.starts_with("policy/");
+}
+
+// Returns null, and reports why, unless a policy can weigh a finding with this code.
 const FindingInfo* require_code(const Location& location, const std::string& name) {
-  const auto is_of_rules = [](const FindingInfo& info) {
-    return !info.check_only && !info.code.starts_with("policy/");
-  };
   const FindingInfo* const found = find_finding(name);
-  if (found != nullptr && is_of_rules(*found)) return found;
-  if (found != nullptr && found->check_only) {
-    location.bad_value("'" + name + "' is found by check alone, which no policy changes",
-                       "remove it; check --fail-on says what makes check fail");
+  if (found != nullptr && can_be_weighed(*found)) return found;
+  if (found != nullptr) {
+    location.bad_value(
+        "'" + name + "' is a finding about the policy itself, which it cannot change",
+        "remove this entry, and correct what the finding reports");
     return nullptr;
   }
   std::vector<std::string_view> names;
   for (const FindingInfo* info : all_findings())
-    if (is_of_rules(*info)) names.push_back(info->code);
+    if (can_be_weighed(*info)) names.push_back(info->code);
   location.bad_value("unknown finding code '" + name + "'" + did_you_mean(name, names),
                      "run 'tempo-admission check --explain all' for all codes");
   return nullptr;

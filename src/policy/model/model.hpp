@@ -31,28 +31,20 @@ inline constexpr yaml::Limits default_text_limits = {
 // stays below 3.2e9 instructions, including work that is not counted (tests/budgets).
 inline constexpr std::uint64_t default_text_steps = 12'000'000;
 
-// Facts about Tempo that objects do not contain.
+// What the operator says about Tempo, because objects do not show it.
 struct TempoSettings {
   std::optional<tempo::ParsedVersion> from_flag;    // overrides everything
   std::optional<tempo::ParsedVersion> from_policy;  // tempo.version, unless it is auto
-  std::optional<tempo::ParsedVersion> from_image;   // wins over the label
-  std::string image_tag;                            // that it is from
   std::optional<tempo::ParsedVersion>
       fallback;  // tempo.defaultVersion: for objects without a label
   // tempo.versions, ascending: what the operator runs; empty: not said.
   std::vector<tempo::Version> versions;
   std::vector<std::string> releases;  // the same as "3.0", also those that are not known here
-  std::optional<tempo::Version> upgraded_from;  // only `check --upgrade` knows it
-  std::size_t max_findings = 0;                 // 0: as usual; --fix and --upgrade set it
   int replication_factor = 1;
   std::optional<bool> expand_env = false;  // nullopt: `auto`, files are read both ways
   std::optional<bool> legacy_overrides;    // nullopt: a tempo.yaml beside the tenants decides
   std::vector<std::string> forwarders;
-  std::vector<std::string> targets;  // of the processes that read tempo.yaml; empty: not known
-  std::vector<TempoContainer> containers;  // the same
-  std::vector<std::string> extensions;     // keys of those that this build registers
-  std::string config;                      // as in TempoFlags
-  bool keeps_defaults = false;
+  std::vector<std::string> extensions;  // keys of those that this build registers
 };
 
 struct Model {
@@ -68,7 +60,6 @@ struct Model {
   std::vector<ServiceRule> services;
   std::vector<TextRule> texts;               // of `tenants`, then of `configs`
   std::vector<Policy::RuleName> rule_names;  // of `services`, then of `texts`
-  std::string kubectl = "kubectl";
 };
 
 // The policy's severity for the code of a Diagnostic or a tempo::UnlistedFinding, but always error

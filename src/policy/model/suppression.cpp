@@ -51,6 +51,14 @@ std::uint64_t cost_of(const std::vector<Suppression>& all) {
   return cost;
 }
 
+const Suppression* weigh(const Policy& policy, Diagnostic& finding, std::string_view tenant,
+                         std::chrono::sys_seconds now) {
+  const Model& model = policy.model();
+  finding.severity = severity_of(model, finding);
+  if (finding.stops_tempo()) return nullptr;
+  return find_suppression(model.suppressions, finding.code, tenant, now);
+}
+
 const std::vector<Suppression>& suppressions(const Policy& policy) {
   return policy.model().suppressions;
 }

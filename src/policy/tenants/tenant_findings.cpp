@@ -21,10 +21,6 @@ int weight(const Finding& finding) {
   return finding.what.severity == Severity::error ? 1 : 0;
 }
 
-std::size_t findings_cap(const Model& model) {
-  return std::max(max_findings, model.tempo.max_findings);
-}
-
 std::size_t errors_among(const std::vector<Finding>& findings) {
   return static_cast<std::size_t>(std::ranges::count(
       findings, Severity::error, [](const Finding& finding) { return finding.what.severity; }));
@@ -137,7 +133,7 @@ void TenantFindings::keep(const std::string& key, Diagnostic&& what, std::string
   }
   // The first ones of each weight are kept, so memory is bounded.
   const int heft = weight(finding);
-  if (heft < heaviest && kept_[static_cast<std::size_t>(heft)]++ >= findings_cap(model_))
+  if (heft < heaviest && kept_[static_cast<std::size_t>(heft)]++ >= cap_)
     return count_more(1, finding.what.severity == Severity::error ? 1 : 0);
   findings_.push_back(std::move(finding));
 }
@@ -152,7 +148,7 @@ std::vector<Finding> TenantFindings::take() {
     }
   }
   const auto errors = errors_among(findings_);
-  const auto dropped = drop_over_cap(findings_, findings_cap(model_));
+  const auto dropped = drop_over_cap(findings_, cap_);
   count_more(dropped, errors - errors_among(findings_));
   std::move(always_.begin(), always_.end(), std::back_inserter(findings_));
   if (more_ > 0 || is_cut_) end_list();

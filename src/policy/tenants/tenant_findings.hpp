@@ -29,9 +29,10 @@ inline constexpr std::size_t max_findings = 100;
 
 class TenantFindings {
  public:
+  // `cap` raises the number of findings that are kept.
   TenantFindings(const Model& model, const TextRule& rule,
-                 std::optional<std::chrono::sys_seconds> now = std::nullopt)
-      : model_(model), rule_(rule), suppressor_(model, now) {}
+                 std::optional<std::chrono::sys_seconds> now = std::nullopt, std::size_t cap = 0)
+      : model_(model), rule_(rule), cap_(std::max(max_findings, cap)), suppressor_(model, now) {}
 
   // Makes room for so many findings in all.
   void reserve(std::size_t count) { findings_.reserve(count); }
@@ -87,6 +88,7 @@ class TenantFindings {
 
   const Model& model_;
   const TextRule& rule_;
+  std::size_t cap_;
   Suppressor suppressor_;
   std::set<std::pair<Position, std::string>> suppressed_;  // with their codes; of the current file
   std::vector<Finding> findings_;

@@ -20,8 +20,8 @@ ReportedFinding error_at(std::size_t offset, const std::string& what) {
 
 // One line of letters: each `a` should be b, each `c` becomes an `x`, which is another error, and
 // each `d` should be an a.
-Judged judge(const std::vector<NamedText>& texts) {
-  Judged judged;
+CheckRun judge(const std::vector<NamedText>& texts) {
+  CheckRun judged;
   CheckResult& result = judged.report.results.emplace_back();
   result.file = texts.front().file;
   const std::string& text = texts.front().text;
@@ -63,7 +63,7 @@ TEST(Fix, EndsWhereEditsGoInACircle) {
   std::size_t judgements = 0;
   const auto flip = [&judgements](const std::vector<NamedText>& texts) {
     ++judgements;
-    Judged judged;
+    CheckRun judged;
     CheckResult& result = judged.report.results.emplace_back();
     result.file = "f";
     auto found = error_at(judgements, "flip");
@@ -78,7 +78,7 @@ TEST(Fix, EndsWhereEditsGoInACircle) {
 
 TEST(Fix, LeavesSecretsAlone) {
   const auto judge_secret = [](const std::vector<NamedText>& texts) {
-    Judged judged = judge(texts);
+    CheckRun judged = judge(texts);
     judged.report.results.front().kind = "Secret";
     return judged;
   };
@@ -87,7 +87,7 @@ TEST(Fix, LeavesSecretsAlone) {
 
 TEST(Fix, TakesBackAnEditThatChangesOtherValues) {
   const auto open_quote = [](const std::vector<NamedText>& texts) {
-    Judged judged;
+    CheckRun judged;
     CheckResult& result = judged.report.results.emplace_back();
     result.file = "f";
     if (texts.front().text.starts_with("k: v"))

@@ -7,6 +7,7 @@
 #include <sstream>
 #include <string>
 
+#include "check/engine.hpp"
 #include "check/fix/fix.hpp"
 #include "recorded_text.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
@@ -27,12 +28,10 @@ class Fixer {
  public:
   Fixer(InputKind input, const std::string& version)
       : options_(options_for(input, version)),
-        checker_(policy::load_policy(*policy::preset("default")).value().policy, options_) {}
+        policy_(policy::load_policy(*policy::preset("default")).value().policy) {}
 
-  Judged judge(const std::vector<NamedText>& texts) {
-    Judged judged;
-    check_texts(options_, texts, checker_, judged);
-    return judged;
+  CheckRun judge(const std::vector<NamedText>& texts) {
+    return check_texts(policy_, options_, texts);
   }
 
   Fixed fix(const std::string& text) {
@@ -41,11 +40,11 @@ class Fixer {
 
  private:
   CheckOptions options_;
-  Checker checker_;
+  policy::Policy policy_;
 };
 
 // In a file that Tempo refuses, errors of other kinds may be hidden.
-std::multiset<std::string> error_codes(const Judged& judged, bool only_refusals) {
+std::multiset<std::string> error_codes(const CheckRun& judged, bool only_refusals) {
   std::multiset<std::string> codes;
   for (const CheckResult& result : judged.report.results)
     for (const ReportedFinding& found : result.findings)

@@ -93,12 +93,5 @@ TEST(RequestOf, IsADryRunOfACreationByNobody) {
   EXPECT_FALSE(request.old_object.present());
 }
 
-TEST(ConfigMapOf, PutsWhatIsNotUtf8IntoBinaryData) {
-  policy::ExampleObject example;
-  example.key = "k";
-  EXPECT_EQ(config_map_of(example, "n", "text")["data"]["k"], "text");
-  EXPECT_EQ(config_map_of(example, "n", "\xFF")["binaryData"]["k"], "/w==");
-}
-
 }  // namespace
 }  // namespace tempo_admission::check::creation_test

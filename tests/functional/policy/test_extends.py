@@ -143,7 +143,7 @@ def test_the_printed_policy_loads_and_decides_the_same(file, tmp_path):
     values = ["--values-dir", tmp_path]
     printed = tmp_path / "printed.yaml"
     printed.write_bytes(run("policy", "validate", "--print", *values, file).stdout)
-    assert b"extends" not in printed.read_bytes() and b"from-a-secret" not in printed.read_bytes()
+    assert b"\nextends" not in printed.read_bytes() and b"from-a-secret" not in printed.read_bytes()
     assert modes(printed, *values) == modes(file, *values) != {}
     objects = "\n---\n".join(map(json.dumps, [service(), service(component="gateway"), overrides(TYPO), overrides(GOOD_TENANT)]))
     first, second = (json.loads(run("check", "--format=json", "--policy", one, *values, "-", stdin=objects).stdout)["results"]

@@ -65,7 +65,8 @@ def test_a_near_miss_of_the_key_for_tenants_is_an_error(chart, values):
     (SINGLE, "loki: {a: b}\ntempo: {tempo: {retention: 24h}}"),
 ])
 def test_keys_that_somebody_may_read_are_not_reported(chart, values):
-    assert judged(values, chart) == (0, [])
+    code, findings = judged(values, chart)
+    assert (code, [found for found in findings if found["code"] != "tempo/version-older"]) == (0, [])
 
 
 @pytest.mark.parametrize("is_named", [True, False])

@@ -13,22 +13,22 @@ class NoLongerSelected : public testing::Test {
   ConfigMapUnderRule after(const Json& review) {
     json_ = review.dump();
     request_ = *kube::decode_review(*reader_.read({json_, 0}));
-    readings_.emplace(policy_.model(), request_, effort_, Variables::literal);
-    return {.model = policy_.model(),
+    readings_.emplace(review_, effort_, Variables::literal);
+    return {.review = review_,
             .rule = rule_,
             .request = request_,
             .readings = *readings_,
-            .now = {},
             .was_selected = true,
             .is_selected = false};
   }
 
   Policy policy_ = default_policy();
-  TextEffort effort_{policy_.model()};
   TextRule rule_;
   std::string json_;
   kube::JsonReader reader_;
   kube::AdmissionRequest request_;
+  Review review_{{request_}, policy_.model()};
+  TextEffort effort_{review_};
   std::optional<ReviewReadings> readings_;
 };
 

@@ -16,7 +16,7 @@ std::string reasons(const Json& object, const Policy& policy = default_policy())
   const auto request = kube::decode_review(*value);
   EXPECT_TRUE(request);
   std::string text;
-  for (const auto& part : not_judged(policy, *request))
+  for (const auto& part : not_judged(policy, {*request}))
     text += part.key + ": " + part.reason + '\n';
   return text;
 }

@@ -16,7 +16,7 @@ class ReadingsTest : public testing::Test {
     policy_ = policy_of(policy_text(policy));
     json_ = config_map(data).dump();
     object_ = kube::Object(*reader_.read({json_, 0}));
-    readings_.emplace(policy_.model(), object_, effort_);
+    readings_.emplace(Review{{request_}, policy_.model()}, object_, effort_);
   }
   const tempo::OverridesJudgement& judged(const std::string& key, tempo::Version version) {
     return readings_->overrides(readings_->texts(key).front(), rule_, {.version = version});
@@ -25,6 +25,7 @@ class ReadingsTest : public testing::Test {
   Policy policy_{nullptr};
   std::string json_;
   kube::JsonReader reader_;
+  kube::AdmissionRequest request_;
   kube::Object object_;
   Effort effort_{10'000'000};
   TextRule rule_;

@@ -36,9 +36,9 @@ TEST_F(Cap, KeepsAHundredWithoutAWord) {
 }
 
 TEST_F(Cap, IsLiftedForThoseWhoFixEverything) {
-  model.tempo.max_findings = 1000;
-  note(300, "a/w", Severity::warning);
-  EXPECT_THAT(findings.take(), testing::SizeIs(300));
+  TenantFindings all(model, rule, std::nullopt, 1000);
+  for (int i = 0; i < 300; ++i) all.note("k", what("a/w", Severity::warning, false));
+  EXPECT_THAT(all.take(), testing::SizeIs(300));
 }
 
 TEST_F(Cap, IsReportedWhereWarningsAloneReachIt) {

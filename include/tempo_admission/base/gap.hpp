@@ -1,0 +1,46 @@
+// What is not known of an installation, and where that shows. Knows nothing of who finds gaps, or
+// of what follows from them.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+namespace tempo_admission {
+
+struct Place {
+  std::string file;
+  std::uint32_t line = 1;
+  std::string namespace_name = {};  // of the object there; empty: not said
+
+  [[nodiscard]] std::string text() const { return file + ':' + std::to_string(line); }
+  friend bool operator==(const Place&, const Place&) = default;
+};
+
+// What is missing decides which findings still hold.
+enum class Lack : std::uint8_t {
+  file,      // a file that Tempo reads; it changes nothing in the others
+  values,    // more settings, flags or the version: what seems absent may be there
+  variable,  // the same, and the values that hold the variable are not known
+  patch      // anything, also what is written, may be changed or removed
+};
+
+// The programs that render an installation.
+enum class Renderer : std::uint8_t { helm, kustomize, compose };
+
+// One reason why an installation is partial.
+struct Gap {
+  Place place;
+  std::string reason;  // never quotes a value
+  Lack lack = Lack::values;
+  std::string variable = {};  // as it is written: "${NAME}"
+  // Of a file that is not there: its path in the container, and "ConfigMap/NAME/KEY" or a path.
+  std::string path = {};
+  std::string source = {};
+  std::optional<Renderer> closed_by = {};  // the real program knows what is missing here
+  bool is_of_unknown_chart = false;        // the file is for a chart whose templates are not known
+
+  friend bool operator==(const Gap&, const Gap&) = default;
+};
+
+}  // namespace tempo_admission

@@ -1,0 +1,52 @@
+// Whole installations with their setups, for what needs all files of one Tempo at once: the limits
+// of its tenants, and the comparison of two states.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/position.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/yaml/text_origin.hpp"
+
+namespace tempo_admission::check {
+
+// Where a text of a setup is written.
+struct TextSource {
+  std::string key = {};  // or the file's name; empty if a chart or the operator makes the text
+  std::optional<yaml::TextOrigin> origin = yaml::TextOrigin();
+  // Those that `origin` leads to, by the number of lines before each.
+  std::map<std::uint32_t, std::string> files = {};
+
+  // Without a file and a line if the user did not write what is at this position of the text.
+  [[nodiscard]] Place place_of(Position position) const;
+};
+
+// An installation, or the part of it that some files show. Several texts for tempo.yaml are
+// alternatives, one for each release that its chart may be. Without a text for the tenants, they
+// are not known.
+struct Installed {
+  discovery::Installation installation;
+  policy::Setup setup = {.gaps = installation.gaps};
+  std::vector<TextSource> sources = {};  // one for each text of the setup
+
+  void add(policy::Text text, TextSource source);
+};
+
+struct Assembled {
+  std::vector<Installed> tempos;
+  std::vector<Installed> declarations;  // of tenants; they do not say which Tempo they are for
+};
+
+// Joins the parts of each installation. Where no container says which overrides file a tempo.yaml
+// reads, it is the one of that name on the same path.
+[[nodiscard]] Assembled assemble(const policy::Policy& policy, const policy::Terms& terms,
+                                 std::vector<Installed> parts);
+
+}  // namespace tempo_admission::check

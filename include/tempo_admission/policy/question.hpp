@@ -1,0 +1,66 @@
+// What the judge is asked: about which object, for which Tempo, and on which terms.
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/version.hpp"
+
+namespace tempo_admission::policy {
+
+// How the object of a request holds Tempo's files.
+struct Holder {
+  enum class Is : std::uint8_t {
+    object,            // a manifest, a stored object, or that of an AdmissionReview
+    config_map_to_be,  // a chart or kustomize will put the file into a ConfigMap
+    file               // no ConfigMap will hold the file; the object only stands for it
+  };
+
+  Is is = Is::object;
+  // The key that Tempo reads as each kind of file. The rules for that kind judge it, whatever
+  // their selectors and keys are. Unless it is an object, there is exactly one.
+  std::map<TextFormat, std::string> keys = {};
+  bool is_mounted = false;  // a container is known to read its tenants from here
+  // Without an object, the namespace may be a guess, which excludes no rule.
+  bool has_namespace = true;
+
+  friend bool operator==(const Holder&, const Holder&) = default;
+};
+
+// What a command adds to the policy. The webhook adds nothing.
+struct Terms {
+  // These three are what the user says about Tempo, which wins over the setup and the policy.
+  std::optional<bool> expand_env = {};
+  std::vector<std::string> targets = {};
+  std::optional<tempo::ParsedVersion> version = {};
+  // The version that runs before an upgrade to `version`.
+  std::optional<tempo::Version> upgraded_from = {};
+  std::size_t max_findings = 0;  // in one file, for those who need them all; 0: as usual
+  bool keeps_defaults = false;   // configmap/defaults-lost says what to write
+  bool is_stored = false;  // the next write is an update, so the rules for updates judge it, too
+  std::string kubectl = "kubectl";  // how commands in hints start, with flags that choose a cluster
+};
+
+inline const Holder plain_object;
+inline const Terms no_terms;
+
+// Borrows all that it refers to.
+struct Question {
+  const kube::AdmissionRequest& request;
+  kube::Phase phase = kube::Phase::validate;
+  // It is compared with the expiry of tokens and suppressions. Without it, tokens do not expire.
+  std::optional<std::chrono::sys_seconds> now = {};
+  const Setup& setup = unknown_setup;
+  const Holder& holder = plain_object;
+  const Terms& terms = no_terms;
+};
+
+}  // namespace tempo_admission::policy

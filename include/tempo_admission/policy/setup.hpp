@@ -1,0 +1,60 @@
+// What one Tempo will really run with, and what of that is not known. Every way in makes this
+// value, and the rules read no other. Knows nothing of repositories, charts or clusters.
+#pragma once
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/policy/chosen_version.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+
+namespace tempo_admission::policy {
+
+// A file that Tempo reads.
+struct Text {
+  TextFormat format = TextFormat::config;
+  std::string bytes = {};
+  bool is_secret = false;  // nothing may be copied from it
+  bool is_whole = true;    // false: the file may have more settings than these
+
+  friend bool operator==(const Text&, const Text&) = default;
+};
+
+// Components that differ in their image or in -config.expand-env read the same files in different
+// ways, so each such group has a setup of its own. In a default one nothing is known, which is what
+// the webhook sees beside its object.
+struct Setup {
+  std::vector<Text> texts = {};
+
+  std::string image_tag = {};      // it decides the version unless a flag or a rule does
+  std::string version_label = {};  // that a chart will give the object
+  // Replaces every other choice, for a caller that judges the possible versions one by one.
+  std::optional<ChosenVersion> version = {};
+
+  std::optional<bool> expand_env = {};  // -config.expand-env; nullopt: the policy says it
+  // What the files suggest about that flag. It counts only where the policy says `auto`.
+  std::optional<bool> likely_expand_env = {};
+  std::vector<std::string> targets = {};  // -target of each process; empty: none is known
+  // With their flags and volumes, and the ports that Services lead to; empty: none is known.
+  std::vector<TempoContainer> containers = {};
+  // Paths, in those containers, of overrides files that are known to be empty.
+  std::vector<std::string> files_without_tenants = {};
+
+  std::vector<Gap> gaps = {};  // none: nothing is known to be missing
+
+  // The first text of this format; null if none is known.
+  [[nodiscard]] const Text* text(TextFormat format) const {
+    const auto found = std::ranges::find(texts, format, &Text::format);
+    return found == texts.end() ? nullptr : &*found;
+  }
+
+  friend bool operator==(const Setup&, const Setup&) = default;
+};
+
+inline const Setup unknown_setup;
+
+}  // namespace tempo_admission::policy

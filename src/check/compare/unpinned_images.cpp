@@ -1,0 +1,41 @@
+#include "check/compare/unpinned_images.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+#include "check/judge/upgrade_start.hpp"
+#include "check/resolve/listing.hpp"
+
+namespace tempo_admission::check {
+
+void note_unpinned_images(const CheckOptions& options, const ReportFor& report_for,
+                          const Scales& scales, CheckReport& report) {
+  std::map<tempo::Version, CheckReport> reports;
+  for (const discovery::Installation* one : options.installations) {
+    const auto is_read = [one](const CheckResult& result) { return reads(*one, result); };
+    const auto runs = [&](tempo::Version minor) {
+      if (!reports.contains(minor)) reports[minor] = report_for(newest_patch_of(minor));
+      return std::ranges::none_of(reports[minor].results, [&](const CheckResult& result) {
+        return result.tempo_runs == false && is_read(result);
+      });
+    };
+    const discovery::Reader* reader = unpinned_reader(*one);
+    const auto result = std::ranges::find_if(report.results, is_read);
+    if (reader == nullptr || options.tempo.version || result == report.results.end()) continue;
+    const auto& minors = tempo::known_versions;
+    const auto working = std::find_if(minors.rbegin(), minors.rend(), runs);
+    if (working == minors.rbegin() || working == minors.rend()) continue;
+    ReportedFinding found;
+    found.finding = {
+        "check", policy::Mode::warn, {}, unpinned_image({}, newest_patch_of(*working))};
+    found.file = reader->place.file;
+    found.in_file = Position{reader->place.line, 1};
+    if (options.installations.size() > 1) found.installations = {one->place.text()};
+    // It comes first, because it explains the others.
+    auto& findings = result->findings;
+    if (scales.add(std::move(found), *result))
+      std::rotate(findings.begin(), findings.end() - 1, findings.end());
+  }
+}
+
+}  // namespace tempo_admission::check

@@ -1,0 +1,19 @@
+// Images that any pull upgrades.
+#pragma once
+
+#include <functional>
+#include "check/judge/scales.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/tempo/version.hpp"
+
+namespace tempo_admission::check {
+
+// The report on the same texts for another version of Tempo.
+using ReportFor = std::function<CheckReport(tempo::Version)>;
+
+// Warns of each image without a version whose files stop the newest Tempo, but not an older one.
+void note_unpinned_images(const CheckOptions& options, const ReportFor& report_for,
+                          const Scales& scales, CheckReport& report);
+
+}  // namespace tempo_admission::check

@@ -1,0 +1,20 @@
+#include "check/engine.hpp"
+
+#include <utility>
+#include <vector>
+#include "check/judge/judge.hpp"
+#include "check/place/place.hpp"
+#include "check/resolve/parts.hpp"
+#include "check/resolve/resolve.hpp"
+
+namespace tempo_admission::check {
+
+CheckRun check_texts(const policy::Policy& policy, const CheckOptions& options,
+                     std::vector<NamedText> texts) {
+  const Resolved resolved = resolve(policy, options, std::move(texts));
+  CheckRun run = place(judge(policy, options, resolved));
+  if (options.wants_parts) run.parts = installed_parts(policy, resolved);
+  return run;
+}
+
+}  // namespace tempo_admission::check

@@ -1,0 +1,191 @@
+#include "tempo_admission/check/installed.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <iterator>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include <vector>
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/discovery/nearest.hpp"
+#include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/policy/assumptions.hpp"
+#include "tempo_admission/tempo/config_contents.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+using policy::TextFormat;
+
+bool has(const Installed& one, TextFormat format) {
+  return one.setup.text(format) != nullptr;
+}
+
+// A chart of somebody else's, or a declaration, has neither texts nor containers.
+bool is_of_tempo(const Installed& part) {
+  if (!part.setup.texts.empty()) return !has(part, TextFormat::declared_tenants);
+  const discovery::Installation& one = part.installation;
+  return !one.readers.empty() || !part.setup.gaps.empty() ||
+         one.tool == discovery::Tool::tempo_operator;
+}
+
+void add_new(auto& all, const auto& more) {
+  for (const auto& one : more)
+    if (std::ranges::find(all, one) == all.end()) all.push_back(one);
+}
+
+// Variables are expanded if any component does it.
+void merge_flag(std::optional<bool>& joint, std::optional<bool> more) {
+  if (more) joint = joint.value_or(false) || *more;
+}
+
+void merge_part(Installed part, Installed& whole) {
+  policy::Setup& setup = whole.setup;
+  add_new(setup.gaps, part.setup.gaps);
+  add_new(setup.containers, part.setup.containers);
+  merge_flag(setup.expand_env, part.setup.expand_env);
+  merge_flag(setup.likely_expand_env, part.setup.likely_expand_env);
+  if (!part.setup.image_tag.empty()) setup.image_tag = part.setup.image_tag;
+  for (std::size_t i = 0; i < part.sources.size(); ++i)
+    if (std::ranges::find(setup.texts, part.setup.texts[i]) == setup.texts.end())
+      whole.add(std::move(part.setup.texts[i]), std::move(part.sources[i]));
+}
+
+std::size_t number_of(const Installed& one, TextFormat format) {
+  return static_cast<std::size_t>(one.setup.text(format) - one.setup.texts.data());
+}
+
+void remove_tenants(Installed& one) {
+  while (has(one, TextFormat::overrides)) {
+    const auto at = static_cast<std::ptrdiff_t>(number_of(one, TextFormat::overrides));
+    one.setup.texts.erase(one.setup.texts.begin() + at);
+    one.sources.erase(one.sources.begin() + at);
+  }
+}
+
+void add_no_tenants(Installed& one) {
+  one.add({.format = TextFormat::overrides, .bytes = "overrides: {}"}, {.origin = std::nullopt});
+}
+
+// The path from which the newest tempo.yaml reads its tenants: empty for none, and nullopt if the
+// environment decides.
+std::optional<std::string> path_of_tenants(const Installed& one, bool expands_env) {
+  constexpr std::string_view field = "overrides.per_tenant_override_config";
+  const auto& texts = one.setup.texts;
+  const auto config =
+      std::ranges::find(texts.rbegin(), texts.rend(), TextFormat::config, &policy::Text::format);
+  tempo::ConfigSettings settings;
+  settings.expand_env = expands_env;
+  const tempo::ConfigContents contents = tempo::config_contents(config->bytes, settings);
+  const auto is_around = [&](const tempo::Field& open) { return field.starts_with(open.path); };
+  if (std::ranges::any_of(contents.placeholders, is_around)) return std::nullopt;
+  const auto written = std::ranges::find(contents.fields, field, &tempo::Field::path);
+  if (written == contents.fields.end()) return "";
+  const auto* path = std::get_if<std::string>(&written->value.value);
+  if (path == nullptr || written->value.has_placeholder) return std::nullopt;
+  return *path;
+}
+
+// Whether the tempo.yaml of `reader` means the overrides file of `holder` by this path.
+bool is_meant(const std::string& path, const Installed& reader, const Installed& holder) {
+  if (!has(holder, TextFormat::overrides)) return false;
+  const std::string& key = holder.sources[number_of(holder, TextFormat::overrides)].key;
+  const discovery::Installation& own = reader.installation;
+  const discovery::Installation& other = holder.installation;
+  const bool has_its_name =
+      !key.empty() && ('/' + path).ends_with('/' + key.substr(key.rfind('/') + 1));
+  return has_its_name && (own.name == other.name || own.tool == discovery::Tool::config) &&
+         own.place.namespace_name == other.place.namespace_name &&
+         discovery::are_on_one_path(own.place.file, other.place.file);
+}
+
+// Returns the one of `without_config` whose tenants it has taken, or null.
+const Installed* find_tenants(Installed& one, bool expands_env,
+                              const std::vector<const Installed*>& without_config) {
+  const auto path = path_of_tenants(one, expands_env);
+  const bool is_of_chart =
+      path && one.installation.release && is_one_of(*path, helm::overrides_paths);
+  if (!is_of_chart && !(path && is_meant(*path, one, one))) remove_tenants(one);
+  if (has(one, TextFormat::overrides) || !path) return nullptr;
+  if (is_of_chart || path->empty()) {
+    add_no_tenants(one);
+    return nullptr;
+  }
+  std::vector<const Installed*> meant;
+  std::ranges::copy_if(without_config, std::back_inserter(meant),
+                       [&](const Installed* other) { return is_meant(*path, one, *other); });
+  if (meant.size() != 1) return nullptr;
+  const Installed& holder = *meant.front();
+  const std::size_t number = number_of(holder, TextFormat::overrides);
+  one.add(holder.setup.texts[number], holder.sources[number]);
+  merge_flag(one.setup.likely_expand_env, holder.setup.likely_expand_env);
+  return &holder;
+}
+
+// Its containers are all known, and none of them mounts such a file.
+bool reads_no_tenants(const Installed& one) {
+  const auto& files = one.installation.files;
+  return one.setup.gaps.empty() && !has(one, TextFormat::overrides) &&
+         std::ranges::count(files, discovery::Content::overrides, &discovery::TempoFile::kind) == 0;
+}
+
+// An overrides file that a tempo.yaml has taken is no installation of its own.
+std::vector<Installed> with_their_tenants(const policy::Policy& policy, const policy::Terms& terms,
+                                          std::map<std::string, Installed> by_place) {
+  std::vector<const Installed*> without_config;
+  for (const auto& [place, one] : by_place)
+    if (!has(one, TextFormat::config)) without_config.push_back(&one);
+  std::set<const Installed*> taken;
+  for (auto& [place, one] : by_place) {
+    if (!has(one, TextFormat::config)) continue;
+    const bool expands = policy::expands_env(policy, one.setup, terms).value_or(false);
+    if (one.installation.readers.empty())
+      taken.insert(find_tenants(one, expands, without_config));
+    else if (reads_no_tenants(one))
+      add_no_tenants(one);
+  }
+  std::vector<Installed> all;
+  for (auto& [place, one] : by_place)
+    if (!taken.contains(&one)) all.push_back(std::move(one));
+  return all;
+}
+
+}  // namespace
+
+Place TextSource::place_of(Position position) const {
+  const auto at = origin ? origin->in_file(position) : std::nullopt;
+  if (!at || !at->known()) return {{}, 0};
+  const auto& [lines_before, file] = *std::prev(files.lower_bound(at->line));
+  return {file, at->line - lines_before};
+}
+
+void Installed::add(policy::Text text, TextSource source) {
+  setup.texts.push_back(std::move(text));
+  sources.push_back(std::move(source));
+}
+
+Assembled assemble(const policy::Policy& policy, const policy::Terms& terms,
+                   std::vector<Installed> parts) {
+  Assembled all;
+  std::map<std::string, Installed> by_place;
+  for (Installed& part : parts) {
+    if (has(part, TextFormat::declared_tenants)) all.declarations.push_back(part);
+    if (!is_of_tempo(part)) continue;
+    const discovery::Installation& one = part.installation;
+    const std::string place = one.place.text() + (one.readers.empty() ? "" : one.name);
+    auto whole = by_place.find(place);
+    if (whole == by_place.end()) whole = by_place.emplace(place, Installed{one}).first;
+    merge_part(std::move(part), whole->second);
+  }
+  // Declared tenants are worth a table even where their Tempo is elsewhere.
+  if (by_place.empty() && !parts.empty()) by_place.emplace("", Installed{parts[0].installation});
+  all.tempos = with_their_tenants(policy, terms, std::move(by_place));
+  return all;
+}
+
+}  // namespace tempo_admission::check

@@ -1,0 +1,26 @@
+// Judges a tempo.yaml that a chart or tempo-operator makes, and keeps the findings that hold
+// whichever release of the chart it is, and whatever the values that are not known.
+#pragma once
+
+#include "check/judge/judged.hpp"
+#include "check/judge/object.hpp"
+#include "check/resolve/resolved.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/policy/policy.hpp"
+
+namespace tempo_admission::check {
+
+// False if the finding is about a field that the chart writes by itself.
+[[nodiscard]] bool is_in_users_text(const Diagnostic& what, const helm::TenantFile& file);
+
+[[nodiscard]] Result<Answer> judge_chart_config(const policy::Policy& policy,
+                                                const CheckOptions& options, const Reading& reading,
+                                                Asker& asker);
+
+// What is wrong with the image that the values choose. `result` is that of their tempo.yaml.
+[[nodiscard]] Diagnostics check_image(const helm::TenantFile& file, const CheckResult& result);
+
+}  // namespace tempo_admission::check

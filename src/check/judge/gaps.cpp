@@ -1,0 +1,78 @@
+#include "check/judge/gaps.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <utility>
+#include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+constexpr std::array codes_of_absence = {
+    code::config_empty_value.code, code::config_dies_on_null.code,
+    code::declared_unknown_tenant.code, code::declared_unknown_policy.code};
+
+bool has_variable(std::string_view text, Gaps gaps) {
+  return std::ranges::any_of(gaps, [text](const Gap& gap) {
+    return !gap.variable.empty() && text.find(gap.variable) != text.npos;
+  });
+}
+
+}  // namespace
+
+bool is_about_absence(const Diagnostic& what) {
+  return what.cause == Cause::missing || std::ranges::count(codes_of_absence, what.code) > 0;
+}
+
+void settle(CheckResult& result) {
+  result.allowed = std::ranges::none_of(result.findings, policy::denies, &ReportedFinding::finding);
+}
+
+void demote(ReportedFinding& found) {
+  Diagnostic& what = found.finding.what;
+  what.severity = Severity::warning;
+  what.tempo_rejects = false;
+  what.tempo_fatal = Fatal::never;
+  what.edits.clear();
+  what.no_edits_because.clear();
+  found.edits_in_file.clear();
+  if (auto& omitted = found.finding.omitted) omitted->warnings += std::exchange(omitted->errors, 0);
+}
+
+void forget_variables(Answer& answer, Gaps gaps) {
+  CheckResult& result = answer.result;
+  if (std::ranges::all_of(gaps, &std::string::empty, &Gap::variable)) return;
+  std::map<std::string, LineIndex> texts;  // by key
+  for (ReportedFinding& found : std::exchange(result.findings, {})) {
+    const policy::Finding& finding = found.finding;
+    const LineIndex& lines =
+        texts.try_emplace(finding.key, answer.texts[finding.key]).first->second;
+    const auto rest =
+        finding.what.position.known() ? lines.rest_of_line(finding.what.position) : "";
+    if (has_variable(rest.substr(0, rest.find(": ")), gaps)) continue;
+    if (has_variable(rest, gaps)) demote(found);
+    result.findings.push_back(std::move(found));
+  }
+  settle(result);
+}
+
+void soften(CheckResult& result, Gaps gaps) {
+  const auto worst = gaps.empty() ? Lack::file : std::ranges::max(gaps, {}, &Gap::lack).lack;
+  if (worst == Lack::file) return;
+  for (ReportedFinding& found : result.findings) {
+    const Diagnostic& what = found.finding.what;
+    if (worst == Lack::patch || what.severity == Severity::warning || is_about_absence(what))
+      demote(found);
+  }
+  settle(result);
+  const auto stops_tempo = [](const ReportedFinding& found) {
+    return found.finding.what.stops_tempo();
+  };
+  if (std::ranges::any_of(result.findings, stops_tempo)) return;
+  result.tempo_accepts = result.tempo_runs = std::nullopt;
+  result.is_partial = true;
+}
+
+}  // namespace tempo_admission::check

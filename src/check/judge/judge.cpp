@@ -1,0 +1,100 @@
+#include "check/judge/judge.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+#include "check/judge/open_gateways.hpp"
+#include "check/judge/reading.hpp"
+#include "check/judge/scales.hpp"
+#include "check/judge/scraped_twice.hpp"
+#include "check/judge/tenants_twice.hpp"
+#include "check/judge/unfinished_fixes.hpp"
+#include "tempo_admission/base/result.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+std::vector<CheckResult*> results_of(std::span<Verdict> verdicts) {
+  std::vector<CheckResult*> results;
+  for (Verdict& verdict : verdicts)
+    for (Judgement& judgement : verdict.judgements)
+      for (Answer& answer : judgement.answers) results.push_back(&answer.result);
+  return results;
+}
+
+void add_failure(const Source& source, const Subject& subject, const Error& error,
+                 std::vector<std::string>& failures) {
+  const Place place = source.place_of(subject.line);
+  std::string line = (subject.is_object() ? place.text() : place.file) + ": " + error.message;
+  if (std::ranges::count(failures, line) == 0) failures.push_back(std::move(line));
+}
+
+Verdict judge_batch(const Batch& batch, ReadingJudge& judge, CheckRun& run) {
+  Verdict verdict{.batch = &batch};
+  const std::size_t failures_before = run.failures.size();
+  for (const View& view : batch.views) {
+    Judgement& judgement = verdict.judgements.emplace_back(Judgement{.view = &view});
+    for (const Reading& reading : view.readings) {
+      auto answer = judge.judge(reading);
+      if (!answer)
+        add_failure(*batch.source, *reading.subject, answer.error(), run.failures);
+      else if (*answer)
+        judgement.answers.push_back(**std::move(answer));
+    }
+  }
+  const bool is_one_object = batch.of == Batch::Of::object || batch.of == Batch::Of::config;
+  if (is_one_object && run.failures.size() == failures_before) ++run.report.objects;
+  return verdict;
+}
+
+// Each comment belongs to the nearest result above it. `verdicts` are those of one file.
+void note_unfinished_fixes(const Source& file, std::span<Verdict> verdicts, const Scales& scales) {
+  const std::vector<CheckResult*> results = results_of(verdicts);
+  if (results.empty()) return;
+  for (const ReportedFinding& found : unfinished_fixes(file.lines)) {
+    auto line = results.front()->line;
+    for (const CheckResult* result : results)
+      if (result->line <= found.in_file->line) line = std::max(line, result->line);
+    for (CheckResult* result : results)
+      if (result->line == line) scales.add(found, *result);
+  }
+}
+
+// The resources of tempo-operator follow the objects of their file.
+void note_unfinished_fixes(std::span<Verdict> verdicts, const Scales& scales) {
+  while (!verdicts.empty()) {
+    const Batch& first = *verdicts.front().batch;
+    const auto end = std::ranges::find_if(verdicts, [&](const Verdict& one) {
+      return one.batch->source != first.source && one.batch->of != Batch::Of::resources;
+    });
+    if (first.of != Batch::Of::values)
+      note_unfinished_fixes(*first.source, {verdicts.begin(), end}, scales);
+    verdicts = {end, verdicts.end()};
+  }
+}
+
+}  // namespace
+
+Judged judge(const policy::Policy& policy, const CheckOptions& options, const Resolved& resolved) {
+  Judged judged{.verdicts = {}, .run = resolved.known};
+  OpenGateways gateways;
+  for (const Subject& subject : resolved.subjects) gateways.add(subject);
+  ReadingJudge readings(policy, options, std::move(gateways));
+  for (const Batch& batch : resolved.batches)
+    judged.verdicts.push_back(judge_batch(batch, readings, judged.run));
+
+  const Scales scales(policy, options.now);
+  note_unfinished_fixes(judged.verdicts, scales);
+  judged.run.endpoints = readings.stored().endpoints();
+  note_double_scrapes(judged.run.endpoints, results_of(judged.verdicts), scales);
+  for (const TenantTwice& twice : tenants_twice(policy, resolved.batches))
+    for (CheckResult* result : results_of({&judged.verdicts[twice.batch], 1}))
+      scales.add({twice.finding}, *result, twice.tenant);
+  return judged;
+}
+
+}  // namespace tempo_admission::check

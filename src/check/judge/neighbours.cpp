@@ -1,0 +1,128 @@
+#include "check/judge/neighbours.hpp"
+
+#include <tuple>
+
+#include <array>
+#include <set>
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+using discovery::Door;
+using discovery::Link;
+using discovery::Use;
+using Mismatch = std::optional<Diagnostic>;
+
+std::string loss_of(Use use) {
+  return use == Use::query ? "every query fails" : "no trace arrives";
+}
+
+// The port of the door that leads to where Tempo listens for this; 0 if none is known.
+std::int64_t port_for(Use use, const Door& door) {
+  for (const auto& [port, target] : door.targets)
+    if (door.listens.contains(target) && door.listens.at(target) == use) return port;
+  return 0;
+}
+
+// A chart's Services have more ports than are known here. A port that leads to none of Tempo's may
+// be a proxy's, or is the subject of config/closed-port.
+bool is_wrong(std::int64_t port, Use use, const Door& door) {
+  if (const auto target = door.targets.find(port); target != door.targets.end())
+    return door.listens.contains(target->second) && door.listens.at(target->second) != use;
+  if (door.kind == Door::Kind::of_chart)
+    return std::set<std::int64_t>{80, 3100, 3200, 4317, 4318}.contains(port);
+  return door.kind == Door::Kind::cluster_ip || port_for(use, door) > 0;
+}
+
+Mismatch check_port(const Link& link, const Door& door) {
+  constexpr auto subjects = std::to_array({"queries", "OTLP over gRPC", "OTLP over HTTP"});
+  const auto [use, port] = std::tie(link.mention.use, link.mention.port);
+  if (use > Use::otlp_http || port == 0 || !is_wrong(port, use, door)) return {};
+  const std::string subject = subjects.at(static_cast<std::size_t>(use));
+  auto hint = "name a Service and a port that lead to where Tempo listens for " + subject;
+  if (door.kind == Door::Kind::of_chart && use != Use::query)
+    hint = std::string("send to the distributor, with traces.otlp.") +
+           (use == Use::otlp_grpc ? "grpc" : "http") + ".enabled: true in Tempo's values";
+  if (const auto right = port_for(use, door)) hint = "write port " + std::to_string(right);
+  return diagnostic(code::manifest_client_port, {},
+                    in_quotes(door.name) + " does not take " + subject + " on port " +
+                        std::to_string(port) + ": " + loss_of(use),
+                    hint);
+}
+
+Mismatch check_tenant(const Link& link, const Door& door) {
+  const discovery::Mention& client = link.mention;
+  const auto target = door.targets.find(client.port);
+  const bool has_proxy = target != door.targets.end() && target->second == 0;
+  if (client.use > Use::otlp_http || !door.needs_tenant || client.may_name_tenant || has_proxy)
+    return {};
+  return diagnostic(code::manifest_client_without_tenant, {},
+                    "no tenant is sent to " + in_quotes(door.name) +
+                        ", which has multitenancy: " + loss_of(client.use),
+                    client.use == Use::query
+                        ? "add jsonData: {httpHeaderName1: X-Scope-OrgID} and secureJsonData: "
+                          "{httpHeaderValue1: TENANT} to the data source"
+                        : "add headers: {X-Scope-OrgID: TENANT} to the exporter");
+}
+
+Mismatch check_headless(const Link& link, const Door& door) {
+  const Use use = link.mention.use;
+  std::int64_t pods = 0;
+  for (const Door& one : link.doors) pods += one.pods;
+  if ((use != Use::frontends && use != Use::members) || door.kind >= Door::Kind::headless ||
+      pods < 2)
+    return {};
+  return diagnostic(
+      code::manifest_not_headless, {},
+      "Service " + in_quotes(door.name) + " is not headless: " +
+          (use == Use::members ? "pods join one member by chance, and the ring may split"
+                               : "queries hang at the frontends that no querier reaches"),
+      door.kind == Door::Kind::of_chart
+          ? "remove this setting: the chart's own names a headless Service"
+          : "name a Service of the same pods that has clusterIP: None and "
+            "publishNotReadyAddresses: true");
+}
+
+Mismatch check_ring(const Link& link, const Door& other) {
+  if (link.mention.use != Use::ring) return {};
+  return diagnostic(code::manifest_unlabelled_ring, {},
+                    "neither this ring nor that of " + other.name +
+                        " has a cluster_label: they merge when a pod reuses an IP address",
+                    "give each ring its own memberlist.cluster_label; in a running one, first roll "
+                    "out cluster_label_verification_disabled: true");
+}
+
+}  // namespace
+
+void judge_links(std::span<const Link> links, const std::string& namespace_name,
+                 const Scales& scales, CheckReport& report) {
+  std::set<std::tuple<std::string, Position, std::string>> said;  // overlays share their base
+  for (const Link& link : links) {
+    const auto& [file, line, unused] = link.mention.place;
+    const Position position{line, std::max(link.mention.column, 1U)};
+    CheckResult result;
+    for (const auto rule : {check_port, check_tenant, check_headless, check_ring}) {
+      const auto holds = [&](const Door& door) { return door.is_known && rule(link, door); };
+      if (!std::ranges::all_of(link.doors, holds)) continue;
+      auto what = rule(link, link.doors.front()).value_or(Diagnostic());
+      if (!said.emplace(file, position, what.code).second) continue;
+      what.position = position;
+      scales.add({.finding = {"check", policy::Mode::warn, {}, std::move(what)},
+                  .in_file = position,
+                  .installations = {link.doors.front().place.text()}},
+                 result);
+    }
+    if (result.findings.empty() && result.suppressed.empty()) continue;
+    result.file = file;
+    result.line = line;
+    result.kind = "File";
+    result.namespace_name = namespace_name;
+    result.name = file.substr(file.rfind('/') + 1);
+    result.written = Written::file;
+    report.results.push_back(std::move(result));
+  }
+}
+
+}  // namespace tempo_admission::check

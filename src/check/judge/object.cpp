@@ -1,0 +1,221 @@
+#include "check/judge/object.hpp"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <utility>
+#include <variant>
+#include <vector>
+#include "check/input/creation.hpp"
+#include "check/judge/upgrade_start.hpp"
+#include "check/resolve/unjudged_parts.hpp"
+#include "tempo_admission/base/base64.hpp"
+#include "tempo_admission/base/text_buffer.hpp"
+#include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/policy/decide.hpp"
+#include "tempo_admission/policy/not_judged.hpp"
+#include "tempo_admission/tempo/declared_tenants.hpp"
+#include "tempo_admission/tempo/fixing.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+using Json = nlohmann::json;
+
+using Patch = std::vector<kube::PatchOp>;
+
+// The object or the review as the next phase sees it.
+Result<std::string> patched(const Subject& subject, const std::string& json, const Patch& patch) {
+  if (patch.empty()) return json;
+  if (const auto* creation = std::get_if<Creation>(&subject.asked))
+    return with_annotations(*creation, annotations_in(patch));
+  Json body = Json::parse(json, nullptr, false);
+  try {
+    Json& object = body.at(Json::json_pointer("/request/object"));
+    object = object.patch(Json::parse(kube::encode_patch(patch)));
+  } catch (const Json::exception& error) {
+    return failure(std::string("the patch does not apply: ") + error.what());
+  }
+  return dump(body);
+}
+
+// Content that is not UTF-8 is put into binaryData, as kubectl does.
+Json config_map_for(const Subject& subject, std::string_view text) {
+  Json object{{"apiVersion", "v1"}, {"kind", "ConfigMap"}};
+  Json& metadata = object["metadata"] = {{"name", subject.name}};
+  metadata["labels"]["app.kubernetes.io/name"] = "tempo";
+  if (!subject.made.empty()) {
+    const helm::TenantFile& made = subject.made.back();
+    if (!made.chart.empty()) metadata["labels"]["helm.sh/chart"] = made.chart;
+    if (!made.backend.empty()) metadata["annotations"][tempo::backend_annotation] = made.backend;
+  }
+  const std::string& key = std::get<LooseFile>(subject.asked).key;
+  if (is_valid_utf8(text)) {
+    object["data"][key] = text;
+  } else {
+    TextBuffer encoded;
+    append_base64(encoded, text);
+    object["binaryData"][key] = encoded.take();
+  }
+  return object;
+}
+
+bool holds_files(const kube::AdmissionRequest& request) {
+  return request.is_core("ConfigMap") || request.is_core("Secret");
+}
+
+Answer empty_answer(const Reading& reading, const kube::AdmissionRequest& request) {
+  Answer answer{.reading = &reading};
+  answer.result.line = reading.subject->line;
+  answer.result.written = reading.subject->written;
+  answer.result.kind = request.kind.kind;
+  answer.result.namespace_name = request.namespace_name;
+  answer.result.name = name_of(request);
+  return answer;
+}
+
+void describe_verdict(CheckResult& result, const policy::Decision& decision) {
+  result.allowed = result.allowed && decision.allowed;
+  if (result.patch.empty()) result.patch = decision.patch;
+  if (!decision.tempo_version) return;
+  result.tempo_accepts = decision.tempo_accepts;
+  result.tempo_runs = decision.tempo_runs;
+  result.loaded_by = decision.loaded_by;
+  result.tempo_version = to_string(*decision.tempo_version);
+  result.tempo_version_from = decision.tempo_version_from;
+}
+
+// Borrows from the finding. The position is first because it is the quickest to compare.
+auto identity_of(const policy::Finding& finding) {
+  return std::tie(finding.what.position, finding.what.path, finding.what.code, finding.what.message,
+                  finding.key, finding.rule);
+}
+
+// What both phases find about a Service is reported once.
+void add_findings(CheckResult& result, policy::Decision decision) {
+  // `known` borrows from these, so they must not move.
+  result.findings.reserve(result.findings.size() + decision.findings.size());
+  std::set<decltype(identity_of({}))> known;
+  for (const ReportedFinding& found : result.findings) known.insert(identity_of(found.finding));
+  for (policy::Finding& finding : decision.findings) {
+    // Most come in the order of the text, and need no search.
+    const bool is_behind_all = known.empty() || *known.rbegin() < identity_of(finding);
+    if (!is_behind_all && known.contains(identity_of(finding))) continue;
+    result.findings.push_back({std::move(finding)});
+    known.insert(known.end(), identity_of(result.findings.back().finding));
+  }
+  for (policy::SuppressedFinding& one : decision.suppressed) {
+    const auto is_same = [&](const SuppressedReport& other) {
+      return identity_of(other.reported.finding) == identity_of(one.finding);
+    };
+    if (std::ranges::none_of(result.suppressed, is_same))
+      result.suppressed.push_back({{std::move(one.finding)}, one.reason});
+  }
+  result.suppressed_count = std::max(result.suppressed.size(), decision.suppressed_count);
+}
+
+void keep_texts(const kube::Object& object, Answer& answer) {
+  const auto keep = [&](const std::string& key) {
+    if (!key.empty()) answer.texts.try_emplace(key, object.data().find(key).value_or(""));
+  };
+  for (const ReportedFinding& found : answer.result.findings) keep(found.finding.key);
+  for (const SuppressedReport& one : answer.result.suppressed) keep(one.reported.finding.key);
+}
+
+// An overlay has another text for these keys, so nothing is said about the ones here.
+void forget_replaced(const std::set<std::string>& replaced, policy::Decision& decision) {
+  const auto is_replaced = [&](const policy::Finding& one) { return replaced.contains(one.key); };
+  if (std::erase_if(decision.findings, is_replaced) == 0) return;
+  decision.allowed = std::ranges::none_of(decision.findings, policy::denies);
+  decision.tempo_version.reset();
+}
+
+UpgradeStart start_of(const CheckOptions& options, const policy::Question& question) {
+  if (!holds_files(question.request)) return {};
+  const auto label = question.request.object.labels().find(kube::version_label);
+  return upgrade_start(options,
+                       {question.setup.image_tag, label.value_or(question.setup.version_label)});
+}
+
+}  // namespace
+
+void Asker::ask(const Reading& reading, const policy::Question& question,
+                std::optional<Answer>& answer) {
+  UpgradeStart start = start_of(options_, question);
+  policy::Terms terms = question.terms;
+  terms.upgraded_from = start.version;
+  kube::AdmissionRequest request = question.request;
+  if (!reading.namespace_name.empty()) request.namespace_name = reading.namespace_name;
+  const policy::Question asked{.request = request,
+                               .phase = question.phase,
+                               .now = options_.now,
+                               .setup = question.setup,
+                               .holder = reading.holder,
+                               .terms = terms};
+  policy::Decision decision = policy::decide(policy_, asked);
+  if (decision.rules.empty()) return;
+  forget_replaced(reading.replaced, decision);
+  if (!answer) {
+    answer = empty_answer(reading, question.request);
+    if (reading.subject->is_object()) answer->result.keys = policy::judged_keys(policy_, asked);
+    answer->result.upgraded_from = start.version;
+    answer->result.older_release = std::move(start.older_release);
+  }
+  describe_verdict(answer->result, decision);
+  add_findings(answer->result, std::move(decision));
+  keep_texts(request.object, *answer);
+}
+
+Result<std::optional<Answer>> Asker::about_object(const Reading& reading, RenderedObjects& stored) {
+  const auto* creation = std::get_if<Creation>(&reading.subject->asked);
+  std::string json = creation ? creation->object : std::get<std::string>(reading.subject->asked);
+  std::optional<Answer> answer;
+  for (const kube::Phase phase : {kube::Phase::mutate, kube::Phase::validate}) {
+    if (phase != options_.phase.value_or(phase)) continue;
+    const auto request = creation ? reader_.read(*creation, json) : reader_.read_review(json);
+    if (!request) return tl::unexpected(request.error());
+    ask(reading,
+        {.request = *request, .phase = phase, .setup = reading.setup, .terms = options_.tempo},
+        answer);
+    // Files are judged the same way in both phases.
+    if (holds_files(*request) || phase == kube::Phase::validate) break;
+    auto next = patched(*reading.subject, json, answer ? answer->result.patch : Patch());
+    if (!next) return tl::unexpected(next.error());
+    json = *std::move(next);
+  }
+  if (creation != nullptr && is_one_of(creation->kind, {"Service", "ServiceMonitor"}))
+    stored.add(std::move(json));
+  return answer;
+}
+
+Result<Answer> Asker::about_file(const Reading& reading, std::string_view text,
+                                 const policy::Setup& setup) {
+  const Subject& subject = *reading.subject;
+  const Creation creation = creation_of(config_map_for(subject, text), subject.namespace_name);
+  const auto request = reader_.read(creation, creation.object);
+  if (!request) return tl::unexpected(request.error());
+  policy::Terms terms = options_.tempo;
+  // The caller selects among the findings of a tempo.yaml, so it needs them all.
+  if (std::get<LooseFile>(subject.asked).format == policy::TextFormat::config)
+    terms.max_findings = tempo::no_findings_cap;
+  std::optional<Answer> answer;
+  ask(reading, {.request = *request, .setup = setup, .terms = terms}, answer);
+  return std::move(answer).value_or(empty_answer(reading, *request));
+}
+
+std::optional<Answer> Asker::without_rules(const Reading& reading) {
+  const auto request = reader_.read(*reading.subject);
+  if (!request) return std::nullopt;
+  const bool may_be_tempos =
+      discovery::says_tempo(request->name) || is_labelled_tempo(request->object);
+  if (options_.is_search && !may_be_tempos) return std::nullopt;
+  return empty_answer(reading, *request);
+}
+
+}  // namespace tempo_admission::check

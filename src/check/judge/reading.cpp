@@ -1,0 +1,162 @@
+#include "check/judge/reading.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+#include <variant>
+#include "check/judge/chart_config.hpp"
+#include "check/judge/gaps.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/assumptions.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+using policy::TextFormat;
+
+// Tenants must not pass unjudged because the policy has nothing to say about them.
+Result<void> require_rule(const policy::Policy& policy, const CheckOptions& options,
+                          TextFormat format) {
+  if (format == TextFormat::config) return {};
+  if (policy::keys_for(policy, format).empty())
+    return failure(format == TextFormat::overrides
+                       ? "the policy has no rule for per-tenant overrides"
+                       : "the policy has no rule for declared tenants");
+  if (policy::exempts_namespace(policy, options.namespace_name))
+    return failure("the policy exempts this namespace");
+  return {};
+}
+
+// No webhook stands between such a file and Tempo, so the mode of a rule says nothing about it.
+void set_mode(std::optional<policy::Mode> ceiling, CheckResult& result) {
+  const policy::Mode mode = ceiling.value_or(policy::Mode::enforce);
+  for (ReportedFinding& found : result.findings) found.finding.mode = mode;
+  for (SuppressedReport& one : result.suppressed) one.reported.finding.mode = mode;
+  settle(result);
+}
+
+// For a subject that no rule has seen.
+Answer answer_named(const Reading& reading, const std::string& name, const std::string& space) {
+  Answer answer{.reading = &reading};
+  answer.result.line = reading.subject->line;
+  answer.result.written = reading.subject->written;
+  answer.result.kind = "ConfigMap";
+  answer.result.name = name;
+  answer.result.namespace_name = space;
+  return answer;
+}
+
+// The API server refuses the object before any webhook is asked.
+void forget_verdict(CheckResult& result) {
+  result.tempo_accepts.reset();
+  result.tempo_runs.reset();
+  result.tempo_version.clear();
+  result.patch.clear();
+}
+
+std::string advice_on_webhook(const CheckResult& of_tempo, const CheckResult& of_webhook,
+                              const std::string& rule) {
+  if (of_webhook.tempo_version == of_tempo.tempo_version)
+    return "it sees neither image nor flags; set tempoVersion and tempo.expandEnv in its policy";
+  return "it does not see the image; set tempoVersion: \"" + of_tempo.tempo_version +
+         "\" in its rule '" + rule + "', or use the chart for this Tempo";
+}
+
+}  // namespace
+
+Result<std::optional<Answer>> ReadingJudge::judge(const Reading& reading) {
+  const Subject& subject = *reading.subject;
+  auto asked = by_rules(reading);
+  if (!asked) return asked;
+  std::optional<Answer>& answer = *asked;
+  if (answer) add_refusal_of_webhook(*answer);
+  if (!answer && !subject.refusals.empty()) answer = asker_.without_rules(reading);
+  if (answer) add_findings_of_subject(*answer);
+  if (auto open = gateways_.check(subject)) {
+    const Creation& creation = std::get<Creation>(subject.asked);
+    if (!answer) answer = answer_named(reading, creation.name, creation.namespace_name);
+    scales_.add({*std::move(open)}, answer->result);
+  }
+  const bool is_clean =
+      answer && answer->result.findings.empty() && answer->result.suppressed.empty();
+  if (is_clean && !subject.is_listed_if_clean) answer.reset();
+  return asked;
+}
+
+Result<std::optional<Answer>> ReadingJudge::by_rules(const Reading& reading) {
+  const Subject& subject = *reading.subject;
+  if (std::holds_alternative<Remark>(subject.asked))
+    return answer_named(reading, subject.name, subject.namespace_name);
+  if (const auto* file = std::get_if<LooseFile>(&subject.asked)) return by_rules(reading, *file);
+  if (reading.is_encrypted) return std::nullopt;
+  auto answer = asker_.about_object(reading, stored_);
+  if (!answer) return failure("the webhook cannot process this object: " + answer.error().message);
+  if (*answer) {
+    forget_variables(**answer, reading.setup.gaps);
+    soften((*answer)->result, reading.setup.gaps);
+  }
+  return answer;
+}
+
+Result<Answer> ReadingJudge::by_rules(const Reading& reading, const LooseFile& file) {
+  if (auto ruled = require_rule(policy_, options_, file.format); !ruled)
+    return tl::unexpected(ruled.error());
+  const bool is_config = file.format == TextFormat::config;
+  const bool is_charts = is_config && !reading.subject->made.empty();
+  auto answer = is_charts ? judge_chart_config(policy_, options_, reading, asker_)
+                          : asker_.about_file(reading, file.text, reading.setup);
+  if (!answer) return failure("the webhook cannot process it: " + answer.error().message);
+  if (!is_charts) forget_variables(*answer, reading.setup.gaps);
+  if (is_config) set_mode(options_.ceiling, answer->result);
+  soften(answer->result, reading.setup.gaps);
+  return answer;
+}
+
+// The webhook sees neither image nor flags, so it may refuse what this Tempo loads.
+void ReadingJudge::add_refusal_of_webhook(Answer& answer) {
+  const Reading& reading = *answer.reading;
+  CheckResult& result = answer.result;
+  if (!reading.seen_by_webhook || !result.allowed || options_.tempo.upgraded_from) return;
+  Reading blind = reading;
+  blind.setup = *reading.seen_by_webhook;
+  if (reading.subject->is_object()) blind.holder = {};
+  const auto* file = std::get_if<LooseFile>(&reading.subject->asked);
+  auto seen = file != nullptr
+                  ? asker_.about_file(blind, file->text, blind.setup).value_or(Answer())
+                  : asker_.about_object(blind, stored_).value_or(std::nullopt).value_or(Answer());
+  // Nothing changes a stored text before the webhook has it.
+  const Gaps gaps = options_.tempo.is_stored ? Gaps() : Gaps(reading.setup.gaps);
+  forget_variables(seen, gaps);
+  soften(seen.result, gaps);
+  const auto refusal =
+      std::ranges::find_if(seen.result.findings, policy::denies, &ReportedFinding::finding);
+  if (refusal == seen.result.findings.end()) return;
+  Diagnostic& what = refusal->finding.what;
+  what = diagnostic(code::manifest_webhook_refuses, what.position,
+                    "the webhook would refuse this: " + what.message,
+                    advice_on_webhook(result, seen.result, refusal->finding.rule), what.path);
+  answer.texts.merge(seen.texts);
+  scales_.add(std::move(*refusal), result);
+}
+
+// Adds what is known before any rule is asked, whatever its mode.
+void ReadingJudge::add_findings_of_subject(Answer& answer) const {
+  const Subject& subject = *answer.reading->subject;
+  const auto add = [&](const char* rule, const Diagnostic& what) {
+    const policy::Finding finding{
+        .rule = rule, .mode = policy::Mode::enforce, .key = {}, .what = what};
+    return scales_.add({finding}, answer.result);
+  };
+  for (const Diagnostic& change : subject.changes)
+    add(change.code == code::manifest_open_gateway.code ? "check" : "helm", change);
+  if (answer.form != nullptr)
+    for (const Diagnostic& what : check_image(subject.made.back(), answer.result))
+      add("helm", what);
+  for (const Diagnostic& refusal : subject.refusals)
+    if (add("kubernetes", refusal)) forget_verdict(answer.result);
+  // Values that are not known may undo what Helm does to the others.
+  if (!subject.made.empty()) soften(answer.result, answer.reading->setup.gaps);
+}
+
+}  // namespace tempo_admission::check

@@ -1,0 +1,45 @@
+// All that is found in one reading, without a look at any other.
+#pragma once
+
+#include <optional>
+#include <utility>
+#include "check/judge/judged.hpp"
+#include "check/judge/object.hpp"
+#include "check/judge/open_gateways.hpp"
+#include "check/judge/scales.hpp"
+#include "check/resolve/resolved.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/check/endpoints.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/policy/policy.hpp"
+
+namespace tempo_admission::check {
+
+// Borrows the policy and the options. Not thread-safe.
+class ReadingJudge {
+ public:
+  // `gateways` must know the workloads around the readings.
+  ReadingJudge(const policy::Policy& policy, const CheckOptions& options, OpenGateways gateways)
+      : policy_(policy), options_(options), gateways_(std::move(gateways)) {}
+
+  // nullopt if there is nothing to say about the subject. Error: why it cannot be judged.
+  [[nodiscard]] Result<std::optional<Answer>> judge(const Reading& reading);
+
+  // The Services and ServiceMonitors that were judged, as they would be stored.
+  [[nodiscard]] const RenderedObjects& stored() const { return stored_; }
+
+ private:
+  [[nodiscard]] Result<std::optional<Answer>> by_rules(const Reading& reading);
+  [[nodiscard]] Result<Answer> by_rules(const Reading& reading, const LooseFile& file);
+  void add_refusal_of_webhook(Answer& answer);
+  void add_findings_of_subject(Answer& answer) const;
+
+  const policy::Policy& policy_;
+  const CheckOptions& options_;
+  const OpenGateways gateways_;
+  const Scales scales_{policy_, options_.now};
+  Asker asker_{policy_, options_};
+  RenderedObjects stored_;
+};
+
+}  // namespace tempo_admission::check

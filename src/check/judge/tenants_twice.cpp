@@ -1,0 +1,48 @@
+#include "check/judge/tenants_twice.hpp"
+
+#include <map>
+#include <string>
+#include <vector>
+#include "check/resolve/releases.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/discovery/nearest.hpp"
+#include "tempo_admission/tempo/overrides.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+policy::Finding tenant_twice(const tempo::Tenant& tenant, const std::string& key,
+                             const std::string& other) {
+  return {.rule = "check",
+          .mode = policy::Mode::warn,
+          .key = key,
+          .what = diagnostic(code::manifest_tenant_twice, tenant.position,
+                             "tenant '" + tenant.name + "' is also in the ConfigMap '" + other +
+                                 "' of this release: Tempo reads one of them",
+                             "remove it from the one that Tempo does not mount", tenant.name)};
+}
+
+}  // namespace
+
+std::vector<TenantTwice> tenants_twice(const policy::Policy& policy,
+                                       const std::vector<Batch>& batches) {
+  std::vector<TenantTwice> found;
+  for (const auto& [release, files] :
+       files_by_release(policy, policy::TextFormat::overrides, batches)) {
+    if (files.size() < 2) continue;
+    std::map<std::string, const ReleaseFile*> first_with;  // by tenant
+    for (const ReleaseFile& file : files) {
+      for (const tempo::Tenant& tenant : tempo::judge_overrides(file.text, {}).tenants) {
+        const ReleaseFile& first = *first_with.try_emplace(tenant.name, &file).first->second;
+        const bool are_deployed_together = discovery::are_on_one_path(
+            batches[first.batch].source->file, batches[file.batch].source->file);
+        if (first.config_map != file.config_map && are_deployed_together)
+          found.push_back(
+              {file.batch, tenant.name, tenant_twice(tenant, file.key, first.config_map)});
+      }
+    }
+  }
+  return found;
+}
+
+}  // namespace tempo_admission::check

@@ -1,0 +1,56 @@
+#include "check/judge/upgrade_start.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "tempo_admission/catalog/findings.hpp"
+
+namespace tempo_admission::check {
+
+UpgradeStart upgrade_start(const CheckOptions& options,
+                           std::initializer_list<std::string_view> stated) {
+  const auto& given = options.tempo.upgraded_from;
+  if (!given || !options.tempo.version) return {given, {}};
+  std::optional<UpgradeStart> reached;
+  for (const std::string_view name : stated) {
+    using Fit = tempo::ParsedVersion::Fit;
+    const auto release = tempo::parse_version(name);
+    if (!release) continue;
+    UpgradeStart start{
+        release->fit == Fit::newer ? newest_patch_of(release->version) : release->version,
+        release->fit == Fit::known ? "" : tempo::release_of(name)};
+    if (start.version >= options.tempo.version->version)
+      reached = reached.value_or(start);
+    else if (options.names_running_version)
+      return {minor_of(release->version) == given ? release->version : given, {}};
+    else
+      return start;
+  }
+  return reached && !options.names_running_version ? *reached : UpgradeStart{given, {}};
+}
+
+void leave_upgraded_alone(const CheckOptions& options, CheckReport& report) {
+  if (!options.tempo.upgraded_from || !options.tempo.version) return;
+  const tempo::Version goal = options.tempo.version->version;
+  for (CheckResult& result : report.results) {
+    if (result.upgraded_from < goal) continue;
+    result.is_upgraded = true;
+    const bool is_beyond =
+        result.upgraded_from > newest_patch_of(goal) || !result.older_release.empty();
+    std::erase_if(result.findings, [is_beyond](const ReportedFinding& found) {
+      const Diagnostic& what = found.finding.what;
+      return what.code != code::manifest_unfinished_fix.code && (is_beyond || !what.stops_tempo());
+    });
+  }
+}
+
+Diagnostic unpinned_image(Position position, tempo::Version working) {
+  const std::string newest(to_string(tempo::newest_release));
+  return diagnostic(code::tempo_version_unreadable, position,
+                    "the image is 'latest' or has no tag, and the newest Tempo, " + newest +
+                        ", refuses its settings: it stops at the next pull",
+                    "the quick remedy is to pin the tag, for example to " + exact_name(working) +
+                        "; then see check --upgrade " + newest);
+}
+
+}  // namespace tempo_admission::check

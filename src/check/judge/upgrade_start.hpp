@@ -1,0 +1,34 @@
+// The Tempo from which an upgrade starts, and images that any pull upgrades.
+#pragma once
+
+#include <functional>
+#include <initializer_list>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/tempo/version.hpp"
+
+namespace tempo_admission::check {
+
+struct UpgradeStart {
+  std::optional<tempo::Version> version;  // nullopt if no upgrade is planned
+  std::string older_release;              // "2.3", if `version` only stands in for it
+};
+
+// `stated` are the image's tag and the label, the better one first. One that was already changed
+// for the new version counts only if no other is older. With --tempo-version, they give only the
+// patch.
+[[nodiscard]] UpgradeStart upgrade_start(const CheckOptions& options,
+                                         std::initializer_list<std::string_view> stated);
+
+// Marks the results that run the upgrade's Tempo or a newer one. Nothing changes for them, so they
+// keep only what stops the Tempo that they run.
+void leave_upgraded_alone(const CheckOptions& options, CheckReport& report);
+
+// The warning for an image with which the newest Tempo would not run. `working` is one that does.
+[[nodiscard]] Diagnostic unpinned_image(Position position, tempo::Version working);
+
+}  // namespace tempo_admission::check

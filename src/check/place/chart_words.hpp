@@ -1,0 +1,25 @@
+// Findings are written for Tempo's files. This says them in the words of what the user wrote
+// instead: the values of a chart, or a resource of tempo-operator.
+#pragma once
+
+#include <string>
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
+
+namespace tempo_admission::check {
+
+// A hint marks a field of tempo.yaml by quoting its whole path. Replaces each with the key that the
+// chart of `file` reads, and returns whether there was one. `file.key_of` must be set.
+bool name_keys(Diagnostic& what, const helm::TenantFile& file);
+
+// For a finding in the tempo.yaml `file`.
+void adapt_hint(Diagnostic& what, const helm::TenantFile& file);
+
+// Moves a finding about what the chart writes itself to the key that changes it. If Tempo refuses
+// it, the user can only choose another chart or image; the first such finding takes that `advice`.
+void move_to_key(Diagnostic& what, const helm::TenantFile& file, std::string& advice);
+
+void word_for_operator(ReportedFinding& found, helm::TenantFile::Kind kind);
+
+}  // namespace tempo_admission::check

@@ -1,0 +1,172 @@
+#include "check/place/place.hpp"
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include <vector>
+#include "check/input/annotation_place.hpp"
+#include "check/judge/chart_config.hpp"
+#include "check/place/chart_words.hpp"
+#include "check/place/shared_files.hpp"
+#include "check/place/source_map.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/helm/charts.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+void for_each_finding(CheckResult& result, const auto& visit) {
+  for (ReportedFinding& found : result.findings) visit(found);
+  for (SuppressedReport& one : result.suppressed) visit(one.reported);
+}
+
+// Only the findings about both files have hints about the tempo.yaml beside the tenants.
+bool is_about_both_files(const Diagnostic& what) {
+  return std::ranges::count(
+             std::array{code::configmap_single_tenant.code, code::configmap_overrides_not_read.code,
+                        code::configmap_missing_forwarder.code, code::config_idle_generator.code},
+             what.code) > 0;
+}
+
+// Gives the findings of one answer their lines in its source.
+class AnswerPlacer {
+ public:
+  AnswerPlacer(Answer& answer, const View& view, const Source& source)
+      : answer_(answer), view_(view), map_(subject_, origins_, source.lines) {
+    if (form_ == nullptr) return;
+    origins_.clear();
+    if (form_->origin) origins_[std::get<LooseFile>(subject_.asked).key] = *form_->origin;
+    advice_ = helm::advice_on_chart(form_->tempo.chart, answer.result.tempo_version);
+  }
+
+  void place(ReportedFinding& found) {
+    policy::Finding& finding = found.finding;
+    if (found.in_file) return;  // the rule has read the file itself
+    if (finding.key.empty() && (finding.what.position.known() || !subject_.is_object()))
+      found = map_.in_file(std::move(finding));
+    else if (form_ != nullptr)
+      place_in_values(found);
+    else
+      found = map_.locate(finding, answer_.texts[finding.key]);
+    if (answer_.result.kind == "Secret" && !found.finding.key.empty()) found.excerpt = {};
+    if (view_.made != nullptr && !subject_.made.empty()) reword(found);
+  }
+
+ private:
+  void place_in_values(ReportedFinding& found) {
+    policy::Finding& finding = found.finding;
+    if (is_in_users_text(finding.what, *form_)) {
+      found = map_.locate(std::move(finding), form_->text);
+    } else {
+      move_to_key(finding.what, *form_, advice_);
+      found = map_.in_file(std::move(finding));
+    }
+    adapt_hint(found.finding.what, *form_);
+  }
+
+  void reword(ReportedFinding& found) const {
+    const auto& configs = view_.made->configs;
+    if (view_.installations.empty()) return word_for_operator(found, subject_.made.back().kind);
+    const bool has_keys = configs.size() == 1 && configs.front().back().key_of;
+    if (form_ == nullptr && has_keys && is_about_both_files(found.finding.what))
+      name_keys(found.finding.what, configs.front().back());
+  }
+
+  Answer& answer_;
+  const View& view_;
+  const Subject& subject_ = *answer_.reading->subject;
+  const helm::TenantFile* form_ = answer_.form;
+  SourceMap::Origins origins_ = subject_.origins;
+  SourceMap map_;
+  std::string advice_;
+};
+
+// --fix leaves a Service that a ServiceMonitor selects.
+void add_patch_edits(const Subject& subject, CheckResult& result) {
+  bool is_scraped_twice = false;
+  for_each_finding(result, [&](const ReportedFinding& found) {
+    is_scraped_twice |= found.finding.what.code == code::manifest_scraped_twice.code;
+  });
+  if (!result.patch.empty() && subject.annotations && !is_scraped_twice)
+    result.patch_edits = {edit_that_adds(annotations_in(result.patch), *subject.annotations)};
+}
+
+// The rules know only Tempo's files. A finding about a flag, which is its path, moves to the first
+// workload or service that passes it.
+void move_to_container(const View& view, ReportedFinding& found) {
+  const Diagnostic& what = found.finding.what;
+  if (what.code != code::manifest_unknown_flag.code || view.installations.empty()) return;
+  const auto is_the_flag = [&](std::string_view argument) {
+    const auto name = go_flag_name(argument);
+    return !name.empty() && name.substr(0, name.find(' ')) == go_flag_name(what.path);
+  };
+  for (const discovery::Reader& reader : view.installations.front()->readers) {
+    if (std::ranges::none_of(reader.process.arguments, is_the_flag)) continue;
+    found.file = reader.place.file;
+    found.in_file = Position{reader.place.line, 1};
+    found.excerpt = {};
+    return;
+  }
+}
+
+void move_to_files(const Source& source, CheckResult& result) {
+  result.file = source.file;
+  if (source.parts) source.parts->locate(result);
+  for_each_finding(result, [&](ReportedFinding& found) {
+    if (!source.sealed.contains(file_of(result, found))) return;
+    found.excerpt = {};
+    found.edits_in_file.clear();
+  });
+}
+
+// A file that any installation makes a Secret of is a secret for all.
+bool is_secret(const Batch& batch, const View& view) {
+  return batch.of == Batch::Of::values ? view.is_secret
+                                       : std::ranges::any_of(batch.views, &View::is_secret);
+}
+
+CheckResult placed(Answer answer, const View& view, const Batch& batch) {
+  CheckResult& result = answer.result;
+  AnswerPlacer placer(answer, view, *batch.source);
+  for_each_finding(result, [&](ReportedFinding& found) { placer.place(found); });
+  if (answer.form != nullptr)
+    std::ranges::stable_sort(result.findings, {}, &ReportedFinding::in_file);
+  add_patch_edits(*answer.reading->subject, result);
+  move_to_files(*batch.source, result);
+  for_each_finding(result, [&](ReportedFinding& found) { move_to_container(view, found); });
+  if (is_secret(batch, view)) hide_values(result);
+  return std::move(result);
+}
+
+std::vector<CheckResult> results_in_files(Verdict verdict) {
+  const Batch& batch = *verdict.batch;
+  std::vector<PlacedView> views;
+  for (Judgement& judgement : verdict.judgements) {
+    if (judgement.answers.empty() && batch.of == Batch::Of::object) continue;
+    PlacedView& own = views.emplace_back(PlacedView{.view = judgement.view});
+    for (Answer& answer : judgement.answers)
+      own.results.push_back(placed(std::move(answer), *judgement.view, batch));
+  }
+  if (batch.of != Batch::Of::object || views.size() < 2) return combined(std::move(views));
+  return {as_one_result(std::move(views))};
+}
+
+}  // namespace
+
+CheckRun place(Judged judged) {
+  CheckReport& report = judged.run.report;
+  for (Verdict& verdict : judged.verdicts) {
+    const bool are_objects = verdict.batch->of == Batch::Of::values;
+    std::vector<CheckResult> results = results_in_files(std::move(verdict));
+    if (are_objects) report.objects += results.size();
+    std::ranges::move(results, std::back_inserter(report.results));
+  }
+  return std::move(judged.run);
+}
+
+}  // namespace tempo_admission::check

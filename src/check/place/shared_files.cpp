@@ -1,0 +1,147 @@
+#include "check/place/shared_files.hpp"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/findings.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+using EditName = std::tuple<std::string, Position, Position, std::string>;
+
+EditName edit_name(const CheckResult& result, const ReportedFinding& found) {
+  const Edit& first = *found.edits_in_file.front();
+  std::string written;
+  for (const auto& edit : found.edits_in_file) written += edit->replacement;
+  return {file_of(result, found), first.begin, first.end, written};
+}
+
+// Two views of one Tempo differ only in values that one of them overrides, which an edit
+// leaves as they are. Their defaults may differ, too.
+struct Editor {
+  const PlacedView& placed;
+  std::set<std::string> tempo = {};
+  std::set<EditName> edits = {};
+};
+
+Editor editor_of(const PlacedView& placed) {
+  Editor editor{placed};
+  if (std::ranges::count(placed.view->gaps, Lack::patch, &Gap::lack) > 0)
+    editor.tempo.insert("patched");
+  for (const CheckResult& result : placed.results) {
+    if (!result.tempo_version.empty())
+      editor.tempo.insert(result.tempo_version_from == policy::VersionSource::unknown
+                              ? "unknown"
+                              : result.tempo_version);
+    for (const ReportedFinding& found : result.findings)
+      if (found.is_fixable()) editor.edits.insert(edit_name(result, found));
+  }
+  return editor;
+}
+
+// True if another Tempo reads the line, and does not make this edit.
+bool objects_to(const Editor& other, const EditName& edit, const ReportedFinding& found,
+                const Editor& own) {
+  const bool is_default = found.finding.what.code == code::configmap_defaults_lost.code;
+  const auto& lines = other.placed.view->lines;
+  return (is_default || other.tempo != own.tempo) && !other.edits.contains(edit) &&
+         (!lines || lines->contains({std::get<0>(edit), std::get<1>(edit).line}));
+}
+
+void withhold_unshared_edits(std::vector<PlacedView>& views) {
+  std::vector<Editor> editors;
+  for (const PlacedView& one : views) editors.push_back(editor_of(one));
+  for (std::size_t i = 0; i < views.size(); ++i) {
+    for (CheckResult& result : views[i].results) {
+      for (ReportedFinding& found : result.findings) {
+        if (!found.is_fixable()) continue;
+        const auto objects = [&, edit = edit_name(result, found)](const Editor& other) {
+          return objects_to(other, edit, found, editors[i]);
+        };
+        if (std::ranges::none_of(editors, objects)) continue;
+        found.finding.what.edits.clear();
+        found.finding.what.no_edits_because =
+            "another Tempo reads this too, and the edit is not right for it";
+        found.edits_in_file.clear();
+      }
+    }
+  }
+}
+
+void name_installations(const PlacedView& placed, ReportedFinding& found) {
+  for (const discovery::Installation* one : placed.view->installations)
+    if (found.installations.empty() || found.installations.back() != one->place.text())
+      found.installations.push_back(one->place.text());
+}
+
+}  // namespace
+
+std::vector<CheckResult> combined(std::vector<PlacedView> views) {
+  if (views.size() == 1 && views.front().view->installations.size() <= 1)
+    return std::move(views.front().results);
+  withhold_unshared_edits(views);
+  std::set<const discovery::Installation*> all;
+  for (const PlacedView& one : views)
+    all.insert(one.view->installations.begin(), one.view->installations.end());
+  std::vector<CheckResult> results;
+  using Name = std::tuple<std::string, Position, std::string, std::string, std::string, Severity>;
+  std::map<Name, std::pair<std::size_t, std::size_t>> known;  // numbers of result and finding
+  for (PlacedView& placed : views) {
+    for (CheckResult& own : placed.results) {
+      auto findings = std::exchange(own.findings, {});
+      CheckResult& result = results.emplace_back(std::move(own));
+      for (ReportedFinding& found : findings) {
+        const Diagnostic& what = found.finding.what;
+        const auto [at, is_new] = known.try_emplace(
+            {file_of(result, found), found.place().value_or(Position{result.line, 0}),
+             found.finding.key, what.path, what.message, what.severity},
+            results.size() - 1, result.findings.size());
+        if (is_new) result.findings.push_back(std::move(found));
+        if (all.size() > 1)
+          name_installations(placed, results[at->second.first].findings[at->second.second]);
+      }
+      if (!findings.empty() && result.findings.empty()) results.pop_back();
+    }
+  }
+  return results;
+}
+
+CheckResult as_one_result(std::vector<PlacedView> views) {
+  CheckResult all = views.front().results.front();
+  for (const PlacedView& placed : views) {
+    const CheckResult& one = placed.results.front();
+    if (one.tempo_version.empty()) continue;
+    if (all.tempo_accepts != false && all.tempo_runs != false) {
+      all.tempo_version = one.tempo_version;
+      all.tempo_version_from = one.tempo_version_from;
+    }
+    all.allowed = all.allowed && one.allowed;
+    all.is_partial = all.is_partial || one.is_partial;
+    all.tempo_accepts = tempo::joint_answer(all.tempo_accepts, one.tempo_accepts);
+    all.tempo_runs = tempo::joint_answer(all.tempo_runs, one.tempo_runs);
+    all.loaded_by = all.loaded_by & one.loaded_by;
+    if (one.upgraded_from && (!all.upgraded_from || one.upgraded_from < all.upgraded_from))
+      all.upgraded_from = one.upgraded_from;
+    if (!one.older_release.empty()) all.older_release = one.older_release;
+  }
+  all.findings.clear();
+  for (CheckResult& one : combined(std::move(views)))
+    std::ranges::move(one.findings, std::back_inserter(all.findings));
+  return all;
+}
+
+void hide_values(CheckResult& result) {
+  result.kind = "Secret";
+  const auto hide = [](ReportedFinding& found) {
+    policy::forget_values(found.finding.what);
+    found.excerpt = {};
+    found.edits_in_file.clear();
+  };
+  for (ReportedFinding& found : result.findings) hide(found);
+  for (SuppressedReport& suppressed : result.suppressed) hide(suppressed.reported);
+}
+
+}  // namespace tempo_admission::check

@@ -1,0 +1,63 @@
+#include "check/resolve/listing.hpp"
+
+#include <algorithm>
+#include <span>
+#include <string>
+#include <tuple>
+#include "tempo_admission/discovery/nearest.hpp"
+
+namespace tempo_admission::check {
+
+const discovery::Reader* unpinned_reader(const discovery::Installation& installation) {
+  for (const discovery::Reader& reader : installation.readers) {
+    const auto name = reader.image.substr(reader.image.rfind('/') + 1);
+    if (name == "tempo" || name == "tempo:latest")
+      return installation.tempo_version.empty() ? &reader : nullptr;
+  }
+  return nullptr;
+}
+
+bool reads(const discovery::Installation& installation, const CheckResult& result) {
+  return installation.release ||
+         std::ranges::any_of(installation.files, [&result](const discovery::TempoFile& one) {
+           return one.file == result.file &&
+                  (one.object.empty() || one.object == result.kind + '/' + result.name);
+         });
+}
+
+void note_installations(std::span<const discovery::Installation* const> installations,
+                        CheckReport& report) {
+  if (installations.empty()) return;
+  for (CheckResult& result : report.results) {
+    const auto* best = *std::ranges::max_element(installations, {}, [&result](const auto* one) {
+      const Place& at = one->place;
+      const bool is_above = at.file == result.file && at.line <= result.line;
+      return std::tuple(reads(*one, result), discovery::closeness(at.file, result.file),
+                        is_above ? at.line : 0);
+    });
+    if (result.tempo_version.empty() || result.written == Written::part_of_file ||
+        reads(*best, result))
+      result.installation = best->place.text();
+  }
+}
+
+void list_installation(const discovery::Installation& installation, std::span<const Gap> gaps,
+                       const std::string& namespace_name, CheckReport& report) {
+  const Place& own = installation.place;
+  report.installations.push_back({own, installation.tool, installation.chart,
+                                  installation.tempo_version, gaps.empty(),
+                                  unpinned_reader(installation) != nullptr});
+  for (const Gap& gap : gaps)
+    report.not_judged.push_back(
+        {.file = gap.place.file.empty() ? own.file : gap.place.file,
+         .line = gap.place.file.empty() ? own.line : gap.place.line,
+         .kind = installation.readers.empty() ? "Release" : "Container",
+         .namespace_name = own.namespace_name.empty() ? namespace_name : own.namespace_name,
+         .name = installation.name.empty() ? "values" : installation.name,
+         .key = {},
+         .reason = gap.reason,
+         .written = Written::part_of_file,
+         .installation = own.text()});
+}
+
+}  // namespace tempo_admission::check

@@ -1,0 +1,178 @@
+#include "check/resolve/made_files.hpp"
+
+#include <algorithm>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+#include "check/input/api_refusals.hpp"
+#include "check/input/creation.hpp"
+#include "check/input/subject.hpp"
+#include "check/resolve/loose_file.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/policy/assumptions.hpp"
+#include "tempo_admission/tempo/version.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+using helm::TenantFile;
+using policy::TextFormat;
+
+// `forms` are those of one file; the last one has what Helm changes.
+Subject subject_of_forms(std::span<const TenantFile> forms, const CheckOptions& options) {
+  const TenantFile& file = forms.back();
+  return {
+      .line = file.position.line,
+      .asked = Remark(),
+      .written = Written::part_of_file,
+      .name = file.path,
+      .namespace_name = file.namespace_name.empty() ? options.namespace_name : file.namespace_name,
+      .changes = file.changes,
+      .made = forms};
+}
+
+policy::Setup setup_of_tenants(const TenantFile& file, const helm::TenantFiles& made) {
+  policy::Setup setup{.likely_expand_env = file.tempo.expands_env};
+  if (file.tempo.expands_env) setup.expand_env = true;
+  if (made.configs.size() != 1) return setup;
+  const TenantFile& config = made.configs.front().back();
+  const bool is_whole = config.kind == TenantFile::Kind::config && config.is_whole;
+  setup.texts.push_back({.bytes = config.text,
+                         .is_secret = is_encrypted(config.text),
+                         .is_whole = is_whole && !file.is_empty});
+  return setup;
+}
+
+// Variables are expanded if any component does it: the others often lack the flag because they do
+// not use the fields that have variables.
+policy::Setup setup_of_config(const TenantFile& file, const helm::TenantFiles& made) {
+  policy::Setup setup{.likely_expand_env = false};
+  if (file.tempo.some_expand_env) setup.expand_env = true;
+  // The text of a whole tempo.yaml does not show which of the charts it is for.
+  if (!file.is_written || !file.chart.empty()) setup.targets = file.tempo.targets;
+  // Values that name no chart may be one file of several, and another may hold the flags.
+  if (file.is_exact && !file.chart.empty()) setup.containers = file.tempo.containers;
+  if (std::ranges::all_of(made.files, &TenantFile::is_empty) && (file.is_exact || file.is_whole))
+    setup.files_without_tenants = {helm::overrides_paths.begin(), helm::overrides_paths.end()};
+  return setup;
+}
+
+class MadeFiles {
+ public:
+  MadeFiles(const helm::TenantFiles& made, const policy::Policy& policy,
+            const CheckOptions& options, Resolved& resolved, View& view)
+      : made_(made), policy_(policy), options_(options), resolved_(resolved), view_(view) {}
+
+  void add_all() {
+    view_.made = &made_;
+    for (const TenantFile& file : made_.files) add_file({&file, 1});
+    for (const helm::PossibleConfigs& forms : made_.configs) add_file(forms);
+    for (const TenantFile& gateway : made_.open_gateways)
+      add(subject_of_forms({&gateway, 1}, options_));
+    for (const helm::ExtraObject& object : made_.objects) add_object(object);
+  }
+
+ private:
+  Reading& add(Subject subject) {
+    Reading& reading = view_.readings.emplace_back();
+    reading.subject = &resolved_.subjects.emplace_back(std::move(subject));
+    reading.setup.gaps = view_.gaps;
+    const auto* release = view_.installations.empty() ? nullptr : view_.installations.front();
+    if (release != nullptr && release->recipe)
+      reading.namespace_name = release->recipe->namespace_name;
+    return reading;
+  }
+
+  void add_file(std::span<const TenantFile> forms) {
+    const TenantFile& file = forms.back();
+    const TextFormat format = format_of(file);
+    const LooseFile loose = loose_file(policy_, format, file.text);
+    Subject subject = subject_of_forms(forms, options_);
+    subject.asked = loose;
+    if (file.origin) subject.origins[loose.key] = *file.origin;
+    if (format == TextFormat::overrides) refuse_too_many_tenants(file, subject);
+    if (format == TextFormat::config) subject.is_listed_if_clean = is_worth_listing(file);
+    describe_reader(file, loose, add(std::move(subject)));
+  }
+
+  static void refuse_too_many_tenants(const TenantFile& file, Subject& subject) {
+    auto error = refuse_size(file.text.size(), file.position);
+    if (!error) return;
+    error->hint = "the chart renders these tenants into one ConfigMap; shorten them";
+    subject.refusals.push_back(*std::move(error));
+  }
+
+  // Beside tenants or gaps, a tempo.yaml that the values leave as it is says nothing.
+  [[nodiscard]] bool is_worth_listing(const TenantFile& config) const {
+    if (config.kind != TenantFile::Kind::config) return false;
+    return config.origin || config.is_written || (made_.files.empty() && view_.gaps.empty());
+  }
+
+  void describe_reader(const TenantFile& file, const LooseFile& loose, Reading& reading) const {
+    const bool is_config = loose.format == TextFormat::config;
+    reading.setup = is_config ? setup_of_config(file, made_) : setup_of_tenants(file, made_);
+    reading.setup.image_tag = file.tempo.image_tag;
+    reading.setup.version_label = deciding_label(file);
+    reading.setup.gaps = view_.gaps;
+    const bool is_in_config_map = !is_config || file.is_config_map;
+    reading.holder = {
+        .is = is_in_config_map ? policy::Holder::Is::config_map_to_be : policy::Holder::Is::file,
+        .keys = {{loose.format, loose.key}},
+        .has_namespace = !reading.namespace_name.empty() || !file.namespace_name.empty() ||
+                         options_.names_namespace()};
+    const bool is_known = !is_config || (file.is_exact && file.kind == TenantFile::Kind::config);
+    if (!file.chart.empty() && !file.tempo.label.empty() && is_known && is_in_config_map)
+      reading.seen_by_webhook = {.version_label = file.tempo.label};
+  }
+
+  void add_object(const helm::ExtraObject& object) {
+    Subject subject{.line = object.position.line,
+                    .asked = creation_of(object.value, options_.namespace_name),
+                    .origins = object.origins};
+    add(std::move(subject));
+  }
+
+  const helm::TenantFiles& made_;
+  const policy::Policy& policy_;
+  const CheckOptions& options_;
+  Resolved& resolved_;
+  View& view_;
+};
+
+}  // namespace
+
+TextFormat format_of(const TenantFile& file) {
+  if (file.kind == TenantFile::Kind::overrides) return TextFormat::overrides;
+  return file.kind == TenantFile::Kind::declared_tenants ? TextFormat::declared_tenants
+                                                         : TextFormat::config;
+}
+
+std::string deciding_label(const TenantFile& file) {
+  const bool has_label = !file.chart.empty() && !tempo::parse_version(file.tempo.image_tag);
+  return has_label ? file.tempo.of_chart : std::string();
+}
+
+void add_made_files(const helm::TenantFiles& made, const policy::Policy& policy,
+                    const CheckOptions& options, Resolved& resolved, View& view) {
+  MadeFiles(made, policy, options, resolved, view).add_all();
+}
+
+void add_remarks_on_values(const helm::TenantFiles& made, const CheckOptions& options,
+                           Resolved& resolved, View& view) {
+  const auto add = [&](const TenantFile& file) {
+    Subject subject = subject_of_forms({&file, 1}, options);
+    // Helm has rendered the values, whatever our records of the chart say.
+    std::erase_if(subject.changes, [](const Diagnostic& change) {
+      return change.code == code::values_not_rendered.code;
+    });
+    if (subject.changes.empty()) return;
+    view.readings.push_back({.subject = &resolved.subjects.emplace_back(std::move(subject)),
+                             .setup = {.gaps = view.gaps}});
+  };
+  for (const TenantFile& file : made.files) add(file);
+  for (const helm::PossibleConfigs& forms : made.configs) add(forms.back());
+}
+
+}  // namespace tempo_admission::check

@@ -1,0 +1,28 @@
+// The subjects and setups for the files that a chart or tempo-operator makes.
+#pragma once
+
+#include <string>
+#include "check/resolve/resolved.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/helm/rendering.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/policy/policy.hpp"
+
+namespace tempo_admission::check {
+
+[[nodiscard]] policy::TextFormat format_of(const helm::TenantFile& file);
+
+// The version label for the ConfigMap of a file. It is empty if the chart's release is not known,
+// or if the image's tag names the version, which wins.
+[[nodiscard]] std::string deciding_label(const helm::TenantFile& file);
+
+// Adds a reading of each file to the view, which borrows `made` from then on.
+void add_made_files(const helm::TenantFiles& made, const policy::Policy& policy,
+                    const CheckOptions& options, Resolved& resolved, View& view);
+
+// For a release whose real output is judged: adds only what Helm does to the values on the way,
+// which no output shows.
+void add_remarks_on_values(const helm::TenantFiles& made, const CheckOptions& options,
+                           Resolved& resolved, View& view);
+
+}  // namespace tempo_admission::check

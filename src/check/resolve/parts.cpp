@@ -1,0 +1,156 @@
+#include "check/resolve/parts.hpp"
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include <vector>
+#include "check/input/request_reader.hpp"
+#include "check/resolve/made_files.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/policy/assumptions.hpp"
+#include "tempo_admission/policy/not_judged.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+using discovery::Installation;
+using helm::TenantFile;
+using policy::TextFormat;
+
+// One text for one reading, before it is known whose it is.
+struct ReadText {
+  TextFormat format;
+  std::string_view bytes;
+  TextSource source;
+  policy::Setup setup;  // its texts and gaps do not count
+};
+
+bool is_read_by(const Installation& installation, const ReadText& text, const std::string& file) {
+  using enum discovery::Content;
+  return std::ranges::any_of(installation.files, [&](const discovery::TempoFile& one) {
+    return one.kind == (text.format == TextFormat::config ? config : overrides) && !one.is_secret &&
+           !one.is_replaced && one.file == file &&
+           (one.object.empty() || one.key == text.source.key);
+  });
+}
+
+class PartCollector {
+ public:
+  explicit PartCollector(const policy::Policy& policy) : policy_(policy) {}
+
+  void add(const Source& source, const View& view) {
+    if (view.made != nullptr) return add_made(source, view);
+    for (const Reading& reading : view.readings) {
+      if (const auto* file = std::get_if<LooseFile>(&reading.subject->asked))
+        add_read({file->format,
+                  file->text,
+                  {.key = source.file, .files = {{0, source.file}}},
+                  reading.setup},
+                 {{source.file}}, view);
+      else if (reading.subject->is_object() && !reading.is_encrypted)
+        add_config_map(reading, view);
+    }
+  }
+
+  std::vector<Installed> take() && { return std::move(parts_); }
+
+ private:
+  void add_part(Installation installation, ReadText text) {
+    Installed& part = parts_.emplace_back(Installed{std::move(installation)});
+    text.setup.texts.clear();
+    text.setup.gaps = std::move(part.setup.gaps);
+    part.setup = std::move(text.setup);
+    part.add({.format = text.format, .bytes = std::string(text.bytes)}, std::move(text.source));
+  }
+
+  // For each installation that reads the text; if there is none, for `alone`.
+  void add_read(const ReadText& text, const Installation& alone, const View& view) {
+    if (view.installations.empty() || text.format == TextFormat::declared_tenants)
+      return add_part(alone, text);
+    for (const Installation* one : view.installations)
+      if (is_read_by(*one, text, alone.place.file)) add_part(*one, text);
+  }
+
+  // The keys that hold this kind of file, if rules judge them.
+  [[nodiscard]] std::vector<std::string> keys_of(const Reading& reading, TextFormat format) const {
+    std::vector<std::string> keys = policy::keys_for(policy_, format);
+    if (const auto mounted = reading.holder.keys.find(format); mounted != reading.holder.keys.end())
+      keys = {mounted->second};
+    return keys;
+  }
+
+  void add_config_map(const Reading& reading, const View& view) {
+    const Subject& subject = *reading.subject;
+    const auto request = reader_.read(subject);
+    if (!request || !request->is_core("ConfigMap")) return;
+    const kube::StringMap& labels = request->object.labels();
+    Installation alone{{subject.file, subject.line, std::string(request->namespace_name)}};
+    alone.name = labels.find("app.kubernetes.io/instance").value_or("");
+    policy::Setup setup = reading.setup;
+    if (setup.image_tag.empty()) setup.image_tag = labels.find(kube::version_label).value_or("");
+    for (const std::string& key :
+         judged_keys(policy_, {.request = *request, .holder = reading.holder})) {
+      const auto bytes = request->object.data().find(key);
+      for (const auto format :
+           {TextFormat::overrides, TextFormat::config, TextFormat::declared_tenants})
+        if (bytes && is_one_of(key, keys_of(reading, format)))
+          add_read({format, *bytes, source_of(subject, key), setup}, alone, view);
+    }
+  }
+
+  // A text that cannot be mapped to its manifest counts as a file below it.
+  static TextSource source_of(const Subject& subject, const std::string& key) {
+    const auto origin = subject.origins.find(key);
+    if (origin == subject.origins.end())
+      return {.key = key, .files = {{0, subject.file + '/' + key}}};
+    return {.key = key, .origin = origin->second, .files = {{0, subject.file}}};
+  }
+
+  void add_made(const Source& source, const View& view) {
+    Installation known = view.installations.empty() ? Installation() : *view.installations.front();
+    known.gaps = view.gaps;
+    for (const helm::UnreadValue& one : view.made->unread)
+      known.gaps.push_back({{}, one.path + ": " + one.reason});
+    parts_.push_back({known});
+    for (const helm::PossibleConfigs& forms : view.made->configs)
+      for (const TenantFile& form : forms) add_made_file(source, view, known, form);
+    for (const TenantFile& file : view.made->files) add_made_file(source, view, known, file);
+  }
+
+  void add_made_file(const Source& source, const View& view, Installation installation,
+                     const TenantFile& file) {
+    // Tenants below a key that the chart ignores make a file without any.
+    if (file.kind == TenantFile::Kind::config_part || (file.is_empty && !file.origin)) return;
+    if (view.installations.empty()) installation.place = source.place_of(file.position.line);
+    if (view.is_secret) installation.gaps.push_back({{}, "values are in a Secret"});
+    if (file.kind == TenantFile::Kind::config && !file.is_exact && !file.chart.empty())
+      installation.gaps.push_back({{}, "the chart's tempo.yaml is not known"});
+    const std::string label = deciding_label(file);
+    ReadText text{.format = format_of(file),
+                  .bytes = file.text,
+                  .source = {.origin = file.origin},
+                  .setup = {.image_tag = label.empty() ? file.tempo.image_tag : label,
+                            .likely_expand_env = file.tempo.some_expand_env,
+                            .containers = file.tempo.containers}};
+    for (const JoinedFiles::File& part : source.parts->files())
+      text.source.files[part.lines_before] = part.name;
+    add_part(std::move(installation), std::move(text));
+  }
+
+  const policy::Policy& policy_;
+  RequestReader reader_;
+  std::vector<Installed> parts_;
+};
+
+}  // namespace
+
+std::vector<Installed> installed_parts(const policy::Policy& policy, const Resolved& resolved) {
+  PartCollector collector(policy);
+  for (const Batch& batch : resolved.batches)
+    for (const View& view : batch.views) collector.add(*batch.source, view);
+  return std::move(collector).take();
+}
+
+}  // namespace tempo_admission::check

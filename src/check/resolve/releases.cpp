@@ -1,0 +1,68 @@
+#include "check/resolve/releases.hpp"
+
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/assumptions.hpp"
+#include "tempo_admission/policy/not_judged.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+using policy::TextFormat;
+
+const Creation* config_map_of(const Batch& batch) {
+  if (batch.of != Batch::Of::object) return nullptr;
+  const auto* creation = std::get_if<Creation>(&batch.subject().asked);
+  return creation != nullptr && creation->kind == "ConfigMap" ? creation : nullptr;
+}
+
+}  // namespace
+
+std::map<ReleaseName, std::vector<ReleaseFile>> files_by_release(
+    const policy::Policy& policy, TextFormat format, const std::vector<Batch>& batches) {
+  const std::vector<std::string> keys = policy::keys_for(policy, format);
+  std::map<ReleaseName, std::vector<ReleaseFile>> files;
+  kube::JsonReader reader;
+  for (std::size_t number = 0; number < batches.size(); ++number) {
+    const Creation* creation = config_map_of(batches[number]);
+    if (creation == nullptr || batches.size() < 2) continue;
+    const auto json = reader.read({creation->object, 0});
+    if (!json) continue;
+    const kube::AdmissionRequest request = request_of(*creation, *json);
+    const auto instance = request.object.labels().find("app.kubernetes.io/instance");
+    if (!instance) continue;
+    const policy::Holder& holder = batches[number].views.front().readings.front().holder;
+    for (const std::string& key : judged_keys(policy, {.request = request, .holder = holder})) {
+      const auto text = request.object.data().find(key);
+      if (!text || !is_one_of(key, keys)) continue;
+      files[{creation->namespace_name, std::string(*instance)}].push_back(
+          {.batch = number, .config_map = creation->name, .key = key, .text = std::string(*text)});
+      break;
+    }
+  }
+  return files;
+}
+
+void add_configs_of_releases(const policy::Policy& policy, std::vector<Batch>& batches) {
+  const auto configs = files_by_release(policy, TextFormat::config, batches);
+  if (configs.empty()) return;
+  for (const auto& [release, tenants] : files_by_release(policy, TextFormat::overrides, batches)) {
+    const auto found = configs.find(release);
+    if (found == configs.end() || found->second.size() != 1) continue;
+    const std::string& config = found->second.front().text;
+    for (const ReleaseFile& file : tenants)
+      for (View& view : batches[file.batch].views)
+        if (auto& texts = view.readings.front().setup.texts; texts.empty())
+          texts.push_back({.bytes = config, .is_secret = is_encrypted(config)});
+  }
+}
+
+}  // namespace tempo_admission::check

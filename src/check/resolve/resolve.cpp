@@ -1,0 +1,175 @@
+#include "check/resolve/resolve.hpp"
+
+#include <string>
+#include <utility>
+#include <vector>
+#include "check/input/api_refusals.hpp"
+#include "check/input/request_reader.hpp"
+#include "check/input/subject.hpp"
+#include "check/resolve/loose_file.hpp"
+#include "check/resolve/releases.hpp"
+#include "check/resolve/setups.hpp"
+#include "check/resolve/unjudged_parts.hpp"
+#include "check/resolve/values.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+using policy::TextFormat;
+
+// Manifests and Tempo's own files often have the same names, and each key would be a finding.
+bool is_manifest(const std::string& text) {
+  const std::string lines = '\n' + text;
+  return lines.find("\napiVersion:") != lines.npos && lines.find("\nkind:") != lines.npos;
+}
+
+class Resolver {
+ public:
+  Resolver(const policy::Policy& policy, const CheckOptions& options, Resolved& resolved)
+      : policy_(policy), options_(options), setups_(policy, options), resolved_(resolved) {}
+
+  void add_manifests(std::vector<NamedText> texts) {
+    for (NamedText& text : texts) add_manifest_file(keep(std::move(text)));
+    add_configs_of_releases(policy_, resolved_.batches);
+  }
+
+  void add_own_files(TextFormat format, std::vector<NamedText> texts) {
+    const std::string name(to_string(format));  // also of the flag for this kind of file
+    leave_encrypted(name, texts);
+    for (NamedText& text : texts) {
+      if (is_manifest(text.text))
+        known_.failures.push_back(text.file + ": is a Kubernetes manifest; leave out --" + name);
+      else
+        add_own_file(format, keep(std::move(text)));
+    }
+  }
+
+  // The encrypted layers of an installation are among its gaps.
+  void add_values(std::vector<NamedText> texts) {
+    if (options_.installations.empty()) leave_encrypted("values", texts);
+    if (!texts.empty() || !options_.installations.empty())
+      resolve_values(policy_, options_, texts, resolved_);
+  }
+
+  void note_unjudged_parts() {
+    for (Batch& batch : resolved_.batches)
+      for (View& view : batch.views)
+        for (Reading& reading : view.readings) note_unjudged_parts(*batch.source, reading);
+  }
+
+ private:
+  // Where several Tempos read a subject, the first reading speaks for all.
+  void note_unjudged_parts(const Source& source, Reading& reading) {
+    if (!reading.subject->is_object()) return;
+    UnjudgedParts found = unjudged_parts(policy_, reading, options_.tempo, reader_);
+    reading.is_encrypted = found.is_encrypted;
+    if (std::exchange(last_noted_, reading.subject) == reading.subject) return;
+    for (NotJudgedObject& part : found.parts) {
+      const Place place = source.place_of(part.line);
+      part.file = place.file;
+      part.line = place.line;
+      known_.report.not_judged.push_back(std::move(part));
+    }
+  }
+
+  const Source& keep(NamedText text) {
+    return resolved_.sources.emplace_back(std::move(text.file), std::move(text.text));
+  }
+
+  void add_manifest_file(const Source& source) {
+    auto subjects = read_manifests(source.text, source.lines, options_.namespace_name,
+                                   options_.is_search ? Strays::skipped : Strays::refused);
+    if (!subjects) return known_.failures.push_back(describe(source.file, subjects.error()));
+    ++known_.report.files;
+    // This is not a finding, because other files may have objects.
+    if (subjects->empty()) known_.notes.push_back(source.file + ": has no Kubernetes object");
+    for (Subject& subject : *subjects) add_batch(Batch::Of::object, source, std::move(subject));
+    if (mentions_operator(source.text))
+      resolve_resources(policy_, options_, {source.file, source.text}, resolved_);
+  }
+
+  void add_own_file(TextFormat format, const Source& source) {
+    const LooseFile file = loose_file(policy_, format, source.text);
+    ++known_.report.files;
+    const bool is_config = format == TextFormat::config;
+    // This is not a finding, because tenants need not be in a ConfigMap.
+    if (!is_config && refuse_size(source.text.size(), {}))
+      known_.notes.push_back(source.file +
+                             ": larger than 1 MiB; a ConfigMap holds it only gzipped");
+    Subject subject{.asked = file,
+                    .written = Written::file,
+                    .name = std::string(to_string(format)),
+                    .namespace_name = options_.namespace_name,
+                    .origins = {{file.key, yaml::TextOrigin()}}};  // the file is the string
+    Batch& batch =
+        add_batch(is_config ? Batch::Of::config : Batch::Of::object, source, std::move(subject));
+    for (View& view : batch.views) hold_loosely(file, view.readings.front());
+  }
+
+  void hold_loosely(const LooseFile& file, Reading& reading) const {
+    policy::Holder& holder = reading.holder;
+    if (holder.is == policy::Holder::Is::object) holder.is = policy::Holder::Is::file;
+    holder.keys = {{file.format, file.key}};
+    holder.has_namespace = !reading.namespace_name.empty() || options_.names_namespace();
+    // Variables in a tempo.yaml that nothing is known to read are reported, not guessed at.
+    if (file.format == TextFormat::config && !reading.setup.likely_expand_env)
+      reading.setup.likely_expand_env = false;
+  }
+
+  Batch& add_batch(Batch::Of of, const Source& source, Subject subject) {
+    subject.file = source.file;
+    const Subject& kept = resolved_.subjects.emplace_back(std::move(subject));
+    return resolved_.batches.emplace_back(
+        Batch{.of = of, .source = &source, .views = setups_.views_of(kept)});
+  }
+
+  // SOPS leaves keys, but nobody knows what their values will be. `name` is that of the result.
+  void leave_encrypted(const std::string& name, std::vector<NamedText>& texts) {
+    std::erase_if(texts, [&](const NamedText& one) {
+      if (!is_encrypted(one.text)) return false;
+      ++known_.report.files;
+      known_.report.not_judged.push_back({.file = one.file,
+                                          .kind = "ConfigMap",
+                                          .namespace_name = options_.namespace_name,
+                                          .name = name,
+                                          .key = {},
+                                          .reason = "encrypted with SOPS; check the decrypted file",
+                                          .written = Written::file});
+      return true;
+    });
+  }
+
+  const policy::Policy& policy_;
+  const CheckOptions& options_;
+  const Setups setups_;
+  Resolved& resolved_;
+  CheckRun& known_ = resolved_.known;
+  RequestReader reader_;
+  const Subject* last_noted_ = nullptr;
+};
+
+}  // namespace
+
+Resolved resolve(const policy::Policy& policy, const CheckOptions& options,
+                 std::vector<NamedText> texts) {
+  Resolved resolved;
+  Resolver resolver(policy, options, resolved);
+  switch (options.input) {
+    case InputKind::manifests:
+      resolver.add_manifests(std::move(texts));
+      break;
+    case InputKind::overrides:
+      resolver.add_own_files(TextFormat::overrides, std::move(texts));
+      break;
+    case InputKind::config:
+      resolver.add_own_files(TextFormat::config, std::move(texts));
+      break;
+    case InputKind::helm_values:
+      resolver.add_values(std::move(texts));
+      break;
+  }
+  resolver.note_unjudged_parts();
+  return resolved;
+}
+
+}  // namespace tempo_admission::check

@@ -1,0 +1,112 @@
+// What the first step makes of the texts of any way in: what is judged, and the setup of each Tempo
+// that reads it. It holds no finding of a rule.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+#include "check/input/joined_files.hpp"
+#include "check/input/subject.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/survey.hpp"
+#include "tempo_admission/helm/rendering.hpp"
+#include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/setup.hpp"
+
+namespace tempo_admission::check {
+
+// A text that positions refer to: one file, or all files of Helm values, one after the other.
+struct Source {
+  Source(std::string file_name, std::string content)
+      : file(std::move(file_name)), text(std::move(content)) {}
+  explicit Source(JoinedFiles joined) : text(joined.joined()), parts(std::move(joined)) {}
+  Source(const Source&) = delete;
+  Source& operator=(const Source&) = delete;
+
+  // The file that has this line of the text, and its own number there.
+  [[nodiscard]] Place place_of(std::uint32_t line) const {
+    if (!parts) return {file, line};
+    const JoinedFiles::File& part = parts->file_at(line);
+    return {part.name, line - part.lines_before};
+  }
+
+  const std::string file;  // empty if it has parts
+  const std::string text;
+  const LineIndex lines{text};
+  const std::optional<JoinedFiles> parts;
+  std::set<std::string> sealed;  // the parts of which no line is shown or edited
+};
+
+// A subject as one Tempo reads it.
+struct Reading {
+  const Subject* subject = nullptr;
+  policy::Setup setup = {};
+  policy::Holder holder = {};
+  std::string namespace_name = {};  // that a tool gives it; empty: the one that is written
+  // What the webhook will know of that Tempo; nullopt if that is as much, or no webhook is asked.
+  std::optional<policy::Setup> seen_by_webhook = {};
+  std::set<std::string> replaced = {};  // keys whose text here is not the one that is read
+  bool is_encrypted = false;            // where rules would read it
+};
+
+// What some installations read alike.
+struct View {
+  // Several only if all are complete; none if nothing is known to read the subjects.
+  std::vector<const discovery::Installation*> installations = {};
+  std::vector<Reading> readings = {};
+  std::vector<Gap> gaps = {};
+  const helm::TenantFiles* made = nullptr;  // what a chart or tempo-operator makes of the values
+  bool is_secret = false;  // the subjects end up in a Secret, so none of their values is shown
+  // The files and lines whose values count in this view; nullopt: all.
+  std::optional<std::set<std::pair<std::string, std::uint32_t>>> lines = {};
+};
+
+// The views of the same lines, whose equal findings are reported once.
+struct Batch {
+  enum class Of : std::uint8_t {
+    object,    // or an overrides file: one result, however many Tempos read it
+    config,    // a tempo.yaml: a result for each way to read it
+    values,    // a result for each file that a chart makes
+    resources  // the same for tempo-operator, whose objects are batches of their own
+  };
+
+  Of of = Of::object;
+  const Source* source = nullptr;
+  std::vector<View> views = {};
+
+  // Of an object or a tempo.yaml, which is the same in all views.
+  [[nodiscard]] const Subject& subject() const { return *views.front().readings.front().subject; }
+};
+
+// What the files of charts borrow.
+struct ReadValues {
+  discovery::Documents documents;
+  discovery::NamedValues named;
+  std::deque<helm::ReleaseValues> merged;
+  std::deque<helm::TenantFiles> made;
+};
+
+// Borrows the installations of the options. It can be moved, because the elements of a deque stay
+// where they are.
+struct Resolved {
+  Resolved() = default;
+  Resolved(Resolved&&) = default;
+
+  std::vector<Batch> batches;
+  CheckRun known;  // without results: what was read, assumed, and could not be followed
+
+  std::deque<Source> sources;
+  std::deque<ReadValues> values;
+  std::deque<Subject> subjects;
+};
+
+}  // namespace tempo_admission::check

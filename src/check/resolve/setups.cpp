@@ -1,0 +1,135 @@
+#include "check/resolve/setups.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+#include "check/input/subject.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/nearest.hpp"
+#include "tempo_admission/policy/assumptions.hpp"
+#include "tempo_admission/policy/setup.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+using discovery::Content;
+using discovery::Installation;
+using policy::TextFormat;
+
+// What is the same for all containers of the installation.
+policy::Setup common_setup(const Installation& installation) {
+  policy::Setup setup{.image_tag = installation.tempo_version, .gaps = installation.gaps};
+  const bool reads_tenants =
+      std::ranges::count(installation.files, Content::overrides, &discovery::TempoFile::kind) > 0;
+  if (reads_tenants && !installation.config.empty()) {
+    const auto is_about_file = [](const Gap& gap) { return gap.lack == Lack::file; };
+    setup.texts.push_back(
+        {.format = TextFormat::config,
+         .bytes = installation.config,
+         .is_secret = installation.is_config_secret || is_encrypted(installation.config),
+         .is_whole = std::ranges::all_of(installation.gaps, is_about_file)});
+  }
+  if (installation.has_variables) setup.likely_expand_env = true;
+  for (const discovery::Reader& reader : installation.readers)
+    if (!reader.process.enables("config.verify"))  // that one starts no module
+      setup.containers.push_back(reader.process);
+  return setup;
+}
+
+// Processes that differ only in the value of their -target share a setup.
+std::vector<policy::Setup> setups_of(const Installation& installation) {
+  const policy::Setup common = common_setup(installation);
+  if (installation.readers.empty()) return {common};
+  std::map<std::pair<bool, bool>, policy::Setup> by_flags;
+  for (const discovery::Reader& reader : installation.readers) {
+    const bool expands = reader.process.enables("config.expand-env");
+    const auto target = reader.process.value_of("target");
+    const bool has_target = !target.empty() && target.find('$') == target.npos;
+    policy::Setup& setup = by_flags.try_emplace({expands, has_target}, common).first->second;
+    setup.expand_env = expands;
+    if (has_target) setup.targets.emplace_back(target);
+  }
+  std::vector<policy::Setup> all;
+  for (auto& [flags, setup] : by_flags) all.push_back(std::move(setup));
+  return all;
+}
+
+// Notes in the view of a file or an object what the installation does with it.
+void add_use(const discovery::TempoFile& file, View& view) {
+  view.is_secret = file.is_secret;
+  view.readings.resize(1);
+  Reading& reading = view.readings.front();
+  if (file.object.empty())
+    reading.holder.is =
+        file.is_config_map ? policy::Holder::Is::config_map_to_be : policy::Holder::Is::file;
+  if (file.kind == Content::overrides) reading.holder.is_mounted = true;
+  const auto format = file.kind == Content::config ? TextFormat::config : TextFormat::overrides;
+  if (file.is_replaced)
+    reading.replaced.insert(file.key);
+  else if (!file.key.empty())
+    reading.holder.keys[format] = file.key;
+}
+
+bool read_alike(const View& a, const View& b) {
+  const Reading& x = a.readings.front();
+  const Reading& y = b.readings.front();
+  return a.gaps.empty() && b.gaps.empty() && x.setup == y.setup && x.holder.keys == y.holder.keys &&
+         x.replaced == y.replaced && x.namespace_name == y.namespace_name;
+}
+
+void add_view(View view, std::vector<View>& views) {
+  const auto same =
+      std::ranges::find_if(views, [&](const View& other) { return read_alike(view, other); });
+  if (same == views.end()) return views.push_back(std::move(view));
+  same->installations.push_back(view.installations.front());
+  same->is_secret |= view.is_secret;
+  const auto holder = view.readings.front().holder.is;
+  if (holder == policy::Holder::Is::config_map_to_be) same->readings.front().holder.is = holder;
+}
+
+}  // namespace
+
+Setups::Setups(const policy::Policy& policy, const CheckOptions& options)
+    : tells_namespaces_apart_(policy::tells_namespaces_apart(policy)) {
+  for (const Installation* installation : options.installations) add(*installation, options);
+}
+
+void Setups::add(const Installation& installation, const CheckOptions& options) {
+  std::map<Name, View> uses;
+  for (const discovery::TempoFile& file : installation.files) {
+    const bool takes_default = !file.object.empty() && file.namespace_name.empty();
+    const std::string& space = takes_default ? options.namespace_name : file.namespace_name;
+    add_use(file, uses[{file.file, file.object, space}]);
+  }
+  for (const policy::Setup& setup : setups_of(installation)) {
+    for (auto [name, view] : uses) {
+      view.installations = {&installation};
+      view.gaps = installation.gaps;
+      Reading& reading = view.readings.front();
+      reading.setup = setup;
+      if (tells_namespaces_apart_) reading.namespace_name = installation.place.namespace_name;
+      if (reading.holder.is == policy::Holder::Is::object) reading.seen_by_webhook.emplace();
+      add_view(std::move(view), views_[name]);
+    }
+  }
+}
+
+std::vector<View> Setups::views_of(const Subject& subject) const {
+  Name name{subject.file, {}, {}};
+  if (const auto* creation = std::get_if<Creation>(&subject.asked))
+    name = {subject.file, creation->kind + '/' + creation->name, creation->namespace_name};
+  const auto found = views_.find(name);
+  if (found == views_.end()) return {View{.readings = {{.subject = &subject}}}};
+  std::vector<View> views = found->second;
+  for (View& view : views) view.readings.front().subject = &subject;
+  std::ranges::stable_sort(views, std::greater(), [&](const View& view) {
+    return discovery::closeness(view.installations.front()->place.file, subject.file);
+  });
+  return views;
+}
+
+}  // namespace tempo_admission::check

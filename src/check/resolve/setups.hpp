@@ -1,0 +1,34 @@
+// The setups with which installations read a file or an object. Derives nothing: the installations
+// say who reads what.
+#pragma once
+
+#include <map>
+#include <string>
+#include <tuple>
+#include <vector>
+#include "check/resolve/resolved.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/policy/policy.hpp"
+
+namespace tempo_admission::check {
+
+class Setups {
+ public:
+  // Borrows the installations of the options.
+  Setups(const policy::Policy& policy, const CheckOptions& options);
+
+  // Each view has one reading of the subject, and that of the nearest installation is first.
+  // Without an installation that reads it, there is one view in which nothing is known.
+  [[nodiscard]] std::vector<View> views_of(const Subject& subject) const;
+
+ private:
+  // The file, "ConfigMap/NAME" and its namespace; the last two are empty for the file itself.
+  using Name = std::tuple<std::string, std::string, std::string>;
+
+  void add(const discovery::Installation& installation, const CheckOptions& options);
+
+  bool tells_namespaces_apart_;
+  std::map<Name, std::vector<View>> views_;
+};
+
+}  // namespace tempo_admission::check

@@ -1,0 +1,87 @@
+#include "check/resolve/unjudged_parts.hpp"
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include <vector>
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/policy/decide.hpp"
+#include "tempo_admission/policy/not_judged.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+NotJudgedObject part_of(const kube::AdmissionRequest& request, std::uint32_t line,
+                        const std::string& key, const std::string& reason) {
+  const auto shown = [](std::string_view name) {
+    return std::string(name.starts_with(encrypted_value) ? "<encrypted>" : name);
+  };
+  return {.file = {},
+          .line = line,
+          .kind = shown(request.kind.kind),
+          .namespace_name = shown(request.namespace_name),
+          .name = shown(name_of(request)),
+          .key = key,
+          .reason = reason};
+}
+
+bool has_encrypted_value(const kube::JsonValue& value) {
+  if (value.string_or_empty().starts_with(encrypted_value)) return true;
+  for (const auto& [key, member] : value)
+    if (key != "sops" && has_encrypted_value(member)) return true;
+  return false;
+}
+
+// The keys of a ConfigMap or Secret that rules would judge, or else the whole object.
+std::vector<NotJudgedObject> encrypted_parts_of(const policy::Policy& policy,
+                                                const policy::Question& question,
+                                                std::uint32_t line) {
+  const kube::AdmissionRequest& request = question.request;
+  const auto object = request.object.json();
+  const std::string reason = "encrypted with SOPS; check the decrypted manifest";
+  std::vector<NotJudgedObject> found;
+  for (const std::string& key : policy::judged_keys(policy, question)) {
+    const auto is_in = [&](auto map) { return has_encrypted_value(object[map][key]); };
+    if (is_in("data") || is_in("stringData") || is_in("binaryData"))
+      found.push_back(part_of(request, line, key, reason));
+  }
+  if (request.is_core("ConfigMap") || request.is_core("Secret")) return found;
+  const bool may_be_tempos = is_labelled_tempo(request.object) ||
+                             request.kind.kind.starts_with(encrypted_value) ||
+                             !policy::decide(policy, question).rules.empty();
+  if (may_be_tempos) found.push_back(part_of(request, line, {}, reason));
+  return found;
+}
+
+// Most objects need not be parsed.
+bool may_have_unjudged_parts(const Subject& subject) {
+  const auto* creation = std::get_if<Creation>(&subject.asked);
+  return creation == nullptr || is_one_of(creation->kind, {"ConfigMap", "Secret"}) ||
+         is_encrypted(creation->object);
+}
+
+}  // namespace
+
+bool is_labelled_tempo(const kube::Object& object) {
+  return object.labels().find("app.kubernetes.io/name") == "tempo";
+}
+
+UnjudgedParts unjudged_parts(const policy::Policy& policy, const Reading& reading,
+                             const policy::Terms& terms, RequestReader& reader) {
+  const Subject& subject = *reading.subject;
+  if (!may_have_unjudged_parts(subject)) return {};
+  const auto request = reader.read(subject);
+  if (!request) return {};  // the judge says why
+  const policy::Question question{.request = *request, .holder = reading.holder, .terms = terms};
+  if (has_encrypted_value(request->object.json()))
+    if (auto parts = encrypted_parts_of(policy, question, subject.line); !parts.empty())
+      return {.parts = std::move(parts), .is_encrypted = true};
+  UnjudgedParts found;
+  for (const policy::NotJudged& part : policy::not_judged(policy, question))
+    found.parts.push_back(part_of(*request, subject.line, part.key, part.reason));
+  return found;
+}
+
+}  // namespace tempo_admission::check

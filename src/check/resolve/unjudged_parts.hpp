@@ -1,0 +1,24 @@
+// What looks like Tempo's in an object, and will not be judged.
+#pragma once
+
+#include <vector>
+#include "check/input/request_reader.hpp"
+#include "check/resolve/resolved.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/policy.hpp"
+
+namespace tempo_admission::check {
+
+[[nodiscard]] bool is_labelled_tempo(const kube::Object& object);
+
+struct UnjudgedParts {
+  std::vector<NotJudgedObject> parts;  // without their file
+  bool is_encrypted = false;           // where rules would read it, so none of them is asked
+};
+
+// The reading's subject must be a creation or a review.
+[[nodiscard]] UnjudgedParts unjudged_parts(const policy::Policy& policy, const Reading& reading,
+                                           const policy::Terms& terms, RequestReader& reader);
+
+}  // namespace tempo_admission::check

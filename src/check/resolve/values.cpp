@@ -1,0 +1,258 @@
+#include "check/resolve/values.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <iterator>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include <vector>
+#include "check/input/joined_files.hpp"
+#include "check/input/subject.hpp"
+#include "check/resolve/listing.hpp"
+#include "check/resolve/made_files.hpp"
+#include "tempo_admission/base/utf16.hpp"
+#include "tempo_admission/discovery/examine.hpp"
+#include "tempo_admission/discovery/layers.hpp"
+#include "tempo_admission/discovery/survey.hpp"
+#include "tempo_admission/helm/operator_files.hpp"
+#include "tempo_admission/helm/tenant_files.hpp"
+#include "tempo_admission/tempo/config_contents.hpp"
+#include "tempo_admission/tempo/field.hpp"
+#include "tempo_admission/tempo/version.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+using discovery::Installation;
+
+// A name is as good as any other string.
+bool takes_text(std::string_view field) {
+  const auto value = tempo::read_field_text(field, "name");
+  return value && (std::holds_alternative<std::string>(value->value) ||
+                   std::holds_alternative<std::vector<std::string>>(value->value));
+}
+
+bool has_field(std::string_view path, std::string_view version) {
+  const auto parsed = tempo::parse_version(version);
+  return parsed && tempo::is_config_field(path, parsed->version);
+}
+
+JoinedFiles join(const std::vector<NamedText>& texts) {
+  JoinedFiles files;
+  for (const auto& [name, text] : texts) files.add(name, as_utf8(text).value_or(text));
+  return files;
+}
+
+// Notes where the keys and values are written, and the lines of strings that hold files.
+void note_lines(const yaml::Value& value, const discovery::Documents& documents, View& view) {
+  const auto [file, first, unused] = documents.place(value);
+  const auto* text = std::get_if<std::string>(&value.scalar);
+  const auto more = static_cast<std::uint32_t>(text ? std::ranges::count(*text, '\n') : 0);
+  for (auto line = first; line <= first + more; ++line) view.lines->emplace(file, line);
+  for (const yaml::Value& item : value.items) note_lines(item, documents, view);
+  for (const yaml::Member& member : value.members) {
+    const Place key = documents.place(member);
+    view.lines->emplace(key.file, key.line);
+    note_lines(member.value, documents, view);
+  }
+}
+
+class ValuesResolver {
+ public:
+  ValuesResolver(const policy::Policy& policy, const CheckOptions& options,
+                 const std::vector<NamedText>& texts, Resolved& resolved)
+      : policy_(policy),
+        options_(options),
+        resolved_(resolved),
+        source_(resolved.sources.emplace_back(join(texts))),
+        read_(resolved.values.emplace_back()) {
+    for (const auto& file : files_.files()) {
+      read_.documents.add(file.name, file.text, file.lines_before);
+      if (is_encrypted(file.text) || discovery::may_have_commands(file.name))
+        source_.sealed.insert(file.name);
+    }
+  }
+
+  void add_releases();
+  void add_resources();
+  void finish(Batch::Of of) {
+    resolved_.batches.push_back({.of = of, .source = &source_, .views = std::move(views_)});
+  }
+
+ private:
+  [[nodiscard]] std::vector<const Installation*> releases();
+  [[nodiscard]] helm::Settings settings_for(const Installation& installation) const;
+  void add_release(const Installation& installation, bool is_shared);
+  void add_views(const View& empty, const helm::TenantFiles& made);
+  void add_not_judged(const helm::UnreadValue& value, const View& view);
+  void add_notes(const helm::TenantFiles& made);
+  void list(const View& view, const helm::TenantFiles& made);
+  void say_once(std::string text, std::vector<std::string>& list) {
+    if (said_.insert(text).second) list.push_back(std::move(text));
+  }
+
+  const policy::Policy& policy_;
+  const CheckOptions& options_;
+  Resolved& resolved_;
+  CheckRun& known_ = resolved_.known;
+  Source& source_;
+  const JoinedFiles& files_ = *source_.parts;
+  ReadValues& read_;
+  std::vector<View> views_;
+  std::set<std::string> said_;
+  std::string why_empty_ = "no tenants in these values: nothing to judge";
+};
+
+// Without installations, the files say themselves which releases they are.
+std::vector<const Installation*> ValuesResolver::releases() {
+  if (!options_.installations.empty())
+    return {options_.installations.begin(), options_.installations.end()};
+  std::vector<std::string> names;
+  for (const auto& file : files_.files()) names.push_back(file.name);
+  read_.named = discovery::survey_values(names, read_.documents);
+  for (const std::string& failure : read_.named.failures) say_once(failure, known_.failures);
+  std::vector<const Installation*> all;
+  for (const Installation& one : read_.named.installations) all.push_back(&one);
+  return all;
+}
+
+void ValuesResolver::add_releases() {
+  const std::vector<const Installation*> all = releases();
+  for (const Installation* one : all) add_release(*one, all.size() > 1);
+  known_.report.files += files_.files().size() - read_.named.failures.size();
+  if (!options_.installations.empty()) return;
+  add_resources();
+  if (!why_empty_.empty() && known_.failures.empty() && known_.report.not_judged.empty())
+    known_.notes.push_back(why_empty_);
+}
+
+helm::Settings ValuesResolver::settings_for(const Installation& installation) const {
+  helm::Settings settings{.chart = options_.chart,
+                          .takes_text = takes_text,
+                          .has_field = has_field,
+                          .is_search = options_.is_search,
+                          .image_tag = installation.tempo_version};
+  if (options_.tempo.upgraded_from && options_.tempo.version)
+    settings.upgrade_to = to_string(options_.tempo.version->version);
+  return settings;
+}
+
+void ValuesResolver::add_release(const Installation& installation, bool is_shared) {
+  discovery::MergedValues merged = merge_values(*installation.release, read_.documents);
+  for (std::string& failure : merged.failures) say_once(std::move(failure), known_.failures);
+  View view{.installations = {&installation},
+            .gaps = installation.gaps,
+            .is_secret = merged.values.is_secret};
+  std::ranges::move(merged.gaps, std::back_inserter(view.gaps));
+  if (!merged.is_enabled && view.gaps.empty()) return;
+  helm::ReleaseValues& values = read_.merged.emplace_back(std::move(merged.values));
+  // Values that a search finds on their own may be one file of several.
+  const bool may_be_a_layer = options_.is_search && installation.tool == discovery::Tool::values;
+  values.release.is_complete = view.gaps.empty() && !may_be_a_layer;
+  values.start = read_.documents.position(installation.place.file, installation.place.line);
+  if (is_shared) {
+    view.lines.emplace();
+    note_lines(values.merged, read_.documents, view);
+  }
+  const helm::TenantFiles& made = read_.made.emplace_back(
+      helm::tenant_files(values, read_.documents.texts(), settings_for(installation)));
+  if (installation.is_rendered) {
+    add_remarks_on_values(made, options_, resolved_, views_.emplace_back(std::move(view)));
+    return;
+  }
+  add_views(view, made);
+  add_notes(made);
+  list(view, made);
+}
+
+// Components with different images read the same files differently.
+void ValuesResolver::add_views(const View& empty, const helm::TenantFiles& made) {
+  const auto add = [&](const helm::TenantFiles& files) {
+    add_made_files(files, policy_, options_, resolved_, views_.emplace_back(empty));
+  };
+  std::vector<helm::TenantFiles> by_image = helm::split_by_image(made);
+  if (by_image.empty()) add(made);
+  for (helm::TenantFiles& files : by_image) add(read_.made.emplace_back(std::move(files)));
+}
+
+void ValuesResolver::add_resources() {
+  helm::TenantFiles& made = read_.made.emplace_back();
+  for (const auto& file : files_.files())
+    if (const auto& parsed = read_.documents.parsed(file.name))
+      for (const yaml::Value& document : *parsed)
+        for (const yaml::Value* object : helm::objects_in(document))
+          if (helm::is_for_operator(*object))
+            std::ranges::move(helm::operator_files(*object, read_.documents.texts()),
+                              std::back_inserter(made.files));
+  if (made.files.empty()) return;
+  why_empty_.clear();
+  add_views({}, made);
+}
+
+void ValuesResolver::add_not_judged(const helm::UnreadValue& value, const View& view) {
+  const Place place = source_.place_of(value.position.line);
+  known_.report.not_judged.push_back({.file = place.file,
+                                      .line = place.line,
+                                      .kind = view.is_secret ? "Secret" : "ConfigMap",
+                                      .namespace_name = options_.namespace_name,
+                                      .name = value.path,
+                                      .key = {},
+                                      .reason = value.reason,
+                                      .written = Written::part_of_file});
+}
+
+// In a search, the list of installations shows what is not known of each.
+void ValuesResolver::add_notes(const helm::TenantFiles& made) {
+  for (Diagnostic remark : made.remarks) {
+    const auto& file = files_.file_at(remark.position.line);
+    remark.position.line -= file.lines_before;
+    say_once(describe(file.name, remark), known_.notes);
+  }
+  if (!options_.installations.empty()) return;
+  for (const std::string& charts : made.assumed)
+    say_once("read as values of " + charts + "; name another version with --chart", known_.notes);
+  // Where the chart's release is known, its tempo.yaml has a verdict, which says enough.
+  const bool knows_release = !made.configs.empty() && !made.configs.back().back().chart.empty();
+  if (!made.files.empty() || !made.objects.empty() || knows_release)
+    why_empty_.clear();
+  else if (!made.configs.empty() && !why_empty_.empty())
+    why_empty_ =
+        "no tenants in these values; to check their keys, name the chart's version with --chart";
+}
+
+// The chart and the values say which Tempo it is.
+void ValuesResolver::list(const View& view, const helm::TenantFiles& made) {
+  CheckReport& report = known_.report;
+  list_installation(*view.installations.front(), view.gaps, options_.namespace_name, report);
+  ListedInstallation& listed = report.installations.back();
+  if (!made.unread.empty()) listed.is_complete = false;
+  for (const helm::UnreadValue& value : made.unread) add_not_judged(value, view);
+  if (made.configs.empty()) {
+    if (options_.installations.empty()) report.installations.pop_back();
+    return;
+  }
+  const helm::TenantFile& config = made.configs.back().back();
+  const auto label = deciding_label(config);
+  listed.tempo_version = label.empty() ? config.tempo.image_tag : label;
+}
+
+}  // namespace
+
+void resolve_values(const policy::Policy& policy, const CheckOptions& options,
+                    const std::vector<NamedText>& values, Resolved& resolved) {
+  ValuesResolver resolver(policy, options, values, resolved);
+  resolver.add_releases();
+  resolver.finish(Batch::Of::values);
+}
+
+void resolve_resources(const policy::Policy& policy, const CheckOptions& options,
+                       const NamedText& manifest, Resolved& resolved) {
+  ValuesResolver resolver(policy, options, {manifest}, resolved);
+  resolver.add_resources();
+  resolver.finish(Batch::Of::resources);
+}
+
+}  // namespace tempo_admission::check

@@ -1,0 +1,48 @@
+#include "tempo_admission/policy/assumptions.hpp"
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include <algorithm>
+#include "policy/judge/review.hpp"
+#include "policy/judge/tempo_version.hpp"
+#include "policy/model/model.hpp"
+
+namespace tempo_admission::policy {
+
+std::vector<ChosenVersion> config_versions(const Policy& policy, const Setup& setup,
+                                           const Terms& terms) {
+  const Model& model = policy.model();
+  const VersionFacts facts{.settings = model.tempo, .setup = setup, .terms = terms};
+  std::vector<ChosenVersion> choices;
+  for (const TextRule& rule : model.texts)
+    if (rule.format == TextFormat::config && rule.mode != Mode::off)
+      choices.push_back(choose_version(facts, rule, {}));
+  if (choices.empty()) choices.push_back(choose_version(facts, TextRule(), {}));
+  return choices;
+}
+
+std::optional<bool> expands_env(const Policy& policy, const Setup& setup, const Terms& terms) {
+  return expands_env(policy.model(), setup, terms);
+}
+
+std::vector<std::string> keys_for(const Policy& policy, TextFormat format) {
+  std::vector<std::string> keys;
+  for (const TextRule& rule : policy.model().texts)
+    if (rule.format == format && rule.mode != Mode::off && !rule.keys.empty())
+      keys.push_back(rule.keys.front());
+  return keys;
+}
+
+bool tells_namespaces_apart(const Policy& policy) {
+  return std::ranges::any_of(policy.model().texts,
+                             [](const TextRule& rule) { return !rule.filter.namespaces.empty(); });
+}
+
+bool exempts_namespace(const Policy& policy, std::string_view name) {
+  return matches_any(policy.model().exempt.namespaces, name);
+}
+
+}  // namespace tempo_admission::policy

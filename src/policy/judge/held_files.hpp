@@ -1,0 +1,16 @@
+// The rules for files that are known to be Tempo's, because it mounts them or a chart makes them.
+// Labels and keys only guess at that, so they do not count here.
+#pragma once
+
+#include <vector>
+
+#include "policy/model/model.hpp"
+#include "tempo_admission/policy/question.hpp"
+
+namespace tempo_admission::policy {
+
+// The policy's rules for files, in its order, as they apply to the holder of the question. For a
+// file that is in no object, a rule without requirements follows them if none of them selects it.
+[[nodiscard]] std::vector<TextRule> rules_for_holder(const Model& model, const Question& question);
+
+}  // namespace tempo_admission::policy
