@@ -6,7 +6,8 @@ import unittest
 from rooms import ROOT
 
 LINK = re.compile(r"\]\(([^)\s]+)\)")
-PAGES = ["README.md", "CONTRIBUTING.md", "SECURITY.md", "charts/tempo-admission/README.md", "charts/tempo-tenants/README.md",
+PAGES = ["README.md", "CONTRIBUTING.md", "SECURITY.md", "CHANGELOG.md", "examples/README.md",
+         "charts/tempo-admission/README.md", "charts/tempo-tenants/README.md",
          *(str(p.relative_to(ROOT)) for p in sorted((ROOT / "docs").rglob("*.md")))]
 
 
