@@ -17,7 +17,7 @@ tests:
     - exp_labels: {severity: warning, namespace: tempo-admission}
       exp_annotations:
         summary: The serving certificate of tempo-admission expires in 9d 23h 40m 0s.
-        runbook: 'docs/operations.md, "Certificates"'
+        runbook: docs/alerts.md#tempoadmissioncertificateexpiressoon
   - {eval_time: 20m, alertname: TempoAdmissionCertificateExpired, exp_alerts: []}
 - name: a certificate that has expired
   interval: 1m
@@ -31,7 +31,7 @@ tests:
     - exp_labels: {severity: critical, namespace: tempo-admission}
       exp_annotations:
         summary: The serving certificate has expired; no replica is ready, and calls fail as failurePolicy says.
-        runbook: 'docs/operations.md, "Certificates"'
+        runbook: docs/alerts.md#tempoadmissioncertificateexpired
 - name: calls that failed open
   interval: 1m
   input_series:
@@ -46,7 +46,7 @@ tests:
     - exp_labels: {severity: warning, name: services.tempo-admission.io}
       exp_annotations:
         summary: The API server let objects pass that services.tempo-admission.io did not see.
-        runbook: 'docs/troubleshooting.md, "A call fails"'
+        runbook: docs/alerts.md#tempoadmissionfailedopen
 - name: a first failure within one scrape
   interval: 1m
   input_series:
@@ -62,7 +62,7 @@ tests:
     - exp_labels: {severity: warning, name: services.tempo-admission.io}
       exp_annotations:
         summary: The API server let objects pass that services.tempo-admission.io did not see.
-        runbook: 'docs/troubleshooting.md, "A call fails"'
+        runbook: docs/alerts.md#tempoadmissionfailedopen
 - name: an old failure, and a Prometheus that has just started
   interval: 1m
   input_series:
@@ -89,7 +89,7 @@ tests:
     - exp_labels: {severity: critical, name: overrides.tempo-admission.io}
       exp_annotations:
         summary: The API server refused objects because overrides.tempo-admission.io did not answer.
-        runbook: 'docs/troubleshooting.md, "A call fails"'
+        runbook: docs/alerts.md#tempoadmissionfailedclosed
 - name: a refusal by policy is not a failure
   interval: 1m
   input_series:
@@ -112,7 +112,7 @@ tests:
     - exp_labels: {severity: warning}
       exp_annotations:
         summary: 2 rules of the policy judge objects that no registered webhook sends.
-        runbook: 'docs/operations.md, "Webhook configurations of your own"'
+        runbook: docs/alerts.md#tempoadmissionrulesnotsent
 - name: a policy that cannot be used
   interval: 1m
   input_series:
@@ -127,7 +127,7 @@ tests:
     - exp_labels: {severity: warning, what: policy}
       exp_annotations:
         summary: A replica found a policy that it cannot use, and keeps the last good one.
-        runbook: 'docs/operations.md, "Changing the policy"'
+        runbook: docs/alerts.md#tempoadmissionreloadfailed
 - name: nobody is scraped
   interval: 1m
   input_series: []
@@ -138,7 +138,7 @@ tests:
     - exp_labels: {severity: critical}
       exp_annotations:
         summary: No replica of tempo-admission is scraped.
-        runbook: 'docs/troubleshooting.md, "A call fails"'
+        runbook: docs/alerts.md#tempoadmissiondown
 - name: a rollout that is stuck
   interval: 1m
   input_series:
@@ -154,7 +154,7 @@ tests:
     - exp_labels: {severity: warning, namespace: t, what: policy}
       exp_annotations:
         summary: Replicas of tempo-admission use 2 versions of the policy.
-        runbook: 'docs/operations.md, "Changing the policy"'
+        runbook: docs/alerts.md#tempoadmissionreplicasdiffer
 - name: a suppression whose last day has passed
   interval: 1m
   input_series:
@@ -168,7 +168,7 @@ tests:
     - exp_labels: {severity: warning, namespace: t}
       exp_annotations:
         summary: 'Expired suppressions in the policy: 1. Their findings count again.'
-        runbook: 'docs/policy.md, "Suppressing findings"'
+        runbook: docs/alerts.md#tempoadmissionsuppressionsexpired
 - name: one slow call in ten
   interval: 1m
   input_series:
@@ -186,7 +186,7 @@ tests:
     - exp_labels: {severity: warning, name: services.tempo-admission.io}
       exp_annotations:
         summary: One of 100 calls of services.tempo-admission.io takes 2.35s; the API server gives up after timeoutSeconds.
-        runbook: 'docs/troubleshooting.md, "A call fails"'
+        runbook: docs/alerts.md#tempoadmissionslow
 - name: requests that were too large
   interval: 1m
   input_series:
@@ -202,7 +202,7 @@ tests:
     - exp_labels: {severity: warning}
       exp_annotations:
         summary: tempo-admission rejected requests because of their size or their number.
-        runbook: 'docs/troubleshooting.md, "A call fails"'
+        runbook: docs/alerts.md#tempoadmissionoverloaded
 - name: a bug in the program
   interval: 1m
   input_series:
@@ -216,7 +216,7 @@ tests:
     - exp_labels: {severity: critical}
       exp_annotations:
         summary: tempo-admission answered 500 because of a bug in it.
-        runbook: 'docs/troubleshooting.md, "A call fails"'
+        runbook: docs/alerts.md#tempoadmissioninternalerrors
 - name: a stored error that is fixed later, beside a warning
   interval: 1m
   input_series:
@@ -232,7 +232,7 @@ tests:
     - exp_labels: {severity: warning, object_namespace: tempo, kind: ConfigMap, object: runtime}
       exp_annotations:
         summary: 'Errors in the stored ConfigMap tempo/runtime: 2. Tempo may not start again.'
-        runbook: 'docs/scan.md, "In the background"'
+        runbook: docs/alerts.md#tempoadmissionstorederrors
 - name: stored errors with their codes
   interval: 1m
   input_series:
@@ -249,7 +249,7 @@ tests:
     - exp_labels: {severity: warning, object_namespace: tempo, kind: ConfigMap, object: runtime, code: overrides/null-tenant}
       exp_annotations:
         summary: 'Errors in the stored ConfigMap tempo/runtime: 2 of overrides/null-tenant. Tempo may not start again.'
-        runbook: 'docs/scan.md, "In the background"'
+        runbook: docs/alerts.md#tempoadmissionstorederrors
 - name: a scanner that fails, one that is gone, and one that was replaced
   interval: 1m
   input_series:
@@ -265,6 +265,6 @@ tests:
     - exp_labels: {severity: warning, namespace: fails}
       exp_annotations: &incomplete
         summary: Scans of stored objects fail, or the scanner is gone; the findings are out of date.
-        runbook: 'docs/scan.md, "In the background"'
+        runbook: docs/alerts.md#tempoadmissionscanincomplete
     - exp_labels: {severity: warning, namespace: gone}
       exp_annotations: *incomplete

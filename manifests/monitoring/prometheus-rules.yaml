@@ -9,20 +9,20 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: The serving certificate of tempo-admission expires in {{ $value | humanizeDuration }}.
-      runbook: 'docs/operations.md, "Certificates"'
+      runbook: docs/alerts.md#tempoadmissioncertificateexpiressoon
   - alert: TempoAdmissionCertificateExpired
     expr: min by (namespace) (tempo_admission_certificate_not_after_timestamp_seconds) <= time()
     labels: {severity: critical}
     annotations:
       summary: The serving certificate has expired; no replica is ready, and calls fail as failurePolicy says.
-      runbook: 'docs/operations.md, "Certificates"'
+      runbook: docs/alerts.md#tempoadmissioncertificateexpired
   - alert: TempoAdmissionDown
     expr: absent(tempo_admission_build_info)
     for: 5m
     labels: {severity: critical}
     annotations:
       summary: No replica of tempo-admission is scraped.
-      runbook: 'docs/troubleshooting.md, "A call fails"'
+      runbook: docs/alerts.md#tempoadmissiondown
   # The API server has no series before the first failure, and increase() ignores the first value of a series. So a new
   # series counts in full, but only if Prometheus was already scraping: after its own start every series looks new.
   - alert: TempoAdmissionFailedOpen
@@ -39,7 +39,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: The API server let objects pass that {{ $labels.name }} did not see.
-      runbook: 'docs/troubleshooting.md, "A call fails"'
+      runbook: docs/alerts.md#tempoadmissionfailedopen
   - alert: TempoAdmissionFailedClosed
     expr: |
       sum by (name) (
@@ -55,42 +55,42 @@ groups:
     labels: {severity: critical}
     annotations:
       summary: The API server refused objects because {{ $labels.name }} did not answer.
-      runbook: 'docs/troubleshooting.md, "A call fails"'
+      runbook: docs/alerts.md#tempoadmissionfailedclosed
   - alert: TempoAdmissionReloadFailed
     expr: min by (what) (tempo_admission_last_reload_successful) == 0
     for: 10m
     labels: {severity: warning}
     annotations:
       summary: A replica found a {{ $labels.what }} that it cannot use, and keeps the last good one.
-      runbook: 'docs/operations.md, "Changing the policy"'
+      runbook: docs/alerts.md#tempoadmissionreloadfailed
   - alert: TempoAdmissionReplicasDiffer
     expr: count by (namespace, what) (count by (namespace, what, hash) (tempo_admission_config_info)) > 1
     for: 30m
     labels: {severity: warning}
     annotations:
       summary: Replicas of tempo-admission use {{ $value }} versions of the {{ $labels.what }}.
-      runbook: 'docs/operations.md, "Changing the policy"'
+      runbook: docs/alerts.md#tempoadmissionreplicasdiffer
   - alert: TempoAdmissionSuppressionsExpired
     expr: max by (namespace) (tempo_admission_suppressions_expired) > 0
     for: 10m
     labels: {severity: warning}
     annotations:
       summary: 'Expired suppressions in the policy: {{ $value }}. Their findings count again.'
-      runbook: 'docs/policy.md, "Suppressing findings"'
+      runbook: docs/alerts.md#tempoadmissionsuppressionsexpired
   - alert: TempoAdmissionRulesNotSent
     expr: max(tempo_admission_rules_beyond_webhooks) > 0
     for: 10m
     labels: {severity: warning}
     annotations:
       summary: '{{ $value }} rules of the policy judge objects that no registered webhook sends.'
-      runbook: 'docs/operations.md, "Webhook configurations of your own"'
+      runbook: docs/alerts.md#tempoadmissionrulesnotsent
   - alert: TempoAdmissionOverloaded
     expr: sum(rate(tempo_admission_http_errors_total{status=~"413|503"}[10m])) > 0
     for: 10m
     labels: {severity: warning}
     annotations:
       summary: tempo-admission rejected requests because of their size or their number.
-      runbook: 'docs/troubleshooting.md, "A call fails"'
+      runbook: docs/alerts.md#tempoadmissionoverloaded
   - alert: TempoAdmissionSlow
     expr: |
       histogram_quantile(0.99, sum by (name, le) (
@@ -99,14 +99,14 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: One of 100 calls of {{ $labels.name }} takes {{ $value | humanizeDuration }}; the API server gives up after timeoutSeconds.
-      runbook: 'docs/troubleshooting.md, "A call fails"'
+      runbook: docs/alerts.md#tempoadmissionslow
   - alert: TempoAdmissionInternalErrors
     expr: sum(rate(tempo_admission_internal_errors_total[10m])) > 0
     for: 10m
     labels: {severity: critical}
     annotations:
       summary: tempo-admission answered 500 because of a bug in it.
-      runbook: 'docs/troubleshooting.md, "A call fails"'
+      runbook: docs/alerts.md#tempoadmissioninternalerrors
   # One alert for each code. The second gauge serves where the first is dropped, or the scanner is older than these rules.
   - alert: TempoAdmissionStoredErrors
     expr: |
@@ -117,7 +117,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: 'Errors in the stored {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.object }}: {{ $value }}{{ with $labels.code }} of {{ . }}{{ end }}. Tempo may not start again.'
-      runbook: 'docs/scan.md, "In the background"'
+      runbook: docs/alerts.md#tempoadmissionstorederrors
   # The scanner is optional, so its absence counts only for six hours after it was last scraped.
   - alert: TempoAdmissionScanIncomplete
     expr: |
@@ -127,4 +127,4 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: Scans of stored objects fail, or the scanner is gone; the findings are out of date.
-      runbook: 'docs/scan.md, "In the background"'
+      runbook: docs/alerts.md#tempoadmissionscanincomplete

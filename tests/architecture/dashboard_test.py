@@ -71,13 +71,16 @@ class Alerts(unittest.TestCase):
         fired = set(re.findall(r"alertname: (\w+)\n +exp_alerts:\n", tests))
         self.assertEqual(set(ALERT.findall(rules())), fired)
 
-    def test_each_has_a_summary_and_a_runbook(self):
+    def test_each_has_a_summary_and_links_to_its_own_section(self):
         for alert in rules().split("- alert: ")[1:]:
-            self.assertRegex(alert, r"summary: .+\n +runbook: 'docs/")
+            anchor = alert.split()[0].lower()
+            self.assertRegex(alert, rf"summary: .+\n +runbook: docs/alerts\.md#{anchor}\n")
 
-    def test_each_runbook_is_a_section_of_a_page(self):
-        for page, section in re.findall(r"runbook: '(\S+), \"(.+)\"'", rules()):
-            self.assertRegex((ROOT / page).read_text(), rf"(?m)^##+ {re.escape(section)}$")
+    def test_the_page_has_a_section_with_a_command_and_a_remedy_for_each(self):
+        parts = re.split(r"(?m)^## (.*)$", (ROOT / "docs/alerts.md").read_text())
+        self.assertEqual(ALERT.findall(rules()), parts[1::2])
+        for section in parts[2::2]:
+            self.assertRegex(section, r"(?s)```sh\n.*\*\*What to do\.\*\*")
 
 
 class TheCheckItself(unittest.TestCase):
