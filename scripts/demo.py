@@ -29,11 +29,10 @@ QUESTIONS = [
     ("overrides-typo-and-empty-tenant", "Somebody applies tenant overrides with a typo and an empty tenant"),
 ]
 
-ABOUT_THE_RECIPE = """\
-You may expect the published recipe on the gossip-ring Service: scrape "true", port 7946, path /metrics. 7946 speaks
-memberlist, not HTTP: each scrape is an error line in Tempo and a target that is down. So the default says scrape "false"
-there, which states the intent and opts out where a scraper's default is to scrape, and gives every Service that serves
-metrics its port. The recipe, exactly as published, is one flag away: --policy preset:scrape-gossip-ring."""
+ABOUT_THE_GOSSIP_RING = """\
+The gossip-ring Service gets scrape "false", although a published recipe scrapes its port 7946. That port speaks
+memberlist, not HTTP, so each scrape would log an error in Tempo and show as a target that is down. Every Service that
+does serve metrics gets its port. To follow the recipe anyway, pass --policy preset:scrape-gossip-ring."""
 
 
 class Ink:
@@ -144,8 +143,13 @@ def show_how_to_try(webhook):
     print(f"   tail -f {LOG.relative_to(ROOT)} | jq")
 
 
+def show_next_step(program):
+    print("\n" + ink.bold("Next: check a repository, without a cluster"))
+    print(f"   {program} check examples/typo")
+    print("   docs/first-run.md goes on from there.", flush=True)
+
+
 def keep_serving(webhook):
-    print("\n" + ink.bold(f"Serving on https://127.0.0.1:{webhook.port}; Ctrl-C stops it."), flush=True)
     try:
         webhook.process.wait()
     except KeyboardInterrupt:
@@ -173,8 +177,11 @@ def main():
             phase = (folder / "phase").read_text().strip()
             show_question(number, title, phase, json.loads(body)["request"])
             show_answer(webhook.ask(phase, body))
-        print("\n" + ABOUT_THE_RECIPE)
+        print("\n" + ABOUT_THE_GOSSIP_RING)
         show_how_to_try(webhook)
+        if not options.once:
+            print("\n" + ink.bold(f"Serving on https://127.0.0.1:{webhook.port}; Ctrl-C stops it."))
+        show_next_step(options.program)
         if not options.once:
             keep_serving(webhook)
     finally:
