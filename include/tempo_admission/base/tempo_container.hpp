@@ -6,6 +6,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -48,6 +49,9 @@ struct FileSystem {
   enum class Is : std::uint8_t { writable, read_only, of_keys };
   std::string path;
   Is is = Is::writable;
+  // What outlives the container, in words that stay the same while it is the same storage:
+  // "claim 'data'". Empty if the files go with the container or its pod.
+  std::string volume = {};
 
   friend bool operator==(const FileSystem&, const FileSystem&) = default;
 };
@@ -60,6 +64,9 @@ struct TempoContainer {
   std::vector<FileSystem> file_systems = {};  // a path that none of them covers is writable
   std::string directory = {};                 // the working directory; empty: the root
   bool has_own_image = false;  // which may have more directories, and another entry point
+  // By variable, a text that differs if its value may. Under "*" is the same for sources that may
+  // set any variable. These texts may be credentials: compare them, and never show them.
+  std::map<std::string, std::string> environment = {};
 
   // The last value of a flag, in the same argument or the next one; empty if it is not set.
   [[nodiscard]] std::string_view value_of(std::string_view flag) const {

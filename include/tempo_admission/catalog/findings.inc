@@ -451,6 +451,11 @@ FINDING(manifest_unlabelled_ring, "manifest/unlabelled-ring", warning,
 FINDING(manifest_not_headless, "manifest/not-headless", warning,
         "`check`: a Service with a cluster IP where Tempo must find each pod")
 
+FINDING(change_loses_traces, "change/loses-traces", warning,
+        "a change after which stored traces are deleted, or cannot be read")
+FINDING(change_not_known, "change/not-known", warning,
+        "a change to what keeps traces, whose effect is not known")
+
 FINDING(scan_missing_file, "scan/missing-file", error,
         "a file that Tempo needs is not in the ConfigMap that it mounts")
 FINDING(scan_unguarded, "scan/unguarded", warning,

@@ -35,6 +35,7 @@ struct RunningTempo {
   std::vector<std::string> targets = {};
   std::vector<TempoContainer> containers = {};
   std::vector<Image> images = {};  // of each container
+  std::string bundled_store = {};  // "MinIO", if the release installs an object store
 };
 
 // The key of the values that sets a field of tempo.yaml.

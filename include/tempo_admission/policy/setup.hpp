@@ -43,6 +43,7 @@ struct Setup {
   std::vector<TempoContainer> containers = {};
   // Paths, in those containers, of overrides files that are known to be empty.
   std::vector<std::string> files_without_tenants = {};
+  std::string bundled_store = {};  // an object store that is installed and removed with Tempo
 
   std::vector<Gap> gaps = {};  // none: nothing is known to be missing
 
