@@ -2,6 +2,7 @@ add_room(discovery
   SOURCES
     examine.cpp
     file_groups.cpp
+    installations/environments.cpp
     installations/found.cpp
     installations/readers.cpp
     installations/releases.cpp

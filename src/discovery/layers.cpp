@@ -139,8 +139,12 @@ class LayerReader {
     return true;
   }
 
-  void add_gap(Place place, std::string reason) {
-    merged_.gaps.push_back({std::move(place), std::move(reason)});
+  // `parameter` is the name of the one value that is missing, if only one is.
+  void add_gap(Place place, std::string reason, std::string_view parameter = {}) {
+    merged_.gaps.push_back(
+        {.place = std::move(place),
+         .reason = std::move(reason),
+         .only_value = within_subchart(value_set_by(parameter), release_.subchart)});
   }
 
   void add_layer(const Layer& layer) {
@@ -172,9 +176,10 @@ class LayerReader {
     const Place place = documents_.place(value);
     const std::string written(value.source ? value.source.text() : "");
     if (written.starts_with("ENC[") || find_path(value, "sops.mac") != nullptr)
-      return add_gap(place, encrypted);
+      return add_gap(place, encrypted, layer.parameter);
     if (value.kind == NodeKind::scalar) return add_scalar(layer, value, written);
-    if (!layer.parameter.empty()) return add_gap(place, "a list as a parameter is not followed");
+    if (!layer.parameter.empty())
+      return add_gap(place, "a list as a parameter is not followed", layer.parameter);
     add_mapping(layer, value,
                 !layer.address.steps.empty() && layer.variables && layer.variables->drops_quotes);
   }
@@ -229,7 +234,7 @@ class LayerReader {
       return layers_.push_back(texts_.read_made(parameter_text(layer, type), start));
     if (is_harmless(names_in_path(name))) return;
     add_gap(documents_.place(start),
-            "an item of a list, as in " + in_quotes(name + "[0]") + ", is not followed");
+            "an item of a list, as in " + in_quotes(name + "[0]") + ", is not followed", name);
     if (is_flag && unknown_.empty()) merged_.gaps.back().closed_by = Renderer::helm;
   }
 
@@ -283,6 +288,7 @@ class LayerReader {
          expand(std::string(key) + ' ' + (text ? *text : ""), any).unknown) {
       if (!unknown_.contains(variable)) continue;
       Gap& gap = merged_.gaps.emplace_back(variable_gap(documents_.place(value), variable));
+      if (key.find(variable) == std::string_view::npos) gap.only_value = joined(path_, ".");
       if (key == "tag") gap.lack = Lack::patch;  // it decides which Tempo runs
     }
     for (const Value& item : value.items) note_unknown(item, {});

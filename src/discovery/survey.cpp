@@ -14,6 +14,7 @@
 #include "discovery/tools/templated_releases.hpp"
 #include "tempo_admission/discovery/examine.hpp"
 #include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/helm/pod_spec.hpp"
 
 namespace tempo_admission::discovery {
 namespace {
@@ -117,9 +118,11 @@ void add_linking_names(const ReleaseReference& release, std::set<std::string_vie
       names.insert(name_of(object.substr(0, object.size() - 1)));
 }
 
-void add_mounted_names(const Container& container, std::set<std::string_view>& names) {
+void add_names_of_stores(const Container& container, std::set<std::string_view>& names) {
   for (const Mount& mount : container.reader.mounts)
     if (!mount.object.starts_with("Volume/")) names.insert(name_of(mount.object));
+  for (const helm::DeclaredVariable& variable : container.variables)
+    names.insert(name_of(variable.object));
 }
 
 bool has_kind(const std::vector<Value>& documents, Words kinds) {
@@ -208,7 +211,7 @@ std::vector<std::string> linking_names(std::span<const FileFacts> facts) {
     for (const ReleaseReference& release : file.declared.releases)
       add_linking_names(release, names);
     for (const Container& container : file.declared.containers)
-      if (container.is_evident) add_mounted_names(container, names);
+      if (container.is_evident) add_names_of_stores(container, names);
   }
   std::erase_if(names, [](std::string_view name) { return name.empty() || says_tempo(name); });
   return {names.begin(), names.end()};

@@ -9,6 +9,7 @@ add_room(helm
     ${CMAKE_CURRENT_BINARY_DIR}/embedded_text.cpp
     chart_config.cpp
     chart_data.cpp
+    chart_pods.cpp
     charts.cpp
     extra_objects.cpp
     ignored_keys.cpp
@@ -16,6 +17,7 @@ add_room(helm
     installed_config.cpp
     operator_files.cpp
     passage.cpp
+    pod_spec.cpp
     running_tempo.cpp
     search.cpp
     tenant_files.cpp

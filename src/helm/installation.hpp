@@ -28,10 +28,12 @@ struct Installation {
   std::optional<std::string> label = {};  // "tempo-distributed-2.26.2", if the version is known
   // The outermost `global.extraArgs`, which Helm passes down to subcharts; null if there is none.
   const yaml::Value* global_args = nullptr;
-  std::string image_tag = {};  // as in Settings
-  Position start = {};         // of the release
-  bool is_complete = true;     // false if the chart gets more values, which could not be read
-  bool is_named = false;       // `chart` is what the release or the caller says, and not a guess
+  const yaml::Value* outer_global = nullptr;  // `global` at the top of the release's values
+  std::string name = {};                      // of the release; empty if nobody says it
+  std::string image_tag = {};                 // as in Settings
+  Position start = {};                        // of the release
+  bool is_complete = true;  // false if the chart gets more values, which could not be read
+  bool is_named = false;    // `chart` is what the release or the caller says, and not a guess
   std::vector<Found> keys = {};
 };
 
@@ -44,6 +46,13 @@ struct Installation {
 // The image and the flags of its pods. `values` are those for one of its possible releases.
 [[nodiscard]] RunningTempo running_tempo(const Installation& installation,
                                          const ChartValues& values, const Texts& texts);
+
+// The values as the chart reads them whose files are made: that for the target of an upgrade, or
+// else today's.
+[[nodiscard]] ChartValues values_to_read(const ChartValues& today, const Settings& settings);
+
+// As RunningTempo::bundled_store has it.
+[[nodiscard]] std::string bundled_store_of(const ChartValues& values);
 
 // The release that the label names. Without a label, the newest release for each version of Tempo,
 // as far as no other one reads more of the values; oldest first. Never empty.

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <span>
 #include "helm/chart_config.hpp"
 #include "helm/ignored_keys.hpp"
 #include "helm/installation.hpp"
@@ -238,19 +239,24 @@ std::vector<ChartValues> possible_releases(const Installation& installation) {
   return best;
 }
 
+ChartValues values_to_read(const ChartValues& today, const Settings& settings) {
+  if (settings.upgrade_to.empty()) return today;
+  return {.release = release_for(today.release->name, settings.upgrade_to), .users = today.users};
+}
+
 void add_config(const Installation& installation, const std::vector<ChartValues>& releases,
                 const Texts& texts, const Settings& settings, TenantFiles& result) {
   const ConfigWriter writer(installation, texts);
   const ChartValues& today = releases.back();
   const bool is_upgrade = !settings.upgrade_to.empty();
-  const ChartValues read{
-      is_upgrade ? release_for(today.release->name, settings.upgrade_to) : today.release,
-      today.users};
+  const ChartValues read = values_to_read(today, settings);
+  const std::size_t first = result.configs.size();
   add_files(writer, is_upgrade ? std::vector{read} : releases, result);
   TenantFile& file = result.configs.back().back();
   auto refusal = refusal_of(read, file.position);
   if (is_upgrade) {
-    file.tempo.of_chart = file.tempo.label = today.release->tempo;
+    for (PossibleConfigs& forms : std::span(result.configs).subspan(first))
+      forms.back().tempo.of_chart = forms.back().tempo.label = today.release->tempo;
     file.is_exact = true;
     if (refusal) file.changes.push_back(*std::move(refusal));
   } else if (refusal) {

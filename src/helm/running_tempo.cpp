@@ -6,6 +6,7 @@
 #include <string_view>
 #include <variant>
 #include <vector>
+#include "helm/chart_pods.hpp"
 #include "helm/installation.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -65,7 +66,9 @@ TempoContainer described(const ChartContainer& container, const Installation& in
                          const ChartValues& values) {
   TempoContainer tempo{.name = "the chart's " + std::string(container.name),
                        .replicas = replicas_of(container, *installation.values, values),
-                       .ports = ports_of(installation, values)};
+                       .ports = ports_of(installation, values),
+                       .file_systems = mounts_in_chart(container, installation),
+                       .environment = environment_in_chart(container, installation)};
   if (container.name != "tempo") tempo.arguments = {"-target=" + std::string(container.name)};
   // Every recorded release of the chart `tempo` passes this, whatever the values say.
   if (container.name == "tempo" && installation.label)
@@ -127,12 +130,18 @@ bool is_doubtful(const ChartContainer& container, const Installation& installati
 
 }  // namespace
 
+std::string bundled_store_of(const ChartValues& values) {
+  const bool has_subchart = is_in_range(values.release->label(), "tempo-distributed <3");
+  return has_subchart && values.hold({"minio.enabled"}) ? "MinIO" : "";
+}
+
 RunningTempo running_tempo(const Installation& installation, const ChartValues& values,
                            const Texts& texts) {
   RunningTempo tempo{.chart = values.release->name,
                      .of_chart = std::string(values.release->tempo),
                      .image_tag = installation.image_tag,
-                     .expands_env = true};
+                     .expands_env = true,
+                     .bundled_store = bundled_store_of(values)};
   const bool has_other_image = values.hold({"enterprise.enabled"});
   for (const ChartContainer& container : values.release->containers) {
     if (!values.hold(container.conditions) || is_doubtful(container, installation)) continue;

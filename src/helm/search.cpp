@@ -153,6 +153,8 @@ class Search {
       one.is_named =
           one.values == own && !release_.is_chart_unknown && is_in_table(base_name(chart.name));
       one.start = values.start;
+      one.outer_global = find_member(values.merged, "global");
+      one.name = release_.name;
     }
     return std::move(installations_);
   }

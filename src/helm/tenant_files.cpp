@@ -42,7 +42,8 @@ class Renderer {
 
   void render() {
     const auto releases = possible_releases(installation_);
-    const auto tempo = running_tempo(installation_, releases.back(), texts_);
+    auto tempo = running_tempo(installation_, releases.back(), texts_);
+    tempo.bundled_store = bundled_store_of(values_to_read(releases.back(), settings_));
     for (const Found& found : installation_.keys) render_key(found, tempo);
     add_config(installation_, releases, texts_, settings_, result_);
     add_extra_objects(installation_, releases.back(), texts_, result_);

@@ -17,6 +17,7 @@ struct Release {
   bool is_chart_unknown = false;  // `chart` is only the name of a directory or an object
   std::string subchart = {};      // in an umbrella chart, the path of the values for `chart`
   bool is_complete = true;        // false if the chart gets more values than these
+  std::string name = {};          // Helm's name for it; empty if nobody says it
 };
 
 }  // namespace tempo_admission::helm

@@ -11,10 +11,12 @@
 #include <tuple>
 #include <utility>
 #include <vector>
+#include "discovery/installations/environments.hpp"
 #include "discovery/installations/found.hpp"
 #include "discovery/text/object.hpp"
 #include "discovery/text/trees.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/helm/pod_spec.hpp"
 
 namespace tempo_admission::discovery {
 namespace {
@@ -293,6 +295,14 @@ class ReaderSurvey {
                                        &scope}});
   }
 
+  [[nodiscard]] helm::Environment environment_in_pod(const Container& container,
+                                                     const Origin& origin,
+                                                     const Scope& scope) const {
+    return helm::environment_of(container.variables, [&](const std::string& object) {
+      return data_of_store(scopes_.store(object, origin, scope), repository_);
+    });
+  }
+
   // `origin` is where the names of objects are looked up from.
   void add_container(const Container& container, const Origin& origin, const Scope& scope) {
     const Mounted config = find_config(container, origin, scope);
@@ -304,6 +314,7 @@ class ReaderSurvey {
     Installation& installation = tempo.found.installation;
     tempo.containers.push_back(&container);
     Reader& reader = installation.readers.emplace_back(container.reader);
+    reader.process.environment.merge(environment_in_pod(container, origin, scope));
     append(tempo.found.doors, ports_.of(container, scope, reader.process.ports));
     if (config)
       tempo.found.config =

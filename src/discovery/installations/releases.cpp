@@ -154,6 +154,14 @@ class Resolver {
         !reference.layers.empty() && (installs_tempo(reference.name) || installs_tempo(name));
   }
 
+  // Flux puts a target namespace before the name. Whoever installs a Chart.yaml names its release.
+  static std::string name_in_helm(const ReleaseReference& own) {
+    if (own.is_chart) return {};
+    if (!own.release_name.empty()) return own.release_name;
+    const bool has_prefix = own.tool == Tool::flux && !own.target_namespace.empty();
+    return has_prefix ? own.target_namespace + '-' + own.name : own.name;
+  }
+
   // `origin` is where the names of objects are looked up from.
   Found resolve(const Declared& declared, const Origin& origin) {
     const ReleaseReference& own = *declared.own;
@@ -165,6 +173,7 @@ class Resolver {
                  .build = own.origin.build},
                 declared.scope};
     choose_chart(declared, found);
+    found.installation.release->name = name_in_helm(own);
     if (declared.chart) add_layers(*declared.chart, {}, origin, found);
     add_layers(own, declared.chart_file, origin, found);
     const ReleaseReference* config =
@@ -197,7 +206,11 @@ class Resolver {
   void add_layers(const ReleaseReference& reference, std::string_view chart_file,
                   const Origin& origin, Found& found) {
     if (reference.has_tempo_values) found.is_tempos = true;
-    append(found.installation.gaps, reference.origin.gaps);
+    const std::string& subchart = found.installation.release->subchart;
+    for (Gap gap : reference.origin.gaps) {
+      gap.only_value = within_subchart(gap.only_value, subchart);
+      found.installation.gaps.push_back(std::move(gap));
+    }
     for (const LayerReference& named : reference.layers) {
       Layer layer = named.layer;
       bool is_there = true;
@@ -217,8 +230,10 @@ class Resolver {
       // Even an optional object that is not in the repository may be in the cluster.
       if (!is_there && !named.is_optional)
         found.installation.gaps.push_back(
-            {reference.origin.place, "its values " + in_quotes(named.name) +
-                                         " are not among the files; the others are judged"});
+            {.place = reference.origin.place,
+             .reason = "its values " + in_quotes(named.name) +
+                       " are not among the files; the others are judged",
+             .only_value = within_subchart(value_set_by(named.layer.parameter), subchart)});
     }
   }
 

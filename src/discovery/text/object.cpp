@@ -88,6 +88,16 @@ Gap unfollowed(Place place, std::string_view key, Lack lack) {
           lack};
 }
 
+std::string value_set_by(std::string_view parameter) {
+  if (has_any_word(parameter, {"$", "{{"})) return {};
+  return std::string(parameter.substr(0, parameter.find('[')));
+}
+
+std::string within_subchart(const std::string& path, const std::string& subchart) {
+  if (path == subchart) return {};
+  return path.starts_with(subchart + '.') ? path.substr(subchart.size() + 1) : path;
+}
+
 bool may_change_tempo(const Value& patch) {
   return mentions(patch, {"ConfigMap", ".yaml", "image", "args", "command", "configMap"});
 }

@@ -43,6 +43,13 @@ struct Object {
 // The gap that a key or a flag leaves which is not understood.
 [[nodiscard]] Gap unfollowed(Place place, std::string_view key, Lack lack = Lack::values);
 
+// Gap::only_value for the name of a parameter: "a.b" of "a.b" and of "a.b[0].c". Empty if the name
+// has a variable.
+[[nodiscard]] std::string value_set_by(std::string_view parameter);
+
+// The same from the values of a subchart. A path that leads elsewhere stays as it is.
+[[nodiscard]] std::string within_subchart(const std::string& path, const std::string& subchart);
+
 // Adds a gap for each key of the mapping that is not among the `known` ones. A known key is "key",
 // "key.inner" if only some keys below it are known, or "key=value" if only that value is.
 void note_unknown_keys(const Value& mapping, std::string_view known, const Documents& documents,

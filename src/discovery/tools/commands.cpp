@@ -147,6 +147,8 @@ class HelmCommand {
     } else {
       const Lack lack = flag == "--post-renderer" ? Lack::patch : Lack::values;
       release_.origin.gaps.push_back(unfollowed(release_.origin.place, flag, lack));
+      if (flag.starts_with("--set-") && assignments_in(value).size() == 1)
+        release_.origin.gaps.back().only_value = value_set_by(value.substr(0, value.find('=')));
     }
   }
 

@@ -17,6 +17,7 @@
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/helm/pod_spec.hpp"
 
 namespace tempo_admission::discovery {
 namespace {
@@ -31,11 +32,9 @@ constexpr std::string_view keys_of_service =
     "stdin_open stop_grace_period stop_signal sysctls tmpfs tty ulimits user userns_mode";
 constexpr int max_extends = 16;
 
-// The lines "NAME=VALUE" of a .env file.
-Variables environment_of(std::string_view text) {
-  Variables variables{
-      .has_braces = true, .has_bare = true, .unset = Variables::Unset::default_or_unknown};
-  variables.defined["PWD"] = ".";
+// Defines the variables of the lines "NAME=VALUE", and returns their fingerprints.
+helm::Environment read_env_file(std::string_view text, Variables& variables) {
+  helm::Environment environment;
   while (!text.empty()) {
     auto line = without_blanks_around(take_line(text));
     if (line.starts_with("export ")) line.remove_prefix(line.find(' '));
@@ -47,9 +46,19 @@ Variables environment_of(std::string_view text) {
                   : without_blanks_around(value.substr(0, value.find(" #")));
     auto [result, unknown] =
         quote == '\'' ? Expanded{std::string(value)} : expand(value, variables);
-    variables.defined[std::string(without_blanks_around(line.substr(0, equals)))] =
-        unknown.empty() ? std::optional(std::move(result)) : std::nullopt;
+    const std::string name(without_blanks_around(line.substr(0, equals)));
+    environment[name] = helm::fingerprint_of(result);
+    variables.defined[name] = unknown.empty() ? std::optional(std::move(result)) : std::nullopt;
   }
+  return environment;
+}
+
+// `text` is that of the project's .env file.
+Variables variables_of_project(std::string_view text) {
+  Variables variables{
+      .has_braces = true, .has_bare = true, .unset = Variables::Unset::default_or_unknown};
+  variables.defined["PWD"] = ".";
+  read_env_file(text, variables);
   return variables;
 }
 
@@ -68,10 +77,12 @@ struct ComposeService {
   std::string directory = {};
   std::optional<std::vector<std::string>> entrypoint = {};
   std::optional<std::vector<std::string>> command = {};
-  std::map<std::string, Mount> mounts = {};                 // by path
-  std::map<std::string, FileSystem::Is> file_systems = {};  // by path
+  std::map<std::string, Mount> mounts = {};             // by path
+  std::map<std::string, FileSystem> file_systems = {};  // by path
   std::vector<ExposedPort> ports = {};
   std::vector<Gap> gaps = {};
+  helm::Environment environment = {};
+  helm::Environment of_env_files = {};  // `environment` wins over these
 
   void mount(const std::string& path, const std::string& from, const std::string& source) {
     const bool is_here = !source.empty() && source.find_first_of("/~$") != 0;
@@ -79,7 +90,8 @@ struct ComposeService {
   }
 
   void set_access(const std::string& path, bool is_read_only) {
-    file_systems[path] = is_read_only ? FileSystem::Is::read_only : FileSystem::Is::writable;
+    file_systems[path] = {
+        .path = path, .is = is_read_only ? FileSystem::Is::read_only : FileSystem::Is::writable};
   }
 };
 
@@ -126,7 +138,7 @@ class Project {
         repository_(repository),
         documents_(repository.documents),
         extended_(extended),
-        variables_(environment_of(
+        variables_(variables_of_project(
             documents_.text(repository.first_of(directory_, {".env"})).value_or(""))) {}
 
   // `declared` is one of its services in one of its files.
@@ -154,7 +166,9 @@ class Project {
     process.ports = std::move(service.ports);
     process.directory = service.directory;
     process.has_own_image = process.has_own_image || !service.dockerfile.empty();
-    for (const auto& [path, is] : service.file_systems) process.file_systems.push_back({path, is});
+    process.environment = std::move(service.environment);
+    process.environment.merge(service.of_env_files);
+    for (const auto& [path, one] : service.file_systems) process.file_systems.push_back(one);
     for (auto& [path, mount] : service.mounts) container.reader.mounts.push_back(std::move(mount));
     return container;
   }
@@ -181,6 +195,8 @@ class Project {
             unfollowed(documents_.place(member), member.value.source.tag(), Lack::patch));
       merge_key(member, from, service);
       merge_file_systems(member, service);
+      if (member.key == "environment") merge_environment(member.value, service);
+      if (member.key == "env_file") merge_env_files(member.value, from, service);
     }
     for (const Value& config : items_at(*written, "configs")) add_config(config, service);
   }
@@ -224,6 +240,37 @@ class Project {
       for (const Value& port : value.items) add_port(port, service);
   }
 
+  // `environment` is a mapping, or a list of "NAME=VALUE". A name without a value gets that of the
+  // project's variable.
+  void merge_environment(const Value& written, ComposeService& service) const {
+    const auto passed_on = [this](const std::string& name) {
+      return expand("${" + name + '}', variables_).text;
+    };
+    for (const Member& one : written.members)
+      service.environment[one.key] =
+          helm::fingerprint_of(is_null(one.value) ? passed_on(one.key) : text_of(one.value, ""));
+    for (const Value& item : written.items) {
+      const auto text = text_of(item, "");
+      const auto name = text.substr(0, text.find('='));
+      service.environment[name] =
+          helm::fingerprint_of(name == text ? passed_on(name) : text.substr(name.size() + 1));
+    }
+  }
+
+  // `env_file` is a path, or a list of paths and of mappings that have one. A later file wins.
+  void merge_env_files(const Value& written, const std::string& from,
+                       ComposeService& service) const {
+    const bool is_one = written.kind == NodeKind::scalar;
+    Variables variables = variables_;
+    for (const Value& item : is_one ? std::span(&written, 1) : std::span(written.items)) {
+      const auto path = text_of(item, "path") + text_of(item, "");
+      const auto text = documents_.text(repository_.names.from(from, path));
+      if (!text) service.of_env_files[helm::any_variable] += shortest_path(path) + '\n';
+      for (auto& [name, value] : read_env_file(text.value_or(""), variables))
+        service.of_env_files[name] = std::move(value);
+    }
+  }
+
   // `tmpfs` is "PATH:OPTIONS", or a list of them.
   void merge_file_systems(const Member& member, ComposeService& service) const {
     const auto text = text_of(member.value, "");
@@ -246,6 +293,24 @@ class Project {
     service.mount(target, from, is_path ? source : "");
     service.set_access(target, parts.size() > 2 ? is_one_of("ro", split(parts[2], ','))
                                                 : text_of(volume, "read_only") == "true");
+    service.file_systems[target].volume = storage_named(source);
+  }
+
+  // As FileSystem::volume has it. Anonymous volumes and those in memory have no source.
+  [[nodiscard]] std::string storage_named(const std::string& source) const {
+    if (source.empty()) return {};
+    if (source.starts_with('.') || source.find_first_of("/~") != std::string::npos) {
+      const auto path = shortest_path(source);
+      return "directory " + in_quotes(path.empty() ? "." : path);
+    }
+    std::string name = source;
+    for (const std::string& file : files_) {
+      const Value* defined = documents_.find({file, {}, {{"volumes"}, {source}}});
+      if (defined == nullptr) continue;
+      if (text_at(*defined, "driver_opts.type") == "tmpfs") return {};
+      if (auto own = text_of(*defined, "name"); !own.empty()) name = std::move(own);
+    }
+    return "volume " + in_quotes(name);
   }
 
   // A port is a number, "HOST:CONTAINER/PROTOCOL" or a mapping. Of a range, the first one counts.

@@ -220,7 +220,10 @@ class ReferenceReader {
                      name.empty() ? member.key : name + '.' + member.key, release);
     for (std::size_t i = 0; i < value.items.size(); ++i) {
       const Value& item = value.items[i];
-      note_unknown_keys(item, "name value forceString", documents_, release.origin.gaps);
+      std::vector<Gap> gaps;
+      note_unknown_keys(item, "name value forceString", documents_, gaps);
+      for (Gap& gap : gaps) gap.only_value = value_set_by(text_at(item, "name"));
+      append(release.origin.gaps, gaps);
       const Value* given = find_member(item, "value");
       if (given == nullptr || text_at(item, "name").empty()) continue;
       add_parameters(*given, text_at(item, "forceString") == "true" ? Holds::strings : holds,

@@ -4,8 +4,10 @@
 #include <utility>
 #include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
+#include "discovery/text/variables.hpp"
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/helm/pod_spec.hpp"
 #include "tempo_admission/tempo/recognition.hpp"
 
 namespace tempo_admission::discovery {
@@ -41,6 +43,8 @@ Entry entry_of(const Object& object, std::string_view section, const Member& mem
   entry.is_config =
       tempo::recognize(text) == tempo::Recognition{tempo::Recognition::Kind::config, true};
   if (entry.is_config || !overrides_path_in(text).empty()) entry.config = text;
+  const auto& variables = object.origin.variables;
+  entry.fingerprint = helm::fingerprint_of(variables ? expand(text, *variables).text : text);
   entry.has_variables = has_any_word(written, {"${"});
   entry.has_tempo_values =
       has_any_word(member.key, {"values"}) &&
@@ -71,7 +75,8 @@ std::vector<Entry> entries_of(const Value& generator, const Documents& documents
       const auto equals = text.find('=');
       Entry& entry = entries.emplace_back(
           Entry{.key = equals == text.npos ? std::string(name_of(text)) : text.substr(0, equals),
-                .place = documents.place(item)});
+                .place = documents.place(item),
+                .fingerprint = helm::fingerprint_of(text.substr(equals + 1))});
       if (list == std::string_view("files"))
         entry.generated_from = text.substr(equals + 1);
       else

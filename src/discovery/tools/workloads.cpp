@@ -15,6 +15,7 @@
 #include "discovery/text/trees.hpp"
 #include "discovery/text/variables.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/helm/pod_spec.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::discovery {
@@ -66,8 +67,20 @@ void add_volume(const Value& source, const Value& mount, std::vector<Mount>& mou
   }
 }
 
+// As FileSystem::volume has it. A StatefulSet's template wins over a volume of the same name.
+std::string storage_of(const Value& mount, const Value& owner, const Object& workload) {
+  const auto name = text_at(mount, "name");
+  const Origin& origin = workload.origin;
+  for (const Value& claim : items_at(*workload.tree, "spec.volumeClaimTemplates"))
+    if (text_at(claim, "metadata.name") == name)
+      return helm::claim_of_template(name, origin.prefix + workload.name + origin.suffix);
+  for (const Value& volume : items_at(owner, "spec.volumes"))
+    if (text_at(volume, "name") == name) return helm::lasting_volume(volume);
+  return {};
+}
+
 // The kubelet mounts the volumes that it fills with keys read-only, whatever the mount says.
-void add_mount(const Value& mount, const Value& owner, Reader& reader) {
+void add_mount(const Value& mount, const Value& owner, const Object& workload, Reader& reader) {
   using Is = FileSystem::Is;
   Is is = text_at(mount, "readOnly") == "true" ? Is::read_only : Is::writable;
   for (const Value& volume : items_at(owner, "spec.volumes")) {
@@ -77,7 +90,10 @@ void add_mount(const Value& mount, const Value& owner, Reader& reader) {
     for (const Member& member : volume.members)
       if (is_listed(member.key, "configMap secret projected downwardAPI")) is = Is::of_keys;
   }
-  reader.process.file_systems.push_back({text_at(mount, "mountPath"), is});
+  reader.process.file_systems.push_back(
+      {.path = text_at(mount, "mountPath"),
+       .is = is,
+       .volume = helm::mounted_part(storage_of(mount, owner, workload), mount)});
 }
 
 // "tempo-distributed-1.61.3", as the label helm.sh/chart has it.
@@ -136,7 +152,10 @@ std::optional<Container> pod_container(const Object& workload, const Value& owne
   if (text_at(written, "securityContext.readOnlyRootFilesystem") == "true")
     container.reader.process.file_systems = {{"/", FileSystem::Is::read_only}};
   for (const Value& mount : items_at(written, "volumeMounts"))
-    add_mount(mount, owner, container.reader);
+    add_mount(mount, owner, workload, container.reader);
+  container.variables = helm::declared_variables(
+      items_at(written, "envFrom"), items_at(written, "env"),
+      [&of_flux](const std::string& text) { return expand(text, of_flux).text; });
   return container;
 }
 

@@ -64,10 +64,10 @@ std::string directory_in(const TempoContainer& container, const DirectoryRow& ro
 // The deepest one counts. Each container has a writable /dev, and a variable may lead anywhere.
 FileSystem file_system_of(const std::string& directory, const TempoContainer& container) {
   FileSystem deepest;
-  for (const auto& [path, is] : container.file_systems) {
-    const auto top = as_directory(path);
+  for (const FileSystem& one : container.file_systems) {
+    const auto top = as_directory(one.path);
     if (top.find('$') != top.npos || directory.starts_with("/dev/")) return {};
-    if (directory.starts_with(top) && top.size() >= deepest.path.size()) deepest = {top, is};
+    if (directory.starts_with(top) && top.size() >= deepest.path.size()) deepest = {top, one.is};
   }
   return deepest;
 }

@@ -1,0 +1,56 @@
+// The environment and the lasting volumes of a container, as a pod or the values of a chart declare
+// them. Knows nothing of who keeps ConfigMaps and Secrets.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tempo_admission/yaml/value.hpp"
+
+namespace tempo_admission::helm {
+
+// As TempoContainer::environment has it.
+using Environment = std::map<std::string, std::string>;
+inline constexpr const char* any_variable = "*";
+
+// Sixteen characters that differ if the texts do. They are for comparing, and protect no secret.
+[[nodiscard]] std::string fingerprint_of(std::string_view text);
+
+// An item of `env` or `envFrom`.
+struct DeclaredVariable {
+  bool is_whole_object = false;  // of `envFrom`; `name` is then the prefix
+  std::string name = {};
+  std::string fingerprint = {};  // of the value, or of the reference to it
+  std::string object = {};       // "ConfigMap/tempo"; empty if it refers to none
+  std::string key = {};
+  std::vector<std::string> uses = {};  // the variables that its value has as $(NAME)
+};
+
+// `fill` is what a tool does to each string before Kubernetes reads it.
+using FillText = std::function<std::string(const std::string&)>;
+
+// Returns the items in the order in which Kubernetes applies them.
+[[nodiscard]] std::vector<DeclaredVariable> declared_variables(
+    std::span<const yaml::Value> env_from, std::span<const yaml::Value> env,
+    const FillText& fill = std::identity());
+
+// Returns fingerprints by the keys of an object. It has `any_variable` if more keys may be there.
+using DataOfObject = std::function<Environment(const std::string& object)>;
+
+// Without `data_of`, no object is known.
+[[nodiscard]] Environment environment_of(std::span<const DeclaredVariable> declared,
+                                         const DataOfObject& data_of = {});
+
+// The next three return words for FileSystem::volume.
+// Of an item of `volumes`; empty if its files go with the pod.
+[[nodiscard]] std::string lasting_volume(const yaml::Value& volume);
+// The claim that a StatefulSet makes of a template for its first pod.
+[[nodiscard]] std::string claim_of_template(std::string_view name, std::string_view stateful_set);
+// The part of a volume that an item of `volumeMounts` mounts; empty if `volume` is.
+[[nodiscard]] std::string mounted_part(std::string volume, const yaml::Value& mount);
+
+}  // namespace tempo_admission::helm

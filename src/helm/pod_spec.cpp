@@ -1,0 +1,166 @@
+// Source: Container, EnvVar, EnvFromSource and VolumeSource in Kubernetes' core/v1.
+#include "tempo_admission/helm/pod_spec.hpp"
+
+#include <array>
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+#include "helm/value_trees.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/helm/texts.hpp"
+
+namespace tempo_admission::helm {
+namespace {
+
+// The keys of a volume that name no storage which outlives the pod.
+constexpr auto passing_volumes =
+    std::to_array<std::string_view>({"name", "emptyDir", "ephemeral", "configMap", "secret",
+                                     "projected", "downwardAPI", "gitRepo", "image"});
+
+// The fields that tell one storage of a kind from another. None of them holds a credential.
+constexpr auto naming_fields = std::to_array<std::string_view>(
+    {"server", "path", "driver", "volumeID", "pdName", "diskName", "shareName", "volumePath", "iqn",
+     "pool", "image", "volumeAttributes.bucketName", "volumeAttributes.shareName",
+     "volumeAttributes.containerName"});
+
+// A tool may have filled variables into a string, so its source does not count.
+std::string filled_text_at(const Value& value, std::string_view path) {
+  const Value* found = find_path(value, path);
+  return is_text(found) ? std::string(string_of(found)) : text_at(value, path);
+}
+
+// All keys and scalars, in their order.
+std::string flat_text_of(const Value& value) {
+  std::string text = filled_text_at(value, "");
+  for (const Member& member : value.members)
+    text += member.key + '{' + flat_text_of(member.value) + '}';
+  return text;
+}
+
+// The field of a reference is "configMapRef" or "secretRef", or the same with "Key".
+void read_reference(const Value& source, const FillText& fill, DeclaredVariable& variable) {
+  for (const Member& member : source.members) {
+    const bool is_secret = member.key.starts_with("secret");
+    if (!is_secret && !member.key.starts_with("configMap")) continue;
+    variable.object =
+        (is_secret ? "Secret/" : "ConfigMap/") + fill(filled_text_at(member.value, "name"));
+    variable.key = fill(filled_text_at(member.value, "key"));
+  }
+  variable.fingerprint = fingerprint_of(
+      variable.object.empty() ? fill(flat_text_of(source)) : variable.object + '/' + variable.key);
+}
+
+std::vector<std::string> variables_used_in(std::string_view value) {
+  std::vector<std::string> names;
+  for (auto at = value.find("$("); at != std::string_view::npos; at = value.find("$(")) {
+    value.remove_prefix(at + 2);
+    names.emplace_back(value.substr(0, value.find_first_of("$)")));
+  }
+  return names;
+}
+
+DeclaredVariable variable_of_item(const Value& item, const FillText& fill) {
+  DeclaredVariable variable{.name = fill(filled_text_at(item, "name"))};
+  if (const Value* source = find_member(item, "valueFrom"); is_true(source)) {
+    read_reference(*source, fill, variable);
+    return variable;
+  }
+  const std::string value = fill(filled_text_at(item, "value"));
+  variable.fingerprint = fingerprint_of(value);
+  variable.uses = variables_used_in(value);
+  return variable;
+}
+
+// Empty if nothing may set the variable.
+std::string text_of_variable(const std::string& name, const Environment& environment) {
+  auto found = environment.find(name);
+  if (found == environment.end()) found = environment.find(any_variable);
+  return found == environment.end() ? std::string() : found->second;
+}
+
+void add_whole_object(const DeclaredVariable& source, const Environment& data,
+                      Environment& environment) {
+  for (const auto& [key, text] : data) {
+    if (key != any_variable) {
+      environment[source.name + key] = text;
+      continue;
+    }
+    std::string& all = environment[any_variable];
+    all = fingerprint_of(all + source.name + source.fingerprint + text);
+  }
+}
+
+void add_one_variable(const DeclaredVariable& variable, const Environment& data,
+                      Environment& environment) {
+  const auto known = data.find(variable.key);
+  std::string text = known == data.end() ? variable.fingerprint : known->second;
+  for (const std::string& used : variable.uses)
+    text = fingerprint_of(text + text_of_variable(used, environment));
+  environment[variable.name] = std::move(text);
+}
+
+}  // namespace
+
+// This is FNV-1a.
+std::string fingerprint_of(std::string_view text) {
+  std::uint64_t hash = 14695981039346656037U;
+  for (const char c : text) hash = (hash ^ static_cast<unsigned char>(c)) * 1099511628211U;
+  std::string digits;
+  for (int shift = 0; shift < 64; shift += 4) digits += "0123456789abcdef"[(hash >> shift) & 15U];
+  return digits;
+}
+
+std::vector<DeclaredVariable> declared_variables(std::span<const Value> env_from,
+                                                 std::span<const Value> env, const FillText& fill) {
+  std::vector<DeclaredVariable> declared;
+  for (const Value& item : env_from) {
+    declared.push_back({.is_whole_object = true, .name = fill(filled_text_at(item, "prefix"))});
+    read_reference(item, fill, declared.back());
+  }
+  for (const Value& item : env) declared.push_back(variable_of_item(item, fill));
+  return declared;
+}
+
+Environment environment_of(std::span<const DeclaredVariable> declared,
+                           const DataOfObject& data_of) {
+  Environment environment;
+  for (const DeclaredVariable& one : declared) {
+    const Environment data =
+        data_of && !one.object.empty() ? data_of(one.object) : Environment{{any_variable, ""}};
+    if (one.is_whole_object)
+      add_whole_object(one, data, environment);
+    else
+      add_one_variable(one, data, environment);
+  }
+  return environment;
+}
+
+std::string lasting_volume(const Value& volume) {
+  for (const Member& source : volume.members) {
+    if (is_one_of(source.key, passing_volumes) || is_null(source.value)) continue;
+    if (source.key == "persistentVolumeClaim")
+      return "claim " + in_quotes(filled_text_at(source.value, "claimName"));
+    std::vector<std::string> names;
+    for (const std::string_view field : naming_fields)
+      if (auto name = filled_text_at(source.value, field); !name.empty())
+        names.push_back(std::move(name));
+    return source.key + " volume " +
+           in_quotes(names.empty() ? filled_text_at(volume, "name") : joined(names, ":"));
+  }
+  return {};
+}
+
+std::string claim_of_template(std::string_view name, std::string_view stateful_set) {
+  return "claim " + in_quotes(std::string(name) + '-' + std::string(stateful_set) + "-0");
+}
+
+std::string mounted_part(std::string volume, const Value& mount) {
+  const auto part = filled_text_at(mount, "subPath") + filled_text_at(mount, "subPathExpr");
+  if (volume.empty() || part.empty()) return volume;
+  return "directory " + in_quotes(part) + " of " + volume;
+}
+
+}  // namespace tempo_admission::helm
