@@ -15,6 +15,7 @@ add_room(yaml
     go/time.cpp
     go/value.cpp
     go/written_value.cpp
+    mapping_editor.cpp
     moved_entry.cpp
     nested_entries.cpp
     node_count.cpp
@@ -28,5 +29,6 @@ add_room(yaml
     scalar_edit.cpp
     source_text.cpp
     text_origin.cpp
+    written_entries.cpp
   PUBLIC catalog
   PRIVATE PkgConfig::libyaml)

@@ -14,7 +14,7 @@ namespace {
 
 using Path = std::vector<std::string_view>;
 
-constexpr std::uint32_t step = 2;  // columns from a key to those below it
+constexpr std::uint32_t nesting_step = 2;  // columns from a key to those below it
 
 std::optional<BlockEntry> entry_named(const LineIndex& lines,
                                       const std::vector<BlockEntry>& entries,
@@ -111,7 +111,7 @@ std::optional<std::string> written_at(const LineIndex& lines, const BlockLines& 
   if (place.path.empty()) return joined_to(lines, blocks, entry, place);
   auto indent = place.siblings.front().indent;
   std::string text;
-  for (std::size_t i = 0; i + 1 < place.path.size(); ++i, indent += step)
+  for (std::size_t i = 0; i + 1 < place.path.size(); ++i, indent += nesting_step)
     text += '\n' + std::string(indent, ' ') + std::string(place.path[i]) + ':';
   const auto moved = entry_text(lines, entry, place.path.back(), indent);
   return moved ? std::optional(text + '\n' + *moved) : std::nullopt;

@@ -5,7 +5,7 @@ add_room_test(yaml
           go/key_order_test.cpp go/resolve_test.cpp text_origin_test.cpp go/value_test.cpp
     go/decoding_order_test.cpp go/written_value_test.cpp
           reading/event_reader_test.cpp reading/fault_test.cpp reading/read_stream_test.cpp
-          reading/tree_builder_test.cpp block_lines_test.cpp moved_entry_test.cpp node_count_test.cpp nested_entries_test.cpp
+          reading/tree_builder_test.cpp block_lines_test.cpp mapping_editor_test.cpp moved_entry_test.cpp node_count_test.cpp nested_entries_test.cpp
   LINK PkgConfig::libyaml)
 
 # Compared with go-yaml's answers.
