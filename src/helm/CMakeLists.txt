@@ -7,6 +7,7 @@ set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/embedded_text.cpp PROPER
 add_room(helm
   SOURCES
     ${CMAKE_CURRENT_BINARY_DIR}/embedded_text.cpp
+    carried_values.cpp
     chart_config.cpp
     chart_data.cpp
     chart_pods.cpp

@@ -8,7 +8,9 @@
 #include <set>
 #include <string_view>
 #include <tuple>
+#include "helm/carried_values.hpp"
 #include "helm/chart_config.hpp"
+#include "helm/moved_keys.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
@@ -21,10 +23,10 @@ namespace {
 
 using PathSet = std::set<std::string, std::less<>>;
 
-// Where charts before 3.0 read the retention, and where later ones do.
-constexpr std::string_view old_retention = "compactor.config.compaction.block_retention";
-constexpr std::string_view new_retention =
-    "backendScheduler.config.provider.compaction.compaction.block_retention";
+// Keys with which the workers of charts since 3.0 get a retention all the same.
+constexpr auto other_retentions = std::to_array<std::string_view>(
+    {"backendWorker.config.compaction.block_retention",
+     "tempo.structuredConfig.backend_worker.compaction.block_retention"});
 
 // What people write for a field of tempo.yaml.
 constexpr auto other_names = std::to_array<std::pair<std::string_view, std::string_view>>({
@@ -188,6 +190,17 @@ std::string advice_for(const IgnoredKey& key, const KeyReader& reader) {
   return "remove it";
 }
 
+// `more` continues the message.
+Diagnostic about_member(const Member& member, std::string_view path, const std::string& more,
+                        std::string hint, const KeyReader& reader) {
+  const std::string whole = reader.root + std::string(path);
+  auto found = diagnostic(code::values_ignored_key, reader.texts.place(member),
+                          "the chart " + reader.chart + " does not read '" + whole + "'" + more,
+                          std::move(hint), whole);
+  if (reader.is_installed) add_carrying_edit(path, reader.values, reader.texts, found);
+  return found;
+}
+
 }  // namespace
 
 std::vector<IgnoredKey> ignored_keys(const ChartValues& values) {
@@ -213,32 +226,54 @@ bool is_never_read(const IgnoredKey& key, const ChartRelease& release) {
          });
 }
 
-Diagnostics describe_ignored(const IgnoredKey& key, const KeyReader& reader) {
+Diagnostic describe_ignored(const IgnoredKey& key, const KeyReader& reader) {
+  const auto tenants = key_of_tenants_like(key, *reader.values.release);
+  if (!tenants) return about_member(*key.member, key.path(), "", advice_for(key, reader), reader);
+  auto error = about_member(*key.member, key.path(), ": these tenants are not rendered",
+                            "did you mean '" + reader.root + *tenants + "'?", reader);
+  error.severity = Severity::error;
+  return error;
+}
+
+std::optional<Diagnostic> lost_retention(const KeyReader& reader) {
   const ChartValues& values = reader.values;
-  const std::string& root = reader.root;
-  const auto about = [&](const Member& member, std::string_view path, const std::string& more,
-                         std::string hint) {
-    const std::string whole = root + std::string(path);
-    return diagnostic(code::values_ignored_key, reader.texts.place(member),
-                      "the chart " + reader.chart + " does not read '" + whole + "'" + more,
-                      std::move(hint), whole);
-  };
-  if (const auto tenants = key_of_tenants_like(key, *values.release)) {
-    auto error = about(*key.member, key.path(), ": these tenants are not rendered",
-                       "did you mean '" + root + *tenants + "'?");
-    error.severity = Severity::error;
-    return {error};
-  }
-  Diagnostics found{about(*key.member, key.path(), "", advice_for(key, reader))};
-  const Member* written = member_at(*values.users, old_retention);
   const Value instead = values.at(new_retention);
-  if (written != nullptr && old_retention.starts_with(key.path() + '.') && !instead.source &&
-      is_text(&instead))
-    found.push_back(about(
-        *written, old_retention,
-        ": the retention is lost, and traces are deleted after " + std::string(string_of(&instead)),
-        "move it to '" + root + std::string(new_retention) + "'"));
-  return found;
+  const auto is_written = [&](std::string_view path) {
+    return find_path(*values.users, path) != nullptr;
+  };
+  if (values.release->reads(old_retention) || instead.source || !is_text(&instead) ||
+      std::ranges::any_of(other_retentions, is_written))
+    return std::nullopt;
+  const auto row = std::ranges::find_if(moved_keys, [&](const MovedKey& one) {
+    const Value* written = one.to == new_retention ? find_path(*values.users, one.from) : nullptr;
+    return written != nullptr &&
+           (one.moves != Moves::flag || !value_of_flag(*written, one.words).empty());
+  });
+  if (row == moved_keys.end() || is_read_by_template(*values.users, row->from)) return std::nullopt;
+  const std::string what =
+      row->moves == Moves::flag ? "the value of -" + std::string(row->words) : "it";
+  return about_member(
+      *member_at(*values.users, row->from), row->from,
+      ": the retention is lost, and traces are deleted after " + std::string(string_of(&instead)),
+      "move " + what + " to " + in_quotes(reader.root + std::string(new_retention)), reader);
+}
+
+std::optional<Diagnostic> misplaced_tenants(const KeyReader& reader) {
+  const ChartValues& values = reader.values;
+  for (const MovedKey& row : moved_keys) {
+    const Value* written =
+        row.moves == Moves::tenants ? find_path(*values.users, row.from) : nullptr;
+    if (written == nullptr || !is_in_range(values.release->label(), row.charts) ||
+        tenants_among(*written).empty() || is_read_by_template(*values.users, row.from))
+      continue;
+    auto found =
+        about_member(*member_at(*values.users, row.from), row.from, "",
+                     "move them to " + in_quotes(reader.root + std::string(row.to)), reader);
+    found.message =
+        "the chart " + reader.chart + " does not read tenants in " + in_quotes(found.path);
+    return found;
+  }
+  return std::nullopt;
 }
 
 }  // namespace tempo_admission::helm

@@ -2,6 +2,7 @@
 // meant. Knows nothing of how the release was chosen.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -38,8 +39,15 @@ struct KeyReader {
   const std::string& root;   // the path of the values in their file
   const Texts& texts;
   HasField has_field;
+  bool is_installed = false;  // the values are known to be for this release, so they may be edited
 };
 
-[[nodiscard]] Diagnostics describe_ignored(const IgnoredKey& key, const KeyReader& reader);
+[[nodiscard]] Diagnostic describe_ignored(const IgnoredKey& key, const KeyReader& reader);
+
+// The finding for a retention that is only where older releases read it, even below an anchor.
+[[nodiscard]] std::optional<Diagnostic> lost_retention(const KeyReader& reader);
+
+// The finding for tenants below the key that older releases read them from.
+[[nodiscard]] std::optional<Diagnostic> misplaced_tenants(const KeyReader& reader);
 
 }  // namespace tempo_admission::helm

@@ -8,6 +8,7 @@
 #include "helm/chart_config.hpp"
 #include "helm/ignored_keys.hpp"
 #include "helm/installation.hpp"
+#include "helm/moved_keys.hpp"
 #include "helm/passage.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -211,11 +212,19 @@ void add_ignored_keys(const Installation& installation, const ChartValues& today
     const bool is_left_out = !(is_known || is_unread) ||
                              std::ranges::count(installation.keys, key.member, &Found::member) > 0;
     if (is_left_out && today.release->ignores(key.parent, key.member->key)) continue;
-    for (Diagnostic& one : describe_ignored(key, reader)) {
-      if (is_unread) one.severity = Severity::warning;
-      found.push_back(std::move(one));
-    }
+    found.push_back(describe_ignored(key, reader));
+    if (is_unread) found.back().severity = Severity::warning;
   }
+}
+
+// Reports the settings that are where only older releases read them.
+void add_moved_settings(const Installation& installation, const ChartValues& today,
+                        const KeyReader& reader, Diagnostics& found) {
+  const bool is_known = installation.label && is_recorded(*installation.label);
+  if (is_known || today.release->reads(old_retention))
+    if (auto lost = lost_retention(reader)) found.push_back(*std::move(lost));
+  if (!reader.is_installed) return;
+  if (auto tenants = misplaced_tenants(reader)) found.push_back(*std::move(tenants));
 }
 
 }  // namespace
@@ -266,8 +275,14 @@ void add_config(const Installation& installation, const std::vector<ChartValues>
   }
   const std::string chart =
       installation.label || is_upgrade ? read.release->label() : std::string(read.release->name);
-  add_ignored_keys(installation, today, {read, chart, installation.root, texts, settings.has_field},
-                   file.changes);
+  const KeyReader reader{.values = read,
+                         .chart = chart,
+                         .root = installation.root,
+                         .texts = texts,
+                         .has_field = settings.has_field,
+                         .is_installed = installation.label && !is_upgrade};
+  add_ignored_keys(installation, today, reader, file.changes);
+  add_moved_settings(installation, today, reader, file.changes);
 }
 
 }  // namespace tempo_admission::helm

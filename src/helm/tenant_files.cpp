@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <variant>
+#include <vector>
+#include "helm/carried_values.hpp"
 #include "helm/ignored_keys.hpp"
 #include "helm/installation.hpp"
 #include "helm/passage.hpp"
@@ -41,12 +43,11 @@ class Renderer {
       : installation_(installation), texts_(texts), settings_(settings), result_(result) {}
 
   void render() {
-    const auto releases = possible_releases(installation_);
-    auto tempo = running_tempo(installation_, releases.back(), texts_);
-    tempo.bundled_store = bundled_store_of(values_to_read(releases.back(), settings_));
+    auto tempo = running_tempo(installation_, releases_.back(), texts_);
+    tempo.bundled_store = bundled_store_of(values_to_read(releases_.back(), settings_));
     for (const Found& found : installation_.keys) render_key(found, tempo);
-    add_config(installation_, releases, texts_, settings_, result_);
-    add_extra_objects(installation_, releases.back(), texts_, result_);
+    add_config(installation_, releases_, texts_, settings_, result_);
+    add_extra_objects(installation_, releases_.back(), texts_, result_);
     if (auto open = check_gateway_values(installation_, texts_))
       result_.open_gateways.push_back(*std::move(open));
   }
@@ -135,6 +136,9 @@ class Renderer {
     file.changes.push_back(diagnostic(
         code::values_ignored_key, file.position,
         "this version of the chart does not read '" + found.path + "'", std::move(hint)));
+    if (installation_.label && settings_.upgrade_to.empty())
+      add_carrying_edit(found.path.substr(installation_.root.size()), releases_.back(), texts_,
+                        file.changes.back());
     // Tenants are lost for certain only where the chart's release is known.
     if (!has_defaults && installation_.label && is_recorded(found.label) &&
         found.member->key != "structuredConfig")
@@ -152,6 +156,7 @@ class Renderer {
   Texts& texts_;
   const Settings& settings_;
   TenantFiles& result_;
+  const std::vector<ChartValues> releases_ = possible_releases(installation_);
 };
 
 }  // namespace

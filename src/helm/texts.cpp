@@ -223,6 +223,13 @@ Position Texts::place(const yaml::Node& node, std::uint32_t text) const {
   return texts_[text].source.in_file(node.written_at());
 }
 
+std::optional<Texts::Editable> Texts::editable(std::uint32_t text) const {
+  const Text& own = texts_[text];
+  if (!own.source.origin || own.source.origin->is_quoted) return std::nullopt;
+  return Editable{
+      .lines = own.lines, .document = own.document.document(), .origin = *own.source.origin};
+}
+
 std::optional<yaml::TextOrigin> Texts::origin_of(const Value& string) const {
   const Text& outer = texts_[string.text];
   auto inner = yaml::origin_of(string.source, outer.lines);

@@ -80,6 +80,15 @@ class Texts {
   // The origin of a string's text; nullopt if positions in it cannot be mapped.
   [[nodiscard]] std::optional<yaml::TextOrigin> origin_of(const yaml::Value& string) const;
 
+  // A document whose lines are lines of a file.
+  struct Editable {
+    const LineIndex& lines;
+    const yaml::Document& document;
+    const yaml::TextOrigin& origin;
+  };
+  // `text` is a Value's. nullopt if the document is packed, quoted, folded or made of a parameter.
+  [[nodiscard]] std::optional<Editable> editable(std::uint32_t text) const;
+
  private:
   struct Source {
     std::optional<yaml::TextOrigin> origin = {};

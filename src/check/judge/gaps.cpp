@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <string>
+#include <string_view>
 #include <utility>
 #include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::check {
@@ -18,6 +21,33 @@ bool has_variable(std::string_view text, Gaps gaps) {
   return std::ranges::any_of(gaps, [text](const Gap& gap) {
     return !gap.variable.empty() && text.find(gap.variable) != text.npos;
   });
+}
+
+// Values may move beside one unknown value, unless the edit writes each key of its path.
+bool may_clash(const Gap& gap, const Edit& edit) {
+  if (gap.lack == Lack::file) return false;
+  const auto path = names_in_path(gap.only_value);
+  const auto is_written = [&](std::string_view key) {
+    return edit.replacement.find(key) != std::string::npos;
+  };
+  return gap.lack == Lack::patch || std::ranges::all_of(path, is_written);
+}
+
+// A finding that moves values keeps its edit if no gap can be at their new place.
+void demote_for(Gaps gaps, ReportedFinding& found) {
+  Diagnostic& what = found.finding.what;
+  const bool is_move = what.code == code::values_ignored_key.code;
+  auto edits = std::move(what.edits);
+  auto reason = std::move(what.no_edits_because);
+  demote(found);
+  if (!is_move) return;
+  const auto clashes = [&](const Gap& gap) { return may_clash(gap, edits.front()); };
+  if (edits.empty())
+    what.no_edits_because = std::move(reason);
+  else if (std::ranges::any_of(gaps, clashes))
+    what.no_edits_because = "values that are not known may be at the new place";
+  else
+    what.edits = std::move(edits);
 }
 
 }  // namespace
@@ -64,7 +94,7 @@ void soften(CheckResult& result, Gaps gaps) {
   for (ReportedFinding& found : result.findings) {
     const Diagnostic& what = found.finding.what;
     if (worst == Lack::patch || what.severity == Severity::warning || is_about_absence(what))
-      demote(found);
+      demote_for(gaps, found);
   }
   settle(result);
   const auto stops_tempo = [](const ReportedFinding& found) {

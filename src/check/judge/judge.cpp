@@ -51,11 +51,14 @@ Verdict judge_batch(const Batch& batch, ReadingJudge& judge, CheckRun& run) {
   return verdict;
 }
 
-// Each comment belongs to the nearest result above it. `verdicts` are those of one file.
-void note_unfinished_fixes(const Source& file, std::span<Verdict> verdicts, const Scales& scales) {
+// Each comment belongs to the nearest result above it. `verdicts` are those of one file. It may
+// be read both as objects and as values, and each reading reports its own comments.
+void note_comments_of_file(const Batch& first, std::span<Verdict> verdicts, const Scales& scales) {
+  const Source& file = *first.source;
   const std::vector<CheckResult*> results = results_of(verdicts);
   if (results.empty()) return;
   for (const ReportedFinding& found : unfinished_fixes(file.lines)) {
+    if (is_about_values(found, file.lines) != (first.of == Batch::Of::values)) continue;
     auto line = results.front()->line;
     for (const CheckResult* result : results)
       if (result->line <= found.in_file->line) line = std::max(line, result->line);
@@ -71,8 +74,7 @@ void note_unfinished_fixes(std::span<Verdict> verdicts, const Scales& scales) {
     const auto end = std::ranges::find_if(verdicts, [&](const Verdict& one) {
       return one.batch->source != first.source && one.batch->of != Batch::Of::resources;
     });
-    if (first.of != Batch::Of::values)
-      note_unfinished_fixes(*first.source, {verdicts.begin(), end}, scales);
+    note_comments_of_file(first, {verdicts.begin(), end}, scales);
     verdicts = {end, verdicts.end()};
   }
 }

@@ -31,4 +31,8 @@ std::vector<ReportedFinding> unfinished_fixes(const LineIndex& file) {
   return found;
 }
 
+bool is_about_values(const ReportedFinding& found, const LineIndex& file) {
+  return file.rest_of_line(*found.in_file).substr(fix_marker.size()).starts_with("the chart ");
+}
+
 }  // namespace tempo_admission::check

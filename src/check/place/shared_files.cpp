@@ -46,9 +46,12 @@ Editor editor_of(const PlacedView& placed) {
 bool objects_to(const Editor& other, const EditName& edit, const ReportedFinding& found,
                 const Editor& own) {
   const bool is_default = found.finding.what.code == code::configmap_defaults_lost.code;
+  // Two releases of a chart may install one Tempo, and the edit of a key may start at any line.
+  const bool is_of_chart = found.finding.what.code == code::values_ignored_key.code;
+  const Position at = is_of_chart ? found.in_file.value_or(Position()) : std::get<1>(edit);
   const auto& lines = other.placed.view->lines;
-  return (is_default || other.tempo != own.tempo) && !other.edits.contains(edit) &&
-         (!lines || lines->contains({std::get<0>(edit), std::get<1>(edit).line}));
+  return (is_default || is_of_chart || other.tempo != own.tempo) && !other.edits.contains(edit) &&
+         (!lines || lines->contains({std::get<0>(edit), at.line}));
 }
 
 void withhold_unshared_edits(std::vector<PlacedView>& views) {
