@@ -124,7 +124,17 @@ def containers(release: Release, keys: set[Keys]) -> set[Fact]:
     rendered = helm_template(release.directory, nested(settings))
     if UNKNOWN_KEY in rendered:
         sys.exit(f"{release.directory}: a mapping is free-form, but its templates do not show it")
-    facts = set()
+    found = containers_in(release, rendered, shared_tag)
+    if "compactor" not in found and at(release.defaults, ("backendScheduler", "enabled")) is False:
+        # The backend scheduler takes the compactor's place.
+        without = helm_template(release.directory, nested([*settings, (("backendScheduler", "enabled"), False)]))
+        found["compactor"] = containers_in(release, without, shared_tag)["compactor"] | {"if": ["!backendScheduler.enabled"]}
+    return {("containers", name, json.dumps(sources)) for name, sources in found.items()}
+
+
+def containers_in(release: Release, rendered: str, shared_tag: Keys) -> dict[str, dict[str, list[str]]]:
+    """The marked values in the flags and the tag of each container that runs Tempo."""
+    found = {}
     for manifest in yaml.load_all(rendered, yaml.CSafeLoader):
         for container in at(manifest, ("spec", "template", "spec", "containers")) or []:
             if "-config.file=/conf/tempo.yaml" in container.get("args", []):
@@ -135,8 +145,8 @@ def containers(release: Release, keys: set[Keys]) -> set[Fact]:
                 switch = ("backendScheduler" if name == "backendWorker" else name, "enabled")
                 if at(release.defaults, switch) is not None:
                     sources["if"] = [".".join(switch)]
-                facts.add(("containers", container["name"], json.dumps(sources)))
-    return facts
+                found[container["name"]] = sources
+    return found
 
 
 @dataclass

@@ -1,5 +1,6 @@
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <string>
 
 #include "helm/installation.hpp"
@@ -46,6 +47,15 @@ TEST(RunningTempo, ExpandsOnlyIfEveryComponentDoes) {
   EXPECT_FALSE(distributed(three + "ingester: {replicas: 3}").expands_env);
   EXPECT_FALSE(distributed("querier" + expanding).expands_env);
   EXPECT_TRUE(distributed("querier" + expanding).some_expand_env);
+}
+
+TEST(RunningTempo, HasACompactorUnlessTheSchedulerTakesItsPlace) {
+  const auto compactors = [](const std::string& values) {
+    const auto made = rendered({values}, {.name = "tempo-distributed", .version = "2.26.2"});
+    return std::ranges::count(made->configs.at(0).back().tempo.targets, "compactor");
+  };
+  EXPECT_EQ(compactors("backendScheduler: {enabled: false}"), 1);
+  EXPECT_EQ(compactors("backendScheduler: {enabled: true}"), 0);
 }
 
 TEST(RunningTempo, HasTheGlobalArgumentsOfAnUmbrellaButNotOfANeighbour) {

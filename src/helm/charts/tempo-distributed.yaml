@@ -995,6 +995,9 @@ tempo-distributed >=2.17.0 <2.24.0:
   templates:
     config: 3432793617
 tempo-distributed >=2.17.0 <3.0.0:
+  containers:
+    compactor: {args: [global.extraArgs, defaults.extraArgs, compactor.extraArgs], tag: [compactor.image.tag, tempo.image.tag],
+        if: ['!backendScheduler.enabled']}
   defaults:
     backendScheduler.enabled: false
   fields:
