@@ -8,6 +8,7 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "discovery/installations/environments.hpp"
 #include "discovery/installations/found.hpp"
 #include "discovery/text/object.hpp"
 #include "discovery/text/trees.hpp"
@@ -182,6 +183,7 @@ Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> fi
   const Scopes scopes(repository);
   std::set<std::string> used;
   std::vector<Found> found = releases_in(scopes, repository, used);
+  for (Found& one : found) add_data_of_stores(one, scopes, repository);
 
   append(found, containers_with_files(scopes, repository, used));
   scopes.for_each(&Declarations::resources,

@@ -47,7 +47,8 @@ std::string full_name_of(const Installation& installation) {
     return std::string(given);
   const auto other_name = string_of(find_member(values, "nameOverride"));
   const std::string name(other_name.empty() ? "tempo" : other_name);
-  const std::string release = installation.name.empty() ? "tempo" : installation.name;
+  const std::string release =
+      installation.release->name.empty() ? "tempo" : installation.release->name;
   return release.find(name) == std::string::npos ? release + '-' + name : release;
 }
 
@@ -61,8 +62,12 @@ std::string volume_named(std::string_view name, std::span<const Value> volumes) 
 
 Environment environment_in_chart(const ChartContainer& container,
                                  const Installation& installation) {
-  return environment_of(declared_variables(items_for(container, installation, "extraEnvFrom"),
-                                           items_for(container, installation, "extraEnv")));
+  const auto declared = declared_variables(items_for(container, installation, "extraEnvFrom"),
+                                           items_for(container, installation, "extraEnv"));
+  return environment_of(declared, [&](const std::string& object) {
+    const auto& known = installation.release->objects;
+    return known.contains(object) ? known.at(object) : unknown_data();
+  });
 }
 
 std::vector<FileSystem> mounts_in_chart(const ChartContainer& container,

@@ -9,7 +9,7 @@
 
 namespace tempo_admission::helm {
 
-// ConfigMaps and Secrets count by their names.
+// A ConfigMap or Secret that the release does not know counts by its name.
 [[nodiscard]] Environment environment_in_chart(const ChartContainer& container,
                                                const Installation& installation);
 

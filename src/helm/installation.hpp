@@ -6,6 +6,7 @@
 #include <vector>
 #include "helm/chart_config.hpp"
 #include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/helm/rendering.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/texts.hpp"
@@ -29,7 +30,7 @@ struct Installation {
   // The outermost `global.extraArgs`, which Helm passes down to subcharts; null if there is none.
   const yaml::Value* global_args = nullptr;
   const yaml::Value* outer_global = nullptr;  // `global` at the top of the release's values
-  std::string name = {};                      // of the release; empty if nobody says it
+  const Release* release = nullptr;           // that the values are of; never null
   std::string image_tag = {};                 // as in Settings
   Position start = {};                        // of the release
   bool is_complete = true;  // false if the chart gets more values, which could not be read

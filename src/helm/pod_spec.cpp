@@ -128,8 +128,7 @@ Environment environment_of(std::span<const DeclaredVariable> declared,
                            const DataOfObject& data_of) {
   Environment environment;
   for (const DeclaredVariable& one : declared) {
-    const Environment data =
-        data_of && !one.object.empty() ? data_of(one.object) : Environment{{any_variable, ""}};
+    const Environment data = one.object.empty() ? Environment() : data_of(one.object);
     if (one.is_whole_object)
       add_whole_object(one, data, environment);
     else

@@ -154,7 +154,7 @@ class Search {
           one.values == own && !release_.is_chart_unknown && is_in_table(base_name(chart.name));
       one.start = values.start;
       one.outer_global = find_member(values.merged, "global");
-      one.name = release_.name;
+      one.release = &release_;
     }
     return std::move(installations_);
   }

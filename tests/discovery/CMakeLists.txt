@@ -1,1 +1,1 @@
-add_room_test(discovery SOURCES file_groups_test.cpp)
+add_room_test(discovery SOURCES file_groups_test.cpp installed_facts_test.cpp)

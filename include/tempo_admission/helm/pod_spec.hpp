@@ -41,9 +41,13 @@ using FillText = std::function<std::string(const std::string&)>;
 // Returns fingerprints by the keys of an object. It has `any_variable` if more keys may be there.
 using DataOfObject = std::function<Environment(const std::string& object)>;
 
-// Without `data_of`, no object is known.
+// The data of an object that is not among the files.
+[[nodiscard]] inline Environment unknown_data() {
+  return {{any_variable, ""}};
+}
+
 [[nodiscard]] Environment environment_of(std::span<const DeclaredVariable> declared,
-                                         const DataOfObject& data_of = {});
+                                         const DataOfObject& data_of);
 
 // The next three return words for FileSystem::volume.
 // Of an item of `volumes`; empty if its files go with the pod.

@@ -1,6 +1,7 @@
 // A release of a Helm chart: which chart it is. Knows nothing of its values.
 #pragma once
 
+#include <map>
 #include <string>
 
 namespace tempo_admission::helm {
@@ -18,6 +19,8 @@ struct Release {
   std::string subchart = {};      // in an umbrella chart, the path of the values for `chart`
   bool is_complete = true;        // false if the chart gets more values than these
   std::string name = {};          // Helm's name for it; empty if nobody says it
+  // Fingerprints by key, of the known ConfigMaps and Secrets that its pods take variables from.
+  std::map<std::string, std::map<std::string, std::string>> objects = {};
 };
 
 }  // namespace tempo_admission::helm

@@ -1,10 +1,14 @@
 #include "discovery/installations/environments.hpp"
 
+#include <algorithm>
+#include <set>
 #include <string>
 #include <string_view>
 #include "discovery/text/file_names.hpp"
 #include "discovery/text/trees.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/layers.hpp"
 
 namespace tempo_admission::discovery {
 namespace {
@@ -37,10 +41,28 @@ void add_generated_env(const std::string& kustomization, const Store& store, Rep
   }
 }
 
+void add_objects_of_env(const Value& values, std::set<std::string>& objects) {
+  for (const helm::DeclaredVariable& one :
+       helm::declared_variables(items_at(values, "extraEnvFrom"), items_at(values, "extraEnv")))
+    if (!one.object.empty()) objects.insert(one.object);
+  for (const Member& member : values.members) add_objects_of_env(member.value, objects);
+}
+
+// Only the values of a release that may have a reference are merged.
+std::set<std::string> objects_of_env(const Release& release, Documents& documents) {
+  const auto has_reference = [&](const std::string& file) {
+    return has_any_word(documents.text(file).value_or(""), {"extraEnv"});
+  };
+  std::set<std::string> objects;
+  if (std::ranges::any_of(files_of(release), has_reference))
+    add_objects_of_env(merge_values(release, documents).values.merged, objects);
+  return objects;
+}
+
 }  // namespace
 
 helm::Environment data_of_store(const Store* store, Repository& repository) {
-  if (store == nullptr) return {{helm::any_variable, ""}};
+  if (store == nullptr) return helm::unknown_data();
   helm::Environment data;
   // The entries of a store lack what `envs` gives it, which is why it has a gap there.
   for (const Gap& gap : store->origin.gaps)
@@ -54,6 +76,16 @@ helm::Environment data_of_store(const Store* store, Repository& repository) {
                           : helm::fingerprint_of(repository.documents.text(file).value_or(""));
   }
   return data;
+}
+
+void add_data_of_stores(Found& found, const Scopes& scopes, Repository& repository) {
+  Installation& one = found.installation;
+  if (!found.is_tempos || !one.release || !one.recipe) return;
+  Origin from{.place = one.place};
+  from.place.namespace_name = one.recipe->namespace_name;
+  for (const std::string& object : objects_of_env(*one.release, repository.documents))
+    if (const Store* store = scopes.store(object, from, *found.scope))
+      one.release->objects[object] = data_of_store(store, repository);
 }
 
 }  // namespace tempo_admission::discovery

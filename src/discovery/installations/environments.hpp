@@ -1,6 +1,8 @@
-// The variables that a container can take from a ConfigMap or Secret. Knows nothing of containers.
+// The variables that a container can take from a ConfigMap or Secret.
 #pragma once
 
+#include "discovery/installations/found.hpp"
+#include "discovery/installations/scopes.hpp"
 #include "discovery/text/repository.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/helm/pod_spec.hpp"
@@ -9,5 +11,8 @@ namespace tempo_admission::discovery {
 
 // Returns fingerprints by the keys of the store, which is null if it is not among the files.
 [[nodiscard]] helm::Environment data_of_store(const Store* store, Repository& repository);
+
+// Gives a release of one of Tempo's charts the data of the stores that its values refer to.
+void add_data_of_stores(Found& found, const Scopes& scopes, Repository& repository);
 
 }  // namespace tempo_admission::discovery
