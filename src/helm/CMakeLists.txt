@@ -21,6 +21,7 @@ add_room(helm
     pod_spec.cpp
     running_tempo.cpp
     search.cpp
+    template_reads.cpp
     tenant_files.cpp
     tenants_chart.cpp
     tenants_gateway.cpp

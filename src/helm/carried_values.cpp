@@ -9,8 +9,8 @@
 #include <string_view>
 #include <utility>
 #include <vector>
-#include "helm/ignored_keys.hpp"
 #include "helm/moved_keys.hpp"
+#include "helm/template_reads.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
@@ -34,12 +34,13 @@ constexpr auto starts_of_limits = std::to_array<std::string_view>(
     {"ingestion", "read", "compaction", "metrics_generator", "global", "storage", "forwarders",
      "cost_attribution", "max_", "block_retention", "parquet_"});
 
+bool starts_like_limit(const Member& member) {
+  return std::ranges::any_of(starts_of_limits,
+                             [&](std::string_view start) { return member.key.starts_with(start); });
+}
+
 // It has a limit, and its own name is not that of a setting.
 bool is_tenant_entry(const Member& member) {
-  const auto starts_like_limit = [](const Member& one) {
-    return std::ranges::any_of(starts_of_limits,
-                               [&](std::string_view start) { return one.key.starts_with(start); });
-  };
   const bool is_own_setting = is_one_of(member.key, starts_of_limits) ||
                               member.key.starts_with("metrics_generator_") ||
                               member.key == "defaults" || is_one_slip(member.key, "defaults");
@@ -109,6 +110,8 @@ class Carrier {
     switch (row.moves) {
       case Moves::value:
         return carry_value(from, keys_in(row.to));
+      case Moves::settings:
+        return carry_settings(from, keys_in(row.to));
       case Moves::tenants:
         return carry_tenants(from, keys_in(row.to));
       case Moves::flag:
@@ -164,6 +167,14 @@ class Carrier {
       for (const Member& member : value_at_keys(own_, from)->members) keys.push_back(member.key);
     if (keys.empty()) return carry_whole(from, to);
     for (const std::string& key : keys) carry_value(with_key(from, key), with_key(to, key));
+  }
+
+  // The chart adds `defaults`, beside which Tempo refuses the flat format.
+  void carry_settings(const KeyPath& from, const KeyPath& to) {
+    if (std::ranges::none_of(value_at_keys(own_, from)->members, starts_like_limit))
+      return carry_value(from, to);
+    refuse("its limits are in the flat format; write them below " +
+           in_quotes(joined(with_key(to, "defaults"), ".")));
   }
 
   // Tempo takes a tenant as a whole, so two blocks of one tenant are not merged.

@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <array>
 #include <optional>
-#include <set>
 #include <string_view>
 #include <tuple>
 #include "helm/carried_values.hpp"
 #include "helm/chart_config.hpp"
 #include "helm/moved_keys.hpp"
+#include "helm/template_reads.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
@@ -20,8 +20,6 @@
 
 namespace tempo_admission::helm {
 namespace {
-
-using PathSet = std::set<std::string, std::less<>>;
 
 // Keys with which the workers of charts since 3.0 get a retention all the same.
 constexpr auto other_retentions = std::to_array<std::string_view>(
@@ -41,36 +39,6 @@ constexpr auto other_names = std::to_array<std::pair<std::string_view, std::stri
 constexpr auto grouping_levels = std::to_array<std::string_view>(
     {"tempo", "defaults", "global", "config", "compaction", "storage", "trace", "traces", "server",
      "image", "monitoring", "metamonitoring", "singlebinary"});
-
-// Adds the path after each "Values" in a template: "a.b." of ".Values.a.b", and "" where the
-// template takes all values.
-void add_paths_read(std::string_view text, PathSet& paths) {
-  constexpr std::string_view start = ".Values";
-  if (text.find("{{") == std::string_view::npos) return;
-  for (auto at = text.find(start); at != std::string_view::npos; at = text.find(start)) {
-    text.remove_prefix(at + start.size());
-    const std::string path(text.begin(), std::ranges::find_if_not(text, [](char c) {
-                             return is_letter_or_digit(c) || c == '_' || c == '.';
-                           }));
-    paths.insert(path.empty() ? path : path.substr(1) + '.');
-  }
-}
-
-void add_paths_read(const Value& value, PathSet& paths) {
-  add_paths_read(string_of(&value), paths);
-  for (const Value& item : value.items) add_paths_read(item, paths);
-  for (const Member& member : value.members) add_paths_read(member.value, paths);
-}
-
-// Whether one of `paths` is above the key, below it, or the key itself.
-bool is_read(std::string_view key, const PathSet& paths) {
-  const std::string path = std::string(key) + '.';
-  const auto below = paths.lower_bound(path);
-  if (paths.contains("") || (below != paths.end() && below->starts_with(path))) return true;
-  for (auto dot = path.find('.'); dot != std::string::npos; dot = path.find('.', dot + 1))
-    if (paths.contains(std::string_view(path).substr(0, dot + 1))) return true;
-  return false;
-}
 
 bool has_anchor(const Value& value) {
   if (value.source && value.source.is_alias()) return false;
@@ -207,16 +175,9 @@ std::vector<IgnoredKey> ignored_keys(const ChartValues& values) {
   std::vector<IgnoredKey> keys;
   add_ignored(*values.users, "", *values.release, keys);
   if (keys.empty()) return keys;
-  PathSet paths;
-  add_paths_read(*values.users, paths);
-  std::erase_if(keys, [&paths](const IgnoredKey& key) { return is_read(key.path(), paths); });
+  const TemplateReads reads(*values.users);
+  std::erase_if(keys, [&reads](const IgnoredKey& key) { return reads.has(key.path()); });
   return keys;
-}
-
-bool is_read_by_template(const Value& values, std::string_view path) {
-  PathSet paths;
-  add_paths_read(values, paths);
-  return is_read(path, paths);
 }
 
 bool is_never_read(const IgnoredKey& key, const ChartRelease& release) {

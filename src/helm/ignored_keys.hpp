@@ -4,7 +4,6 @@
 
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 #include "helm/chart_config.hpp"
 #include "helm/value_trees.hpp"
@@ -25,9 +24,6 @@ struct IgnoredKey {
 // Only the highest key of a block. Leaves out keys that are empty, that hold an anchor, that come
 // from one, and that a template in the values may read.
 [[nodiscard]] std::vector<IgnoredKey> ignored_keys(const ChartValues& values);
-
-// Whether a template in the values may read the key at `path`.
-[[nodiscard]] bool is_read_by_template(const yaml::Value& values, std::string_view path);
 
 // Whether no recorded release of this chart reads the key.
 [[nodiscard]] bool is_never_read(const IgnoredKey& key, const ChartRelease& release);

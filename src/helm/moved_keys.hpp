@@ -9,10 +9,11 @@
 namespace tempo_admission::helm {
 
 enum class Moves : std::uint8_t {
-  value,    // all of it; a mapping is merged with one at the new place
-  tenants,  // those of its entries that are tenants
-  flag,     // the value of one flag in a list of arguments
-  nothing   // it has no new place, so somebody must decide
+  value,     // all of it; a mapping is merged with one at the new place
+  settings,  // the same for `overrides:` of tempo.yaml, unless it has limits in the flat format
+  tenants,   // those of its entries that are tenants
+  flag,      // the value of one flag in a list of arguments
+  nothing    // it has no new place, so somebody must decide
 };
 
 struct MovedKey {
@@ -60,9 +61,9 @@ inline constexpr auto moved_keys = std::to_array<MovedKey>({
     {"tempo-distributed >=3", "opencensus", "traces.opencensus", "", Moves::nothing,
      "the chart has no OpenCensus receiver; send these spans with OTLP"},
     {"tempo-distributed >=1.33", "overrides", "overrides", "per_tenant_overrides", Moves::tenants},
-    {"tempo-distributed >=1.33", "overrides", "global_overrides", "overrides"},
+    {"tempo-distributed >=1.33", "overrides", "global_overrides", "overrides", Moves::settings},
     {"tempo >=1.19", "overrides", "tempo.overrides", "tempo.per_tenant_overrides", Moves::tenants},
-    {"tempo >=1.19", "overrides", "tempo.global_overrides", "tempo.overrides"},
+    {"tempo >=1.19", "overrides", "tempo.global_overrides", "tempo.overrides", Moves::settings},
 });
 // clang-format on
 

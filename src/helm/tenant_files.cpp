@@ -6,9 +6,9 @@
 #include <variant>
 #include <vector>
 #include "helm/carried_values.hpp"
-#include "helm/ignored_keys.hpp"
 #include "helm/installation.hpp"
 #include "helm/passage.hpp"
+#include "helm/template_reads.hpp"
 #include "helm/tenants_chart.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -136,13 +136,18 @@ class Renderer {
     file.changes.push_back(diagnostic(
         code::values_ignored_key, file.position,
         "this version of the chart does not read '" + found.path + "'", std::move(hint)));
-    if (installation_.label && settings_.upgrade_to.empty())
-      add_carrying_edit(found.path.substr(installation_.root.size()), releases_.back(), texts_,
-                        file.changes.back());
+    offer_move(found, file.changes.back());
     // Tenants are lost for certain only where the chart's release is known.
     if (!has_defaults && installation_.label && is_recorded(found.label) &&
         found.member->key != "structuredConfig")
       file.changes.back().severity = Severity::error;
+  }
+
+  // Values are edited only for the release that is installed.
+  void offer_move(const Found& found, Diagnostic& finding) const {
+    if (!installation_.label || !settings_.upgrade_to.empty()) return;
+    add_carrying_edit(found.path.substr(installation_.root.size()), releases_.back(), texts_,
+                      finding);
   }
 
   void assume(const ChartKey& row) {

@@ -116,8 +116,11 @@ def test_what_has_no_new_place_becomes_a_comment_that_check_reports(tmp_path):
     assert [text.splitlines()[line - 1][:18] for line in lines] == ["# tempo-admission:"] * 2
 
 
-@pytest.mark.parametrize("chart, values", [(OLD, RETENTION), (NEW, "ingester: {enabled: false}\n"),
-                                           ("tempo-distributed@1.32.0", yaml.dump({"global_overrides": DEFAULTS, "overrides": {"a": TENANT}}))])
+@pytest.mark.parametrize("chart, values", [
+    (OLD, RETENTION),
+    (NEW, "ingester: {enabled: false}\n"),
+    ("tempo-distributed@1.32.0", yaml.dump({"global_overrides": DEFAULTS, "overrides": {"a": TENANT}})),
+])
 def test_values_that_the_chart_reads_or_that_are_switched_off_stay(tmp_path, chart, values):
     text = START.split("\n", 1)[1] + values if chart != NEW else START + values
     assert fixed(tmp_path, text, chart)[0] == text
@@ -127,6 +130,7 @@ def test_values_that_the_chart_reads_or_that_are_switched_off_stay(tmp_path, cha
     (RETENTION + MOVED.replace("1000h", "2000h"), "has another value already"),
     (RETENTION.replace("compactor:", "compactor: &c") + "copy: &d {of: *c}\n", "an alias repeats it"),
     ("compactor: {extraArgs: ['-compactor.compaction.block-retention=$(DAYS)']}\n", "the value of the flag is a variable"),
+    ("global_overrides: {max_bytes_per_trace: 900}\n", "its limits are in the flat format"),
 ])
 def test_a_value_that_cannot_move_stays_and_the_reason_is_given(tmp_path, values, why):
     text, said = fixed(tmp_path, START + values)
@@ -134,8 +138,11 @@ def test_a_value_that_cannot_move_stays_and_the_reason_is_given(tmp_path, values
     assert why in said
 
 
-@pytest.mark.parametrize("values", [RETENTION.replace("1000h", "&days 1000h"), "x: &c {config: {compaction: {block_retention: 1000h}}}\ncompactor: *c\n",
-                                    "x: &v {compactor: {config: {compaction: {block_retention: 1000h}}}}\n<<: *v\n"])
+@pytest.mark.parametrize("values", [
+    RETENTION.replace("1000h", "&days 1000h"),
+    "x: &c {config: {compaction: {block_retention: 1000h}}}\ncompactor: *c\n",
+    "x: &v {compactor: {config: {compaction: {block_retention: 1000h}}}}\n<<: *v\n",
+])
 def test_a_retention_below_an_anchor_is_reported(values):
     report = check_json("--values", "--chart", NEW, "-", stdin=START + values)[1]
     assert ["the retention is lost" in found["message"] for found in findings_in(report)].count(True) == 1

@@ -1,0 +1,31 @@
+// The keys that templates inside a user's values may read. Knows nothing of charts.
+#pragma once
+
+#include <functional>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "tempo_admission/yaml/value.hpp"
+
+namespace tempo_admission::helm {
+
+class TemplateReads {
+ public:
+  explicit TemplateReads(const yaml::Value& values) { add(values); }
+
+  // Whether a template reads the key at this path, or one above or below it.
+  [[nodiscard]] bool has(std::string_view key) const;
+
+ private:
+  void add(std::string_view text);
+  void add(const yaml::Value& value);
+
+  std::set<std::string, std::less<>> paths_;
+};
+
+[[nodiscard]] inline bool is_read_by_template(const yaml::Value& values, std::string_view path) {
+  return TemplateReads(values).has(path);
+}
+
+}  // namespace tempo_admission::helm
