@@ -1,11 +1,13 @@
 #include "tempo_admission/helm/texts.hpp"
 
 #include <iterator>
+#include <string>
 #include <utility>
 
 #include <algorithm>
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/node_count.hpp"
 
 namespace tempo_admission::helm {
@@ -160,7 +162,10 @@ Result<Values, Diagnostic> Texts::read(std::string_view text, const yaml::TextOr
 
 Result<Values, Diagnostic> Texts::read_inside(const Value& string, Packing packing) {
   const Source& outer = texts_[string.text].source;
-  if (outer.depth == max_depth) return Values();
+  if (outer.depth == max_depth)
+    return tl::unexpected(diagnostic(
+        code::yaml_too_deep, place(string.source, string.text),
+        "YAML is nested in more than " + std::to_string(max_depth) + " levels of strings"));
   Source source{.start = place(string.source, string.text), .depth = outer.depth + 1};
   std::string_view content = string.source.text();
   if (packing == Packing::base64) {

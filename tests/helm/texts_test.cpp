@@ -26,6 +26,18 @@ TEST(Texts, KnowWhereTheValuesInAStringAre) {
   EXPECT_EQ(place_inside("values: 'k: 1'\n"), (Position{11, 10}));
 }
 
+TEST(Texts, RefuseAStringThatIsNestedInTooManyOthers) {
+  Texts texts;
+  auto values = texts.read("a: |\n b: |\n  c: |\n   d: |\n    e: |\n     f: 1\n", {});
+  for (int depth = 0; depth < 4; ++depth) {
+    values = texts.read_inside(values->front().members.front().value);
+    ASSERT_TRUE(values);
+  }
+  values = texts.read_inside(values->front().members.front().value);
+  ASSERT_FALSE(values);
+  EXPECT_EQ(values.error().code, "yaml/too-deep");
+}
+
 TEST(Texts, FallBackToTheStartOfTheString) {
   EXPECT_EQ(place_inside("values: >\n  k:\n  1\n"), (Position{11, 9}));
 }

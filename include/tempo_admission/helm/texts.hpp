@@ -62,7 +62,8 @@ class Texts {
   // the text itself, which must outlive this.
   [[nodiscard]] Result<std::vector<yaml::Value>, Diagnostic> read(std::string_view text,
                                                                   const yaml::TextOrigin& origin);
-  // The same for a string in another text; the error's position is in the file.
+  // The same for a string in another text; the error's position is in the file. It is an error
+  // if the string is nested in too many others.
   [[nodiscard]] Result<std::vector<yaml::Value>, Diagnostic> read_inside(
       const yaml::Value& string, Packing packing = Packing::none);
   // Reads values that nobody wrote as YAML; all of them count as written at `start`. Null if the
