@@ -72,6 +72,9 @@ struct Diagnostic {
   // An index into the tenants of the file. The path cannot tell, because a name may imitate a path.
   std::uint32_t tenant = no_tenant;
   std::uint32_t part = 0;  // the index of the text, if several texts are checked as one file
+  // The fields of tempo.yaml that the hint quotes with their whole paths. Where the user writes
+  // something else than that file, such as Helm values, each is replaced by its name there.
+  std::vector<std::string> hint_paths = {};
 
   // True if Tempo rejects the file or exits; no policy may lower such a finding and no cap may hide
   // it.

@@ -16,23 +16,17 @@ using helm::TenantFile;
 constexpr std::string_view without_key =
     "; this version of the chart has no key for it, except a whole 'config'";
 
-// Whether a name that a hint quotes is a path from the top of tempo.yaml, and not the name of a
-// field beside the one that the finding is about.
-bool is_path(std::string_view name, const Diagnostic& what) {
-  const auto is_known = [](std::string_view path) {
-    return tempo::is_config_field(path) || tempo::is_config_section(path);
-  };
-  const auto dot = name.find('.');
-  if (dot != std::string_view::npos)
-    return name.starts_with("overrides.") || is_known(name.substr(0, name.find('.', dot + 1)));
-  const auto block = what.path.substr(0, what.path.rfind('.') + 1);
-  return is_known(name) && (block.empty() || !is_known(block + std::string(name)));
+// Whether the path of a finding is one from the top of tempo.yaml, and not a flag or the like.
+bool is_in_config(std::string_view path) {
+  const auto first_two = path.substr(0, path.find('.', path.find('.') + 1));
+  return path.starts_with("overrides.") || tempo::is_config_field(first_two) ||
+         tempo::is_config_section(first_two);
 }
 
 // For a hint that names no path, and whose finding is not at the key that it is about.
 void add_own_key(Diagnostic& what, const TenantFile& file) {
   const bool needs_other_chart = what.tempo_rejects && what.code != code::config_dies_on_null.code;
-  if (what.hint.empty() || needs_other_chart || !is_path(what.path, what)) return;
+  if (what.hint.empty() || needs_other_chart || !is_in_config(what.path)) return;
   const helm::ValuesKey key = file.key_of(what.path);
   if (key.is_switch) return;
   what.hint += key.path.empty() ? std::string(without_key)
@@ -45,17 +39,20 @@ bool name_keys(Diagnostic& what, const TenantFile& file) {
   std::string& hint = what.hint;
   bool has_path = false;
   bool lacks_key = false;
-  for (auto at = hint.find(" '"); at != std::string::npos; at = hint.find(" '", at + 1)) {
-    const auto name = hint.substr(at + 2, hint.find('\'', at + 2) - at - 2);
-    if (!is_path(name, what)) continue;
+  for (const std::string& path : std::exchange(what.hint_paths, {})) {
+    const std::string quoted = in_quotes(path);
+    const auto at = hint.find(quoted);
+    if (at == std::string::npos) continue;  // a later step has replaced the hint
     has_path = true;
-    const helm::ValuesKey key = file.key_of(name);
+    const helm::ValuesKey key = file.key_of(path);
     if (key.is_switch) {
       hint = "set " + in_quotes(key.path) + " to true";
       return true;
     }
-    lacks_key = lacks_key || key.path.empty();
-    if (!key.path.empty()) hint.replace(at + 2, name.size(), key.path);
+    if (key.path.empty())
+      lacks_key = true;
+    else
+      hint.replace(at, quoted.size(), in_quotes(key.path));
   }
   if (lacks_key) hint += without_key;
   return has_path;
@@ -76,7 +73,7 @@ void move_to_key(Diagnostic& what, const TenantFile& file, std::string& advice) 
   what.position = blames_tag ? file.tempo.tag_position : Position();
   if (!what.stops_tempo() && file.key_of) what.position = file.key_of(what.path).position;
   if (!what.position.known()) what.position = file.position;
-  if (what.tempo_rejects || (what.stops_tempo() && is_path(what.path, what)))
+  if (what.tempo_rejects || (what.stops_tempo() && is_in_config(what.path)))
     what.message = "in the tempo.yaml of the chart: " + what.message;
   const bool is_charts_flag = file.tempo.chart == "tempo" && what.path == "-mem-ballast-size-mbs";
   if (what.tempo_rejects || is_charts_flag) what.hint = std::exchange(advice, {});

@@ -9,7 +9,7 @@
 
 namespace tempo_admission::check {
 
-// A hint marks a field of tempo.yaml by quoting its whole path. Replaces each with the key that the
+// Replaces each of the finding's hint_paths in its hint with the key that the
 // chart of `file` reads, and returns whether there was one. `file.key_of` must be set.
 bool name_keys(Diagnostic& what, const helm::TenantFile& file);
 

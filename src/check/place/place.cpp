@@ -1,7 +1,6 @@
 #include "check/place/place.hpp"
 
 #include <algorithm>
-#include <array>
 #include <iterator>
 #include <string>
 #include <string_view>
@@ -23,14 +22,6 @@ namespace {
 void for_each_finding(CheckResult& result, const auto& visit) {
   for (ReportedFinding& found : result.findings) visit(found);
   for (SuppressedReport& one : result.suppressed) visit(one.reported);
-}
-
-// Only the findings about both files have hints about the tempo.yaml beside the tenants.
-bool is_about_both_files(const Diagnostic& what) {
-  return std::ranges::count(
-             std::array{code::configmap_single_tenant.code, code::configmap_overrides_not_read.code,
-                        code::configmap_missing_forwarder.code, code::config_idle_generator.code},
-             what.code) > 0;
 }
 
 // Gives the findings of one answer their lines in its source.
@@ -73,8 +64,7 @@ class AnswerPlacer {
     const auto& configs = view_.made->configs;
     if (view_.installations.empty()) return word_for_operator(found, subject_.made.back().kind);
     const bool has_keys = configs.size() == 1 && configs.front().back().key_of;
-    if (form_ == nullptr && has_keys && is_about_both_files(found.finding.what))
-      name_keys(found.finding.what, configs.front().back());
+    if (form_ == nullptr && has_keys) name_keys(found.finding.what, configs.front().back());
   }
 
   Answer& answer_;

@@ -84,6 +84,7 @@ void check_multitenancy(const BothFiles& files, Diagnostics& found) {
                              "'single-tenant', and this one is never used",
                              &*first,
                              "set 'multitenancy_enabled' to true, or name it single-tenant"));
+  found.back().hint_paths = {"multitenancy_enabled"};
 }
 
 // The last part of a path; "" of a value that only the environment knows.
@@ -105,6 +106,7 @@ void check_file_name(const BothFiles& files, Diagnostics& found) {
             "these tenants",
       nullptr,
       "set 'overrides.per_tenant_override_config' to the path at which " + key + " is mounted"));
+  found.back().hint_paths = {std::string(path)};
 }
 
 const std::vector<std::string>* items_of(const tempo::Field* list) {
@@ -135,6 +137,7 @@ void check_processors(const BothFiles& files, Diagnostics& found) {
       nullptr,
       "set metrics_generator.processors to [service-graphs, span-metrics] in each tenant, and in "
       "'overrides.defaults'"));
+  found.back().hint_paths = {"overrides.defaults"};
 }
 
 bool are_forwarders_known(const ReadConfig& config) {
@@ -152,6 +155,7 @@ void check_forwarders(const BothFiles& files, const tempo::Tenant& tenant, Diagn
     auto what = warning_of(code::configmap_missing_forwarder,
                            "distributor.forwarders in tempo.yaml has no '" + name + "'", &tenant,
                            "add it to 'distributor.forwarders', or remove it here");
+    what.hint_paths = {"distributor.forwarders"};
     what.path += ".forwarders";
     what.position = field->value.position;
     return found.push_back(std::move(what));

@@ -3,6 +3,7 @@
 // Knows nothing of messages.
 #pragma once
 
+#include <array>
 #include <optional>
 #include <span>
 #include <string_view>
@@ -18,6 +19,7 @@ struct GoneField {
   std::string_view removed;    // the first release without it
   std::string_view successor;  // the path of the field that replaced it; empty: see `advice`
   std::string_view advice;     // what to do, in the imperative
+  std::array<std::string_view, 2> advice_paths = {};  // the whole paths that `advice` quotes
 };
 
 // The row that says most of a field, by its path without the numbers of list items; nullptr if

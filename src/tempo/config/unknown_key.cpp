@@ -51,12 +51,15 @@ Message gone_words(std::string_view name, std::string_view removed, const GoneFi
   auto words = removed_field_message(name, version, removed);
   if (gone == nullptr) return words;
   if (!gone->advice.empty()) words.hint = gone->advice;
+  for (const std::string_view path : gone->advice_paths)
+    if (!path.empty()) words.hint_paths.emplace_back(path);
   if (gone->successor.empty() || config_fields().find(gone->successor, version) == nullptr)
     return words;
   const bool is_renamed = parent_of(gone->successor) == parent_of(gone->path);
   const auto successor = is_renamed ? last_of(gone->successor) : gone->successor;
   words.hint = "it is called " + quoted_excerpt(successor) + " now";
   if (!is_renamed) {
+    words.hint_paths = {std::string(successor)};
     words.move = yaml::Move{std::string(gone->path), std::string(gone->successor)};
     return words;
   }
@@ -195,14 +198,14 @@ std::optional<Message> overrides_words(const ConfigFault& fault, Version version
       std::string(tenants_file)};
 }
 
-// Where a limit of tenants is set for all of them; "" if this version has no such limit.
-std::string place_of_limit(const FieldSpec* limit, Version version) {
-  if (limit == nullptr || !limit->known_to(version)) return {};
-  std::string text = "it belongs to the limits of tenants: set '";
-  text.append(defaults_prefix).append(limit->path).append("'");
-  if (version < Version::v3_0 && !limit->legacy_path.empty())
-    text.append(", or in the old flat format 'overrides.").append(limit->legacy_path).append("'");
-  return text;
+// Says where a limit of tenants is set for all of them, if this version has such a limit.
+void add_place_of_limit(const FieldSpec* limit, Version version, Message& words) {
+  if (limit == nullptr || !limit->known_to(version)) return;
+  words.hint_paths = {std::string(defaults_prefix).append(limit->path)};
+  words.hint = "it belongs to the limits of tenants: set '" + words.hint_paths.back() + "'";
+  if (version >= Version::v3_0 || limit->legacy_path.empty()) return;
+  words.hint_paths.push_back("overrides." + std::string(limit->legacy_path));
+  words.hint += ", or in the old flat format '" + words.hint_paths.back() + "'";
 }
 
 // Lists and maps that read themselves may be written otherwise: "a,b", [a, b].
@@ -222,22 +225,27 @@ bool takes(const FieldRow& row, GoNode value) {
   return is_scalar && takes_scalar(kind, value);
 }
 
-// "'server'", "'server' or 'internal_server'": the blocks that have a field of this name for such a
-// value. "" if none or too many have.
-std::string other_blocks(std::string_view name, GoNode value, Version version) {
+// The paths of the blocks that have a field of this name for such a value. It is empty if none or
+// too many have.
+std::vector<std::string> other_blocks(std::string_view name, GoNode value, Version version) {
   constexpr std::size_t max_blocks = 2;
   std::vector<std::string_view> blocks;
-  std::string found;
-  std::size_t count = 0;
+  std::vector<std::string> found;
   for (const auto& row : config_fields().root().rows) {
     blocks.resize(row.depth);
     if (row.name == name && row.depth > 0 && row.known_to(version) && takes(row, value)) {
-      if (++count > max_blocks) return {};
-      found += (found.empty() ? "" : " or ") + quoted_excerpt(joined(blocks, "."));
+      found.push_back(joined(blocks, "."));
+      if (found.size() > max_blocks || found.back().find('<') != std::string::npos) return {};
     }
     blocks.push_back(row.name);
   }
-  return found.find('<') == std::string::npos ? found : std::string();
+  return found;
+}
+
+void add_other_blocks(std::vector<std::string> blocks, Message& words) {
+  for (const std::string& block : blocks)
+    words.hint += (words.hint.empty() ? "it belongs in " : " or ") + quoted_excerpt(block);
+  words.hint_paths = std::move(blocks);
 }
 
 std::vector<std::string_view> names_of(const ConfigFault& fault, Version version) {
@@ -270,22 +278,21 @@ Message unknown_key_words(const ConfigFault& fault, Version version, Search sear
   Message words{"unknown field " + quoted_excerpt(name) + ' ' + place_words(block), ""};
   const auto& limits = Schema::compiled_in();
   // Both places have a section metrics_generator, so that a name near this one says little.
-  words.hint = place_of_limit(limits.find(without_items(fault.path)), version);
+  add_place_of_limit(limits.find(without_items(fault.path)), version, words);
   if (!words.hint.empty()) return words;
   if (const auto nearest = nearest_field(fault, version)) {
     if (const auto hint = contrast_hint(name, *nearest)) return {words.message, *hint};
     words.hint = "did you mean " + quoted_excerpt(*nearest) + "?";
+    if (block.empty()) words.hint_paths = {std::string(*nearest)};
     // Another field may do the opposite.
     if (is_one_slip(name, *nearest))
       words.fix = yaml::ScalarFix{std::string(name), quoted_if_needed(*nearest)};
     return words;
   }
-  if (const auto blocks = other_blocks(name, fault.value, version); !blocks.empty()) {
-    words.hint = "it belongs in " + blocks;
-    return words;
-  }
+  add_other_blocks(other_blocks(name, fault.value, version), words);
+  if (!words.hint.empty()) return words;
   if (const auto* flat = limits.legacy().child(name); flat != nullptr)
-    words.hint = place_of_limit(limits.find(flat->path), version);
+    add_place_of_limit(limits.find(flat->path), version, words);
   const auto names = names_of(fault, version);
   if (words.hint.empty() && names.size() <= max_listed && !names.empty())
     words.hint = "supported fields: " + joined(names);

@@ -103,8 +103,12 @@ std::optional<std::size_t> Report::index_of(const FindingInfo& code, Position po
 }
 
 void Report::keep(const FindingInfo& code, Position position, std::string path, Message words) {
-  keep({diagnostic(code, position, std::move(words.message), words.hint, std::move(path)),
-        code.code, std::move(words)});
+  Entry entry{
+      .what = diagnostic(code, position, std::move(words.message), words.hint, std::move(path)),
+      .code = code.code,
+      .repair = std::move(words)};
+  entry.what.hint_paths = std::move(entry.repair.hint_paths);
+  keep(std::move(entry));
 }
 
 void Report::add(Diagnostic diagnostic) {
@@ -170,7 +174,8 @@ void Report::edit_entries(const LineIndex& lines, const std::vector<Entry*>& ent
   std::vector<yaml::BlockLines::Obsolete> comments;
   std::size_t moves = 0;
   for (Entry* entry : entries) {
-    const auto& [words, hint, fix, move, shows_secrets, is_obsolete, new_entry] = entry->repair;
+    const auto& [words, hint, fix, move, shows_secrets, is_obsolete, new_entry, paths] =
+        entry->repair;
     if (!entry->repair.edits_entries()) continue;
     if (!blocks) blocks.emplace(lines);
     Diagnostic& found = entry->what;

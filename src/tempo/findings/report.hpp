@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <initializer_list>
 #include <optional>
 #include <set>
 #include <span>
@@ -35,8 +36,16 @@ struct Message {
   bool shows_secrets = true;  // of `move`: nobody knows what the entry's values are
   // Tempo has no place for the entry whose key this is: it can become a comment, with the hint.
   bool is_obsolete = false;
-  std::string new_entry = {};  // "name: value", for the mapping whose key this is
+  std::string new_entry = {};                // "name: value", for the mapping whose key this is
+  std::vector<std::string> hint_paths = {};  // as in Diagnostic
 
+  // For a hint that quotes these fields of tempo.yaml with their whole paths. An empty path is
+  // none.
+  [[nodiscard]] Message about(std::initializer_list<std::string_view> paths) && {
+    for (const std::string_view path : paths)
+      if (!path.empty()) hint_paths.emplace_back(path);
+    return std::move(*this);
+  }
   [[nodiscard]] bool edits_entries() const { return move || is_obsolete || !new_entry.empty(); }
   [[nodiscard]] bool has_edit() const { return fix || edits_entries(); }
 };

@@ -56,14 +56,15 @@ constexpr auto restorable_in_3_0 = std::to_array<std::string_view>({
     "query_frontend.metrics.max_duration",
 });
 
-std::string advice_for(const std::string& path, std::string_view old_value,
-                       const ConfigValues& values) {
+void add_advice(const std::string& path, std::string_view old_value, const ConfigValues& values,
+                Message& words) {
   if (minor_of(values.version()) != Version::v3_0 ||
       std::ranges::find(restorable_in_3_0, path) == restorable_in_3_0.end())
-    return {};
+    return;
   const auto place = path_to_set(path, values);
-  return "set " + (place == path ? "it" : quoted_excerpt(path_in_file(place))) + " to " +
-         std::string(old_value) + " to keep what runs now";
+  if (place != path) words.hint_paths = {path_in_file(place)};
+  words.hint = "set " + (place == path ? "it" : quoted_excerpt(path_in_file(place))) + " to " +
+               std::string(old_value) + " to keep what runs now";
 }
 
 }  // namespace
@@ -86,10 +87,12 @@ void check_changed_defaults(const ConfigReading& reading) {
     if (!is_changed || !is_of_interest(path, values) || is_set(path, values)) continue;
     reading.report().add(
         code::config_changed_default, values.place_for(path), Path{.name = path}, [&] {
-          return Message{quoted_excerpt(path) + " is " + std::string(row.default_value) +
-                             " by default in Tempo " + version + ", not " +
-                             std::string(old->default_value),
-                         advice_for(path, old->default_value, values)};
+          Message words{quoted_excerpt(path) + " is " + std::string(row.default_value) +
+                            " by default in Tempo " + version + ", not " +
+                            std::string(old->default_value),
+                        ""};
+          add_advice(path, old->default_value, values, words);
+          return words;
         });
   }
 }

@@ -110,8 +110,9 @@ void check_transformations(const ConfigReading& reading) {
 void check_legacy_overrides(const ConfigReading& reading) {
   if (!reading.values().has_legacy_overrides() || reading.has_disabled_overrides()) return;
   reading.warn(code::config_legacy_overrides, {"overrides"},
-               {"limits in the deprecated flat format",
-                "write them below 'overrides.defaults' in the scoped format"});
+               Message{"limits in the deprecated flat format",
+                       "write them below 'overrides.defaults' in the scoped format"}
+                   .about({"overrides.defaults"}));
 }
 
 }  // namespace

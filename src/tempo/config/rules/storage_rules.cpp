@@ -35,11 +35,13 @@ void check_metrics_window(const ConfigReading& reading) {
   const auto kept = reading.duration(timeout);
   if (!asked || !kept) return;
   if (*asked < tolerance || *asked - tolerance < *kept) return;
-  reading.warn(code::config_metrics_window, {after, timeout},
-               {"metrics queries fail: they ask live-stores for the last " + duration_text(*asked) +
-                    ", which keep " + duration_text(*kept),
-                "set " + in_quotes(timeout) + " to " + duration_text(*asked) + " or more, or " +
-                    in_quotes(after) + " to " + duration_text(*kept) + " or less"});
+  reading.warn(
+      code::config_metrics_window, {after, timeout},
+      Message{"metrics queries fail: they ask live-stores for the last " + duration_text(*asked) +
+                  ", which keep " + duration_text(*kept),
+              "set " + in_quotes(timeout) + " to " + duration_text(*asked) + " or more, or " +
+                  in_quotes(after) + " to " + duration_text(*kept) + " or less"}
+          .about({timeout, after}));
 }
 
 void check_not_zero(const ConfigReading& reading, std::string_view path) {
@@ -57,9 +59,10 @@ void check_local_backend(const ConfigReading& reading) {
                                  [](std::string_view target) { return target != "all"; });
   if (reading.text(backend) != "local" || part == targets.end()) return;
   reading.warn(code::config_local_backend, {backend},
-               {"local storage with target " + quoted_or_redacted(*part) +
-                    ": traces are not found unless all pods share one disk",
-                "set " + in_quotes(backend) + " to an object store, or run a single binary"});
+               Message{"local storage with target " + quoted_or_redacted(*part) +
+                           ": traces are not found unless all pods share one disk",
+                       "set " + in_quotes(backend) + " to an object store, or run a single binary"}
+                   .about({backend}));
 }
 
 constexpr std::string_view out_buffer = "compactor.compaction.v2_out_buffer_bytes";

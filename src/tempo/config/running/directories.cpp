@@ -89,11 +89,13 @@ Message words_about(const std::string& directory, const std::string& mount, std:
   };
   const auto otherwise = ", or set " + in_quotes(path) + " to a directory on one";
   if (mount != "/")
-    return {shown(directory) + " is on a read-only mount",
-            "mount only a writable volume at " + shown(mount) + otherwise};
+    return Message{shown(directory) + " is on a read-only mount",
+                   "mount only a writable volume at " + shown(mount) + otherwise}
+        .about({path});
   const auto place = directory.starts_with("/var/tempo/") ? "/var/tempo/" : directory;
-  return {shown(directory) + " is on the read-only root",
-          "mount a writable volume at " + shown(place) + otherwise};
+  return Message{shown(directory) + " is on the read-only root",
+                 "mount a writable volume at " + shown(place) + otherwise}
+      .about({path});
 }
 
 void check_directory(const DirectoryRow& row, const StartReport& report) {

@@ -34,6 +34,7 @@ struct IdleRow {
   std::string_view at;  // empty: the processors
   std::string_view message;
   std::string_view hint;
+  std::string_view hint_path = {};
 };
 
 constexpr unsigned any_processor = setup::series | setup::local_blocks;
@@ -45,17 +46,20 @@ constexpr auto idle_rows = std::to_array<IdleRow>({
      "add a workload with -target=metrics-generator (metricsGenerator.enabled in the chart)"},
     {setup::started, any_processor | setup::remote_write, setup::path | setup::alone,
      generator_path, "the metrics-generator is off and makes no metrics: it has no storage.path",
-     "set 'metrics_generator.storage.path' to a directory, such as /var/tempo/generator/wal"},
+     "set 'metrics_generator.storage.path' to a directory, such as /var/tempo/generator/wal",
+     generator_path},
     {setup::started, setup::path, any_processor | setup::tenants, generator_path,
      "the metrics-generator makes no metrics: no processors are enabled",
-     "set 'overrides.defaults.metrics_generator.processors' to [service-graphs, span-metrics]"},
+     "set 'overrides.defaults.metrics_generator.processors' to [service-graphs, span-metrics]",
+     "overrides.defaults.metrics_generator.processors"},
     {setup::started | setup::path, setup::local_blocks, setup::traces_path, "",
      "the metrics-generator makes no metrics: 'local-blocks' needs traces_storage.path",
      "set 'metrics_generator.traces_storage.path' to a directory, such as "
-     "/var/tempo/generator/traces"},
+     "/var/tempo/generator/traces",
+     traces_path},
     {setup::started | setup::path, setup::series, setup::remote_write, generator_path,
      "the metrics-generator sends its metrics nowhere: it has no remote_write",
-     "add the url of Prometheus to 'metrics_generator.storage.remote_write'"},
+     "add the url of Prometheus to 'metrics_generator.storage.remote_write'", remote_write_path},
 });
 
 // A variable in place of a list may have any items.
@@ -119,7 +123,8 @@ void check_generator(const StartReport& report) {
   if (row == idle_rows.end()) return;
   const bool has_place = !row->at.empty() && reading.values().mentions("metrics_generator");
   report_at(code::config_idle_generator, has_place ? row->at : processors,
-            {std::string(row->message), std::string(row->hint)}, report);
+            Message{std::string(row->message), std::string(row->hint)}.about({row->hint_path}),
+            report);
 }
 
 }  // namespace tempo_admission::tempo

@@ -147,8 +147,10 @@ class PortCheck {
     const auto host = other->second.host;
     if (is_new || (host != address.host && !is_any(host) && !is_any(address.host))) return;
     add(code::config_invalid_receiver, listener,
-        {"port " + std::to_string(address.port) + " is taken: the distributor does not start",
-         "write another port here, or in '" + other->second.path + "'"});
+        Message{
+            "port " + std::to_string(address.port) + " is taken: the distributor does not start",
+            "write another port here, or in '" + other->second.path + "'"}
+            .about({other->second.path}));
   }
 
   // Whoever writes "localhost", or no receiver at all, may mean it, unless clients are sent there.
@@ -164,14 +166,16 @@ class PortCheck {
                       (is_exposed ? "sent through " + exposed->second : "from other pods") +
                       " are refused",
                   "write endpoint: " + open};
-    if (!listener.key)
+    if (!listener.key) {
       words.hint = "add the receiver to 'distributor.receivers', with endpoint: " + open;
-    else if (!is_exposed)
+      words.hint_paths = {"distributor.receivers"};
+    } else if (!is_exposed) {
       words.hint += ", or localhost:" + port + " if the senders run beside Tempo";
-    else if (listener.endpoint)
+    } else if (listener.endpoint) {
       words.fix = {std::string(listener.endpoint.as_string()), '"' + open + '"'};
-    else
+    } else {
       words.new_entry = "endpoint: \"" + open + '"';
+    }
     add(code::config_unreachable_receiver, listener, words);
   }
 
@@ -187,10 +191,11 @@ class PortCheck {
     if (!http || http == port.number || is_used_otherwise(port.number)) return;
     const auto wanted = std::to_string(port.number);
     report_at(code::config_closed_port, http_port_path,
-              {port.by + " targets port " + wanted + ", but Tempo listens on " +
-                   std::to_string(*http) + ": queries and scrapes are refused",
-               "target port " + std::to_string(*http) + ", or set " +
-                   in_quotes(has_flag ? flag : http_port_path) + " to " + wanted},
+              Message{port.by + " targets port " + wanted + ", but Tempo listens on " +
+                          std::to_string(*http) + ": queries and scrapes are refused",
+                      "target port " + std::to_string(*http) + ", or set " +
+                          in_quotes(has_flag ? http_port_flag : http_port_path) + " to " + wanted}
+                  .about({has_flag ? "" : http_port_path}),
               report_);
   }
 

@@ -43,10 +43,12 @@ void check_members(const StartReport& report) {
                                                      : "live_store.partition_ring.kvstore.store");
   if (store != "memberlist" || !knows_all_parts(reading)) return;
   if (may_have_flag("memberlist.host-port", reading)) return;
-  report_at(code::config_broken_ring, join_members,
-            {"no join_members: the pods do not find each other, and traces are refused",
-             "list a headless Service of all pods in 'memberlist.join_members', as dns+NAME:7946"},
-            report);
+  report_at(
+      code::config_broken_ring, join_members,
+      Message{"no join_members: the pods do not find each other, and traces are refused",
+              "list a headless Service of all pods in 'memberlist.join_members', as dns+NAME:7946"}
+          .about({join_members}),
+      report);
 }
 
 // A write needs a majority of the replication factor, but only one of two (pkg/ring/ring.go). A
@@ -64,12 +66,14 @@ void check_quorum(const StartReport& report) {
   }
   const auto needed = *factor == 2 ? 1 : *factor / 2 + 1;
   if (ingesters == 0 || ingesters >= needed) return;
-  report_at(code::config_broken_ring, path,
-            {"every trace is refused: replication factor " + std::to_string(*factor) + " needs " +
-                 std::to_string(needed) + " ingesters, and the workloads have " +
-                 std::to_string(ingesters),
-             "run " + std::to_string(*factor) + " ingesters, or set " + in_quotes(path) + " to 1"},
-            report);
+  report_at(
+      code::config_broken_ring, path,
+      Message{"every trace is refused: replication factor " + std::to_string(*factor) + " needs " +
+                  std::to_string(needed) + " ingesters, and the workloads have " +
+                  std::to_string(ingesters),
+              "run " + std::to_string(*factor) + " ingesters, or set " + in_quotes(path) + " to 1"}
+          .about({path}),
+      report);
 }
 
 // A live-store reads the partition of its ordinal, so those of several zones count once. A
@@ -87,12 +91,14 @@ void check_partitions(const StartReport& report) {
   const auto used = std::to_string(stores);
   if (partitions > 0 && partitions < stores &&
       reading.flag("ingest.kafka.auto_create_topic_enabled"))
-    report_at(code::config_kafka_partitions, of_topic,
-              {used + " live-stores need " + used + " partitions, but the topic is created with " +
-                   std::to_string(partitions) + ": traces for the others are refused",
-               "set " + in_quotes(of_topic) + " to " + used +
-                   ", and add partitions to a topic that exists"},
-              report);
+    report_at(
+        code::config_kafka_partitions, of_topic,
+        Message{used + " live-stores need " + used + " partitions, but the topic is created with " +
+                    std::to_string(partitions) + ": traces for the others are refused",
+                "set " + in_quotes(of_topic) + " to " + used +
+                    ", and add partitions to a topic that exists"}
+            .about({of_topic}),
+        report);
   const auto each = std::min(reading.number(of_builder).value_or(0), stores);
   const auto assigned = reading.node("block_builder.assigned_partitions");
   const auto builders = pods["block-builder"];

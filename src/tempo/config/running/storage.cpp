@@ -91,11 +91,12 @@ void check_retention(const StartReport& report) {
       !reading.node(of_worker) || (wanted > kept && wanted != 336 * hour && wanted != 48 * hour);
   if (!kept || wanted == kept || !is_wish || has_other_retention(reading)) return;
   report_at(code::config_scheduler_retention, of_scheduler,
-            {"traces are deleted after " + duration_text(*kept) +
-                 ": the retention of the scheduler has no effect, and " + in_quotes(of_worker) +
-                 " decides",
-             "set " + in_quotes(of_worker) + " to " +
-                 (wanted ? duration_text(*wanted) : "the same value")},
+            Message{"traces are deleted after " + duration_text(*kept) +
+                        ": the retention of the scheduler has no effect, and " +
+                        in_quotes(of_worker) + " decides",
+                    "set " + in_quotes(of_worker) + " to " +
+                        (wanted ? duration_text(*wanted) : "the same value")}
+                .about({of_worker}),
             report);
 }
 
