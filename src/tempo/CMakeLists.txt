@@ -19,6 +19,7 @@ add_room(tempo
     config/running/directories.cpp
     config/running/flags.cpp
     config/running/generator.cpp
+    config/running/listening.cpp
     config/running/ports.cpp
     config/running/receiver_fields.cpp
     config/running/receivers.cpp

@@ -1,7 +1,6 @@
 // Where Tempo listens, and whether clients are sent there.
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <map>
 #include <optional>
 #include <string>
@@ -10,19 +9,13 @@
 #include "tempo/schema/field_value.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/listening.hpp"
 
 namespace tempo_admission::tempo {
 namespace {
 
-constexpr std::string_view http_port_path = "server.http_listen_port";
 constexpr std::string_view grpc_port_path = "server.grpc_listen_port";
-
-std::optional<std::int64_t> port_in(std::string_view text) {
-  std::uint16_t port = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
-  if (error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
-  return port;
-}
+constexpr std::string_view grpc_port_flag = "server.grpc-listen-port";
 
 struct Address {
   enum class Is : std::uint8_t { known, empty, invalid, unknown } is = Is::unknown;
@@ -61,8 +54,8 @@ class PortCheck {
     for (const TempoContainer& container : reading_.settings().containers)
       if (runs(container, "distributor", reading_))
         for (const ExposedPort& port : container.ports) exposed_.emplace(port.number, port.by);
-    for (const auto& [path, flag] : {std::pair(http_port_path, "server.http-listen-port"),
-                                     std::pair(grpc_port_path, "server.grpc-listen-port")})
+    for (const auto& [path, flag] :
+         {std::pair(http_port_path, http_port_flag), std::pair(grpc_port_path, grpc_port_flag)})
       if (const auto port = reading_.number(path); port && !may_have_flag(flag, reading_))
         taken_.emplace(*port, Owner{std::string(path), server_host(path)});
   }
@@ -101,14 +94,10 @@ class PortCheck {
                           [&] { return words; });
   }
 
-  // A flag wins over the file. `auth_enabled` is the old name, and either turns it on.
   [[nodiscard]] bool needs_tenant() const {
-    const auto is_on = [&](const TempoContainer& container, const std::string& name) {
-      const auto flag = name + ".enabled";
-      return container.may_set(flag) ? container.enables(flag) : reading_.flag(name + "_enabled");
-    };
+    const auto is_on = [&](std::string_view path) { return reading_.flag(path); };
     const auto needs = [&](const TempoContainer& container) {
-      return is_on(container, "multitenancy") || is_on(container, "auth");
+      return has_multitenancy(is_on, {&container, 1});
     };
     const auto& all = reading_.settings().containers;
     return all.empty() ? needs({}) : std::ranges::any_of(all, [&](const TempoContainer& one) {
@@ -184,10 +173,9 @@ class PortCheck {
   void check_http_port(const ExposedPort& port, const TempoContainer& container) const {
     constexpr std::array<std::int64_t, 3> usual = {80, 3100, 3200};
     if (std::ranges::find(usual, port.number) == usual.end()) return;
-    constexpr std::string_view flag = "server.http-listen-port";
-    const bool has_flag = container.may_set(flag);
+    const bool has_flag = container.may_set(http_port_flag);
     const auto http =
-        has_flag ? port_in(container.value_of(flag)) : reading_.number(http_port_path);
+        has_flag ? port_in(container.value_of(http_port_flag)) : reading_.number(http_port_path);
     if (!http || http == port.number || is_used_otherwise(port.number)) return;
     const auto wanted = std::to_string(port.number);
     report_at(code::config_closed_port, http_port_path,
@@ -205,13 +193,14 @@ class PortCheck {
   }
 
   void check_otlp_port(const ExposedPort& port) const {
-    if (port.number != 4317 && port.number != 4318) return;
+    if (port.number != default_otlp_grpc_port && port.number != default_otlp_http_port) return;
     if (!knows_receivers_ || taken_.contains(port.number)) return;
     const auto number = std::to_string(port.number);
     report_at(code::config_closed_port, "distributor.receivers",
               {port.by + " targets port " + number +
                    ", where no receiver listens: traces sent there are refused",
-               std::string("add otlp.protocols.") + (port.number == 4317 ? "grpc" : "http") +
+               std::string("add otlp.protocols.") +
+                   (port.number == default_otlp_grpc_port ? "grpc" : "http") +
                    " with endpoint: 0.0.0.0:" + number + ", or remove the port"},
               report_);
   }

@@ -5,6 +5,7 @@
 #include <array>
 #include <map>
 #include <vector>
+#include "tempo_admission/tempo/listening.hpp"
 
 namespace tempo_admission::tempo {
 namespace receiver_table {
@@ -96,8 +97,8 @@ constexpr auto rows = std::to_array<Row>({
 
     {receivers, otlp, "otlp"},
     {otlp, otlp_protocols, "protocols"},
-    {otlp_protocols, grpc_server, "grpc", all, 4317},
-    {otlp_protocols, otlp_http, "http", all, 4318},
+    {otlp_protocols, grpc_server, "grpc", all, default_otlp_grpc_port},
+    {otlp_protocols, otlp_http, "http", all, default_otlp_http_port},
     {otlp_http, http_server, ""},
     {otlp_http, switchable, ""},
     {otlp_http, text, "traces_url_path metrics_url_path logs_url_path"},

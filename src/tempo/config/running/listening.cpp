@@ -1,0 +1,69 @@
+#include "tempo_admission/tempo/listening.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <system_error>
+
+#include "tempo/schema/tempo_fields.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/tempo/version.hpp"
+
+namespace tempo_admission::tempo {
+namespace {
+
+bool any_may_set(std::span<const TempoContainer> containers, std::string_view flag) {
+  return std::ranges::any_of(containers,
+                             [&](const TempoContainer& one) { return one.may_set(flag); });
+}
+
+std::optional<std::int64_t> http_port_of(const WrittenText& written,
+                                         std::optional<Version> version) {
+  if (const auto text = written(http_port_path)) return port_in(*text);
+  const auto* field = version ? find_config_field(http_port_path, *version) : nullptr;
+  return field == nullptr ? std::nullopt : port_in(field->default_value);
+}
+
+std::optional<std::int64_t> otlp_port_of(const WrittenText& written, std::string_view protocol,
+                                         std::int64_t default_port) {
+  const auto block = "distributor.receivers.otlp.protocols." + std::string(protocol);
+  if (!written(block)) return std::nullopt;
+  const std::string endpoint = written(block + ".endpoint").value_or("");
+  return endpoint.empty() ? default_port : port_in(endpoint.substr(endpoint.rfind(':') + 1));
+}
+
+}  // namespace
+
+std::optional<std::int64_t> port_in(std::string_view text) {
+  std::uint16_t port = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
+  if (error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
+  return port;
+}
+
+ClientPorts client_ports(const WrittenText& written, std::span<const TempoContainer> containers,
+                         std::optional<Version> version) {
+  const bool has_flag = any_may_set(containers, http_port_flag);
+  return {.http = has_flag ? std::nullopt : http_port_of(written, version),
+          .otlp_grpc = otlp_port_of(written, "grpc", default_otlp_grpc_port),
+          .otlp_http = otlp_port_of(written, "http", default_otlp_http_port)};
+}
+
+// `auth` is the old name of multitenancy, and either turns it on.
+bool has_multitenancy(const std::function<bool(std::string_view path)>& is_on,
+                      std::span<const TempoContainer> containers) {
+  const auto is_enabled = [&](std::string_view path, std::string_view flag) {
+    if (!any_may_set(containers, flag)) return is_on(path);
+    return std::ranges::any_of(containers,
+                               [&](const TempoContainer& one) { return one.enables(flag); });
+  };
+  return is_enabled("multitenancy_enabled", "multitenancy.enabled") ||
+         is_enabled("auth_enabled", "auth.enabled");
+}
+
+}  // namespace tempo_admission::tempo
