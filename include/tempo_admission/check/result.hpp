@@ -54,6 +54,8 @@ struct ReportedFinding {
   // Only `check --upgrade` sets these.
   FixOutcome after_fix = FixOutcome::left;
   bool is_new = false;  // the Tempo that runs now does not have this finding
+  // It would stop Tempo, but what is not known of the installation may remove it.
+  bool may_stop_tempo = false;
 
   // False if it has no edits, or if they cannot be written in the file.
   [[nodiscard]] bool is_fixable() const {

@@ -96,8 +96,10 @@ std::string summary_of(const CheckReport& report, const std::vector<Part>& parts
   const auto fixed = std::ranges::count(all, FixOutcome::fixed, &ReportedFinding::after_fix);
   const auto comments =
       std::ranges::count(all, FixOutcome::commented_out, &ReportedFinding::after_fix);
-  std::string text = counted(breaks, "error") + " for Tempo " + to + ", " +
-                     counted(all.size() - breaks, "change") + ".\n";
+  std::string text =
+      counted(breaks, "error") + " for Tempo " + to + ", " + counted(all.size() - breaks, "change");
+  const auto may_break = std::ranges::count_if(all, &ReportedFinding::may_stop_tempo);
+  text += may_break == 0 ? ".\n" : ", of which " + std::to_string(may_break) + " may break it.\n";
   if (fixed + comments > 0)
     text += "With --fix --tempo-version " + to + " in place of --upgrade " + to + ", check fixes " +
             (fixed == 0 ? "none" : std::to_string(fixed)) + " of them.\n";
@@ -239,7 +241,12 @@ std::string as_page(const CheckReport& report, const std::vector<Part>& parts,
     text += (is_markdown ? "## " : "") + escape(title_of(result) + " (" + place_of(result) + ')') +
             "\n\n";
     put_items(text, "Breaks:", part.breaks, result, escape);
-    put_items(text, "Changes:", part.changes, result, escape);
+    std::vector<Item> may_break;
+    std::vector<Item> harmless;
+    for (const Item found : part.changes)
+      (found->may_stop_tempo ? may_break : harmless).push_back(found);
+    put_items(text, "May break:", may_break, result, escape);
+    put_items(text, "Changes:", harmless, result, escape);
   }
   text += end_of_page(report, parts, upgrade, escape);
   return text + (is_markdown ? failures_as_markdown : failures_as_text)(upgrade.failures);
@@ -260,6 +267,7 @@ OrderedJson list_of(const std::vector<Item>& items, const CheckResult& result) {
                     {"column", or_null(place.column)},
                     {"fixable", found->after_fix == FixOutcome::fixed},
                     {"commentedOut", found->after_fix == FixOutcome::commented_out}});
+    if (found->may_stop_tempo) list.back()["mayBreak"] = true;
   }
   return list;
 }

@@ -37,13 +37,15 @@ class AnswerPlacer {
 
   void place(ReportedFinding& found) {
     policy::Finding& finding = found.finding;
-    if (found.in_file) return;  // the rule has read the file itself
+    if (found.in_file) return;                         // the rule has read the file itself
+    const bool may_stop_tempo = found.may_stop_tempo;  // the map keeps only the finding
     if (finding.key.empty() && (finding.what.position.known() || !subject_.is_object()))
       found = map_.in_file(std::move(finding));
     else if (form_ != nullptr)
       place_in_values(found);
     else
       found = map_.locate(finding, answer_.texts[finding.key]);
+    found.may_stop_tempo = may_stop_tempo;
     if (answer_.result.kind == "Secret" && !found.finding.key.empty()) found.excerpt = {};
     if (view_.made != nullptr && !subject_.made.empty()) reword(found);
   }

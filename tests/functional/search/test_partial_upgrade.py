@@ -20,3 +20,15 @@ def test_the_reasons_are_what_the_installation_lacks(tmp_path):
     plan = json.loads(run(tmp_path, PARTIAL, ".", "--upgrade", "3.0", "--format", "json").stdout)
     lack, consequence = (one["reason"] for one in plan["notJudged"])
     assert "ConfigMap/elsewhere" in lack and "its installation is partial" in consequence
+
+
+def test_what_would_stop_tempo_is_not_among_the_harmless_changes(tmp_path):
+    page = run(tmp_path, PARTIAL, ".", "--upgrade", "3.0").stdout
+    may_break = page.split("May break:\n\n")[1].split("\n\n")[0]
+    assert "Kafka" in may_break and "by default" not in may_break and "may break it." in page
+
+
+def test_json_marks_the_changes_that_may_break(tmp_path):
+    plan = json.loads(run(tmp_path, PARTIAL, ".", "--upgrade", "3.0", "--format", "json").stdout)
+    marked = {one["code"] for part in plan["objects"] for one in part["changes"] if one.get("mayBreak")}
+    assert marked and "config/changed-default" not in marked
