@@ -51,6 +51,29 @@ CheckRun judge(const CheckCommand& command, const policy::Policy& policy, const 
   return run;
 }
 
+// `of_releases` are those that the runs of all groups have handed out.
+std::vector<discovery::Link> links_of(const check::Plan& plan,
+                                      const check::Frontages& of_releases) {
+  return check::links_in({.installations = plan.installations,
+                          .surroundings = plan.surroundings,
+                          .of_releases = of_releases});
+}
+
+CheckReport judge_links(const CheckCommand& command, const policy::Policy& policy,
+                        const Inputs& inputs, std::span<const discovery::Link> links) {
+  CheckRun run;
+  run.report = check::check_links(policy, command.options, links);
+  if (!inputs.plan.rendered.empty()) check::trace(inputs.plan, reader_of(inputs), run);
+  return std::move(run.report);
+}
+
+// The number of files that the search took for skipped, and whose addresses lead to a Tempo.
+std::size_t count_clients(const Inputs& inputs, std::span<const discovery::Link> links) {
+  std::set<std::string> waiting = inputs.possible_clients;
+  for (const discovery::Link& link : links) waiting.erase(link.mention.place.file);
+  return inputs.possible_clients.size() - waiting.size();
+}
+
 std::size_t threads_of(const CheckCommand& command) {
   if (command.fix != FixMode::none) return 1;  // files are written and named in their order
   return command.jobs > 0 ? command.jobs : std::max(1U, std::thread::hardware_concurrency());
@@ -75,10 +98,8 @@ bool has_only_manifests(const check::Plan& plan) {
 
 // What is known without judging. A file that cannot be read is an error of the group that has it;
 // of any other, nobody knows whether it is Tempo's.
-CheckReport known_in(const CheckCommand& command, const policy::Policy& policy,
-                     const check::Plan& plan) {
+CheckReport known_in(const check::Plan& plan) {
   CheckReport report = plan.report;
-  report.results = check::check_links(policy, command.options, plan.links).results;
   auto unread = std::exchange(report.skipped.unread, {});
   for (const check::Group& group : plan.groups)
     for (const std::string& file : group.files) unread.erase(file);
@@ -113,13 +134,12 @@ int show_render(const std::string& place, const check::Plan& plan) {
 // Prints what is found, group by group. URLs are redacted here, whichever message has them.
 class Output {
  public:
-  Output(const CheckCommand& command, const policy::Policy& policy, const Inputs& inputs,
-         OldFindings& old)
+  Output(const CheckCommand& command, const Inputs& inputs, OldFindings& old)
       : command_(command),
         old_(old),
         writer_(writer_of(command, listed_by(command, inputs))),
         progress_(inputs.files),
-        known_(known_in(command, policy, inputs.plan)),
+        known_(known_in(inputs.plan)),
         needs_object_(!inputs.is_search && has_only_manifests(inputs.plan)) {
     fail(inputs.failures);
   }
@@ -139,6 +159,11 @@ class Output {
     redact_urls(group.report);
     print(writer_->add(std::move(group.report)));
     progress_.add(planned.new_files);
+  }
+
+  void add_links(CheckReport of_links, std::size_t client_files) {
+    known_.results = std::move(of_links.results);
+    known_.skipped.no_object -= std::min(known_.skipped.no_object, client_files);
   }
 
   int end() {
@@ -227,20 +252,32 @@ int run(CheckCommand command) {
   OldFindings old;
   const auto compared = old.read_base(command, [&](const CheckCommand& in_base) {
     const Inputs base = find_inputs(in_base, threads);
-    for (const check::Group& group : base.plan.groups)
-      old.add(judge(in_base, loaded->policy, base, group, git).report);
-    old.add(known_in(in_base, loaded->policy, base.plan));
+    check::Frontages frontages;
+    for (const check::Group& group : base.plan.groups) {
+      CheckRun judged = judge(in_base, loaded->policy, base, group, git);
+      frontages.merge(judged.frontages);
+      old.add(std::move(judged.report));
+    }
+    old.add(judge_links(in_base, loaded->policy, base, links_of(base.plan, frontages)));
+    old.add(known_in(base.plan));
   });
   if (!compared) return end_before_judging(command, {compared.error().message});
   const Inputs inputs = find_inputs(command, threads);
   if (!command.shown_render.empty()) return show_render(command.shown_render, inputs.plan);
-  Output output(command, loaded->policy, inputs, old);
+  Output output(command, inputs, old);
+  check::Frontages frontages;
   const auto& groups = inputs.plan.groups;
   auto group = groups.begin();
   work_in_order(
       groups.size(), threads,
       [&](std::size_t index) { return judge(command, loaded->policy, inputs, groups[index], git); },
-      [&](CheckRun judged) { output.add(std::move(judged), *group++); });
+      [&](CheckRun judged) {
+        frontages.merge(judged.frontages);
+        output.add(std::move(judged), *group++);
+      });
+  const auto links = links_of(inputs.plan, frontages);
+  output.add_links(judge_links(command, loaded->policy, inputs, links),
+                   count_clients(inputs, links));
   return output.end();
 }
 

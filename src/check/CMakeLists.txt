@@ -32,6 +32,7 @@ add_room(check
     judge/unfinished_fixes.cpp
     judge/upgrade_start.cpp
     line_diff.cpp
+    links.cpp
     next_edit.cpp
     place/chart_words.cpp
     place/excerpt.cpp

@@ -104,7 +104,10 @@ std::string codes_found(const FindingExample& example) {
   const CheckRun run = check_texts(loaded->policy, how, {{"example", text}});
   if (!run.failures.empty()) return run.failures.front();
   CheckReport report = run.report;
-  for (CheckResult& result : check_links(loaded->policy, how, installations.links).results)
+  const auto links = links_in({.installations = installations.survey().installations,
+                               .surroundings = installations.survey().surroundings,
+                               .of_releases = run.frontages});
+  for (CheckResult& result : check_links(loaded->policy, how, links).results)
     report.results.push_back(std::move(result));
   std::string codes;
   for (const auto& result : report.results)

@@ -18,12 +18,12 @@ class InstallationsIn {
       const auto found = std::ranges::find(texts, file, &NamedText::file);
       return found == texts.end() ? std::nullopt : std::optional(found->text);
     });
-    links = found_.links;
     for (const discovery::Installation& one : found_.installations) all.push_back(&one);
   }
 
+  [[nodiscard]] const discovery::Survey& survey() const { return found_; }
+
   std::vector<const discovery::Installation*> all;
-  std::vector<discovery::Link> links;
 
  private:
   discovery::Survey found_;

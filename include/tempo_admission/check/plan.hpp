@@ -49,7 +49,7 @@ struct Plan : Rendered {
 
   std::vector<discovery::Installation> installations;
   std::vector<Group> groups;
-  std::vector<discovery::Link> links;
+  discovery::Surroundings surroundings;
   // What is known without judging: the installations that no chart makes, and what is not judged.
   CheckReport report;
 };

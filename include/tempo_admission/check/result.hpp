@@ -16,6 +16,7 @@
 #include "tempo_admission/check/endpoints.hpp"
 #include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/kube/json_patch.hpp"
 #include "tempo_admission/policy/decision.hpp"
 
@@ -180,6 +181,9 @@ struct CheckReport {
   std::optional<std::size_t> old = {};  // findings that --base has left out; of the last part
 };
 
+// What releases show to their neighbours. That is known only when their charts have been applied.
+using Frontages = std::map<const discovery::Installation*, discovery::Frontage>;
+
 // All that a check of some texts gives.
 struct CheckRun {
   CheckReport report;
@@ -188,6 +192,7 @@ struct CheckRun {
   std::vector<std::string> notes;      // what was assumed about the texts
   std::vector<std::string> fix_notes;  // what fix_all() corrected, and what it left
   std::vector<Installed> parts = {};   // of the installations, if they were asked for
+  Frontages frontages = {};            // of the releases among the options' installations
 };
 
 struct Summary {

@@ -14,6 +14,7 @@
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/discovery/layer.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/helm/release.hpp"
 
 namespace tempo_admission::discovery {
@@ -137,6 +138,9 @@ struct Installation {
   std::shared_ptr<const BuildRecipe> build = {};  // shared by all that it makes
   std::string config = {};  // the text of the tempo.yaml that its readers have; may be unknown
   bool is_config_secret = false;
+  // That of a release has only a door with the release's name, until frontage_of() completes it.
+  Frontage frontage = {};
+  std::string render = {};  // the place of the render that made it, or that is judged in its place
 };
 
 }  // namespace tempo_admission::discovery

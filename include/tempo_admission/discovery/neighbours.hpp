@@ -4,10 +4,11 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
-#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/base/gap.hpp"
 
 namespace tempo_admission::discovery {
 
@@ -39,6 +40,23 @@ struct Door {
   bool is_known = false;                     // false: what is missing may change anything here
   std::map<std::int64_t, Use> listens = {};  // by port, as far as it is known
   bool needs_tenant = false;
+};
+
+// What an installation shows to its neighbours.
+struct Frontage {
+  Place place = {};
+  std::vector<Door> doors = {};
+  std::vector<Mention> addresses = {};  // its own, and its ring if that has no label
+  bool is_known = false;                // nothing that is missing may change its tempo.yaml
+  bool is_output = false;               // it is read from what a tool has rendered
+};
+
+// What the files say apart from their installations.
+struct Surroundings {
+  std::vector<Mention> mentions = {};
+  // By file or directory: the directories of the Compose files that mount it.
+  std::map<std::string, std::set<std::string>> mounted = {};
+  bool is_one_cluster = false;  // the files stand for stored objects, which have no lines
 };
 
 // An address with all that it may lead to, or a ring with the place of another one.

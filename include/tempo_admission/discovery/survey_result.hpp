@@ -10,7 +10,7 @@ struct Survey {
   std::vector<Installation> installations;
   std::vector<Gap> unread;  // files that look like Tempo's and belong to no installation
   std::vector<Render> renders = {};
-  std::vector<Link> links = {};
+  Surroundings surroundings = {};
 };
 
 }  // namespace tempo_admission::discovery

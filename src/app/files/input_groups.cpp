@@ -155,15 +155,17 @@ void plan_by_content(const CheckCommand& command, std::span<const FoundFile> fil
 }
 
 // Those that no group has, and that the report does not name.
-std::size_t count_unrelated(std::span<const FoundFile> files, const check::Plan& plan) {
+void note_unrelated(std::span<const FoundFile> files, Inputs& inputs) {
+  check::Plan& plan = inputs.plan;
   std::set<std::string_view> related(plan.covered.begin(), plan.covered.end());
   for (const check::Group& group : plan.groups)
     related.insert(group.files.begin(), group.files.end());
   for (const auto& unread : plan.report.not_judged) related.insert(unread.file);
-  for (const auto& link : plan.links) related.insert(link.mention.place.file);
   for (const auto& installation : plan.installations) related.insert(installation.place.file);
-  return static_cast<std::size_t>(std::ranges::count_if(
+  plan.report.skipped.no_object = static_cast<std::size_t>(std::ranges::count_if(
       files, [&](const FoundFile& file) { return !related.contains(file.name); }));
+  for (const auto& mention : plan.surroundings.mentions)
+    if (!related.contains(mention.place.file)) inputs.possible_clients.insert(mention.place.file);
 }
 
 }  // namespace
@@ -188,8 +190,7 @@ Inputs find_inputs(const CheckCommand& command, std::size_t threads) {
   }
   for (const check::Group& group : groups) inputs.files += group.new_files;
   inputs.plan.report.skipped = found.skipped;
-  if (inputs.is_search)
-    inputs.plan.report.skipped.no_object = count_unrelated(found.files, inputs.plan);
+  if (inputs.is_search) note_unrelated(found.files, inputs);
   return inputs;
 }
 

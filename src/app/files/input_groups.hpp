@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,8 @@ struct Inputs {
   bool is_search = false;                    // directories or patterns were given
   std::map<std::string, std::string> piped;  // the texts of pipes, which can only be read once
   std::vector<std::string> failures;         // what could not be found
+  // Files with addresses. They count as skipped until one is known to lead to a Tempo.
+  std::set<std::string> possible_clients;
 };
 
 // Finds the files of the command. Unless a flag says what they are, their content and their

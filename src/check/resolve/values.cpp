@@ -16,6 +16,7 @@
 #include "tempo_admission/base/utf16.hpp"
 #include "tempo_admission/discovery/examine.hpp"
 #include "tempo_admission/discovery/layers.hpp"
+#include "tempo_admission/discovery/links.hpp"
 #include "tempo_admission/discovery/survey.hpp"
 #include "tempo_admission/helm/operator_files.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"
@@ -146,7 +147,7 @@ void ValuesResolver::add_release(const Installation& installation, bool is_share
   View view{.installations = {&installation},
             .gaps = installation.gaps,
             .is_secret = merged.values.is_secret};
-  std::ranges::move(merged.gaps, std::back_inserter(view.gaps));
+  std::ranges::copy(merged.gaps, std::back_inserter(view.gaps));
   if (!merged.is_enabled && view.gaps.empty()) return;
   helm::ReleaseValues& values = read_.merged.emplace_back(std::move(merged.values));
   // Values that a search finds on their own may be one file of several.
@@ -159,6 +160,12 @@ void ValuesResolver::add_release(const Installation& installation, bool is_share
   }
   const helm::TenantFiles& made = read_.made.emplace_back(
       helm::tenant_files(values, read_.documents.texts(), settings_for(installation)));
+  if (merged.is_enabled && !options_.installations.empty())
+    known_.frontages[&installation] = discovery::frontage_of({.installation = installation,
+                                                              .values = values,
+                                                              .gaps_of_values = merged.gaps,
+                                                              .made = made},
+                                                             read_.documents);
   if (installation.is_rendered) {
     add_remarks_on_values(made, options_, resolved_, views_.emplace_back(std::move(view)));
     return;

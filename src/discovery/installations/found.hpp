@@ -41,12 +41,12 @@ struct Found {
 // notes unknown charts. A comment that is for none is added to `unread`.
 void finish(std::vector<Found>& found, const Repository& repository, std::vector<Gap>& unread);
 
-// Adds the Services that its chart makes, and describes the installation in each of its doors.
-// Returns its own addresses, and its ring if that has no label.
-[[nodiscard]] std::vector<Mention> describe_doors(Found& found, Documents& documents);
+// Describes the installation in each of its doors. A release gets only one bare door, because no
+// chart is applied here.
+[[nodiscard]] Frontage frontage_as_written(const Found& found, Documents& documents);
 
-// Finishes the installations and adds them to `result`, with the addresses in all files that lead
-// to them, and the rings that may meet.
+// Finishes the installations and adds them to `result`, with their frontages and the addresses in
+// all files.
 void conclude(std::vector<Found> found, const Scopes& scopes, Repository& repository,
               Survey& result);
 

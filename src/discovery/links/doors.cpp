@@ -1,10 +1,19 @@
 // What an installation shows to its neighbours. Knows nothing of other installations.
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 #include "discovery/installations/found.hpp"
 #include "discovery/text/trees.hpp"
 #include "discovery/tools/mentions.hpp"
-#include "tempo_admission/discovery/layers.hpp"
-#include "tempo_admission/helm/tenant_files.hpp"
+#include "tempo_admission/discovery/links.hpp"
+#include "tempo_admission/helm/rendering.hpp"
+#include "tempo_admission/tempo/listening.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::discovery {
@@ -45,11 +54,10 @@ const Value& document_at(const Place& place, Documents& documents) {
   return *last;
 }
 
-// Source: "tempo.fullname" in the charts' _helpers.tpl. Flux puts a target namespace before the
-// name of a release.
-Door door_of_release(const Found& found, const Value& values, Documents& documents) {
+// Has the name and the namespace of the release. Flux puts a target namespace before that name.
+Door bare_door(const Found& found, Documents& documents) {
   const Installation& one = found.installation;
-  Door door{Door::Kind::of_chart, one.tool == Tool::values ? "tempo" : one.name};
+  Door door{.kind = Door::Kind::of_chart, .name = one.tool == Tool::values ? "tempo" : one.name};
   for (const Value* object : helm::objects_in(document_at(found.declared, documents))) {
     const Value* own = mapping_on_line(*object, found.declared.line, documents);
     if (own == nullptr) continue;
@@ -59,6 +67,11 @@ Door door_of_release(const Found& found, const Value& values, Documents& documen
     door.namespace_name = text_or(*own, "namespace", target_namespace(*object));
   }
   if (door.namespace_name.empty()) door.namespace_name = found.declared.namespace_name;
+  return door;
+}
+
+// Source: "tempo.fullname" in the charts' _helpers.tpl.
+Door with_full_name(Door door, const Value& values) {
   const auto name = text_or(values, "nameOverride", "tempo");
   if (!has_any_word(door.name, {name})) door.name += '-' + name;
   door.name = text_or(values, "fullnameOverride", door.name);
@@ -67,86 +80,76 @@ Door door_of_release(const Found& found, const Value& values, Documents& documen
 
 // The first of a container's ports is that for HTTP. The gateway is not a door: it has its own
 // ports, and may name the tenant.
-void add_chart_doors(Door door, const Value& values, const helm::TenantFile& config, Found& found) {
-  if (config.tempo.containers.empty() || config.tempo.containers[0].ports.empty()) return;
+std::vector<Door> chart_doors(Door door, const Value& values, const helm::TenantFile& config) {
+  if (config.tempo.containers.empty() || config.tempo.containers[0].ports.empty()) return {};
   const auto& ports = config.tempo.containers[0].ports;
   Door frontend = door;
   for (const ExposedPort& port : ports) door.targets[port.number] = port.number;
-  if (!config.chart.starts_with("tempo-distributed")) return found.doors.push_back(std::move(door));
+  if (!config.chart.starts_with("tempo-distributed")) return {door};
   door.name += "-distributor";
   frontend.name += "-query-frontend";
   const auto http =
       text_or(values, "queryFrontend.service.httpMetricsPort", std::to_string(ports[0].number));
   frontend.targets[last_number(http, 0)] = ports[0].number;
   frontend.pods = last_number(text_at(values, "queryFrontend.replicas"), 1);
-  append(found.doors, {door, frontend});
+  return {door, frontend};
 }
 
-Process process_of_release(Found& found, Documents& documents) {
-  Installation& one = found.installation;
-  const MergedValues merged = merge_values(*one.release, documents);
-  const Value* values = find_path(merged.values.merged, one.release->subchart);
-  if (!merged.is_enabled) return {};
-  if (values == nullptr) values = &documents.keep({});
-  const Door door = door_of_release(found, *values, documents);
-  const auto made = helm::tenant_files(merged.values, documents.texts(), {.is_search = true});
-  const bool is_known =
-      one.tool != Tool::values && made.unread.empty() && !made.configs.empty() &&
-      !made.configs[0].back().chart.empty() &&
-      std::ranges::count(merged.gaps, Lack::variable, &Gap::lack) == std::ssize(merged.gaps);
-  if (!is_known) {
-    for (const char* suffix : {"", "-distributor", "-query-frontend"})
-      found.doors.emplace_back(door).name += suffix;
-    return {};
-  }
-  const helm::TenantFile& config = made.configs[0].back();
-  add_chart_doors(door, *values, config, found);
-  const auto& text =
-      std::get<std::string>(documents.keep({.scalar = config.text, .members = {}}).scalar);
-  auto parsed =
-      config.origin
-          ? documents.texts().read(text, *config.origin).value_or(std::vector<Value>(1)).back()
-          : documents.texts().read_made(text, {});
-  return {&documents.keep(std::move(parsed)), config.tempo.containers};
+// Only the names are known of them.
+std::vector<Door> possible_doors(const Door& door) {
+  std::vector<Door> doors;
+  for (const char* suffix : {"", "-distributor", "-query-frontend"})
+    doors.emplace_back(door).name += suffix;
+  return doors;
 }
 
-bool may_set(const Process& process, std::string_view flag) {
-  return std::ranges::any_of(process.containers, [&](auto& one) { return one.may_set(flag); });
+// Null unless the chart's release and all that it makes of the values are known.
+const helm::TenantFile* known_config(const MadeRelease& release) {
+  const helm::TenantFiles& made = release.made;
+  const auto is_variable = [](const Gap& gap) { return gap.lack == Lack::variable; };
+  if (release.installation.tool == Tool::values || !made.unread.empty() || made.configs.empty() ||
+      !std::ranges::all_of(release.gaps_of_values, is_variable))
+    return nullptr;
+  const helm::TenantFile& config = made.configs.front().back();
+  return config.chart.empty() ? nullptr : &config;
 }
 
-// Tempo's HTTP port is 3200 by default since 2.8.
+// The tree borrows from the file and from `documents`.
+Value tree_of_config(const helm::TenantFile& config, Documents& documents) {
+  if (!config.origin) return documents.texts().read_made(config.text, {});
+  auto parsed = documents.texts().read(config.text, *config.origin);
+  return parsed ? std::move(parsed->back()) : Value();
+}
+
 std::map<std::int64_t, Use> listeners_of(const Process& process, const std::string& tag) {
-  constexpr std::string_view path = "server.http_listen_port";
-  const Value& config = *process.config;
-  std::size_t usual = 0;
-  if (const auto version = tempo::parse_version(tag); version && !find_path(config, path))
-    usual = version->version < tempo::Version::v2_8 ? 80 : 3200;
+  const auto written = [&](std::string_view path) -> std::optional<std::string> {
+    if (find_path(*process.config, path) == nullptr) return std::nullopt;
+    return text_at(*process.config, path);
+  };
+  std::optional<tempo::Version> version;
+  if (const auto parsed = tempo::parse_version(tag)) version = parsed->version;
+  const tempo::ClientPorts ports = tempo::client_ports(written, process.containers, version);
   std::map<std::int64_t, Use> listeners;
-  if (!may_set(process, "server.http-listen-port"))
-    listeners[last_number(text_at(config, path), usual)] = Use::query;
-  for (const Member& own : members_at(config, "distributor.receivers.otlp.protocols")) {
-    const bool is_grpc = own.key == "grpc";
-    listeners[last_number(text_at(own.value, "endpoint"), is_grpc ? 4317 : 4318)] =
-        is_grpc ? Use::otlp_grpc : Use::otlp_http;
-  }
+  if (ports.http) listeners[*ports.http] = Use::query;
+  if (ports.otlp_grpc) listeners[*ports.otlp_grpc] = Use::otlp_grpc;
+  if (ports.otlp_http) listeners[*ports.otlp_http] = Use::otlp_http;
   listeners.erase(0);
   return listeners;
 }
 
-// A flag wins over the file.
-bool is_enabled(const Process& process, const std::string& name) {
-  const auto flag = name + ".enabled";
-  if (!may_set(process, flag))
-    return is_listed(text_at(*process.config, name + "_enabled"), "true True yes on");
-  return std::ranges::any_of(process.containers, [&](auto& one) { return one.enables(flag); });
+// Enterprise Traces takes the tenant from a token.
+bool clients_need_tenant(const Process& process) {
+  const Value& config = *process.config;
+  const auto is_on = [&](std::string_view path) {
+    return is_listed(text_at(config, path), "true True yes on");
+  };
+  const bool is_enterprise = find_member(config, "auth") || find_member(config, "license");
+  return !is_enterprise && tempo::has_multitenancy(is_on, process.containers);
 }
 
-// `auth` is the old name of multitenancy. Enterprise Traces takes the tenant from a token. Without
-// a cluster IP, each port leads to itself.
+// Without a cluster IP, each port leads to itself.
 void add_settings(const Process& process, const std::string& tag, Door& door) {
-  const Value& config = *process.config;
-  const bool is_on = is_enabled(process, "multitenancy") || is_enabled(process, "auth");
-  door.needs_tenant = is_on && !find_member(config, "auth") && !find_member(config, "license");
+  door.needs_tenant = clients_need_tenant(process);
   door.listens = listeners_of(process, tag);
   if (door.kind < Door::Kind::headless) return;
   door.targets.clear();
@@ -175,23 +178,47 @@ std::vector<Mention> own_addresses(const Process& process, const Place& place,
   return own;
 }
 
-}  // namespace
-
-std::vector<Mention> describe_doors(Found& found, Documents& documents) {
-  const Installation& one = found.installation;
-  Process process =
-      one.release ? process_of_release(found, documents) : Process{documents.find(found.config)};
-  for (const Reader& reader : one.readers) process.containers.push_back(reader.process);
+Frontage described_frontage(const Installation& one, const Process& process,
+                            std::vector<Door> doors, const Documents& documents) {
   const auto lacks = [&](Lack lack) { return std::ranges::count(one.gaps, lack, &Gap::lack) > 0; };
   const bool is_known = process.config && !process.config->members.empty() &&
                         !lacks(Lack::values) && !lacks(Lack::patch);
-  for (Door& door : found.doors) {
+  for (Door& door : doors) {
     door.place = one.place;
     door.is_known = is_known || (door.kind == Door::Kind::cluster_ip && !lacks(Lack::patch));
     if (is_known) add_settings(process, one.tempo_version, door);
   }
-  if (!is_known || one.tool == Tool::compose) return {};
-  return own_addresses(process, one.place, documents);
+  Frontage frontage{.place = one.place,
+                    .doors = std::move(doors),
+                    .is_known = is_known,
+                    .is_output = one.frontage.is_output};
+  if (is_known && one.tool != Tool::compose)
+    frontage.addresses = own_addresses(process, one.place, documents);
+  return frontage;
+}
+
+}  // namespace
+
+Frontage frontage_as_written(const Found& found, Documents& documents) {
+  const Installation& one = found.installation;
+  if (one.release) return {.place = one.place, .doors = {bare_door(found, documents)}};
+  Process process{.config = documents.find(found.config)};
+  for (const Reader& reader : one.readers) process.containers.push_back(reader.process);
+  return described_frontage(one, process, found.doors, documents);
+}
+
+Frontage frontage_of(const MadeRelease& release, Documents& documents) {
+  const Installation& one = release.installation;
+  if (one.frontage.doors.empty()) return {};
+  const Value none{};
+  const Value* of_subchart = find_path(release.values.merged, one.release->subchart);
+  const Value& values = of_subchart == nullptr ? none : *of_subchart;
+  const Door door = with_full_name(one.frontage.doors.front(), values);
+  const helm::TenantFile* config = known_config(release);
+  if (config == nullptr) return described_frontage(one, {}, possible_doors(door), documents);
+  const Value tree = tree_of_config(*config, documents);
+  const Process process{.config = &tree, .containers = config->tempo.containers};
+  return described_frontage(one, process, chart_doors(door, values, *config), documents);
 }
 
 }  // namespace tempo_admission::discovery

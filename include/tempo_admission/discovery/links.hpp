@@ -1,0 +1,31 @@
+// Leads addresses to the installations that they name. Knows nothing of how links are judged.
+#pragma once
+
+#include <span>
+#include <vector>
+
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
+#include "tempo_admission/helm/rendering.hpp"
+
+namespace tempo_admission::discovery {
+
+// A release after its chart has been applied to its values.
+struct MadeRelease {
+  const Installation& installation;
+  const helm::ReleaseValues& values;
+  std::span<const Gap> gaps_of_values;
+  const helm::TenantFiles& made;
+};
+
+// Completes the frontage of a release with the Services and the tempo.yaml that its chart makes.
+// `documents` are those that the values borrow from.
+[[nodiscard]] Frontage frontage_of(const MadeRelease& release, Documents& documents);
+
+// The addresses that lead to these installations, and the rings that may meet.
+[[nodiscard]] std::vector<Link> links_between(std::span<const Frontage> frontages,
+                                              const Surroundings& surroundings);
+
+}  // namespace tempo_admission::discovery
