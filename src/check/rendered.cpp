@@ -17,6 +17,16 @@ using discovery::Tool;
 // A chart may print a release, and so may an overlay.
 constexpr int max_render_rounds = 3;
 
+void move_to_render(const Render& render, Installation& one) {
+  one.place = render.place;
+  one.render = render.place.text();
+  discovery::Frontage& frontage = one.frontage;
+  frontage.is_output = true;
+  frontage.place.file = render.place.file;
+  frontage.place.line = render.place.line;
+  for (discovery::Door& door : frontage.doors) door.place = frontage.place;
+}
+
 class RenderedSurvey {
  public:
   RenderedSurvey(std::span<const FileFacts> facts, std::vector<std::string_view> files,
@@ -111,6 +121,12 @@ class RenderedSurvey {
   void adopt(Survey inner, Render& render) {
     const Installation declared = survey_.installations[render.installations.front()];
     replaced_.insert(render.installations.begin(), render.installations.end());
+    for (const std::size_t number : render.installations)
+      survey_.installations[number].render = render.place.text();
+    // A flag in the output may give a ring its label. Clients are judged where they are written.
+    for (const discovery::Mention& mention : inner.surroundings.mentions)
+      if (mention.use == discovery::Use::ring_flag)
+        survey_.surroundings.mentions.push_back(mention);
     made_.covered.insert(render.covered.begin(), render.covered.end());
     for (Render& next : inner.renders) {
       for (std::size_t& number : next.installations) number += survey_.installations.size();
@@ -122,7 +138,7 @@ class RenderedSurvey {
       survey_.renders.push_back(std::move(next));
     }
     for (Installation& one : inner.installations) {
-      one.place = render.place;
+      move_to_render(render, one);
       one.tool = declared.tool;
       if (one.tempo_version.empty()) one.tempo_version = declared.tempo_version;
       one.gaps.insert(one.gaps.end(), render.gaps.begin(), render.gaps.end());

@@ -83,6 +83,11 @@ int likeness(const Pair& rendered, const Pair& written, const ReportedFinding& f
   return 2 * (shared_parents(&rendered, &written) + int{is_enough});
 }
 
+// The findings about neighbours belong to a text, and to none of its objects.
+bool is_whole_output(const CheckResult& result) {
+  return result.kind == "File";
+}
+
 class Tracer {
  public:
   Tracer(const RenderedText& made, const discovery::ReadFile& read)
@@ -102,8 +107,10 @@ class Tracer {
     found.file.clear();
     found.in_file.reset();
     std::string& hint = found.finding.what.hint;
-    hint = result.kind + ' ' + in_quotes(result.name) + ", line " + std::to_string(line) + " of `" +
-           render_.command + (hint.empty() ? "`" : "`: " + hint);
+    const std::string object =
+        is_whole_output(result) ? "" : result.kind + ' ' + in_quotes(result.name) + ", ";
+    hint = object + "line " + std::to_string(line) + " of `" + render_.command +
+           (hint.empty() ? "`" : "`: " + hint);
   }
 
  private:
@@ -168,6 +175,7 @@ void trace(const Rendered& texts, const discovery::ReadFile& read, CheckRun& run
     }
     result.patch_edits.clear();
     move_to_declaration(result);
+    if (is_whole_output(result)) result.name = result.file.substr(result.file.rfind('/') + 1);
   }
   std::ranges::for_each(run.report.not_judged, move_to_declaration);
 }

@@ -315,3 +315,43 @@ def test_tenants_shows_nothing_that_a_chart_made_of_a_secret(machine, kind, show
                           capture_output=True, timeout=60, check=True)
     [installation] = json.loads(done.stdout)["installations"]
     assert installation["tenants"][0]["fields"]["global.max_bytes_per_trace"]["value"] == shown
+
+
+def behind_a_cluster_ip(name):
+    """Two query-frontends that the queriers find through a Service which is not headless."""
+    pods = deployment()
+    pods["spec"]["replicas"], pods["spec"]["template"]["metadata"] = 2, {"labels": {"app": "spans"}}
+    pods["spec"]["template"]["spec"]["containers"][0]["args"].append("-target=query-frontend")
+    config = CONFIG + f"querier:\n  frontend_worker:\n    frontend_address: {name}:9095\n"
+    door = an_object("v1", "Service", name, spec={"selector": {"app": "spans"}, "ports": [{"port": 9095}]})
+    return text(pods, door) + "---" + manifests(config).split("---")[-1]
+
+
+def not_headless(report):
+    return [one for one in report["findings"] if one["code"] == "manifest/not-headless"]
+
+
+def test_the_addresses_in_the_output_are_judged_at_the_declaration(machine):
+    machine.install("helm", printing(behind_a_cluster_ip("frontend")))
+    report = machine.report({"app.yaml": argo(version=NEXT)})
+    (one,) = not_headless(report)
+    assert one["file"] == "app.yaml" and one["hint"].startswith("line ") and "(rendered)" not in json.dumps(report)
+
+
+def test_an_address_that_the_values_have_is_reported_once_and_at_its_line(machine):
+    name = "traces-tempo-query-frontend"
+    machine.install("helm", printing(behind_a_cluster_ip(name)))
+    own = {"structuredConfig": {"querier": {"frontend_worker": {"frontend_address": f"{name}:9095"}}}}
+    release = text(argo(version=NEXT, valuesObject={"tempo": own}))
+    (one,) = not_headless(machine.report({"app.yaml": release}))
+    assert "frontend_address" in release.splitlines()[one["fileLine"] - 1]
+
+
+def test_the_output_does_not_repeat_what_the_values_show(machine):
+    name = "traces-tempo-query-frontend"
+    machine.install("helm", printing(behind_a_cluster_ip(name)))
+    own = {"structuredConfig": {"querier": {"frontend_worker": {"frontend_address": f"{name}:9095"}}}}
+    files = {"app.yaml": flux(values={"queryFrontend": {"replicas": 2}, "tempo": own})}
+    machine.install("kustomize", printing(text(files["app.yaml"])))
+    report = machine.report(overlay("prod", files, transformers=["t.yaml"]))
+    assert machine.calls() and len(not_headless(report)) == 1
