@@ -3,8 +3,13 @@
 #include <algorithm>
 #include <functional>
 #include <iterator>
+#include <map>
 #include <nlohmann/json.hpp>
+#include <set>
+#include <string>
+#include <utility>
 
+#include "check/judge/neighbours.hpp"
 #include "check/judge/open_gateways.hpp"
 #include "check/judge/scales.hpp"
 #include "tempo_admission/base/ascii.hpp"
@@ -12,6 +17,7 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/check.hpp"
 #include "tempo_admission/check/plan.hpp"
+#include "tempo_admission/discovery/links.hpp"
 #include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
@@ -50,6 +56,13 @@ std::string text_name(std::string file) {
 
 std::string file_of_text(std::string name) {
   return name.replace(name.rfind(':'), 1, "/");
+}
+
+discovery::Frontage with_stored_files(discovery::Frontage frontage) {
+  frontage.place.file = file_of_text(frontage.place.file);
+  for (discovery::Door& door : frontage.doors) door.place = frontage.place;
+  for (discovery::Mention& own : frontage.addresses) own.place.file = file_of_text(own.place.file);
+  return frontage;
 }
 
 // A file that a container reads may be in a Secret, or in no object.
@@ -307,10 +320,13 @@ void StoredObjects::judge_namespace(Namespace objects) {
     const auto found = manifests.find(file);
     return found == manifests.end() ? std::nullopt : std::optional(found->second);
   });
+  for (const discovery::Mention& mention : survey.surroundings.mentions)
+    surroundings_.mentions.emplace_back(mention).place.file = file_of_text(mention.place.file);
   std::vector<const discovery::Installation*> installations;
   for (const discovery::Installation& one : survey.installations) {
     if (one.release) continue;
     installations.push_back(&one);
+    frontages_.push_back(with_stored_files(one.frontage));
     if (options_.wants_parts) stored_.parts.push_back({one});
     stored_.report.installations.push_back({{file_of_text(one.place.file), one.place.line},
                                             one.tool,
@@ -334,9 +350,27 @@ void StoredObjects::judge_namespace(Namespace objects) {
        objects);
 }
 
+// Rings meet across namespaces, so this comes after all of them. A finding belongs to the object
+// that has the address.
+void StoredObjects::judge_neighbours() {
+  std::map<std::string, CheckResult*> results;  // by file
+  for (CheckResult& result : stored_.report.results) results.emplace(result.file, &result);
+  const Scales scales(policy_, options_.now);
+  std::set<std::pair<std::string, std::string>> said;  // installations may share an object
+  for (const discovery::Link& link : discovery::links_between(frontages_, surroundings_)) {
+    const auto result = results.find(link.mention.place.file);
+    if (result == results.end()) continue;
+    for (Diagnostic& what : mismatches_of(link))
+      if (said.emplace(result->first, what.message).second)
+        scales.add({.finding = {"scan", policy::Mode::audit, {}, std::move(what)}},
+                   *result->second);
+  }
+}
+
 StoredReport StoredObjects::judge(std::vector<std::string> failures) && {
   stored_.failures.insert(stored_.failures.begin(), failures.begin(), failures.end());
   for (auto& [name, objects] : namespaces_) judge_namespace(std::move(objects));
+  judge_neighbours();
   for (auto& [file, object] : not_judged_) stored_.report.not_judged.push_back(std::move(object));
   return std::move(stored_);
 }

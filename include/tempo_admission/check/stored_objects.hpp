@@ -15,6 +15,7 @@
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/result.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -108,6 +109,7 @@ class StoredObjects {
                       CheckResult& result) const;
   void judge_next_edit(kube::AdmissionRequest update, CheckResult& result) const;
   void judge_namespace(Namespace objects);
+  void judge_neighbours();
   void take(CheckRun run, Namespace& objects);
 
   policy::Policy policy_;
@@ -118,6 +120,8 @@ class StoredObjects {
   std::map<std::string, Namespace, std::less<>> namespaces_;
   std::set<std::string> mounted_;  // the files of the objects that Tempo containers mount
   std::map<std::string, NotJudgedObject> not_judged_;  // by file and key
+  std::vector<discovery::Frontage> frontages_;
+  discovery::Surroundings surroundings_{.is_one_cluster = true};
   StoredReport stored_;
 };
 

@@ -1,9 +1,13 @@
 #include "check/judge/neighbours.hpp"
 
-#include <tuple>
-
+#include <algorithm>
 #include <array>
+#include <optional>
 #include <set>
+#include <string>
+#include <tuple>
+#include <utility>
+#include <vector>
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
@@ -96,6 +100,16 @@ Mismatch check_ring(const Link& link, const Door& other) {
 
 }  // namespace
 
+std::vector<Diagnostic> mismatches_of(const Link& link) {
+  std::vector<Diagnostic> all;
+  for (const auto rule : {check_port, check_tenant, check_headless, check_ring}) {
+    const auto holds = [&](const Door& door) { return door.is_known && rule(link, door); };
+    if (std::ranges::all_of(link.doors, holds))
+      all.push_back(rule(link, link.doors.front()).value_or(Diagnostic()));
+  }
+  return all;
+}
+
 void judge_links(std::span<const Link> links, const std::string& namespace_name,
                  const Scales& scales, CheckReport& report) {
   std::set<std::tuple<std::string, Position, std::string>> said;  // overlays share their base
@@ -103,10 +117,7 @@ void judge_links(std::span<const Link> links, const std::string& namespace_name,
     const auto& [file, line, unused] = link.mention.place;
     const Position position{line, std::max(link.mention.column, 1U)};
     CheckResult result;
-    for (const auto rule : {check_port, check_tenant, check_headless, check_ring}) {
-      const auto holds = [&](const Door& door) { return door.is_known && rule(link, door); };
-      if (!std::ranges::all_of(link.doors, holds)) continue;
-      auto what = rule(link, link.doors.front()).value_or(Diagnostic());
+    for (Diagnostic& what : mismatches_of(link)) {
       if (!said.emplace(file, position, what.code).second) continue;
       what.position = position;
       scales.add({.finding = {"check", policy::Mode::warn, {}, std::move(what)},

@@ -3,11 +3,15 @@
 
 #include <span>
 #include <string>
+#include <vector>
 #include "check/judge/scales.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
 
 namespace tempo_admission::check {
+
+// What is wrong with every door of the link. The findings have no position.
+[[nodiscard]] std::vector<Diagnostic> mismatches_of(const discovery::Link& link);
 
 // Adds a result for each place with a finding. None has an excerpt or repeats an address, because
 // credentials are written there. `namespace_name` is the default.
