@@ -65,6 +65,12 @@ discovery::Frontage with_stored_files(discovery::Frontage frontage) {
   return frontage;
 }
 
+void add_stored_mentions(const discovery::Surroundings& of_namespace,
+                         discovery::Surroundings& all) {
+  for (const discovery::Mention& mention : of_namespace.mentions)
+    all.mentions.emplace_back(mention).place.file = file_of_text(mention.place.file);
+}
+
 // A file that a container reads may be in a Secret, or in no object.
 NotJudgedObject unseen_file(const Gap& gap) {
   const std::string& namespace_name = gap.place.namespace_name;
@@ -320,8 +326,7 @@ void StoredObjects::judge_namespace(Namespace objects) {
     const auto found = manifests.find(file);
     return found == manifests.end() ? std::nullopt : std::optional(found->second);
   });
-  for (const discovery::Mention& mention : survey.surroundings.mentions)
-    surroundings_.mentions.emplace_back(mention).place.file = file_of_text(mention.place.file);
+  add_stored_mentions(survey.surroundings, surroundings_);
   std::vector<const discovery::Installation*> installations;
   for (const discovery::Installation& one : survey.installations) {
     if (one.release) continue;

@@ -268,6 +268,20 @@ std::optional<std::string_view> nearest_field(const ConfigFault& fault, Version 
   return nearest_fitting ? nearest_fitting : nearest;
 }
 
+void add_nearest_field(const ConfigFault& fault, std::string_view nearest, Message& words) {
+  const auto name = fault.node.as_string();
+  if (const auto hint = contrast_hint(name, nearest)) {
+    words.hint = *hint;
+    return;
+  }
+  words.hint = "did you mean " + quoted_excerpt(nearest) + "?";
+  // At the top of the file, a name is a whole path.
+  if (parent_of(fault.path).empty()) words.hint_paths = {std::string(nearest)};
+  // Another field may do the opposite.
+  if (is_one_slip(name, nearest))
+    words.fix = yaml::ScalarFix{std::string(name), quoted_if_needed(nearest)};
+}
+
 }  // namespace
 
 Message unknown_key_words(const ConfigFault& fault, Version version, Search search) {
@@ -281,12 +295,7 @@ Message unknown_key_words(const ConfigFault& fault, Version version, Search sear
   add_place_of_limit(limits.find(without_items(fault.path)), version, words);
   if (!words.hint.empty()) return words;
   if (const auto nearest = nearest_field(fault, version)) {
-    if (const auto hint = contrast_hint(name, *nearest)) return {words.message, *hint};
-    words.hint = "did you mean " + quoted_excerpt(*nearest) + "?";
-    if (block.empty()) words.hint_paths = {std::string(*nearest)};
-    // Another field may do the opposite.
-    if (is_one_slip(name, *nearest))
-      words.fix = yaml::ScalarFix{std::string(name), quoted_if_needed(*nearest)};
+    add_nearest_field(fault, *nearest, words);
     return words;
   }
   add_other_blocks(other_blocks(name, fault.value, version), words);
