@@ -1,7 +1,6 @@
 #include "check/place/place.hpp"
 
 #include <algorithm>
-#include <array>
 #include <iterator>
 #include <string>
 #include <string_view>
@@ -25,14 +24,6 @@ void for_each_finding(CheckResult& result, const auto& visit) {
   for (SuppressedReport& one : result.suppressed) visit(one.reported);
 }
 
-// Only the findings about both files have hints about the tempo.yaml beside the tenants.
-bool is_about_both_files(const Diagnostic& what) {
-  return std::ranges::count(
-             std::array{code::configmap_single_tenant.code, code::configmap_overrides_not_read.code,
-                        code::configmap_missing_forwarder.code, code::config_idle_generator.code},
-             what.code) > 0;
-}
-
 // Gives the findings of one answer their lines in its source.
 class AnswerPlacer {
  public:
@@ -46,13 +37,15 @@ class AnswerPlacer {
 
   void place(ReportedFinding& found) {
     policy::Finding& finding = found.finding;
-    if (found.in_file) return;  // the rule has read the file itself
+    if (found.in_file) return;                         // the rule has read the file itself
+    const bool may_stop_tempo = found.may_stop_tempo;  // the map keeps only the finding
     if (finding.key.empty() && (finding.what.position.known() || !subject_.is_object()))
       found = map_.in_file(std::move(finding));
     else if (form_ != nullptr)
       place_in_values(found);
     else
       found = map_.locate(finding, answer_.texts[finding.key]);
+    found.may_stop_tempo = may_stop_tempo;
     if (answer_.result.kind == "Secret" && !found.finding.key.empty()) found.excerpt = {};
     if (view_.made != nullptr && !subject_.made.empty()) reword(found);
   }
@@ -73,8 +66,7 @@ class AnswerPlacer {
     const auto& configs = view_.made->configs;
     if (view_.installations.empty()) return word_for_operator(found, subject_.made.back().kind);
     const bool has_keys = configs.size() == 1 && configs.front().back().key_of;
-    if (form_ == nullptr && has_keys && is_about_both_files(found.finding.what))
-      name_keys(found.finding.what, configs.front().back());
+    if (form_ == nullptr && has_keys) name_keys(found.finding.what, configs.front().back());
   }
 
   Answer& answer_;
