@@ -14,7 +14,14 @@ add_room(policy
     tenants/change_control.cpp
     judge/config_map_text.cpp
     assumptions.cpp
+    change/harm_words.cpp
+    change/harms.cpp
+    change/keeping.cpp
+    change/losses.cpp
+    change/read_keeping.cpp
+    change/settings.cpp
     decide.cpp
+    decide_change.cpp
     stored_declaration.cpp
     answer/denial.cpp
     tenants/field_limits.cpp
@@ -32,6 +39,7 @@ add_room(policy
     judge/config_map.cpp
     judge/declared_tenants.cpp
     judge/either_reading.cpp
+    judge/lost_traces.cpp
     judge/not_judged.cpp
     judge/overrides.cpp
     judge/readings.cpp

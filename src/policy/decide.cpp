@@ -29,8 +29,8 @@ void note_would_deny(const Policy& policy, Decision& decision) {
 
 // Whoever made the message: denials, warnings, the audit record, the log and reports repeat it.
 void redact(Finding& finding) {
-  for (auto* text :
-       {&finding.what.message, &finding.what.path, &finding.what.hint, &finding.missing})
+  for (auto* text : {&finding.what.message, &finding.what.path, &finding.what.hint,
+                     &finding.missing, &finding.confirmation})
     tempo::redact(*text);
 }
 

@@ -43,6 +43,7 @@ struct Finding {
   std::string missing = {};  // "key=value", if the finding is that a Service lacks this annotation
   bool is_of_unlabelled = false;  // no mode would deny the object, because no rule selects it
   std::optional<Step> step = {};
+  std::string confirmation = {};  // of a loss: the suppression that ends its hint
 };
 
 // A request is denied if and only if one of its findings denies.

@@ -11,6 +11,7 @@
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/yaml/text_origin.hpp"
 
 namespace tempo_admission::policy {
 
@@ -20,8 +21,14 @@ struct Text {
   std::string bytes = {};
   bool is_secret = false;  // nothing may be copied from it
   bool is_whole = true;    // false: the file may have more settings than these
+  // Where the user has written its parts; a chart has written what this does not map.
+  std::optional<yaml::TextOrigin> origin = yaml::TextOrigin();
+  bool is_written = false;  // the user has written all of it, wherever that is
 
-  friend bool operator==(const Text&, const Text&) = default;
+  friend bool operator==(const Text& a, const Text& b) {
+    return a.format == b.format && a.is_secret == b.is_secret && a.is_whole == b.is_whole &&
+           a.bytes == b.bytes;
+  }
 };
 
 // Components that differ in their image or in -config.expand-env read the same files in different

@@ -18,6 +18,9 @@ struct Suppression {
   std::vector<std::string> tenants;            // globs; empty: whatever the finding is about
   std::string reason;                          // never empty
   std::optional<std::chrono::sys_days> until;  // the last day on which it holds, in UTC
+  // Only for the findings about lost traces.
+  std::vector<std::string> namespaces = {};  // globs; empty: all
+  std::string new_value = {};                // as the finding prints it; empty: any
 
   // One with a last day has expired if the time is unknown.
   [[nodiscard]] bool has_expired(std::optional<std::chrono::sys_seconds> now) const;

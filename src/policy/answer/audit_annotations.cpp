@@ -7,6 +7,7 @@
 
 #include "policy/answer/finding_text.hpp"
 #include "tempo_admission/kube/json_patch.hpp"
+#include "tempo_admission/policy/loss.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -69,6 +70,15 @@ std::string errors_of(const Decision& decision, bool denied) {
   });
 }
 
+std::string losses_in(const Decision& decision) {
+  std::vector<const Finding*> losses;
+  for (const auto& finding : decision.findings)
+    if (is_about_loss(finding.what)) losses.push_back(&finding);
+  return bounded_list(losses, "\n", [](const Finding* loss) {
+    return one_line(loss->what.message, max_item_bytes) + " [" + loss->what.code + "]";
+  });
+}
+
 std::string change_text(const TenantChange& change) {
   const auto& [what, tenant, field, before, after] = change;
   if (what == TenantChange::What::changed)
@@ -99,6 +109,7 @@ std::vector<std::pair<std::string, std::string>> audit_annotations(
   const bool is_before_patch = phase == kube::Phase::mutate && request.is_core("Service");
   add("denied", errors_of(decision, true));
   add(is_before_patch ? "mutate-findings" : "findings", codes_of(decision));
+  add("loses-traces", losses_in(decision));
   add("mode", modes_of(decision, policy));
   const auto name_of_rule = [&](const RuleHit& hit) { return policy.rules()[hit.rule].name; };
   add("rules", bounded_list(decision.rules, ",", name_of_rule));

@@ -6,6 +6,7 @@
 
 #include "policy/answer/finding_text.hpp"
 #include "tempo_admission/kube/status.hpp"
+#include "tempo_admission/policy/loss.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -88,12 +89,16 @@ std::vector<std::string> caller_warnings(const std::vector<Finding>& findings,
                                          std::string_view object_name) {
   std::vector<std::string> warnings;
   std::size_t more = 0;
-  // What would be denied comes first, so that it is not cut.
+  // Losses come first, and then what would be denied, so that they are not cut.
+  for (const auto& finding : findings)
+    if (finding.mode >= Mode::warn && !denies(finding) && is_about_loss(finding.what))
+      add(finding, object_name, warnings, more);
   for (const auto severity : {Severity::error, Severity::warning}) {
     std::set<Mode> with_line;  // of missing annotations
     for (const auto& finding : findings) {
       if (finding.mode < Mode::warn || denies(finding) || finding.what.severity != severity)
         continue;
+      if (is_about_loss(finding.what)) continue;
       if (finding.missing.empty())
         add(finding, object_name, warnings, more);
       else if (with_line.insert(finding.mode).second)

@@ -12,6 +12,7 @@ namespace {
 constexpr std::size_t max_lines = 20;
 constexpr std::size_t max_causes = 50;
 constexpr std::size_t max_line_bytes = 500;
+constexpr std::size_t max_confirmation_bytes = 8000;
 constexpr std::size_t max_field_bytes = 300;
 
 using Denying = std::vector<const Finding*>;
@@ -62,11 +63,18 @@ std::string_view how_to_set_version(const Denying& denying, const Decision& deci
          "rule";
 }
 
+// The confirmation of a loss gets a line of its own, to be pasted.
+std::string lines_of(const Finding& finding) {
+  if (finding.confirmation.empty()) return "\n  " + describe(finding, max_line_bytes);
+  return "\n  " + describe(finding, max_line_bytes) + "\n    " +
+         one_line(finding.confirmation, max_confirmation_bytes);
+}
+
 std::string message_of(const Denying& denying, const Decision& decision,
                        const kube::AdmissionRequest& request) {
   std::string message = headline(denying.size(), decision, request);
   for (std::size_t i = 0; i < std::min(denying.size(), max_lines); ++i)
-    message += "\n  " + describe(*denying[i], max_line_bytes);
+    message += lines_of(*denying[i]);
   if (denying.size() > max_lines)
     message += "\n  ... and " + std::to_string(denying.size() - max_lines) + " more";
   if (const auto how = how_to_set_version(denying, decision); !how.empty())

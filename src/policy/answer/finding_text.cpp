@@ -31,9 +31,14 @@ std::string followed_by_colon(const std::string& text) {
   return text.empty() ? "" : text + ": ";
 }
 
-std::string described(const std::string& where, const Diagnostic& what, std::size_t max_bytes) {
+std::string described(const std::string& where, const Finding& finding, std::size_t max_bytes) {
+  const Diagnostic& what = finding.what;
   std::string text = where + what.message;
-  if (!what.hint.empty()) text += "; " + hint_in_one_line(what.hint);
+  // A denial prints the confirmation below this line.
+  if (!finding.confirmation.empty())
+    text += "; " + what.hint.substr(0, what.hint.find(":\n"));
+  else if (!what.hint.empty())
+    text += "; " + hint_in_one_line(what.hint);
   const std::string code = " [" + what.code + "]";
   return one_line(text, max_bytes > code.size() ? max_bytes - code.size() : 0) + code;
 }
@@ -80,11 +85,11 @@ std::string short_location(const Finding& finding) {
 }
 
 std::string describe(const Finding& finding, std::size_t max_bytes) {
-  return described(location(finding), finding.what, max_bytes);
+  return described(location(finding), finding, max_bytes);
 }
 
 std::string describe_without_path(const Finding& finding, std::size_t max_bytes) {
-  return described(followed_by_colon(place(finding)), finding.what, max_bytes);
+  return described(followed_by_colon(place(finding)), finding, max_bytes);
 }
 
 }  // namespace tempo_admission::policy

@@ -202,6 +202,29 @@ bool is_flat(const tempo::Tenant& tenant) {
   });
 }
 
+// Whether a block without a retention keeps traces longer than the defaults do, or may.
+bool may_outlast_defaults(const ReadConfig& config, const tempo::Field& of_defaults) {
+  const std::string_view path = config.contents.version < tempo::Version::v3_0
+                                    ? "compactor.compaction.block_retention"
+                                    : "backend_worker.compaction.block_retention";
+  const tempo::Field* written = config.as_tenant.field(path);
+  const auto of_process = written ? *written : tempo::config_default(path, config.contents.version);
+  const auto* kept = of_process ? std::get_if<std::int64_t>(&of_process->value.value) : nullptr;
+  const auto* keeps = std::get_if<std::int64_t>(&of_defaults.value.value);
+  return kept == nullptr || keeps == nullptr || *keeps < *kept;
+}
+
+// Empty if this default may be written into a tenant's block.
+std::string_view why_not_copied(const ReadConfig& config, std::string_view path) {
+  const std::string in_config = std::string(defaults).append(path);
+  for (const tempo::PlainCredential& credential : config.contents.credentials)
+    if (is_at_or_below(credential.path, in_config)) return "a credential is never copied";
+  const tempo::Field* field = config.as_tenant.field(in_config);
+  if (path == "compaction.block_retention" && field && may_outlast_defaults(config, *field))
+    return "the retention of the defaults may be shorter than the tenant's, and delete its traces";
+  return {};
+}
+
 // Each edit is only a request, "PATH: VALUE" below the key at its position: the user's file may be
 // written otherwise than this text. A null that is written there stays.
 void check_defaults(const BothFiles& files, const std::vector<std::string_view>& set,
@@ -219,6 +242,10 @@ void check_defaults(const BothFiles& files, const std::vector<std::string_view>&
     const auto& [flat_name, text] = written;
     const auto [section, at] = key_around(tenant, path);
     if (section == path || !is_one_of(path, lost)) continue;
+    if (const auto why = why_not_copied(files.config, path); !why.empty()) {
+      found.back().no_edits_because = why;
+      continue;
+    }
     const bool takes_flat = !flat_name.empty() && is_flat(tenant);
     const auto name =
         takes_flat ? flat_name : path.substr(section.empty() ? 0 : section.size() + 1);

@@ -10,9 +10,11 @@
 #include <vector>
 
 #include "policy/judge/config_map_text.hpp"
+#include "policy/judge/lost_traces.hpp"
 #include "policy/judge/text_kinds.hpp"
 #include "policy/judge/unlabelled.hpp"
 #include "policy/tenants/change_control.hpp"
+#include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/yaml/limits.hpp"
 
 namespace tempo_admission::policy {
@@ -205,7 +207,16 @@ void judge_unlabelled(const Review& review, ReviewReadings& readings, JudgedByRu
   }
 }
 
-// Returns whether the other way to read variables may come to another decision.
+// Losses are looked for once, in the last reading: a variable hides nothing there that it shows in
+// the other.
+bool is_last_reading(const Review& review, const ReviewReadings& readings) {
+  const bool may_differ =
+      readings.after.depends_on_variables() || readings.before.depends_on_variables();
+  return !may_differ || readings.after.expands_variables() ||
+         expands_env(review.model, review.setup, review.terms).has_value();
+}
+
+// Returns whether another reading has to follow, which expands variables.
 bool judge_reading(const Review& review, TextEffort& effort, Variables variables,
                    Decision& decision) {
   const kube::AdmissionRequest& request = review.request;
@@ -221,9 +232,26 @@ bool judge_reading(const Review& review, TextEffort& effort, Variables variables
         judge_under_rule({review, rule, request, readings, was_selected, is_selected}, by_rule);
     }
   if (request.operation != kube::Operation::remove) judge_unlabelled(review, readings, by_rule);
+  const bool is_last = is_last_reading(review, readings);
+  if (is_last && review.request.old_object.present()) {
+    std::vector<ConfigMapUnderRule*> judged;
+    for (auto& [i, one] : by_rule) judged.push_back(&one);
+    note_lost_traces(judged);
+  }
   for (auto& [i, judged] : by_rule) append(judged.decision, decision);
   add_verdicts(by_rule, decision);
-  return readings.after.depends_on_variables() || readings.before.depends_on_variables();
+  return !is_last;
+}
+
+// They hold whether or not Tempo expands variables.
+Decision take_losses(Decision& decision) {
+  Decision losses;
+  for (Finding& one : std::exchange(decision.findings, {}))
+    (is_about_loss(one.what) ? losses : decision).findings.push_back(std::move(one));
+  for (SuppressedFinding& one : std::exchange(decision.suppressed, {}))
+    (is_about_loss(one.finding.what) ? losses : decision).suppressed.push_back(std::move(one));
+  decision.suppressed_count -= losses.suppressed.size();
+  return losses;
 }
 
 bool finds_an_error(const Decision& decision) {
@@ -240,14 +268,17 @@ void judge_config_map(const Review& review, Decision& decision) {
   const auto expands = expands_env(review.model, review.setup, review.terms);
   TextEffort effort(review);
   const auto first = expands.value_or(false) ? Variables::expanded : Variables::literal;
-  const bool depends_on_variables = judge_reading(review, effort, first, decision);
-  if (expands.has_value() || !depends_on_variables) return;
+  if (!judge_reading(review, effort, first, decision)) return;
   Decision expanded;
   judge_reading(review, effort, Variables::expanded, expanded);
   // A reading that was cut short may have missed its reason to refuse.
   const bool is_cut_short = effort.for_new.is_spent() || effort.for_stored.is_spent();
-  if (is_cut_short && finds_an_error(decision)) return;
-  decision = for_either_reading(std::move(decision), std::move(expanded));
+  Decision losses = take_losses(expanded);
+  if (!is_cut_short || !finds_an_error(decision))
+    decision = for_either_reading(std::move(decision), std::move(expanded));
+  std::ranges::move(losses.findings, std::back_inserter(decision.findings));
+  std::ranges::move(losses.suppressed, std::back_inserter(decision.suppressed));
+  decision.suppressed_count += losses.suppressed.size();
 }
 
 }  // namespace tempo_admission::policy

@@ -8,7 +8,8 @@ namespace tempo_admission::policy {
 void ConfigMapUnderRule::choose_versions() {
   const VersionFacts facts{.settings = model.tempo, .setup = review.setup, .terms = review.terms};
   new_version = choose_version(facts, rule, is_selected ? request.object : request.old_object);
-  stored_version = was_selected ? choose_version(facts, rule, request.old_object) : new_version;
+  const bool has_stored = was_selected || (is_unlabelled && request.old_object.present());
+  stored_version = has_stored ? choose_version(facts, rule, request.old_object) : new_version;
   decision.tempo_version = minor_of(new_version.version);
   decision.tempo_version_from = new_version.from;
   if (new_version.is_foreign) findings.withhold_edits();

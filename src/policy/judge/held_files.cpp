@@ -27,10 +27,11 @@ void aim_at_mounted_keys(const Model& model, const Question& question,
 }
 
 // What is not known of the future object excludes no rule.
-void forget_unknown_place(const Question& question, ObjectFilter& filter) {
+void forget_unknown_place(const Question& question, const kube::Object& object,
+                          ObjectFilter& filter) {
   filter.names.clear();
   if (!question.holder.has_namespace) filter.namespaces.clear();
-  if (!question.request.object.labels().contains(helm_chart_label)) filter.chart.reset();
+  if (!object.labels().contains(helm_chart_label)) filter.chart.reset();
 }
 
 TextRule rule_without_requirements(TextFormat format, const std::string& key) {
@@ -46,15 +47,15 @@ TextRule rule_without_requirements(TextFormat format, const std::string& key) {
 void aim_at_file(const Model& model, const Question& question, std::vector<TextRule>& rules) {
   const auto& [format, key] = *question.holder.keys.begin();
   const kube::AdmissionRequest& request = question.request;
+  const kube::Object& object = request.object.present() ? request.object : request.old_object;
   const bool is_left_out = question.holder.has_namespace && is_exempt(model.exempt, request);
   bool is_selected = false;
   for (TextRule& rule : rules) {
     if (rule.format != format || is_left_out) rule.mode = Mode::off;
     if (rule.mode == Mode::off) continue;
     aim_at(key, rule);
-    forget_unknown_place(question, rule.filter);
-    is_selected |=
-        covers(rule.filter, request.operation) && selects(rule.filter, request.object, request);
+    forget_unknown_place(question, object, rule.filter);
+    is_selected |= covers(rule.filter, request.operation) && selects(rule.filter, object, request);
   }
   if (!is_selected) rules.push_back(rule_without_requirements(format, key));
 }

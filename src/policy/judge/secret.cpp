@@ -17,7 +17,10 @@ void forget_values(Diagnostic& what) {
 
 void judge_secret(const Review& review, Decision& decision) {
   judge_config_map(review, decision);
-  for (auto& finding : decision.findings) forget_values(finding.what);
+  for (auto& finding : decision.findings) {
+    forget_values(finding.what);
+    finding.confirmation.clear();
+  }
   for (auto& suppressed : decision.suppressed) forget_values(suppressed.finding.what);
   decision.changes.clear();
 }

@@ -54,10 +54,15 @@ std::optional<std::chrono::sys_days> read_date(const Location& location) {
 }
 
 Suppression read_suppression(const Location& location) {
-  const Section section(location, {"code", "tenants", "reason", "until"});
+  const Section section(location, {"code", "tenants", "namespaces", "newValue", "reason", "until"});
   Suppression one;
   if (const auto p = section.require("code")) one.code = read_suppressed_code(*p);
   section.read("tenants", one.tenants, read_globs);
+  section.read("namespaces", one.namespaces, read_globs);
+  if (const auto p = section.find("newValue")) one.new_value = read_string(*p).value_or("");
+  for (const char* key : {"namespaces", "newValue"})
+    if (const auto p = section.find(key); p && !one.code.starts_with("change/"))
+      p->bad_value("is only for change/loses-traces and change/not-known", "remove it");
   if (const auto p = section.require("reason")) {
     one.reason = read_string(*p).value_or("");
     if (one.reason.empty()) p->bad_value("must say why");

@@ -126,7 +126,7 @@ class Loader {
   Loader(const yaml::Node& root, const LoadOptions& options)
       : options_(options),
         file_({root, "", &report_}, {"apiVersion", "kind", "extends", "mode", "tempo", "recognize",
-                                     "exempt", "textLimits", "severity", "suppressions",
+                                     "exempt", "textLimits", "severity", "suppressions", "lossMode",
                                      "commonAnnotations", "services", "tenants", "configs"}) {}
 
   Result<LoadedPolicy, Diagnostics> load() {
@@ -141,6 +141,7 @@ class Loader {
     read_services();
     read_texts("tenants", read_tenant_rule);
     read_texts("configs", read_config_rule);
+    read_loss_mode();
     if (const auto p = file_.find("recognize")) read_recognize(*p, *model_);
     if (options_.judges_all_config_maps)  // whatever their labels, names and namespaces are
       for (auto& rule : model_->texts) rule.filter = {.operations = rule.filter.operations};
@@ -164,6 +165,14 @@ class Loader {
     file_.read("severity", model_->severities, read_severities);
     file_.read("suppressions", model_->suppressions, read_suppressions);
     file_.read("commonAnnotations", model_->common_annotations, read_annotations, options_);
+  }
+
+  // A policy that only audits stays silent, and one rule that only warns lets no loss through.
+  void read_loss_mode() {
+    Mode& mode = model_->loss_mode = inherited_.mode;
+    for (const TextRule& rule : model_->texts) mode = std::max(mode, rule.mode);
+    file_.read("lossMode", mode, read_mode);
+    mode = under_ceiling(mode, inherited_.ceiling);
   }
 
   std::vector<Location> rule_locations(std::string_view key) {

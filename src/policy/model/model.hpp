@@ -56,6 +56,7 @@ struct Model {
       default_text_steps;  // for the new files of a review, and again for the stored ones
   std::map<std::string, Severity, std::less<>> severities;  // by finding code
   std::vector<Suppression> suppressions;
+  Mode loss_mode = Mode::audit;  // of the findings about lost traces, under the ceiling
   std::vector<AnnotationRule> common_annotations;  // of every Service rule, after its own
   std::vector<ServiceRule> services;
   std::vector<TextRule> texts;               // of `tenants`, then of `configs`
@@ -70,6 +71,12 @@ template <class What>
   const auto chosen = model.severities.find(what.code);
   return chosen == model.severities.end() ? what.severity : chosen->second;
 }
+
+// Of a tenant that requests can have. A longer name matches no glob, which bounds the work.
+inline constexpr std::size_t max_tenant_bytes = 150;
+
+// "2026-12-31"
+[[nodiscard]] std::string text_of_day(std::chrono::sys_days day);
 
 // The first suppression that holds for a finding with this code about this tenant; `tenant` is
 // empty if the finding concerns none. nullptr if none does.

@@ -7,16 +7,14 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Of a tenant that requests can have. A longer name matches no glob, which bounds the work.
-constexpr std::size_t max_tenant_bytes = 150;
-
 bool is_about(const Suppression& one, std::string_view tenant) {
   if (one.tenants.empty()) return true;
   return !tenant.empty() && tenant.size() <= max_tenant_bytes && matches_any(one.tenants, tenant);
 }
 
-// "2026-12-31"
-std::string text_of(std::chrono::sys_days day) {
+}  // namespace
+
+std::string text_of_day(std::chrono::sys_days day) {
   const std::chrono::year_month_day date(day);
   const auto two_digits = [](unsigned number) {
     return std::string(number < 10 ? "-0" : "-") + std::to_string(number);
@@ -25,8 +23,6 @@ std::string text_of(std::chrono::sys_days day) {
          two_digits(static_cast<unsigned>(date.month())) +
          two_digits(static_cast<unsigned>(date.day()));
 }
-
-}  // namespace
 
 bool Suppression::has_expired(std::optional<std::chrono::sys_seconds> now) const {
   return until && (!now || *now >= *until + std::chrono::days(1));
@@ -43,10 +39,14 @@ const Suppression* find_suppression(const std::vector<Suppression>& all, std::st
 
 std::uint64_t cost_of(const std::vector<Suppression>& all) {
   constexpr std::uint64_t for_entry = 60;  // measured with callgrind, rounded up
+  constexpr std::uint64_t for_confirmation = 1500;
   std::uint64_t cost = 0;
   for (const auto& one : all) {
     const auto globs = cost_of(one.tenants);
     cost += for_entry + globs.for_text + globs.for_byte * max_tenant_bytes;
+    if (one.new_value.empty() && one.namespaces.empty()) continue;
+    const auto spaces = cost_of(one.namespaces);
+    cost += for_confirmation + spaces.for_text + spaces.for_byte * max_tenant_bytes;
   }
   return cost;
 }
@@ -67,7 +67,7 @@ std::vector<std::string> expired_suppressions(const Policy& policy, std::chrono:
   std::vector<std::string> lines;
   for (const auto& one : suppressions(policy))
     if (one.has_expired(now))
-      lines.push_back("suppression of " + one.code + " expired after " + text_of(*one.until) +
+      lines.push_back("suppression of " + one.code + " expired after " + text_of_day(*one.until) +
                       " (" + one.reason + ")");
   return lines;
 }

@@ -1,0 +1,56 @@
+// The judge for a whole installation before and after a change. The webhook runs the same rule on
+// the stored and the new object of an update.
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/suppression.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+
+namespace tempo_admission::policy {
+
+// Borrows both setups. The version of each must be settled.
+struct Change {
+  const Setup& before;
+  const Setup& after;
+  std::string_view namespace_name = {};  // empty: not known
+  std::string_view chart = {};           // the name of the one that makes the files; may be empty
+  std::optional<std::chrono::sys_seconds> now = {};
+  // The files are those of today, read by a later Tempo: what it refuses will be taken out.
+  bool is_upgrade = false;
+};
+
+// A finding of change/loses-traces or change/not-known.
+struct Loss {
+  Finding finding;
+  TextFormat file = TextFormat::config;  // in which the position is
+  const Text* text = nullptr;            // of the setup after the change, the one with the position
+  std::vector<std::string> tenants = {};  // whose retention it is about; "*" stands for all others
+  const Suppression* confirmed_by = nullptr;  // it lives as long as the policy
+};
+
+[[nodiscard]] std::vector<Loss> decide(const Policy& policy, const Change& change);
+
+// The finding change/not-known, weighed as decide() weighs it, for a change without two setups to
+// compare. nullopt if the policy has turned the rule off.
+[[nodiscard]] std::optional<Loss> unknown_change(const Policy& policy,
+                                                 std::string_view namespace_name,
+                                                 std::chrono::sys_seconds now, std::string message,
+                                                 std::string hint);
+
+// For an edit that a program makes: whether it may lose traces, whatever the policy confirms.
+[[nodiscard]] bool may_lose_traces(const Policy& policy, const Change& change);
+
+[[nodiscard]] inline bool is_about_loss(const Diagnostic& what) {
+  return what.code == code::change_loses_traces.code || what.code == code::change_not_known.code;
+}
+
+}  // namespace tempo_admission::policy

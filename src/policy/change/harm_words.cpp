@@ -1,0 +1,160 @@
+#include "policy/change/harm_words.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+#include "tempo_admission/base/duration_text.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+constexpr std::string_view arrow = " \u2192 ";
+
+// Where Tempo's charts read the retention of the process. Source: their values.yaml.
+struct RetentionKey {
+  std::string_view chart;
+  std::string_view field;
+  std::string_view key;
+};
+constexpr auto retention_keys = std::to_array<RetentionKey>({
+    {"tempo", "compactor.compaction.block_retention", "tempo.retention"},
+    {"tempo-distributed", "compactor.compaction.block_retention",
+     "compactor.config.compaction.block_retention"},
+    {"tempo-distributed", "backend_worker.compaction.block_retention",
+     "backendWorker.config.compaction.block_retention"},
+});
+
+std::string retention_text(const Setting& retention) {
+  if (!retention.is_known()) return "unknown";
+  if (retention.number == for_ever) return "unlimited";
+  return in_largest_unit(static_cast<std::uint64_t>(retention.number), units_for_people);
+}
+
+// FNV-1a: the same on every machine, and too short to give the text away.
+std::string short_digest(std::string_view text) {
+  std::uint32_t hash = 2'166'136'261U;
+  for (const char c : text) hash = (hash ^ static_cast<unsigned char>(c)) * 16'777'619U;
+  return std::to_string(hash % 1'000'000U);
+}
+
+std::string who_loses(std::span<const Harm> harms) {
+  constexpr std::size_t max_named = 3;
+  if (harms.front().of == Harm::Of::blocks_without_retention)
+    return "tenants whose block sets no retention";
+  const auto named =
+      static_cast<std::size_t>(std::ranges::count(harms, Harm::Of::tenant, &Harm::of));
+  std::vector<std::string_view> names;
+  for (const Harm& harm : harms.first(std::min(named, max_named))) names.push_back(harm.tenant);
+  std::string text = joined(names);
+  if (named > max_named) text += " and " + std::to_string(named - max_named) + " more";
+  if (named == harms.size()) return text;
+  return text.empty() ? "tenants without overrides" : text + ", and tenants without overrides";
+}
+
+std::string what_retention_does(std::span<const Harm> harms) {
+  const Harm& harm = harms.front();
+  const auto is_like_first = [&](const Harm& other) {
+    return other.before->is_same(*harm.before) && other.after->is_same(*harm.after);
+  };
+  std::string text = who_loses(harms) + ": retention ";
+  if (!std::ranges::all_of(harms, is_like_first))
+    return text + (harm.missing.empty() ? "gets shorter; older traces are deleted" : "changes");
+  if (!harm.before->is_known() && !harm.after->is_known()) return text + "changes";
+  const std::string after = retention_text(*harm.after);
+  text += retention_text(*harm.before).append(arrow) + after;
+  if (!harm.missing.empty()) return text;
+  return text + (harm.after->number == 0 ? "; all traces are deleted"
+                                         : "; traces older than " + after + " are deleted");
+}
+
+std::string what_storage_does(const Harm& harm) {
+  const bool is_certain = harm.missing.empty();
+  const std::string field(harm.after->field);
+  switch (harm.to) {
+    case Harm::To::unseen_blocks:
+      return "the tenants' overrides may change";
+    case Harm::To::volume:
+      return is_certain ? "the volume that holds the traces is dropped; they go with the pod"
+                        : "the volume that holds the traces changes";
+    case Harm::To::bundled_store:
+      return "the bundled MinIO is dropped; its volume is deleted with all stored traces";
+    case Harm::To::multitenancy:
+      if (!is_certain) return "multitenancy may be switched";
+      return harm.after->is_on()
+                 ? "multitenancy is switched on; stored traces belong to the tenant 'single-tenant'"
+                 : "multitenancy is switched off; the traces of all tenants cannot be read";
+    default:
+      if (is_certain)
+        return "the storage moves: " + field + " changes; stored traces cannot be read";
+      return field.empty() ? "the storage may move" : "the storage may move: " + field + " changes";
+  }
+}
+
+std::string how_to_keep_retention(const Harm& harm, std::string_view chart) {
+  if (!harm.before->is_known()) return "check that the retention does not get shorter";
+  if (harm.before->number == for_ever)
+    return "to keep them, leave compaction disabled, or set a retention that covers them all";
+  const auto value = in_largest_unit(static_cast<std::uint64_t>(harm.before->number), units_for_go);
+  if (!harm.changed_block.empty())
+    return "to keep them, set compaction.block_retention: " + value + " in the tenant's overrides";
+  const auto key = std::ranges::find_if(retention_keys, [&](const RetentionKey& row) {
+    return row.chart == chart && row.field == harm.after->field;
+  });
+  if (key != retention_keys.end())
+    return "to keep them, set " + std::string(key->key) + ": " + value + " in the chart's values";
+  const std::string field(harm.after->field.empty() ? "the retention" : harm.after->field);
+  return "to keep them, set " + field + " to " + value;
+}
+
+std::string how_to_keep(const Harm& harm, std::string_view chart) {
+  switch (harm.to) {
+    case Harm::To::retention:
+      return how_to_keep_retention(harm, chart);
+    case Harm::To::unseen_blocks:
+      return "check that no tenant gets a shorter retention";
+    case Harm::To::volume:
+      return "keep the volume, or copy its blocks to the new place first";
+    case Harm::To::bundled_store:
+      return "move the blocks to an object store outside the release first, or annotate MinIO's "
+             "claim with helm.sh/resource-policy: keep";
+    case Harm::To::multitenancy:
+      return harm.after->is_on() ? "query older traces with the header X-Scope-OrgID: single-tenant"
+                                 : "keep multitenancy on until the stored traces have expired";
+    default:
+      return "keep the old place, or copy the blocks to the new one first";
+  }
+}
+
+}  // namespace
+
+std::string new_value_of(const Harm& harm) {
+  const Setting& after = *harm.after;
+  if (harm.to == Harm::To::retention && after.is_known()) return retention_text(after);
+  if (!after.is_known()) return "unknown";
+  if (harm.to == Harm::To::multitenancy) return after.is_on() ? "multitenant" : "single-tenant";
+  if (harm.to == Harm::To::bundled_store) return "no-minio";
+  if (harm.to == Harm::To::volume && after.text.empty()) return "no-volume";
+  return "storage-" + short_digest(std::string(after.field) + after.text);
+}
+
+Diagnostic describe_harms(std::span<const Harm> harms, std::string_view chart) {
+  const Harm& harm = harms.front();
+  const bool is_certain = harm.missing.empty();
+  std::string message =
+      harm.to == Harm::To::retention ? what_retention_does(harms) : what_storage_does(harm);
+  if (!is_certain) message.append("; traces may be lost: ").append(harm.missing);
+  Diagnostic what = diagnostic(is_certain ? code::change_loses_traces : code::change_not_known, {},
+                               std::move(message), how_to_keep(harm, chart));
+  what.from_policy = true;
+  return what;
+}
+
+}  // namespace tempo_admission::policy

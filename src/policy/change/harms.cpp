@@ -1,0 +1,154 @@
+#include "policy/change/harms.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tempo_admission::policy {
+namespace {
+
+using To = Harm::To;
+
+std::string_view what_is_missing(const Setting& before, const Setting& after) {
+  return after.is_known() ? before.missing : after.missing;
+}
+
+Harm harm_to(To to, const Setting& before, const Setting& after) {
+  return {.to = to, .before = &before, .after = &after, .missing = what_is_missing(before, after)};
+}
+
+bool may_get_shorter(const Setting& before, const Setting& after) {
+  if (before.is_known() && after.is_known()) return after.number < before.number;
+  const bool keeps_all = after.is_known() && after.number == for_ever;
+  const bool kept_nothing = before.is_known() && before.number == 0;
+  return !before.is_same(after) && !keeps_all && !kept_nothing;
+}
+
+bool are_alike(const Block* before, const Block* after) {
+  if (before == nullptr || after == nullptr) return before == after;
+  if (!before->retention || !after->retention) return !before->retention && !after->retention;
+  return before->retention->is_same(*after->retention);
+}
+
+class Comparison {
+ public:
+  Comparison(const Keeping& before, const Keeping& after) : before_(before), after_(after) {}
+
+  std::vector<Harm> harms() && {
+    compare_storage();
+    if (!before_.multitenancy.is_same(after_.multitenancy))
+      harms_.push_back(harm_to(To::multitenancy, before_.multitenancy, after_.multitenancy));
+    compare_retentions();
+    return std::move(harms_);
+  }
+
+ private:
+  // The first difference says it all. Without a backend or a bucket, nothing was stored.
+  void compare_storage() {
+    const auto is_unset = [](const Setting& one) { return one.is_known() && one.text.empty(); };
+    if (is_unset(before_.backend) || is_unset(after_.backend)) return;
+    if (add_if_changed(To::storage, before_.backend, after_.backend)) return;
+    if (before_.address.empty() || is_unset(before_.address.front())) return;
+    for (std::size_t i = 0; i < std::min(before_.address.size(), after_.address.size()); ++i)
+      if (add_if_changed(To::storage, before_.address[i], after_.address[i])) return;
+    compare_holders();
+  }
+
+  void compare_holders() {
+    if (!before_.bundled_store.empty() && after_.bundled_store.empty()) {
+      harms_.push_back(
+          {.to = To::bundled_store, .before = &before_.backend, .after = &after_.backend});
+    } else if (add_if_changed(To::endpoint, before_.endpoint, after_.endpoint)) {
+      if (harms_.back().missing.empty())
+        harms_.back().missing = "the new endpoint may or may not lead to the same store";
+    }
+    compare_volumes();
+  }
+
+  // Traces that were on no volume never outlived their pod.
+  void compare_volumes() {
+    if (before_.volume.text.empty() || !add_if_changed(To::volume, before_.volume, after_.volume))
+      return;
+    if (!after_.volume.text.empty())
+      harms_.back().missing = "the new volume may or may not have the same files";
+  }
+
+  bool add_if_changed(To to, const Setting& before, const Setting& after) {
+    if (before.is_same(after)) return false;
+    harms_.push_back(harm_to(to, before, after));
+    return true;
+  }
+
+  // Without multitenancy, all traces belong to one tenant. Source: pkg/util/auth.go of Tempo.
+  void compare_retentions() {
+    if (before_.multitenancy.is_known() && !before_.multitenancy.is_on()) {
+      constexpr std::string_view only = "single-tenant";
+      compare_tenant(only, before_.block_of(only), after_.block_of(only));
+    } else {
+      compare_named_tenants();
+      compare_tenant({}, nullptr, nullptr);
+    }
+    compare_unseen_blocks();
+  }
+
+  // Both lists are sorted, so one pass pairs them.
+  void compare_named_tenants() {
+    auto old = before_.blocks.begin();
+    auto now = after_.blocks.begin();
+    while (old != before_.blocks.end() || now != after_.blocks.end()) {
+      const bool has_old =
+          old != before_.blocks.end() && (now == after_.blocks.end() || old->tenant <= now->tenant);
+      const bool has_new = now != after_.blocks.end() && (!has_old || old->tenant == now->tenant);
+      const std::string_view name = has_old ? old->tenant : now->tenant;
+      const Block* old_block = has_old ? &*old++ : nullptr;
+      const Block* new_block = has_new ? &*now++ : nullptr;
+      if (name != "*") compare_tenant(name, old_block, new_block);
+    }
+  }
+
+  // An empty name stands for all tenants that have no block on either side.
+  void compare_tenant(std::string_view name, const Block* old_block, const Block* new_block) {
+    const Setting& before = before_.retention_with(old_block);
+    const Setting& after = after_.retention_with(new_block);
+    if (!may_get_shorter(before, after)) return;
+    Harm& harm = harms_.emplace_back(harm_to(To::retention, before, after));
+    harm.of = name.empty() ? Harm::Of::others : Harm::Of::tenant;
+    harm.tenant = name;
+    const Block* wildcard = after_.block_of("*");
+    if (!are_alike(old_block, new_block))
+      harm.changed_block = name;
+    else if (new_block == nullptr && !are_alike(before_.block_of("*"), wildcard))
+      harm.changed_block = "*";
+    if (const Block* applies = new_block != nullptr ? new_block : wildcard)
+      harm.block_position = applies->position;
+  }
+
+  // A block without a retention takes that of the process, not that of the defaults.
+  void compare_unseen_blocks() {
+    const Setting& old_blocks = before_.more_blocks;
+    const Setting& new_blocks = after_.more_blocks;
+    if (add_if_changed(To::unseen_blocks, old_blocks, new_blocks) || new_blocks.is_known()) return;
+    const Block without_retention;
+    const Setting& before = before_.retention_with(&without_retention);
+    const Setting& after = after_.retention_with(&without_retention);
+    const auto says_so = [&](const Harm& harm) { return harm.after == &after; };
+    if (!may_get_shorter(before, after) || std::ranges::any_of(harms_, says_so)) return;
+    Harm& harm = harms_.emplace_back(harm_to(To::retention, before, after));
+    harm.of = Harm::Of::blocks_without_retention;
+    harm.missing = new_blocks.missing;
+  }
+
+  const Keeping& before_;
+  const Keeping& after_;
+  std::vector<Harm> harms_;
+};
+
+}  // namespace
+
+std::vector<Harm> harms_between(const Keeping& before, const Keeping& after) {
+  return Comparison(before, after).harms();
+}
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,41 @@
+// Compares what keeps traces before and after a change. Knows nothing of policies or wording.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+#include <vector>
+#include "policy/change/keeping.hpp"
+#include "tempo_admission/base/position.hpp"
+
+namespace tempo_admission::policy {
+
+// One way in which a change loses traces, or may. Borrows from both sides.
+struct Harm {
+  enum class To : std::uint8_t {
+    retention,
+    unseen_blocks,  // tenants' blocks come or go where they cannot be read
+    storage,
+    endpoint,
+    volume,
+    bundled_store,
+    multitenancy
+  };
+  // Whose retention it is, if that is not one tenant with a name.
+  enum class Of : std::uint8_t { tenant, others, blocks_without_retention };
+
+  To to = To::retention;
+  const Setting* before = nullptr;
+  const Setting* after = nullptr;
+  std::string_view missing = {};  // why the loss is not certain; empty if it is
+  Of of = Of::others;
+  std::string_view tenant = {};
+  // The block in the overrides file whose change causes it: the tenant's, or "*". Empty if the
+  // cause is in tempo.yaml.
+  std::string_view changed_block = {};
+  Position block_position = {};  // of the block that applies afterwards, if there is one
+};
+
+// In the order: storage, then tenants by name, then all other tenants.
+[[nodiscard]] std::vector<Harm> harms_between(const Keeping& before, const Keeping& after);
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,34 @@
+// The one rule about lost traces, for every door: turns harms into weighed findings.
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+#include "policy/change/harms.hpp"
+#include "policy/model/model.hpp"
+#include "tempo_admission/policy/loss.hpp"
+
+namespace tempo_admission::policy {
+
+// Where and when a change is made.
+struct Occasion {
+  std::string_view namespace_name;  // empty: not known, so a confirmation for any one counts
+  std::string_view chart;           // the name of the one that writes the files; may be empty
+  std::optional<std::chrono::sys_seconds> now;
+};
+
+// The findings have the policy's mode for losses, and no rule or key yet.
+[[nodiscard]] std::vector<Loss> losses_of(const Model& model, const Occasion& occasion,
+                                          std::vector<Harm> harms);
+
+// Between the advice in a hint and the suppression that ends it.
+inline constexpr const char* or_confirm = "; or confirm the change in the policy's suppressions:\n";
+
+inline constexpr std::string_view new_file_is_refused = "Tempo does not load the new file as it is";
+
+// Makes each certain harm one that only may happen. `why` must outlive them.
+void doubt_all(std::vector<Harm>& harms, std::string_view why);
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,156 @@
+#include "tempo_admission/policy/loss.hpp"
+
+#include <algorithm>
+#include <deque>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+#include "policy/change/harms.hpp"
+#include "policy/change/losses.hpp"
+#include "policy/change/read_keeping.hpp"
+#include "policy/change/settings.hpp"
+#include "policy/judge/readings.hpp"
+#include "policy/model/model.hpp"
+#include "tempo_admission/tempo/config.hpp"
+#include "tempo_admission/tempo/config_contents.hpp"
+#include "tempo_admission/tempo/overrides.hpp"
+#include "tempo_admission/tempo/secret.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// The texts of a setup, as its Tempo reads them. Variables count as expanded, because somebody will
+// replace them. Borrows the setup.
+class ReadSetup {
+ public:
+  // A running Tempo may be older than its image says now, if that one refuses the files.
+  enum class Is : bool { running, planned };
+
+  ReadSetup(const Model& model, const Setup& setup, Is is) : setup_(setup) {
+    const ChosenVersion& chosen = setup.version.value();
+    process_.version = version_ = chosen.version;
+    process_.is_newer = chosen.is_newer;
+    process_.is_older = chosen.is_older;
+    process_.expand_env = process_.legacy_overrides = true;
+    process_.extensions = model.tempo.extensions;
+    others_ = chosen.others;
+    for (const Text* text : config_texts()) read_config(*text, is);
+    const auto& texts = setup.texts;
+    const auto tenants = std::ranges::find(texts, TextFormat::overrides, &Text::format);
+    if (tenants != texts.end())
+      tenants_ = tempo::judge_overrides_of_any(tenants->bytes, {process_}, others_);
+  }
+
+  [[nodiscard]] bool is_unreadable() const {
+    return has_unreadable_config_ || (tenants_ && !is_readable(*tenants_));
+  }
+
+  [[nodiscard]] bool is_refused() const {
+    return has_refused_config_ || (tenants_ && tenants_->tempo_accepts == false);
+  }
+
+  [[nodiscard]] Keeping keeping() const {
+    const Settings settings(setup_, layers_, version_,
+                            has_unreadable_config_ ? "the earlier tempo.yaml cannot be read"
+                                                   : "tempo.yaml is not known");
+    const bool has_tenants = tenants_ && is_readable(*tenants_);
+    return read_keeping(settings, {.tenants = has_tenants ? &*tenants_ : nullptr});
+  }
+
+ private:
+  // The newest of the whole alternatives, or else all parts.
+  [[nodiscard]] std::vector<const Text*> config_texts() const {
+    std::vector<const Text*> whole;
+    std::vector<const Text*> parts;
+    for (const Text& text : setup_.texts)
+      if (text.format == TextFormat::config) (text.is_whole ? whole : parts).push_back(&text);
+    return whole.empty() ? parts : std::vector{whole.back()};
+  }
+
+  void read_config(const Text& text, Is is) {
+    const tempo::ConfigSettings settings{process_};
+    std::vector<tempo::Version> others = others_;
+    const auto refuses = [&] {
+      return tempo::judge_config_of_any(text.bytes, settings, others).tempo_accepts == false;
+    };
+    bool is_refused = refuses();
+    if (is_refused && is == Is::running) {
+      others.assign(tempo::known_versions.begin(), tempo::known_versions.end());
+      std::erase_if(others, [&](tempo::Version one) { return one >= minor_of(settings.version); });
+      is_refused = refuses();
+    }
+    has_refused_config_ |= is_refused;
+    const tempo::ConfigContents& contents =
+        contents_.emplace_back(tempo::config_contents(text.bytes, settings, others));
+    if (is_refused && contents.fields.empty() && contents.placeholders.empty()) {
+      has_unreadable_config_ = true;
+      return;
+    }
+    version_ = contents.version;
+    layers_.push_back({&contents.fields, &contents.zeroed, &contents.placeholders, &text});
+  }
+
+  const Setup& setup_;
+  tempo::TempoProcess process_;
+  std::vector<tempo::Version> others_;  // that may run as well
+  tempo::Version version_;              // that fits tempo.yaml best
+  std::deque<tempo::ConfigContents> contents_;
+  std::vector<ConfigLayer> layers_;
+  std::optional<tempo::OverridesJudgement> tenants_;
+  bool has_refused_config_ = false;
+  bool has_unreadable_config_ = false;
+};
+
+}  // namespace
+
+std::vector<Loss> decide(const Policy& policy, const Change& change) {
+  if (policy.model().loss_mode == Mode::off) return {};
+  const ReadSetup before(policy.model(), change.before, ReadSetup::Is::running);
+  const ReadSetup after(policy.model(), change.after, ReadSetup::Is::planned);
+  // Running pods go on with what they have read.
+  if (after.is_unreadable()) return {};
+  const Keeping kept = before.keeping();
+  const Keeping keeps = after.keeping();
+  std::vector<Harm> harms = harms_between(kept, keeps);
+  if (!change.is_upgrade && after.is_refused()) doubt_all(harms, new_file_is_refused);
+  const Occasion occasion{change.namespace_name, change.chart, change.now};
+  std::vector<Loss> losses = losses_of(policy.model(), occasion, std::move(harms));
+  for (Loss& loss : losses) {
+    if (loss.text == nullptr) loss.text = change.after.text(loss.file);
+    for (std::string* text : {&loss.finding.what.message, &loss.finding.what.hint})
+      tempo::redact(*text);
+  }
+  return losses;
+}
+
+std::optional<Loss> unknown_change(const Policy& policy, std::string_view namespace_name,
+                                   std::chrono::sys_seconds now, std::string message,
+                                   std::string hint) {
+  if (policy.model().loss_mode == Mode::off) return std::nullopt;
+  const Setting unknown{.missing = "nothing is known"};
+  const Harm harm{
+      .to = Harm::To::storage, .before = &unknown, .after = &unknown, .missing = unknown.missing};
+  Loss loss = losses_of(policy.model(), {namespace_name, {}, now}, {harm}).front();
+  Finding& finding = loss.finding;
+  finding.rule = "check";
+  finding.what.message = std::move(message);
+  finding.what.hint = std::move(hint);
+  if (loss.confirmed_by == nullptr) finding.what.hint += or_confirm + finding.confirmation;
+  return loss;
+}
+
+bool may_lose_traces(const Policy& policy, const Change& change) {
+  const ReadSetup before(policy.model(), change.before, ReadSetup::Is::running);
+  const ReadSetup after(policy.model(), change.after, ReadSetup::Is::planned);
+  if (before.is_unreadable() || after.is_unreadable()) return false;
+  const Keeping kept = before.keeping();
+  const Keeping keeps = after.keeping();
+  // No Tempo has run with a file that all refuse, so its storage and its unknowns say nothing.
+  const auto counts = [&](const Harm& harm) {
+    return !before.is_refused() || (harm.to == Harm::To::retention && harm.missing.empty());
+  };
+  return std::ranges::any_of(harms_between(kept, keeps), counts);
+}
+
+}  // namespace tempo_admission::policy

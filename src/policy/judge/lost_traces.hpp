@@ -1,0 +1,15 @@
+// Lost traces in an update: the stored and the new object are all that is known of Tempo before and
+// after it.
+#pragma once
+
+#include <span>
+#include "policy/judge/config_map_under_rule.hpp"
+
+namespace tempo_admission::policy {
+
+// `judged` are the rules that have judged the object, in policy order. Each finding joins the part
+// of the rule for its file. It reuses what the rules have read, and charges the stored object's
+// budget.
+void note_lost_traces(std::span<ConfigMapUnderRule* const> judged);
+
+}  // namespace tempo_admission::policy
