@@ -7,6 +7,7 @@ add_room(app
     files/progress.cpp
     files/replace_file.cpp
     input_file.cpp
+    report/old_findings.cpp
     report/report.cpp
     report/scan_report.cpp
     report/text_report.cpp
@@ -22,8 +23,10 @@ add_room(app
     command_line.cpp
     report/endpoint_table.cpp
     explain/explain_command.cpp
+    files/base_tree.cpp
     files/file_fixer.cpp
     files/git_ignore.cpp
+    files/read_state.cpp
     files/renderer.cpp
     flag_values.cpp
     health_command.cpp
@@ -59,7 +62,9 @@ add_room(app
     serve/server_events.cpp
     serve_flags.cpp
     signals.cpp
-    tenants_command.cpp
+    tenants/limit_changes.cpp
+    tenants/limit_table.cpp
+    tenants/tenants_command.cpp
     webhooks/configuration_json.cpp
     webhooks/registered_webhooks.cpp
     webhooks/webhooks_command.cpp

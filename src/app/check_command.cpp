@@ -15,14 +15,18 @@
 #include <utility>
 #include <vector>
 
+#include "app/files/base_tree.hpp"
 #include "app/files/file_fixer.hpp"
 #include "app/files/input_groups.hpp"
 #include "app/files/ordered_work.hpp"
 #include "app/files/progress.hpp"
+#include "app/files/read_state.hpp"
 #include "app/input_file.hpp"
 #include "app/output.hpp"
 #include "app/policy_source.hpp"
 #include "app/report/old_findings.hpp"
+#include "tempo_admission/check/comparison.hpp"
+#include "tempo_admission/tempo/fixing.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -134,7 +138,7 @@ int show_render(const std::string& place, const check::Plan& plan) {
 // Prints what is found, group by group. URLs are redacted here, whichever message has them.
 class Output {
  public:
-  Output(const CheckCommand& command, const Inputs& inputs, OldFindings& old)
+  Output(const CheckCommand& command, const Inputs& inputs, OldFindings* old)
       : command_(command),
         old_(old),
         writer_(writer_of(command, listed_by(command, inputs))),
@@ -161,6 +165,13 @@ class Output {
     progress_.add(planned.new_files);
   }
 
+  // What a comparison has found is never old.
+  void add_changes(CheckReport changes) {
+    summary_ += changes;
+    redact_urls(changes);
+    print(writer_->add(std::move(changes)));
+  }
+
   void add_links(CheckReport of_links, std::size_t client_files) {
     known_.results = std::move(of_links.results);
     known_.skipped.no_object -= std::min(known_.skipped.no_object, client_files);
@@ -171,7 +182,7 @@ class Output {
     if (needs_object_ && summary_.objects == 0 && !has_failed_)
       fail({"no Kubernetes object in the input: nothing to check"});
     leave_out(known_);
-    known_.old = old_.count();
+    if (old_ != nullptr) known_.old = old_->count();
     summary_ += known_;
     std::ranges::stable_sort(known_.installations, {}, [](const auto& one) {
       return std::tie(one.place.file, one.place.line);
@@ -193,7 +204,7 @@ class Output {
       return one.written != Written::object &&
              !gaps_.emplace(one.file, one.line, one.name + one.reason).second;
     });
-    old_.leave_out(report);
+    if (old_ != nullptr) old_->leave_out(report);
   }
 
   // `files` are those that the messages may be about.
@@ -217,7 +228,7 @@ class Output {
   }
 
   const CheckCommand& command_;
-  OldFindings& old_;
+  OldFindings* old_;  // null without a base
   std::unique_ptr<ReportWriter> writer_;
   Progress progress_;
   CheckReport known_;
@@ -234,6 +245,89 @@ int end_before_judging(const CheckCommand& command, const std::vector<std::strin
   return prints_report ? report_failed_run(command, messages) : report_failure(messages);
 }
 
+CheckReport in_users_files(CheckReport report, const Inputs& inputs) {
+  CheckRun run;
+  run.report = std::move(report);
+  check::trace(inputs.plan, reader_of(inputs), run);
+  return std::move(run.report);
+}
+
+// `changes` come first, because lost traces are the one harm that cannot be undone.
+int judge_all(const CheckCommand& command, const policy::Policy& policy, const Inputs& inputs,
+              CheckReport changes, OldFindings* old) {
+  if (!command.shown_render.empty()) return show_render(command.shown_render, inputs.plan);
+  GitIgnore git;
+  Output output(command, inputs, old);
+  if (!changes.results.empty()) output.add_changes(in_users_files(std::move(changes), inputs));
+  check::Frontages frontages;
+  const auto& groups = inputs.plan.groups;
+  auto group = groups.begin();
+  work_in_order(
+      groups.size(), threads_of(command),
+      [&](std::size_t index) { return judge(command, policy, inputs, groups[index], git); },
+      [&](CheckRun judged) {
+        frontages.merge(judged.frontages);
+        output.add(std::move(judged), *group++);
+      });
+  const auto links = links_of(inputs.plan, frontages);
+  output.add_links(judge_links(command, policy, inputs, links), count_clients(inputs, links));
+  return output.end();
+}
+
+CheckReport losses_of_upgrade(const CheckCommand& command, const policy::Policy& policy,
+                              const Inputs& inputs) {
+  check::CheckOptions today = command.options;
+  today.tempo.upgraded_from.reset();
+  const std::size_t threads = threads_of(command);
+  return check::compare_upgrade(policy, command.options,
+                                read_state(policy, today, inputs, threads).state,
+                                read_state(policy, command.options, inputs, threads).state);
+}
+
+int run_without_base(const CheckCommand& command, const policy::Policy& policy) {
+  const Inputs inputs = find_inputs(command, threads_of(command));
+  CheckReport losses;
+  if (command.plans_upgrade) losses = losses_of_upgrade(command, policy, inputs);
+  return judge_all(command, policy, inputs, std::move(losses), nullptr);
+}
+
+void remember_findings(const CheckCommand& command, const policy::Policy& policy,
+                       const Inputs& inputs, OldFindings& old) {
+  GitIgnore git;
+  check::Frontages frontages;
+  for (const check::Group& group : inputs.plan.groups) {
+    CheckRun judged = judge(command, policy, inputs, group, git);
+    frontages.merge(judged.frontages);
+    old.add(std::move(judged.report));
+  }
+  old.add(judge_links(command, policy, inputs, links_of(inputs.plan, frontages)));
+  old.add(known_in(inputs.plan));
+}
+
+int run_with_base(CheckCommand command, const policy::Policy& policy) {
+  command.options.tempo.max_findings = tempo::no_findings_cap;  // counts cannot be compared
+  const auto tree = BaseTree::open(command);
+  if (!tree) return end_before_judging(command, {tree.error().message});
+  const std::size_t threads = threads_of(command);
+  const bool fails_on_gaps = command.fail_on.has(FailCause::not_judged);
+  OldFindings old(*tree, fails_on_gaps ? OldFindings::Gaps::left_out : OldFindings::Gaps::kept);
+  check::State before;
+  const auto visited = tree->visit([&](const CheckCommand& in_base) {
+    const Inputs base = find_inputs(in_base, threads);
+    remember_findings(in_base, policy, base, old);
+    before = read_state(policy, in_base.options, base, threads).state;
+  });
+  if (!visited) return end_before_judging(command, {visited.error().message});
+  const Inputs inputs = find_inputs(command, threads);
+  check::State after = read_state(policy, command.options, inputs, threads).state;
+  tree->attach(before, BaseTree::Side::base);
+  tree->attach(after, BaseTree::Side::today);
+  const auto pairs = check::pair_installations(before, after);
+  old.follow(pairs);
+  return judge_all(command, policy, inputs,
+                   check::compare(policy, command.options, before, after, pairs), &old);
+}
+
 }  // namespace
 
 int run(CheckCommand command) {
@@ -247,38 +341,8 @@ int run(CheckCommand command) {
   command.options.tempo.version = command.policy.tempo_version;
   command.options.file_of_value = loaded->file_of_value;
 
-  const std::size_t threads = threads_of(command);
-  GitIgnore git;
-  OldFindings old;
-  const auto compared = old.read_base(command, [&](const CheckCommand& in_base) {
-    const Inputs base = find_inputs(in_base, threads);
-    check::Frontages frontages;
-    for (const check::Group& group : base.plan.groups) {
-      CheckRun judged = judge(in_base, loaded->policy, base, group, git);
-      frontages.merge(judged.frontages);
-      old.add(std::move(judged.report));
-    }
-    old.add(judge_links(in_base, loaded->policy, base, links_of(base.plan, frontages)));
-    old.add(known_in(base.plan));
-  });
-  if (!compared) return end_before_judging(command, {compared.error().message});
-  const Inputs inputs = find_inputs(command, threads);
-  if (!command.shown_render.empty()) return show_render(command.shown_render, inputs.plan);
-  Output output(command, inputs, old);
-  check::Frontages frontages;
-  const auto& groups = inputs.plan.groups;
-  auto group = groups.begin();
-  work_in_order(
-      groups.size(), threads,
-      [&](std::size_t index) { return judge(command, loaded->policy, inputs, groups[index], git); },
-      [&](CheckRun judged) {
-        frontages.merge(judged.frontages);
-        output.add(std::move(judged), *group++);
-      });
-  const auto links = links_of(inputs.plan, frontages);
-  output.add_links(judge_links(command, loaded->policy, inputs, links),
-                   count_clients(inputs, links));
-  return output.end();
+  return command.base.empty() ? run_without_base(command, loaded->policy)
+                              : run_with_base(std::move(command), loaded->policy);
 }
 
 }  // namespace tempo_admission::app

@@ -20,6 +20,12 @@
 namespace tempo_admission::app {
 namespace {
 
+// Without two states there is no change, and the run would pass whatever it loses.
+void refuse_fail_on_loss(const ReportCommand& command, const std::string& needed) {
+  if (command.fail_on.has(FailCause::loss))
+    throw CLI::ValidationError("--fail-on", "'loss' needs " + needed);
+}
+
 constexpr const char* about =
     "Checks Grafana Tempo's configuration in files, in a cluster, and as an admission webhook.\n"
     "Start with 'tempo-admission check .' in your repository.";
@@ -123,7 +129,9 @@ void add_fix_and_base(CLI::App& sub, CheckCommand& check) {
       sub, "--keep-defaults", check.options.tempo.keeps_defaults, true,
       "With --fix: write the defaults that a tenant loses into its block, which changes its limits")
       ->needs(fix);
-  add_text(sub, "--base", check.base, "Leave out the findings that this copy of the files has too")
+  add_text(sub, "--base", check.base,
+           "An older copy of the files: report the changes that lose traces, and leave out the "
+           "findings that it has too")
       ->excludes("--fix", "--upgrade", "--endpoints")
       ->type_name("DIRECTORY");
 }
@@ -197,7 +205,10 @@ void add_selector(CLI::App& sub, const std::string& flag, kube::LabelSelector& s
 }
 
 void add_scan(CLI::App& sub, std::optional<Command>& chosen) {
-  auto& scan = command_of<ScanCommand>(sub, chosen, [](auto& all) { judge_for_upgrade(all); });
+  auto& scan = command_of<ScanCommand>(sub, chosen, [](ScanCommand& all) {
+    judge_for_upgrade(all);
+    refuse_fail_on_loss(all, "check or tenants; scan compares nothing");
+  });
   using std::chrono::milliseconds;
   constexpr std::chrono::hours week{7 * 24};
   const NumberFlags numbers{sub, scan.adjusted_flags};
@@ -249,6 +260,8 @@ void add_check(CLI::App& sub, std::optional<Command>& chosen) {
     if (check->renders && check->options.input != InputKind::manifests)
       throw CLI::ValidationError("--render", "leave out --values, --config and --overrides");
     judge_for_upgrade(*check);
+    if (check->base.empty() && !check->plans_upgrade)
+      refuse_fail_on_loss(*check, "--base or --upgrade");
     chosen = *check;
   });
   begin_group(sub, "What to read");
@@ -290,16 +303,26 @@ void add_check(CLI::App& sub, std::optional<Command>& chosen) {
 }
 
 void add_tenants(CLI::App& sub, std::optional<Command>& chosen) {
-  auto& tenants = command_of<TenantsCommand>(
-      sub, chosen, [](TenantsCommand& all) { require_format_of_page("tenants", all.format); });
+  auto& tenants = command_of<TenantsCommand>(sub, chosen, [](TenantsCommand& all) {
+    require_format_of_page("tenants", all.format);
+    if (all.base.empty()) refuse_fail_on_loss(all, "--base");
+  });
+  tenants.fail_on = FailOn();
   tenants.files = {"."};
   tenants.scan.skips_service_monitors = true;
   auto* paths = sub.add_option("PATH", tenants.files, "What check takes; default: .");
   add_input_kinds(sub, tenants);
   add_setter(sub, "--render", tenants.renders, true, "Render as check does");
   add_text(sub, "--tenant", tenants.tenant, "Print every field of this tenant")->type_name("NAME");
-  auto* base = add_text(sub, "--base", tenants.base, "Print what differs from this checkout");
+  auto* base = add_text(sub, "--base", tenants.base,
+                        "An older copy of the files: print the changes since, lost traces first");
   base->check(CLI::ExistingDirectory.description(""))->type_name("DIRECTORY");
+  // It has no variable, because one that is set for check must not fail this command.
+  add_fail_on(sub, tenants.fail_on)
+      ->envname("")
+      ->default_str("never")
+      ->description(
+          "With --base, what gives exit code 1; loss: a change that loses traces, or may");
   add_setter(sub, "--cluster", tenants.reads_cluster, true, "Read as scan does")
       ->excludes(paths->type_name(""), base);
   add_list(sub, "-n,--namespace", tenants.scan.namespaces, "With --cluster: read only these");

@@ -13,7 +13,7 @@ namespace tempo_admission::app {
 [[nodiscard]] int run(const ScanCommand& command);
 
 // Prints what each tenant gets, or what a change does to that.
-[[nodiscard]] int run(const TenantsCommand& command);
+[[nodiscard]] int run(TenantsCommand command);
 
 // Validate and print policies without judging anything.
 [[nodiscard]] int run(const PolicyValidateCommand& command);

@@ -6,8 +6,8 @@
 
 namespace tempo_admission::app {
 
-// not_judged: something looks like Tempo's and is not judged.
-enum class FailCause : std::uint8_t { error, warning, not_judged };
+// not_judged: something looks like Tempo's and is not judged. loss: a change loses traces, or may.
+enum class FailCause : std::uint8_t { error, warning, not_judged, loss };
 
 // A set of causes. Nothing fails under the empty one.
 class FailOn {

@@ -229,10 +229,8 @@ CLI::Option* add_color(CLI::App& app, std::optional<Colour>& colour) {
 CLI::Option* add_fail_on(CLI::App& app, FailOn& fail_on) {
   using enum FailCause;
   static const std::vector<std::pair<std::string, FailOn>> words = {
-      {"error", {error}},
-      {"warning", {error, warning}},
-      {"not-judged", {error, not_judged}},
-      {"never", FailOn()},
+      {"error", {error}},      {"warning", {error, warning}}, {"not-judged", {error, not_judged}},
+      {"loss", {error, loss}}, {"never", FailOn()},
   };
   const auto names = std::views::keys(words);
   const std::vector<std::string> known(names.begin(), names.end());
@@ -247,7 +245,8 @@ CLI::Option* add_fail_on(CLI::App& app, FailOn& fail_on) {
       .add_option_function<std::vector<std::string>>(
           "--fail-on", store,
           "What gives exit code 1; a list with commas, such as warning,not-judged. An error fails "
-          "under every word but never; not-judged: anything that is listed as not judged")
+          "under every word but never; not-judged: anything that is listed as not judged; loss: a "
+          "change that loses traces, or may (needs --base or --upgrade)")
       ->allow_extra_args(false)
       ->delimiter(',')
       ->check(CLI::IsMember(known).description(""))

@@ -8,6 +8,7 @@
 #include <utility>
 #include <variant>
 #include <vector>
+#include "check/compare/harmful_edits.hpp"
 #include "check/compare/hidden_errors.hpp"
 #include "check/compare/unpinned_images.hpp"
 #include "check/engine.hpp"
@@ -64,6 +65,18 @@ CheckReport report_for(const policy::Policy& policy, CheckOptions options, tempo
   return check_with_layers(policy, options, texts).report;
 }
 
+// Borrows the policy and the options.
+Checks checks_for(const policy::Policy& policy, const CheckOptions& options) {
+  const auto check = [&policy](const CheckOptions& own, std::vector<NamedText> texts) {
+    return check_with_layers(policy, own, std::move(texts));
+  };
+  const auto loses_traces = [&policy, &options](const auto& before, const auto& after) {
+    return edits_may_lose_traces(policy, options, resolve_all(policy, options, before).parts,
+                                 resolve_all(policy, options, after).parts);
+  };
+  return {.check = check, .loses_traces = loses_traces};
+}
+
 }  // namespace
 
 CheckRun check_all(const policy::Policy& policy, const CheckOptions& options,
@@ -86,24 +99,20 @@ CheckRun resolve_all(const policy::Policy& policy, const CheckOptions& options,
 
 CheckRun fix_all(const policy::Policy& policy, const CheckOptions& options,
                  std::vector<NamedText> texts, const FixTarget& target) {
-  const Check check = [&](const CheckOptions& own, std::vector<NamedText> some) {
-    return check_with_layers(policy, own, std::move(some));
-  };
-  return finished(fix_texts(options, std::move(texts), check, target), options);
+  const Checks checks = checks_for(policy, options);
+  return finished(fix_texts(options, std::move(texts), checks, target), options);
 }
 
 CheckRun plan_upgrade(const policy::Policy& policy, const CheckOptions& options,
                       const std::vector<NamedText>& texts) {
-  const Check check = [&](const CheckOptions& own, std::vector<NamedText> some) {
-    return check_with_layers(policy, own, std::move(some));
-  };
-  CheckRun run = check(options, texts);
+  const Checks checks = checks_for(policy, options);
+  CheckRun run = checks.check(options, texts);
   std::set<tempo::Version> running;
   for (const CheckResult& result : run.report.results)
     if (result.upgraded_from) running.insert(*result.upgraded_from);
   for (const tempo::Version version : running)
     note_new_findings(report_for(policy, options, version, texts), version, run.report);
-  note_fix_outcomes(report_after_fix(options, texts, check), run.report);
+  note_fix_outcomes(report_after_fix(options, texts, checks), run.report);
   return finished(std::move(run), options);
 }
 

@@ -23,7 +23,9 @@ namespace {
 using policy::TextFormat;
 
 bool has(const Installed& one, TextFormat format) {
-  return one.setup.text(format) != nullptr;
+  return std::ranges::any_of(one.setup.texts, [format](const policy::Text& text) {
+    return text.format == format && text.is_whole;
+  });
 }
 
 // A chart of somebody else's, or a declaration, has neither texts nor containers.
@@ -50,6 +52,7 @@ void merge_part(Installed part, Installed& whole) {
   add_new(setup.containers, part.setup.containers);
   merge_flag(setup.expand_env, part.setup.expand_env);
   merge_flag(setup.likely_expand_env, part.setup.likely_expand_env);
+  if (!part.setup.bundled_store.empty()) setup.bundled_store = part.setup.bundled_store;
   if (!part.setup.image_tag.empty()) setup.image_tag = part.setup.image_tag;
   for (std::size_t i = 0; i < part.sources.size(); ++i)
     if (std::ranges::find(setup.texts, part.setup.texts[i]) == setup.texts.end())
@@ -69,7 +72,7 @@ void remove_tenants(Installed& one) {
 }
 
 void add_no_tenants(Installed& one) {
-  one.add({.format = TextFormat::overrides, .bytes = "overrides: {}"}, {.origin = std::nullopt});
+  one.add({.format = TextFormat::overrides, .bytes = "overrides: {}", .origin = {}}, {});
 }
 
 // The path from which the newest tempo.yaml reads its tenants: empty for none, and nullopt if the
@@ -77,8 +80,9 @@ void add_no_tenants(Installed& one) {
 std::optional<std::string> path_of_tenants(const Installed& one, bool expands_env) {
   constexpr std::string_view field = "overrides.per_tenant_override_config";
   const auto& texts = one.setup.texts;
-  const auto config =
-      std::ranges::find(texts.rbegin(), texts.rend(), TextFormat::config, &policy::Text::format);
+  const auto config = std::find_if(texts.rbegin(), texts.rend(), [](const policy::Text& text) {
+    return text.format == TextFormat::config && text.is_whole;
+  });
   tempo::ConfigSettings settings;
   settings.expand_env = expands_env;
   const tempo::ConfigContents contents = tempo::config_contents(config->bytes, settings);
@@ -134,12 +138,25 @@ bool reads_no_tenants(const Installed& one) {
          std::ranges::count(files, discovery::Content::overrides, &discovery::TempoFile::kind) == 0;
 }
 
+// The search has read a tempo.yaml that is in a Secret, or in a file that was not resolved.
+void add_config_of_search(Installed& one) {
+  const discovery::Installation& found = one.installation;
+  if (found.config.empty() || one.setup.text(TextFormat::config) != nullptr) return;
+  one.add({.bytes = found.config, .is_secret = found.is_config_secret}, {});
+  if (one.setup.image_tag.empty()) one.setup.image_tag = found.tempo_version;
+  if (one.setup.containers.empty())
+    for (const discovery::Reader& reader : found.readers)
+      one.setup.containers.push_back(reader.process);
+}
+
 // An overrides file that a tempo.yaml has taken is no installation of its own.
 std::vector<Installed> with_their_tenants(const policy::Policy& policy, const policy::Terms& terms,
                                           std::map<std::string, Installed> by_place) {
   std::vector<const Installed*> without_config;
-  for (const auto& [place, one] : by_place)
+  for (auto& [place, one] : by_place) {
+    add_config_of_search(one);
     if (!has(one, TextFormat::config)) without_config.push_back(&one);
+  }
   std::set<const Installed*> taken;
   for (auto& [place, one] : by_place) {
     if (!has(one, TextFormat::config)) continue;
@@ -157,9 +174,9 @@ std::vector<Installed> with_their_tenants(const policy::Policy& policy, const po
 
 }  // namespace
 
-Place TextSource::place_of(Position position) const {
-  const auto at = origin ? origin->in_file(position) : std::nullopt;
-  if (!at || !at->known()) return {{}, 0};
+Place TextSource::place_of(const policy::Text& text, Position position) const {
+  const auto at = text.origin && position.known() ? text.origin->in_file(position) : std::nullopt;
+  if (!at || !at->known() || files.empty()) return {{}, 0};
   const auto& [lines_before, file] = *std::prev(files.lower_bound(at->line));
   return {file, at->line - lines_before};
 }
@@ -167,6 +184,11 @@ Place TextSource::place_of(Position position) const {
 void Installed::add(policy::Text text, TextSource source) {
   setup.texts.push_back(std::move(text));
   sources.push_back(std::move(source));
+}
+
+std::string Installed::namespace_name() const {
+  return installation.recipe ? installation.recipe->namespace_name
+                             : installation.place.namespace_name;
 }
 
 Assembled assemble(const policy::Policy& policy, const policy::Terms& terms,

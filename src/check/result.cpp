@@ -1,6 +1,7 @@
 #include "tempo_admission/check/result.hpp"
 
 #include <algorithm>
+#include "tempo_admission/policy/loss.hpp"
 
 namespace tempo_admission::check {
 
@@ -40,6 +41,7 @@ Summary& Summary::operator+=(const CheckResult& result) {
   suppressed += result.suppressed_count;
   if (has_tempo_verdict(result)) ++tempo_verdicts;
   for (const ReportedFinding& reported : result.findings) {
+    if (policy::is_about_loss(reported.finding.what)) ++losses;
     const auto& omitted = reported.finding.omitted;
     if (!omitted) {
       ++(reported.finding.what.severity == Severity::error ? errors : warnings);

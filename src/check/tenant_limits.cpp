@@ -1,5 +1,6 @@
 #include "tempo_admission/check/tenant_limits.hpp"
 
+#include "tempo_admission/base/duration_text.hpp"
 #include "tempo_admission/base/go_duration.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
@@ -49,7 +50,6 @@ constexpr std::array not_of_users = {"generator.max_", ".forwarder.", "ring_size
                                      "local_blocks"};
 
 using Units = std::initializer_list<DurationUnit>;
-const Units of_time = {{"d", day}, {"h", hour}, {"m", minute}, {"s", second}, {"ns", 1}};
 const Units of_size = {{" MB", 1'000'000}, {" MiB", 1U << 20}, {" kB", 1'000}, {" B", 1}};
 const Units of_go = {{"s", second}, {"ms", millisecond}, {"\u00b5s", microsecond}, {"ns", 1}};
 
@@ -68,10 +68,10 @@ std::string go_duration_text(std::uint64_t size) {
 void set_quantity(std::int64_t number, bool is_time, Limit& limit) {
   const auto bits = static_cast<std::uint64_t>(number), size = number < 0 ? 0 - bits : bits;
   const std::string sign = number < 0 ? "-" : "";
-  const auto divides = [size](const auto& one) { return size % one.nanoseconds == 0; };
-  const auto [name, unit] = *std::ranges::find_if(is_time ? of_time : of_size, divides);
   limit.size = size;
-  if (size > 0) limit.text = sign + std::to_string(size / unit).append(name);
+  if (size > 0)
+    limit.text =
+        sign + (is_time ? in_largest_unit(size, units_for_people) : in_largest_unit(size, of_size));
   if (is_time) limit.value = sign + go_duration_text(size);
 }
 
@@ -106,15 +106,22 @@ bool is_zero(std::string_view path, const Limit& limit) {
 
 // A text of a setup, and where it is written.
 struct SourcedText {
-  std::string_view bytes;
+  const policy::Text* text = nullptr;
   const TextSource* source = nullptr;
+
+  [[nodiscard]] std::string_view bytes() const { return text->bytes; }
+  [[nodiscard]] Place place_of(Position position) const {
+    return source->place_of(*text, position);
+  }
 };
 
+// What is in a Secret is not shown.
 std::vector<SourcedText> texts_of(const Installed& one, TextFormat format) {
   std::vector<SourcedText> texts;
   for (std::size_t i = 0; i < one.sources.size(); ++i)
-    if (one.setup.texts[i].format == format)
-      texts.push_back({one.setup.texts[i].bytes, &one.sources[i]});
+    if (const policy::Text& text = one.setup.texts[i];
+        text.format == format && text.is_whole && !text.is_secret)
+      texts.push_back({&text, &one.sources[i]});
   return texts;
 }
 
@@ -122,7 +129,7 @@ std::vector<SourcedText> texts_of(const Installed& one, TextFormat format) {
 struct LimitSettings {
   const SourcedText* file;
   tempo::ConfigSettings process;
-  tempo::ConfigContents contents = tempo::config_contents(file ? file->bytes : "", process);
+  tempo::ConfigContents contents = tempo::config_contents(file ? file->bytes() : "", process);
 
   // Whether a variable or a flag may set it. The name of a flag ends like that of its field.
   [[nodiscard]] bool is_open(const std::string& path) const {
@@ -150,7 +157,7 @@ struct LimitSettings {
       if (own->value.has_placeholder || own->value.value.index() != value.value.index()) return {};
       value.value = own->value.value;
       limit = limit_of(field, value, Limit::From::defaults);
-      limit.place = file->source->place_of(own->value.position);
+      limit.place = file->place_of(own->value.position);
     }
     return is_open(path) ? Limit() : limit;
   }
@@ -213,7 +220,7 @@ Limit written_limit(const tempo::Tenant& tenant, tempo::Field field, const Colum
   return limit;
 }
 
-Limits block_of(const tempo::Tenant& tenant, const Columns& columns, const TextSource& file) {
+Limits block_of(const tempo::Tenant& tenant, const Columns& columns, const SourcedText& file) {
   Limits block;
   std::vector<tempo::Field> open = tenant.placeholders;
   for (const tempo::Field& field : tenant.fields) {
@@ -260,7 +267,7 @@ class LimitResolver {
       result_.omitted[path] = limit_if_omitted(column);
     }
     for (const tempo::Tenant& tenant : file.tenants)
-      result_.tenants[tenant.name] = block_of(tenant, columns, *overrides_.back().source);
+      result_.tenants[tenant.name] = block_of(tenant, columns, overrides_.back());
     return std::move(result_);
   }
 
@@ -277,7 +284,7 @@ class LimitResolver {
 
   // Returns whether this version loads the file; null is a file that is not known.
   bool read_config(const SourcedText* file, Columns& columns) {
-    if (file && tempo::judge_config(file->bytes, process_).tempo_accepts == false) return false;
+    if (file && tempo::judge_config(file->bytes(), process_).tempo_accepts == false) return false;
     const LimitSettings config{file, process_};
     add_columns(config, columns);
     process_.legacy_overrides |= config.at("overrides.enable_legacy_overrides").value == true;
@@ -303,7 +310,7 @@ class LimitResolver {
     const bool loads_config = !versions_.empty();
     if (loads_config) process_.version = versions_.back();
     std::erase(versions_, process_.version);
-    const std::string_view text = overrides_.empty() ? "overrides: {}" : overrides_.back().bytes;
+    const std::string_view text = overrides_.empty() ? "overrides: {}" : overrides_.back().bytes();
     auto file = tempo::judge_overrides_of_any(text, {process_}, versions_);
     const bool runs = loads_config && file.tempo_runs != false && file.is_complete;
     if (!runs && !is_unknown_)

@@ -8,6 +8,7 @@
 #include <variant>
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 
 namespace tempo_admission::helm {
@@ -85,6 +86,34 @@ TenantFile file_of(const Value& content, TenantFile::Kind kind, const Value& obj
   return file;
 }
 
+void set_path(Value& mapping, std::string_view path, Value value) {
+  Value* holder = &mapping;
+  for (const std::string_view name : names_in_path(path)) holder = &member_of(*holder, name, {});
+  *holder = std::move(value);
+}
+
+void set_text(Value& mapping, std::string_view path, std::string text) {
+  set_path(mapping, path, {.scalar = std::move(text), .members = {}});
+}
+
+// A TempoStack names its Secret and the backend in `storage.secret`, a TempoMonolithic below
+// `storage.traces`. The latter's backends `memory` and `pv` are both local.
+void add_storage(const Value& object, Value& config) {
+  std::string backend = text_at(object, "spec.storage.secret.type");
+  std::string secret = text_at(object, "spec.storage.secret.name");
+  if (backend.empty()) {
+    backend = text_at(object, "spec.storage.traces.backend");
+    secret = text_at(object, "spec.storage.traces." + backend + ".secret");
+  }
+  const bool is_remote = is_one_of(backend, {"s3", "gcs", "azure"});
+  set_text(config, "storage.trace.backend", is_remote ? backend : "local");
+  if (!is_remote)
+    return set_text(config, "storage.trace.local.path", backend == "pv" ? "/pv" : "/memory");
+  const char* bucket =
+      backend == "s3" ? ".bucket" : (backend == "gcs" ? ".bucket_name" : ".container_name");
+  set_text(config, "storage.trace." + backend + bucket, "${SECRET:-" + secret + "}");
+}
+
 }  // namespace
 
 bool is_for_operator(const Value& object) {
@@ -102,6 +131,24 @@ std::vector<TenantFile> operator_files(const Value& object, const Texts& texts) 
   if (extra != nullptr && !extra->members.empty())
     files.push_back(file_of(*extra, TenantFile::Kind::config_part, object, texts));
   return files;
+}
+
+TenantFile operator_storage(const Value& object, const Texts& texts) {
+  constexpr std::string_view retention = "compactor.compaction.block_retention";
+  Value config;
+  const bool is_stack = text_at(object, "kind") == "TempoStack";
+  const Value* written = find_path(object, "spec.retention.global.traces");
+  if (written != nullptr && !is_zero(*written))
+    set_path(config, retention, *written);
+  else
+    set_text(config, retention, is_stack ? "48h" : "336h");
+  const bool has_tenants = is_stack ? !members_at(object, "spec.tenants").empty()
+                                    : text_at(object, "spec.multitenancy.enabled") == "true";
+  set_path(config, "multitenancy_enabled", {.scalar = has_tenants, .members = {}});
+  add_storage(object, config);
+  TenantFile file = file_of(config, TenantFile::Kind::config_part, object, texts);
+  file.is_written = true;
+  return file;
 }
 
 std::string in_words_of_operator(std::string_view text) {

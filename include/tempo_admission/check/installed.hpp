@@ -13,22 +13,22 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/setup.hpp"
-#include "tempo_admission/yaml/text_origin.hpp"
 
 namespace tempo_admission::check {
 
 // Where a text of a setup is written.
 struct TextSource {
   std::string key = {};  // or the file's name; empty if a chart or the operator makes the text
-  std::optional<yaml::TextOrigin> origin = yaml::TextOrigin();
-  // Those that `origin` leads to, by the number of lines before each.
+  // The files that the text's origin leads to, by the number of lines before each.
   std::map<std::uint32_t, std::string> files = {};
+  std::string object = {};  // the JSON of the ConfigMap that holds the text, or stands for it
+  policy::Holder holder = {};
 
   // Without a file and a line if the user did not write what is at this position of the text.
-  [[nodiscard]] Place place_of(Position position) const;
+  [[nodiscard]] Place place_of(const policy::Text& text, Position position) const;
 };
 
-// An installation, or the part of it that some files show. Several texts for tempo.yaml are
+// An installation, or the part of it that some files show. Several whole texts for tempo.yaml are
 // alternatives, one for each release that its chart may be. Without a text for the tenants, they
 // are not known.
 struct Installed {
@@ -37,6 +37,8 @@ struct Installed {
   std::vector<TextSource> sources = {};  // one for each text of the setup
 
   void add(policy::Text text, TextSource source);
+  // The namespace that Tempo runs in; empty if nothing says it.
+  [[nodiscard]] std::string namespace_name() const;
 };
 
 struct Assembled {

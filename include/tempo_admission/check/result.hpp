@@ -52,6 +52,7 @@ struct ReportedFinding {
   std::optional<Position> key_in_file = {};
   // Where several installations share its file: the places of those that have it.
   std::vector<std::string> installations = {};
+  std::vector<std::string> tenants = {};  // whose retention a loss is about; "*": all others
   // Only `check --upgrade` sets these.
   FixOutcome after_fix = FixOutcome::left;
   bool is_new = false;  // the Tempo that runs now does not have this finding
@@ -204,6 +205,7 @@ struct Summary {
   std::size_t patched = 0;
   std::size_t errors = 0;
   std::size_t warnings = 0;
+  std::size_t losses = 0;  // findings about lost traces, among those two
   std::size_t suppressed = 0;
   std::size_t not_judged = 0;
   SkippedFiles skipped = {};

@@ -17,4 +17,8 @@ namespace tempo_admission::helm {
 // internal/manifests/config of the operator.
 [[nodiscard]] std::vector<TenantFile> operator_files(const yaml::Value& object, const Texts& texts);
 
+// The part of the operator's own tempo.yaml that decides whether traces stay: retention, storage
+// and multitenancy. What a Secret gives is a variable that is named after it.
+[[nodiscard]] TenantFile operator_storage(const yaml::Value& object, const Texts& texts);
+
 }  // namespace tempo_admission::helm

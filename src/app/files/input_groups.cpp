@@ -187,6 +187,8 @@ Inputs find_inputs(const CheckCommand& command, std::size_t threads) {
     if (groups.empty() || !are_values) groups.emplace_back();
     groups.back().files.push_back(file.name);
     ++groups.back().new_files;
+    if (!is_output_of_command(file.name) || inputs.piped.contains(file.name)) continue;
+    if (auto text = read_input(file.name)) inputs.piped[file.name] = *std::move(text);
   }
   for (const check::Group& group : groups) inputs.files += group.new_files;
   inputs.plan.report.skipped = found.skipped;

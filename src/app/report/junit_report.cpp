@@ -7,12 +7,14 @@
 
 #include "app/report/report.hpp"
 #include "tempo_admission/base/clean_text.hpp"
+#include "tempo_admission/policy/loss.hpp"
 
 namespace tempo_admission::app {
 namespace {
 
 bool fails(const ReportedFinding& reported, FailOn fail_on) {
   const bool is_error = reported.finding.what.severity == Severity::error;
+  if (fail_on.has(FailCause::loss) && policy::is_about_loss(reported.finding.what)) return true;
   return fail_on.has(is_error ? FailCause::error : FailCause::warning);
 }
 

@@ -8,6 +8,7 @@
 
 #include "app/report/markdown_text.hpp"
 #include "app/report/report.hpp"
+#include "tempo_admission/policy/loss.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -18,7 +19,9 @@ constexpr std::size_t max_findings = 500;
 std::string line_of(const CheckResult& result, const ReportedFinding& reported) {
   const Diagnostic& what = reported.finding.what;
   const auto line = reported.place().value_or(Position{result.line, 0}).line;
-  const auto hint = markdown_text(what.hint.substr(0, what.hint.find('\n')));
+  std::string hint = markdown_text(what.hint.substr(0, what.hint.find('\n')));
+  if (policy::is_about_loss(what) && !hint.empty() && !reported.finding.confirmation.empty())
+    hint += "<br>" + markdown_text(reported.finding.confirmation);
   return "| " + markdown_text(file_of(result, reported) + ':' + std::to_string(line)) +
          (what.severity == Severity::error ? " | **error** | " : " | warning | ") +
          markdown_text(what.message) + (hint.empty() ? "" : "<br>" + hint) + " | " +
@@ -38,14 +41,18 @@ class MarkdownWriter : public ReportWriter {
     summary_ += part;
     for (const CheckResult& result : part.results)
       for (const ReportedFinding& reported : result.findings)
-        if (++findings_ <= max_findings) lines_ += line_of(result, reported);
+        if (++findings_ <= max_findings)
+          (policy::is_about_loss(reported.finding.what) ? losses_ : lines_) +=
+              line_of(result, reported);
     return {};
   }
 
   std::string end() override {
     std::string text;
-    if (findings_ > 0)
-      text += "| where | | what | code |\n| --- | --- | --- | --- |\n" + lines_ + '\n';
+    const std::string head = "| where | | what | code |\n| --- | --- | --- | --- |\n";
+    if (!losses_.empty())
+      text += "**This change may lose stored traces.**\n\n" + head + losses_ + '\n';
+    if (!lines_.empty()) text += head + lines_ + '\n';
     if (findings_ > max_findings) text += std::to_string(findings_ - max_findings) + " more.\n\n";
     if (summary_.not_judged > 0)
       text += (fail_on_.has(FailCause::not_judged) ? "**error**: " : "") +
@@ -63,7 +70,8 @@ class MarkdownWriter : public ReportWriter {
   std::string not_judged_;  // the rows of the first max_findings
   Summary summary_;
   std::size_t findings_ = 0;
-  std::string lines_;  // of the first max_findings
+  std::string losses_;  // these two have the rows of the first max_findings
+  std::string lines_;
 };
 
 }  // namespace

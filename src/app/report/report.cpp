@@ -67,7 +67,8 @@ void redact_urls(CheckReport& report) {
 int exit_code(const Summary& summary, FailOn fail_on) {
   const bool fails = (fail_on.has(FailCause::error) && summary.errors > 0) ||
                      (fail_on.has(FailCause::warning) && summary.warnings > 0) ||
-                     (fail_on.has(FailCause::not_judged) && summary.not_judged > 0);
+                     (fail_on.has(FailCause::not_judged) && summary.not_judged > 0) ||
+                     (fail_on.has(FailCause::loss) && summary.losses > 0);
   return fails ? exit_findings : exit_ok;
 }
 

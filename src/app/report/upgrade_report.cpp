@@ -17,6 +17,7 @@
 #include "tempo_admission/base/clean_text.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 
 namespace tempo_admission::app {
@@ -51,6 +52,7 @@ std::vector<Part> parts_of(const CheckReport& report) {
   for (const CheckResult& result : report.results) {
     Part part{&result, {}, {}};
     for (const ReportedFinding& found : result.findings) {
+      if (policy::is_about_loss(found.finding.what)) continue;
       if (found.finding.what.stops_tempo())
         part.breaks.push_back(&found);
       else if (is_change(found, result))
@@ -80,6 +82,30 @@ void put_items(std::string& text, const char* title, const std::vector<Item>& it
   text += '\n';
 }
 
+std::vector<Item> losses_in(const CheckResult& result) {
+  std::vector<Item> losses;
+  for (const ReportedFinding& found : result.findings)
+    if (policy::is_about_loss(found.finding.what)) losses.push_back(&found);
+  return losses;
+}
+
+// They come first, because they cannot be undone.
+std::string page_of_losses(const CheckReport& report, bool is_markdown) {
+  const Escape escape = is_markdown ? markdown_text : one_terminal_line;
+  std::string text;
+  for (const CheckResult& result : report.results)
+    for (const Item found : losses_in(result)) {
+      const Diagnostic& what = found->finding.what;
+      std::string line = "- " + place_of(result, *found) + ": " + what.message;
+      if (!what.hint.empty()) line += "; " + what.hint.substr(0, what.hint.find('\n'));
+      text += escape(line) + '\n';
+      if (!what.hint.empty() && !found->finding.confirmation.empty())
+        text += "  " + escape(found->finding.confirmation) + '\n';
+    }
+  return text.empty() ? ""
+                      : (is_markdown ? "## Lost traces\n\n" : "Lost traces:\n\n") + text + '\n';
+}
+
 bool has_verdict(const CheckReport& report) {
   return std::ranges::any_of(report.results, check::has_tempo_verdict);
 }
@@ -90,16 +116,19 @@ std::string summary_of(const CheckReport& report, const std::vector<Part>& parts
   for (const Part& part : parts) all.insert(all.end(), part.breaks.begin(), part.breaks.end());
   const std::size_t breaks = all.size();
   for (const Part& part : parts) all.insert(all.end(), part.changes.begin(), part.changes.end());
-  if (all.empty())
+  const std::size_t losses = summarize(report).losses;
+  if (all.empty() && losses == 0)
     return has_verdict(report) ? "Nothing that was judged breaks or changes.\n"
                                : "Nothing was judged, so what the upgrade breaks is not known.\n";
   const auto fixed = std::ranges::count(all, FixOutcome::fixed, &ReportedFinding::after_fix);
   const auto comments =
       std::ranges::count(all, FixOutcome::commented_out, &ReportedFinding::after_fix);
+  const auto may_break = std::ranges::count_if(all, &ReportedFinding::may_stop_tempo);
   std::string text =
       counted(breaks, "error") + " for Tempo " + to + ", " + counted(all.size() - breaks, "change");
-  const auto may_break = std::ranges::count_if(all, &ReportedFinding::may_stop_tempo);
-  text += may_break == 0 ? ".\n" : ", of which " + std::to_string(may_break) + " may break it.\n";
+  if (may_break > 0) text += ", of which " + std::to_string(may_break) + " may break it";
+  if (losses > 0) text += ", " + counted(losses, "way") + " to lose traces";
+  text += ".\n";
   if (fixed + comments > 0)
     text += "With --fix --tempo-version " + to + " in place of --upgrade " + to + ", check fixes " +
             (fixed == 0 ? "none" : std::to_string(fixed)) + " of them.\n";
@@ -235,6 +264,7 @@ std::string as_page(const CheckReport& report, const std::vector<Part>& parts,
   text += is_done(report) ? "Nothing to upgrade to Tempo " + goal + "\n\n"
                           : "From Tempo " + joined(versions_in(report, upgrade), " and ") + " to " +
                                 goal + "\n\n";
+  text += page_of_losses(report, is_markdown);
   for (const std::string& line : other_starts(report, upgrade)) text += escape(line) + "\n\n";
   for (const Part& part : parts) {
     const CheckResult& result = *part.result;
@@ -284,11 +314,15 @@ std::string as_json(const CheckReport& report, const std::vector<Part>& parts,
                        {"from", name_of_start(*part.result, upgrade)},
                        {"breaks", list_of(part.breaks, *part.result)},
                        {"changes", list_of(part.changes, *part.result)}});
+  OrderedJson losses = OrderedJson::array();
+  for (const CheckResult& result : report.results)
+    for (OrderedJson& loss : list_of(losses_in(result), result)) losses.push_back(std::move(loss));
   OrderedJson unjudged = OrderedJson::array();
   for (const auto& [object, reason] : not_judged_in(report))
     unjudged.push_back({{"object", object}, {"reason", reason}});
   const OrderedJson whole{{"from", versions_in(report, upgrade).front()},
                           {"to", name_of_goal(report, upgrade)},
+                          {"losses", std::move(losses)},
                           {"objects", std::move(objects)},
                           {"notJudged", std::move(unjudged)},
                           {"failures", failures_as_json(upgrade.failures)}};

@@ -147,8 +147,11 @@ std::size_t errors_fixed(const CheckRun& after, const CheckRun& before) {
 // One round: takes the proposals that make nothing worse.
 class Round {
  public:
-  Round(const Fixed& before, const Judge& judge)
-      : before_(before), judge_(judge), max_judgements_(judgements_for(before.texts)) {}
+  Round(const Fixed& before, const Judge& judge, const LosesTraces& loses_traces)
+      : before_(before),
+        judge_(judge),
+        loses_traces_(loses_traces),
+        max_judgements_(judgements_for(before.texts)) {}
 
   // One bad edit must not cost the others. Those blamed for a new error are the suspects, and are
   // tried only if there is time for each of them: a second run would go on where this one stopped.
@@ -170,6 +173,7 @@ class Round {
   // The texts with what was taken.
   std::optional<Fixed> result() { return std::move(best_); }
   [[nodiscard]] bool has_harmful_edits() const { return has_harmful_edits_; }
+  [[nodiscard]] bool has_losing_edits() const { return has_losing_edits_; }
 
  private:
   // Returns those with at least this blame.
@@ -205,6 +209,14 @@ class Round {
     return std::clamp<std::size_t>(bytes_of_all / bytes, 3, most);
   }
 
+  bool does_harm(const std::map<std::string_view, EditedText>& edited,
+                 const std::vector<NamedText>& texts) {
+    const auto keeps_others = [](const auto& one) { return one.second.keeps_other_values(); };
+    if (!std::ranges::all_of(edited, keeps_others)) return has_harmful_edits_ = true;
+    if (loses_traces_ && loses_traces_(texts)) return has_losing_edits_ = true;
+    return false;
+  }
+
   // Edits that overlap wait for the next round.
   bool apply() {
     std::map<std::string_view, EditedText> edited;
@@ -220,11 +232,7 @@ class Round {
     if (next.texts == before_.texts) return false;
     ++judgements_;
     caused_.clear();
-    if (!std::ranges::all_of(edited,
-                             [](const auto& one) { return one.second.keeps_other_values(); })) {
-      has_harmful_edits_ = true;
-      return false;
-    }
+    if (does_harm(edited, next.texts)) return false;
     next.judged = judge_(next.texts);
     caused_ = new_errors(next.judged, before_.judged);
     if (!caused_.empty() || next.judged.failures.size() > before_.judged.failures.size())
@@ -236,25 +244,28 @@ class Round {
 
   const Fixed& before_;
   const Judge& judge_;
+  const LosesTraces& loses_traces_;
   std::vector<const Proposal*> taken_;
   std::optional<Fixed> best_;
   std::set<std::string> caused_;  // by the last attempt
   std::size_t max_judgements_;
   std::size_t judgements_ = 0;
   bool has_harmful_edits_ = false;
+  bool has_losing_edits_ = false;
 };
 
 }  // namespace
 
-Fixed fix(std::vector<NamedText> texts, const Judge& judge) {
+Fixed fix(std::vector<NamedText> texts, const Judge& judge, const LosesTraces& loses_traces) {
   Fixed fixed{.texts = std::move(texts), .judged = {}};
   fixed.judged = judge(fixed.texts);
   for (std::size_t rounds = 0; rounds < max_rounds; ++rounds) {
     auto proposals = proposals_in(fixed.judged);
-    Round round(fixed, judge);
+    Round round(fixed, judge, loses_traces);
     round.take(proposals);
     auto next = round.result();
     fixed.has_harmful_edits = round.has_harmful_edits();
+    fixed.has_losing_edits = round.has_losing_edits();
     if (!next) break;  // what is left may have been possible only now
     fixed = *std::move(next);
   }

@@ -19,6 +19,9 @@ namespace tempo_admission::check {
 namespace {
 
 std::string_view why_taken_back(const Fixed& fixed) {
+  if (fixed.has_losing_edits)
+    return "with this edit, or one near it, stored traces may be lost; make it yourself if you "
+           "mean it";
   return fixed.has_harmful_edits
              ? "with this edit, or one near it, other values would change or could not be read"
              : "this edit, or one near it, would cause another error";
@@ -58,13 +61,13 @@ using ObjectName = std::pair<std::string, std::string>;  // with its namespace
 
 // The Services that a ServiceMonitor selects: annotations would have them scraped twice.
 std::set<ObjectName> monitored_services(const CheckOptions& options,
-                                        const std::vector<NamedText>& texts, const Check& check) {
+                                        const std::vector<NamedText>& texts, const Checks& checks) {
   std::set<ObjectName> monitored;
   const bool has_monitors = std::ranges::any_of(texts, [](const NamedText& one) {
     return as_utf8(one.text).value_or("").find("ServiceMonitor") != std::string::npos;
   });
   if (!has_monitors) return monitored;
-  for (const Endpoint& endpoint : check(options, texts).endpoints)
+  for (const Endpoint& endpoint : checks.check(options, texts).endpoints)
     if (std::ranges::any_of(endpoint.scraped_by,
                             [](const std::string& who) { return who != by_annotations; }))
       monitored.emplace(endpoint.namespace_name, endpoint.service);
@@ -96,11 +99,17 @@ std::string_view why_sealed(const std::vector<NamedText>& texts) {
 }
 
 // Edits are made in UTF-8; the texts come back in their own encoding.
-Fixed fix_unless_sealed(const std::vector<NamedText>& texts, const Judge& judge) {
+Fixed fix_unless_sealed(const std::vector<NamedText>& texts, const Judge& judge,
+                        const Checks& checks) {
   if (!why_sealed(texts).empty()) return {.texts = texts, .judged = judge(texts)};
   auto decoded = texts;
   for (NamedText& one : decoded) one.text = as_utf8(one.text).value_or("");
-  Fixed fixed = fix(std::move(decoded), judge);
+  Fixed fixed = fix(decoded, judge);
+  // Few fixes lose anything, so only one that does is made again, with a look at each edit.
+  const auto loses_traces = [&](const std::vector<NamedText>& after) {
+    return after != decoded && checks.loses_traces(decoded, after);
+  };
+  if (loses_traces(fixed.texts)) fixed = fix(decoded, judge, loses_traces);
   for (std::size_t i = 0; i < texts.size(); ++i)
     fixed.texts[i].text = encoded_like(texts[i].text, fixed.texts[i].text);
   return fixed;
@@ -133,11 +142,11 @@ std::size_t fail_on_comments(const NamedText& fixed, CheckReport& report) {
   return raise(report.results.emplace_back(std::move(own)));
 }
 
-// Checks texts, and leaves out the annotations that must not be written. Borrows `check`.
+// Checks texts, and leaves out the annotations that must not be written. Borrows `checks`.
 Judge judge_for_edits(const CheckOptions& options, std::set<ObjectName> monitored,
-                      const Check& check) {
-  return [options, &check, monitored = std::move(monitored)](const std::vector<NamedText>& some) {
-    CheckRun run = check(options, some);
+                      const Checks& checks) {
+  return [options, &checks, monitored = std::move(monitored)](const std::vector<NamedText>& some) {
+    CheckRun run = checks.check(options, some);
     const auto is_secret = [&](const auto& entry) {
       return options.file_of_value.contains(entry.second);
     };
@@ -161,10 +170,10 @@ struct Correction {
 };
 
 std::vector<Correction> corrections_of(const CheckOptions& options, std::vector<NamedText> texts,
-                                       const Judge& judge) {
+                                       const Judge& judge, const Checks& checks) {
   std::vector<Correction> corrections;
   for (auto& batch : batches_of(options, std::move(texts)))
-    if (!batch.empty()) corrections.push_back({batch, fix_unless_sealed(batch, judge)});
+    if (!batch.empty()) corrections.push_back({batch, fix_unless_sealed(batch, judge, checks)});
   return corrections;
 }
 
@@ -215,18 +224,18 @@ void describe_correction(const CheckOptions& options, const FixTarget& target,
 
 // The report is an ordinary check of what is written: with the caps and the budget of the webhook,
 // which the search for edits does not have.
-CheckRun fix_texts(const CheckOptions& options, std::vector<NamedText> texts, const Check& check,
+CheckRun fix_texts(const CheckOptions& options, std::vector<NamedText> texts, const Checks& checks,
                    const FixTarget& target) {
   std::set<std::string> names;
   std::erase_if(texts, [&](const NamedText& one) { return !names.insert(one.file).second; });
-  const auto monitored = monitored_services(options, texts, check);
+  const auto monitored = monitored_services(options, texts, checks);
   CheckOptions uncapped = options;
   uncapped.tempo.max_findings = tempo::no_findings_cap;
-  auto corrections =
-      corrections_of(options, std::move(texts), judge_for_edits(uncapped, monitored, check));
+  auto corrections = corrections_of(options, std::move(texts),
+                                    judge_for_edits(uncapped, monitored, checks), checks);
   std::vector<std::string> failures;
   for (Correction& one : corrections) write_texts(target, one, failures);
-  CheckRun run = judge_for_edits(options, monitored, check)(texts_after(corrections));
+  CheckRun run = judge_for_edits(options, monitored, checks)(texts_after(corrections));
   run.failures.insert(run.failures.begin(), failures.begin(), failures.end());
   for (const Correction& one : corrections)
     if (one.is_written) describe_correction(options, target, one, run);
@@ -234,9 +243,9 @@ CheckRun fix_texts(const CheckOptions& options, std::vector<NamedText> texts, co
 }
 
 CheckReport report_after_fix(const CheckOptions& options, std::vector<NamedText> texts,
-                             const Check& check) {
-  const Judge judge = judge_for_edits(options, monitored_services(options, texts, check), check);
-  return judge(texts_after(corrections_of(options, std::move(texts), judge))).report;
+                             const Checks& checks) {
+  const Judge judge = judge_for_edits(options, monitored_services(options, texts, checks), checks);
+  return judge(texts_after(corrections_of(options, std::move(texts), judge, checks))).report;
 }
 
 }  // namespace tempo_admission::check

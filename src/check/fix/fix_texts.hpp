@@ -8,14 +8,18 @@
 
 namespace tempo_admission::check {
 
-// An ordinary check of some texts.
-using Check = std::function<CheckRun(const CheckOptions&, std::vector<NamedText>)>;
+// What a fix asks about texts.
+struct Checks {
+  std::function<CheckRun(const CheckOptions&, std::vector<NamedText>)> check;  // an ordinary one
+  std::function<bool(const std::vector<NamedText>& before, const std::vector<NamedText>& after)>
+      loses_traces;
+};
 
 [[nodiscard]] CheckRun fix_texts(const CheckOptions& options, std::vector<NamedText> texts,
-                                 const Check& check, const FixTarget& target);
+                                 const Checks& checks, const FixTarget& target);
 
 // The report on the texts as fix_texts() would leave them.
 [[nodiscard]] CheckReport report_after_fix(const CheckOptions& options,
-                                           std::vector<NamedText> texts, const Check& check);
+                                           std::vector<NamedText> texts, const Checks& checks);
 
 }  // namespace tempo_admission::check

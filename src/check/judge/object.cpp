@@ -12,15 +12,12 @@
 #include <vector>
 #include "check/input/creation.hpp"
 #include "check/judge/upgrade_start.hpp"
+#include "check/resolve/loose_file.hpp"
 #include "check/resolve/unjudged_parts.hpp"
-#include "tempo_admission/base/base64.hpp"
-#include "tempo_admission/base/text_buffer.hpp"
-#include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
-#include "tempo_admission/tempo/declared_tenants.hpp"
 #include "tempo_admission/tempo/fixing.hpp"
 
 namespace tempo_admission::check {
@@ -43,27 +40,6 @@ Result<std::string> patched(const Subject& subject, const std::string& json, con
     return failure(std::string("the patch does not apply: ") + error.what());
   }
   return dump(body);
-}
-
-// Content that is not UTF-8 is put into binaryData, as kubectl does.
-Json config_map_for(const Subject& subject, std::string_view text) {
-  Json object{{"apiVersion", "v1"}, {"kind", "ConfigMap"}};
-  Json& metadata = object["metadata"] = {{"name", subject.name}};
-  metadata["labels"]["app.kubernetes.io/name"] = "tempo";
-  if (!subject.made.empty()) {
-    const helm::TenantFile& made = subject.made.back();
-    if (!made.chart.empty()) metadata["labels"]["helm.sh/chart"] = made.chart;
-    if (!made.backend.empty()) metadata["annotations"][tempo::backend_annotation] = made.backend;
-  }
-  const std::string& key = std::get<LooseFile>(subject.asked).key;
-  if (is_valid_utf8(text)) {
-    object["data"][key] = text;
-  } else {
-    TextBuffer encoded;
-    append_base64(encoded, text);
-    object["binaryData"][key] = encoded.take();
-  }
-  return object;
 }
 
 bool holds_files(const kube::AdmissionRequest& request) {
@@ -197,7 +173,7 @@ Result<std::optional<Answer>> Asker::about_object(const Reading& reading, Render
 Result<Answer> Asker::about_file(const Reading& reading, std::string_view text,
                                  const policy::Setup& setup) {
   const Subject& subject = *reading.subject;
-  const Creation creation = creation_of(config_map_for(subject, text), subject.namespace_name);
+  const Creation creation = stand_in_for(subject, text);
   const auto request = reader_.read(creation, creation.object);
   if (!request) return tl::unexpected(request.error());
   policy::Terms terms = options_.tempo;

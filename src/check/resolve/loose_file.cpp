@@ -1,8 +1,14 @@
 #include "check/resolve/loose_file.hpp"
 
+#include <nlohmann/json.hpp>
 #include <string>
 #include <string_view>
+#include <variant>
+#include "tempo_admission/base/base64.hpp"
+#include "tempo_admission/base/text_buffer.hpp"
+#include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/policy/assumptions.hpp"
+#include "tempo_admission/tempo/declared_tenants.hpp"
 
 namespace tempo_admission::check {
 
@@ -11,6 +17,27 @@ LooseFile loose_file(const policy::Policy& policy, policy::TextFormat format,
   if (format == policy::TextFormat::config) return {format, std::string(config_key), text};
   const auto keys = policy::keys_for(policy, format);
   return {format, keys.empty() ? std::string(to_string(format)) + ".yaml" : keys.front(), text};
+}
+
+// Content that is not UTF-8 is put into binaryData, as kubectl does.
+Creation stand_in_for(const Subject& subject, std::string_view text) {
+  nlohmann::json object{{"apiVersion", "v1"}, {"kind", "ConfigMap"}};
+  nlohmann::json& metadata = object["metadata"] = {{"name", subject.name}};
+  metadata["labels"]["app.kubernetes.io/name"] = "tempo";
+  if (!subject.made.empty()) {
+    const helm::TenantFile& made = subject.made.back();
+    if (!made.chart.empty()) metadata["labels"]["helm.sh/chart"] = made.chart;
+    if (!made.backend.empty()) metadata["annotations"][tempo::backend_annotation] = made.backend;
+  }
+  const std::string& key = std::get<LooseFile>(subject.asked).key;
+  if (is_valid_utf8(text)) {
+    object["data"][key] = text;
+  } else {
+    TextBuffer encoded;
+    append_base64(encoded, text);
+    object["binaryData"][key] = encoded.take();
+  }
+  return creation_of(object, subject.namespace_name);
 }
 
 }  // namespace tempo_admission::check

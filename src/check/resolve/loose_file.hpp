@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string_view>
+#include "check/input/creation.hpp"
 #include "check/input/subject.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/text_format.hpp"
@@ -14,5 +15,8 @@ inline constexpr std::string_view config_key = "tempo.yaml";
 // Tenants get the key of the policy's first rule for them.
 [[nodiscard]] LooseFile loose_file(const policy::Policy& policy, policy::TextFormat format,
                                    std::string_view text);
+
+// The ConfigMap that would hold the subject, which is a loose file, if it had this text.
+[[nodiscard]] Creation stand_in_for(const Subject& subject, std::string_view text);
 
 }  // namespace tempo_admission::check

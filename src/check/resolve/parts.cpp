@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 #include "check/input/request_reader.hpp"
+#include "check/resolve/loose_file.hpp"
 #include "check/resolve/made_files.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/policy/assumptions.hpp"
@@ -21,8 +22,7 @@ using policy::TextFormat;
 
 // One text for one reading, before it is known whose it is.
 struct ReadText {
-  TextFormat format;
-  std::string_view bytes;
+  policy::Text text;
   TextSource source;
   policy::Setup setup;  // its texts and gaps do not count
 };
@@ -30,8 +30,8 @@ struct ReadText {
 bool is_read_by(const Installation& installation, const ReadText& text, const std::string& file) {
   using enum discovery::Content;
   return std::ranges::any_of(installation.files, [&](const discovery::TempoFile& one) {
-    return one.kind == (text.format == TextFormat::config ? config : overrides) && !one.is_secret &&
-           !one.is_replaced && one.file == file &&
+    return one.kind == (text.text.format == TextFormat::config ? config : overrides) &&
+           !one.is_secret && !one.is_replaced && one.file == file &&
            (one.object.empty() || one.key == text.source.key);
   });
 }
@@ -44,11 +44,7 @@ class PartCollector {
     if (view.made != nullptr) return add_made(source, view);
     for (const Reading& reading : view.readings) {
       if (const auto* file = std::get_if<LooseFile>(&reading.subject->asked))
-        add_read({file->format,
-                  file->text,
-                  {.key = source.file, .files = {{0, source.file}}},
-                  reading.setup},
-                 {{source.file}}, view);
+        add_loose(source, view, reading, *file);
       else if (reading.subject->is_object() && !reading.is_encrypted)
         add_config_map(reading, view);
     }
@@ -57,17 +53,34 @@ class PartCollector {
   std::vector<Installed> take() && { return std::move(parts_); }
 
  private:
+  void add_loose(const Source& source, const View& view, const Reading& reading,
+                 const LooseFile& file) {
+    ReadText read{.text = {.format = file.format, .bytes = std::string(file.text)},
+                  .source = {.key = source.file, .files = {{0, source.file}}},
+                  .setup = reading.setup};
+    add_stand_in(reading, read.source);
+    add_read(read, {{source.file}}, view);
+  }
+
+  // The rules about changes are for tenants alone.
+  static void add_stand_in(const Reading& reading, TextSource& source) {
+    const auto* file = std::get_if<LooseFile>(&reading.subject->asked);
+    if (file == nullptr || file->format == TextFormat::config) return;
+    source.object = stand_in_for(*reading.subject, file->text).object;
+    source.holder = reading.holder;
+  }
+
   void add_part(Installation installation, ReadText text) {
     Installed& part = parts_.emplace_back(Installed{std::move(installation)});
     text.setup.texts.clear();
     text.setup.gaps = std::move(part.setup.gaps);
     part.setup = std::move(text.setup);
-    part.add({.format = text.format, .bytes = std::string(text.bytes)}, std::move(text.source));
+    part.add(std::move(text.text), std::move(text.source));
   }
 
   // For each installation that reads the text; if there is none, for `alone`.
   void add_read(const ReadText& text, const Installation& alone, const View& view) {
-    if (view.installations.empty() || text.format == TextFormat::declared_tenants)
+    if (view.installations.empty() || text.text.format == TextFormat::declared_tenants)
       return add_part(alone, text);
     for (const Installation* one : view.installations)
       if (is_read_by(*one, text, alone.place.file)) add_part(*one, text);
@@ -96,16 +109,22 @@ class PartCollector {
       for (const auto format :
            {TextFormat::overrides, TextFormat::config, TextFormat::declared_tenants})
         if (bytes && is_one_of(key, keys_of(reading, format)))
-          add_read({format, *bytes, source_of(subject, key), setup}, alone, view);
+          add_read(text_in_object(reading, {format, std::string(*bytes)}, key, setup), alone, view);
     }
   }
 
   // A text that cannot be mapped to its manifest counts as a file below it.
-  static TextSource source_of(const Subject& subject, const std::string& key) {
-    const auto origin = subject.origins.find(key);
-    if (origin == subject.origins.end())
-      return {.key = key, .files = {{0, subject.file + '/' + key}}};
-    return {.key = key, .origin = origin->second, .files = {{0, subject.file}}};
+  static ReadText text_in_object(const Reading& reading, policy::Text text, const std::string& key,
+                                 policy::Setup setup) {
+    const Subject& subject = *reading.subject;
+    TextSource source{.key = key, .files = {{0, subject.file}}, .holder = reading.holder};
+    if (const auto* creation = std::get_if<Creation>(&subject.asked))
+      source.object = creation->object;
+    if (const auto origin = subject.origins.find(key); origin != subject.origins.end())
+      text.origin = origin->second;
+    else
+      source.files[0] += '/' + key;
+    return {std::move(text), std::move(source), std::move(setup)};
   }
 
   void add_made(const Source& source, const View& view) {
@@ -113,7 +132,10 @@ class PartCollector {
     known.gaps = view.gaps;
     for (const helm::UnreadValue& one : view.made->unread)
       known.gaps.push_back({{}, one.path + ": " + one.reason});
+    if (known.chart.name.empty() && !view.made->configs.empty())
+      known.chart.name = view.made->configs.back().back().tempo.chart;
     parts_.push_back({known});
+    for (const TenantFile& file : view.made->implied) add_made_file(source, view, known, file);
     for (const helm::PossibleConfigs& forms : view.made->configs)
       for (const TenantFile& form : forms) add_made_file(source, view, known, form);
     for (const TenantFile& file : view.made->files) add_made_file(source, view, known, file);
@@ -122,18 +144,25 @@ class PartCollector {
   void add_made_file(const Source& source, const View& view, Installation installation,
                      const TenantFile& file) {
     // Tenants below a key that the chart ignores make a file without any.
-    if (file.kind == TenantFile::Kind::config_part || (file.is_empty && !file.origin)) return;
+    if (file.is_empty && !file.origin) return;
     if (view.installations.empty()) installation.place = source.place_of(file.position.line);
     if (view.is_secret) installation.gaps.push_back({{}, "values are in a Secret"});
     if (file.kind == TenantFile::Kind::config && !file.is_exact && !file.chart.empty())
       installation.gaps.push_back({{}, "the chart's tempo.yaml is not known"});
     const std::string label = deciding_label(file);
-    ReadText text{.format = format_of(file),
-                  .bytes = file.text,
-                  .source = {.origin = file.origin},
+    ReadText text{.text = {.format = format_of(file),
+                           .bytes = file.text,
+                           .is_secret = view.is_secret,
+                           .is_whole = file.kind != TenantFile::Kind::config_part,
+                           .origin = file.origin,
+                           .is_written = file.is_written},
+                  .source = {},
                   .setup = {.image_tag = label.empty() ? file.tempo.image_tag : label,
                             .likely_expand_env = file.tempo.some_expand_env,
-                            .containers = file.tempo.containers}};
+                            .containers = file.tempo.containers,
+                            .bundled_store = file.tempo.bundled_store}};
+    for (const Reading& reading : view.readings)
+      if (reading.subject->made.data() == &file) add_stand_in(reading, text.source);
     for (const JoinedFiles::File& part : source.parts->files())
       text.source.files[part.lines_before] = part.name;
     add_part(std::move(installation), std::move(text));

@@ -85,6 +85,7 @@ class ValuesResolver {
 
  private:
   [[nodiscard]] std::vector<const Installation*> releases();
+  [[nodiscard]] std::vector<const yaml::Value*> resources();
   [[nodiscard]] helm::Settings settings_for(const Installation& installation) const;
   void add_release(const Installation& installation, bool is_shared);
   void add_views(const View& empty, const helm::TenantFiles& made);
@@ -185,17 +186,25 @@ void ValuesResolver::add_views(const View& empty, const helm::TenantFiles& made)
   for (helm::TenantFiles& files : by_image) add(read_.made.emplace_back(std::move(files)));
 }
 
-void ValuesResolver::add_resources() {
-  helm::TenantFiles& made = read_.made.emplace_back();
+std::vector<const yaml::Value*> ValuesResolver::resources() {
+  std::vector<const yaml::Value*> all;
   for (const auto& file : files_.files())
     if (const auto& parsed = read_.documents.parsed(file.name))
       for (const yaml::Value& document : *parsed)
         for (const yaml::Value* object : helm::objects_in(document))
-          if (helm::is_for_operator(*object))
-            std::ranges::move(helm::operator_files(*object, read_.documents.texts()),
-                              std::back_inserter(made.files));
-  if (made.files.empty()) return;
-  why_empty_.clear();
+          if (helm::is_for_operator(*object)) all.push_back(object);
+  return all;
+}
+
+void ValuesResolver::add_resources() {
+  helm::TenantFiles& made = read_.made.emplace_back();
+  const helm::Texts& texts = read_.documents.texts();
+  for (const yaml::Value* resource : resources()) {
+    std::ranges::move(helm::operator_files(*resource, texts), std::back_inserter(made.files));
+    made.implied.push_back(helm::operator_storage(*resource, texts));
+  }
+  if (made.implied.empty()) return;
+  if (!made.files.empty()) why_empty_.clear();
   add_views({}, made);
 }
 

@@ -1,0 +1,48 @@
+// Compares two states of the same files: a pull request and its base, or today and an upgrade.
+// Knows nothing of file systems.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+#include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/policy/policy.hpp"
+
+namespace tempo_admission::check {
+
+// The files at one time. The functions take names below its top directory.
+struct State {
+  Assembled installed;
+  std::set<std::string> unjudged = {};  // files with something of Tempo's that was not judged
+  // The name of a file below the top directory, which is the same in both states.
+  std::function<std::string(const std::string&)> name_of = [](const auto& file) { return file; };
+  std::function<std::optional<std::string>(const std::string&)> read = {};
+  std::function<bool(const std::string&)> has_directory = {};
+};
+
+// One of them is null for an installation that is new, or gone. Borrows from the states.
+struct Pairing {
+  const Installed* before = nullptr;
+  const Installed* after = nullptr;
+};
+
+// Follows each installation through moved files and renamed folders, in time linear in their
+// number. One that an overlay has split off is paired with the one that it was a part of.
+[[nodiscard]] std::vector<Pairing> pair_installations(const State& before, const State& after);
+
+// Reports lost traces, and what the policy's rules about changes refuse. There is one result for
+// each installation that has a finding.
+[[nodiscard]] CheckReport compare(const policy::Policy& policy, const CheckOptions& options,
+                                  const State& before, const State& after,
+                                  const std::vector<Pairing>& pairs);
+
+// Reports the traces that the upgrade of the options loses. `after` was resolved with these
+// options, and `before` without an upgrade.
+[[nodiscard]] CheckReport compare_upgrade(const policy::Policy& policy, const CheckOptions& options,
+                                          const State& before, const State& after);
+
+}  // namespace tempo_admission::check

@@ -1,0 +1,24 @@
+// Reads whole installations from files, without judging them.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+#include "app/files/input_groups.hpp"
+#include "tempo_admission/check/comparison.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/policy/policy.hpp"
+
+namespace tempo_admission::app {
+
+struct ReadState {
+  check::State state;
+  std::vector<std::string> failures;  // why a file cannot be read
+  std::vector<std::string> warnings;  // why something outside of the installations is not judged
+};
+
+// Up to `threads` groups of files are read at a time.
+[[nodiscard]] ReadState read_state(const policy::Policy& policy, const check::CheckOptions& options,
+                                   const Inputs& inputs, std::size_t threads);
+
+}  // namespace tempo_admission::app

@@ -1,0 +1,118 @@
+#include "app/report/old_findings.hpp"
+
+#include <algorithm>
+#include <array>
+#include <initializer_list>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+#include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/words.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+// The numbers after these words change when lines move, or when an unrelated part grows.
+constexpr auto words_before_moving_numbers =
+    std::to_array<std::string_view>({"line ", "takes ", "ml:", "["});
+
+std::string without_moving_numbers(std::string_view text) {
+  std::string kept;
+  const auto ends_kept = [&kept](std::string_view word) { return kept.ends_with(word); };
+  for (const char c : text)
+    if (!is_digit(c) || std::ranges::none_of(words_before_moving_numbers, ends_kept)) kept += c;
+  return kept;
+}
+
+void remove_all(std::string_view part, std::string& text) {
+  if (part.empty()) return;
+  for (auto at = text.find(part); at != text.npos; at = text.find(part, at))
+    text.erase(at, part.size());
+}
+
+// The places of the installations that have the finding; one empty place if it belongs to none.
+std::vector<std::string> installations_with(const CheckResult& result,
+                                            const ReportedFinding& found) {
+  if (!found.installations.empty()) return found.installations;
+  return {result.tempo_version.empty() ? "" : result.installation};
+}
+
+}  // namespace
+
+// A file that only one tree has may have been renamed, so all such files count as one.
+std::string OldFindings::name_of(const std::string& file, Side side,
+                                 std::initializer_list<std::string_view> words) const {
+  std::string name = without_moving_numbers(joined(words));
+  remove_all(tree_.prefix(), name);
+  const std::string path = tree_.name_of(file, side);
+  const bool is_in_both = tree_.has(path, side == Side::base ? Side::today : Side::base);
+  return name + '\0' + (is_in_both ? path : "");
+}
+
+std::string OldFindings::name_of(const CheckResult& result, const ReportedFinding& found,
+                                 Side side) const {
+  const Diagnostic& what = found.finding.what;
+  return name_of(file_of(result, found), side,
+                 {result.kind, result.namespace_name, result.name, found.finding.key, what.code,
+                  what.path, what.message, what.severity == Severity::error ? "!" : ""});
+}
+
+void OldFindings::add(const CheckReport& of_base) {
+  for (const CheckResult& result : of_base.results)
+    for (const ReportedFinding& found : result.findings)
+      for (std::string& place : installations_with(result, found))
+        had_[name_of(result, found, Side::base)].insert(std::move(place));
+  for (const NotJudgedObject& gap : of_base.not_judged)
+    had_[name_of(gap.file, Side::base, {gap.name, gap.key, gap.reason})].insert("");
+}
+
+void OldFindings::follow(const std::vector<check::Pairing>& pairs) {
+  for (const auto& [before, after] : pairs) {
+    if (after == nullptr) continue;
+    std::string& earlier = earlier_place_[after->installation.place.text()];
+    if (before == nullptr) continue;
+    earlier = before->installation.place.text();
+    paired_.insert(earlier);
+  }
+}
+
+// A finding that belonged to no installation of today's excuses one of any.
+bool OldFindings::take(const std::string& name, const std::string& installation) {
+  const auto had = had_.find(name);
+  if (had == had_.end()) return false;
+  std::multiset<std::string>& places = had->second;
+  const auto earlier = earlier_place_.find(installation);
+  const bool is_followed = earlier != earlier_place_.end();
+  auto place = is_followed ? places.find(earlier->second) : places.begin();
+  if (place == places.end())
+    place = std::ranges::find_if(places, [&](const auto& one) { return !paired_.contains(one); });
+  if (place == places.end()) return false;
+  places.erase(place);
+  return true;
+}
+
+// Leaves the finding the installations for which it is new.
+bool OldFindings::is_old(const CheckResult& result, ReportedFinding& found) {
+  const std::string name = name_of(result, found, Side::today);
+  std::vector<std::string> places = installations_with(result, found);
+  std::erase_if(places, [&](const std::string& place) { return take(name, place); });
+  if (!found.installations.empty()) found.installations = places;
+  return places.empty();
+}
+
+void OldFindings::leave_out(CheckReport& report) {
+  for (CheckResult& result : std::exchange(report.results, {})) {
+    std::vector<ReportedFinding> findings = std::exchange(result.findings, {});
+    for (ReportedFinding& found : findings)
+      if (!is_old(result, found)) result.findings.push_back(std::move(found));
+    count_ += findings.size() - result.findings.size();
+    if (findings.empty() || !result.findings.empty()) report.results.push_back(std::move(result));
+  }
+  if (gaps_ == Gaps::kept) return;
+  count_ += std::erase_if(report.not_judged, [this](const NotJudgedObject& gap) {
+    return take(name_of(gap.file, Side::today, {gap.name, gap.key, gap.reason}), "");
+  });
+}
+
+}  // namespace tempo_admission::app

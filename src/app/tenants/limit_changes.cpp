@@ -1,0 +1,203 @@
+#include "app/tenants/limit_changes.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+#include "app/output.hpp"
+#include "app/report/json_parts.hpp"
+#include "app/report/report.hpp"
+#include "app/tenants/limit_table.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/check/tenant_limits.hpp"
+#include "tempo_admission/policy/loss.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+using check::InstalledTenants;
+using Facts = nlohmann::ordered_json;
+
+constexpr std::string_view retention_field = "compaction.block_retention";
+
+// By the place of an installation, the tenants whose traces are deleted.
+using Losers = std::map<std::string, std::set<std::string>>;
+
+// Leaves the findings about lost traces, and for one tenant those that may concern it.
+void keep_losses(const TenantsCommand& command, CheckReport& report) {
+  const auto is_other = [&](const ReportedFinding& found) {
+    const auto& names = found.tenants;
+    const bool concerns_it = command.tenant.empty() || names.empty() ||
+                             is_one_of(command.tenant, names) || is_one_of("*", names);
+    return !policy::is_about_loss(found.finding.what) || !concerns_it;
+  };
+  for (CheckResult& result : report.results) std::erase_if(result.findings, is_other);
+}
+
+// A loss that the policy confirms deletes traces all the same.
+Losers losers_in(const CheckReport& report) {
+  Losers losers;
+  for (const CheckResult& result : report.results) {
+    const auto add = [&](const ReportedFinding& found) {
+      if (found.finding.what.code == code::change_loses_traces.code)
+        losers[result.installation].insert(found.tenants.begin(), found.tenants.end());
+    };
+    std::ranges::for_each(result.findings, add);
+    std::ranges::for_each(result.suppressed, add, &SuppressedReport::reported);
+  }
+  return losers;
+}
+
+bool is_known(const InstalledTenants& one) {
+  return std::ranges::any_of(one.omitted, [](const auto& field) {
+    return field.second.from != check::Limit::From::unknown;
+  });
+}
+
+class LimitChanges {
+ public:
+  LimitChanges(const TenantsCommand& command, Losers losers)
+      : command_(command), losers_(std::move(losers)) {}
+
+  // One of them is null for an installation that is new, or gone.
+  void add(const InstalledTenants* before, const InstalledTenants* after) {
+    if (before == nullptr) return add_whole(*after, "the installation is new");
+    if (after == nullptr) return add_whole(*before, "the installation is gone");
+    for (const InstalledTenants* one : {before, after})
+      for (const std::string& note : one->notes)
+        print_warnings({one->installation.place.text() + ": " + note});
+    if (is_known(*before) != is_known(*after))
+      return add_whole(*after, is_known(*after) ? "the limits of the base are not known"
+                                                : "the limits are not known");
+    std::set<std::string> names;
+    for (const InstalledTenants* one : {before, after})
+      for (const std::string& name : names_in(*one, command_))
+        if (names.insert(name).second) add_tenant(*before, *after, name);
+  }
+
+  // Those that delete traces are first.
+  std::vector<Facts> take() && {
+    std::ranges::stable_partition(changes_,
+                                  [](const Facts& one) { return one["deletes"] == true; });
+    return std::move(changes_);
+  }
+
+ private:
+  void add_whole(const InstalledTenants& one, const char* message) {
+    const auto place = one.installation.place.text();
+    changes_.push_back({{"installation", place}, {"deletes", false}, {"message", message}});
+  }
+
+  // Without multitenancy, the row "*" is that of the one tenant.
+  [[nodiscard]] bool loses_traces(const InstalledTenants& before, const InstalledTenants& after,
+                                  const std::string& name) const {
+    const auto found = losers_.find(after.installation.place.text());
+    if (found == losers_.end()) return false;
+    const std::set<std::string>& names = found->second;
+    const bool has_block =
+        name != "*" && (before.tenants.contains(name) || after.tenants.contains(name));
+    return names.contains(name) ||
+           (!has_block && (names.contains("*") || names.contains("single-tenant")));
+  }
+
+  void add_tenant(const InstalledTenants& before, const InstalledTenants& after,
+                  const std::string& name) {
+    for (const auto& [path, omitted] : after.omitted) {
+      if (!before.omitted.contains(path)) continue;
+      const check::Limit& old = limit_in(before, name, path);
+      const check::Limit& now = limit_in(after, name, path);
+      if (old.text == now.text) continue;
+      const bool decides = path == retention_field || path == "compaction.compaction_disabled";
+      const bool deletes = decides && loses_traces(before, after, name);
+      const std::string message =
+          name + ": " + title_of_field(path) + ' ' + old.text + " \u2192 " + now.text +
+          (deletes && path == retention_field ? ", traces older than that are deleted" : "");
+      changes_.push_back({{"tenant", name},
+                          {"field", path},
+                          {"before", old.value},
+                          {"after", now.value},
+                          {"installation", after.installation.place.text()},
+                          {"deletes", deletes},
+                          {"message", message}});
+    }
+  }
+
+  const TenantsCommand& command_;
+  Losers losers_;
+  std::vector<Facts> changes_;
+};
+
+std::vector<Facts> facts_of_losses(const CheckReport& report) {
+  std::vector<Facts> losses;
+  for (const CheckResult& result : report.results)
+    for (const ReportedFinding& found : result.findings) {
+      const Diagnostic& what = found.finding.what;
+      losses.push_back({{"code", what.code},
+                        {"installation", place_of(result)},
+                        {"tenants", found.tenants},
+                        {"message", what.message},
+                        {"hint", what.hint}});
+    }
+  return losses;
+}
+
+// A row that a loss has said already is not repeated.
+void print_as_list(const std::vector<Facts>& losses, const std::vector<Facts>& changes,
+                   bool names_places, const TenantsCommand& command) {
+  std::set<std::string> with_loss;
+  for (const Facts& one : losses) {
+    const std::string place = one.value("installation", "");
+    with_loss.insert(place);
+    const bool names_place = names_places || one["tenants"].empty();
+    print_item("- ",
+               one.value("message", "") + (names_place ? " (" + place + ')' : "") + " [" +
+                   one.value("code", "") + ']',
+               command);
+  }
+  for (const Facts& one : changes) {
+    const std::string place = one.value("installation", "");
+    if (one["deletes"] == true && one["field"] == retention_field && with_loss.contains(place))
+      continue;
+    const bool names_place = names_places || !one.contains("tenant");
+    print_item("- ", one.value("message", "") + (names_place ? " (" + place + ')' : ""), command);
+  }
+  if (losses.empty() && changes.empty()) print_line("no known limit changes");
+}
+
+}  // namespace
+
+int print_changes(const policy::Policy& policy, const check::State& before,
+                  const check::State& after, const TenantsCommand& command) {
+  const auto pairs = check::pair_installations(before, after);
+  CheckReport report = check::compare(policy, command.options, before, after, pairs);
+  keep_losses(command, report);
+  redact_urls(report);
+
+  const auto old = check::tenant_limits(policy, command.options.tempo, before.installed);
+  const auto now = check::tenant_limits(policy, command.options.tempo, after.installed);
+  // The limits are in the order of the installations.
+  const auto limits_of = [](const check::Installed* one, const check::State& state,
+                            const auto& all) {
+    return one == nullptr ? nullptr : all.data() + (one - state.installed.tempos.data());
+  };
+  LimitChanges changed(command, losers_in(report));
+  for (const check::Pairing& pair : pairs)
+    changed.add(limits_of(pair.before, before, old), limits_of(pair.after, after, now));
+
+  const std::vector<Facts> losses = facts_of_losses(report);
+  const std::vector<Facts> changes = std::move(changed).take();
+  if (command.format == ReportFormat::json)
+    print_document(json_part({{"losses", losses}, {"changes", changes}}, 0) + '\n');
+  else
+    print_as_list(losses, changes, now.size() > 1, command);
+  return exit_code(summarize(report), command.fail_on);
+}
+
+}  // namespace tempo_admission::app

@@ -1,0 +1,165 @@
+#include "app/tenants/limit_table.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+#include "app/output.hpp"
+#include "app/report/markdown_text.hpp"
+#include "app/report/report.hpp"
+#include "app/terminal_text.hpp"
+#include "tempo_admission/base/clean_text.hpp"
+#include "tempo_admission/base/json_writer.hpp"
+#include "tempo_admission/base/text_buffer.hpp"
+#include "tempo_admission/base/words.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+using check::InstalledTenants;
+using check::Limit;
+
+// The columns of the table, and their fields.
+const Lines main_titles = {"rate", "burst", "live traces", "trace size", "retention", "processors"};
+constexpr auto main_paths = std::to_array<std::string_view>(
+    {"ingestion.rate_limit_bytes", "ingestion.burst_size_bytes", "ingestion.max_traces_per_user",
+     "global.max_bytes_per_trace", "compaction.block_retention", "metrics_generator.processors"});
+
+std::string one_line_of(const nlohmann::json& value) {
+  return escape_deceptive(value.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+}
+
+std::string limit_json(const std::string& path, const Limit& limit) {
+  TextBuffer out;
+  JsonWriter json(out);
+  json.key(path)
+      .begin_object()
+      .key("value")
+      .raw(one_line_of(limit.value))
+      .text("from", to_string(limit.from));
+  if (limit.place.line > 0) json.text("file", limit.place.file).number("line", limit.place.line);
+  json.boolean("lost", !limit.lost.empty()).end_object();
+  return out.take();
+}
+
+// It is printed tenant by tenant, and a value that the tenant before has too is not encoded again.
+void print_json(const std::vector<InstalledTenants>& all, const TenantsCommand& command) {
+  TextBuffer out;
+  JsonWriter json(out);
+  json.begin_object().begin_list("installations");
+  for (const InstalledTenants& one : all) {
+    const auto& [file, line, unused] = one.installation.place;
+    json.begin_object().text("name", one.installation.name).text("file", file).number("line", line);
+    json.key("notes").raw(one_line_of(one.notes)).begin_list("tenants");
+    std::vector<std::pair<const Limit*, std::string>> last(one.omitted.size());
+    for (const std::string& name : names_in(one, command)) {
+      json.begin_object().text("name", name);
+      if (one.tokens.contains(name)) json.key("tokens").raw(one_line_of(one.tokens.at(name)));
+      json.begin_object("fields");
+      print_document(out.take());
+      const auto& block = one.tenants.at(one.tenants.contains(name) ? name : "*");
+      for (auto known = last.begin(); const auto& [path, omitted] : one.omitted) {
+        const Limit* limit = block.contains(path) ? &block.at(path) : &omitted;
+        if (known->first != limit) *known = {limit, limit_json(path, *limit)};
+        json.raw(known++->second);
+      }
+      json.end_object().end_object();
+    }
+    json.end_list().end_object();
+  }
+  json.end_list().end_line();
+  print_document(out.text());
+}
+
+void print_rows(const std::vector<Lines>& rows, const TenantsCommand& command) {
+  std::vector<std::size_t> widths(rows[0].size());
+  for (const Lines& row : rows)
+    for (std::size_t i = 0; i + 1 < row.size(); ++i)
+      widths[i] = std::max(widths[i], std::min(row[i].size(), std::size_t{90}));
+  const bool is_page = command.format == ReportFormat::markdown;
+  const Colour colour = command.colour.value_or(colour_for_standard_output());
+  TerminalText text(is_page ? Colour::never : colour);
+  for (const Lines& row : rows) {
+    for (std::size_t i = 0; i < row.size(); ++i) {
+      const bool is_lost = row[i].find(" (lost: ") != std::string::npos;
+      const std::string bold(std::size_t{2} * is_lost, '*');
+      const std::string gap(widths[i] - std::min(widths[i], row[i].size()), ' ');
+      text.put(is_page ? "| " + bold + markdown_text(row[i]) + bold + ' ' : "  " + row[i] + gap,
+               is_lost ? Style::yellow : Style::plain);
+    }
+    text.put(is_page ? "|" : "").end_line();
+    if (is_page && &row == &rows[0]) text.put(joined(Lines(row.size() + 1, "|"), "---")).end_line();
+  }
+  print_document('\n' + text.take() + '\n');
+}
+
+std::string cell_of(const Limit& limit) {
+  return limit.lost.empty() ? limit.text : limit.text + " (lost: " + limit.lost + ')';
+}
+
+std::string tokens_cell(const InstalledTenants& one, const std::string& name) {
+  if (!one.tokens.contains(name)) return name == "*" ? "none" : "not declared";
+  Lines texts;
+  for (const auto& token : one.tokens.at(name))
+    texts.push_back(token.value("name", "") + " (" + joined(token.value("scopes", Lines())) +
+                    "; expires " + token.value("expiration", "never") + ')');
+  return texts.empty() ? "none" : joined(texts);
+}
+
+void print_tables(const InstalledTenants& one, const TenantsCommand& command) {
+  print_item("### ", one.installation.place.text() + ' ' + one.installation.name, command);
+  for (const std::string& note : one.notes) print_item("- ", "note: " + note, command);
+  std::vector<Lines> rows = {{"tenant"}}, fields = {{"field", "value", "from", "place"}};
+  rows[0].insert(rows[0].end(), main_titles.begin(), main_titles.end());
+  if (!one.tokens.empty()) rows[0].emplace_back("tokens");
+  for (const std::string& name : names_in(one, command)) {
+    Lines& cells = rows.emplace_back(Lines{name});
+    for (const auto path : main_paths) cells.push_back(cell_of(limit_in(one, name, path)));
+    if (!one.tokens.empty()) cells.push_back(tokens_cell(one, name));
+  }
+  print_rows(rows, command);
+  if (command.tenant.empty()) return;
+  for (const auto& [path, omitted] : one.omitted) {
+    const Limit& limit = limit_in(one, command.tenant, path);
+    fields.push_back({path, cell_of(limit), std::string(to_string(limit.from)),
+                      limit.place.line > 0 ? limit.place.text() : ""});
+  }
+  print_rows(fields, command);
+}
+
+}  // namespace
+
+const Limit& limit_in(const InstalledTenants& one, const std::string& name, std::string_view path) {
+  const auto& block = one.tenants.at(one.tenants.contains(name) ? name : "*");
+  const auto own = block.find(path);
+  return (own != block.end() ? own : one.omitted.find(path))->second;
+}
+
+Lines names_in(const InstalledTenants& one, const TenantsCommand& command) {
+  Lines names;
+  for (const auto& [name, block] : one.tenants) names.push_back(name);
+  for (const auto& [name, tokens] : one.tokens)
+    if (!one.tenants.contains(name)) names.push_back(name);
+  std::ranges::stable_partition(names, [](const std::string& name) { return name != "*"; });
+  return command.tenant.empty() ? names : Lines{command.tenant};
+}
+
+void print_item(const char* mark, const std::string& text, const TenantsCommand& command) {
+  print_line(command.format == ReportFormat::markdown ? mark + markdown_text(text) : text);
+}
+
+std::string title_of_field(const std::string& path) {
+  const auto column = std::ranges::find(main_paths, path) - main_paths.begin();
+  return column < std::ssize(main_titles) ? main_titles[static_cast<std::size_t>(column)] : path;
+}
+
+void print_limits(const std::vector<InstalledTenants>& all, const TenantsCommand& command) {
+  if (command.format == ReportFormat::json) return print_json(all, command);
+  for (const InstalledTenants& one : all) print_tables(one, command);
+}
+
+}  // namespace tempo_admission::app

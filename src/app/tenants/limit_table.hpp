@@ -1,0 +1,28 @@
+// Prints what each tenant gets, as tables or as JSON.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+#include "app/command.hpp"
+#include "tempo_admission/check/tenant_limits.hpp"
+
+namespace tempo_admission::app {
+
+// The limit of a tenant, whether or not it has a block.
+[[nodiscard]] const check::Limit& limit_in(const check::InstalledTenants& one,
+                                           const std::string& name, std::string_view path);
+
+// The tenants that have a block or are declared, with "*" last; or the one that the command names.
+[[nodiscard]] std::vector<std::string> names_in(const check::InstalledTenants& one,
+                                                const TenantsCommand& command);
+
+// The heading of the field's column, or else its path.
+[[nodiscard]] std::string title_of_field(const std::string& path);
+
+// One line; in Markdown, it starts with the mark.
+void print_item(const char* mark, const std::string& text, const TenantsCommand& command);
+
+void print_limits(const std::vector<check::InstalledTenants>& all, const TenantsCommand& command);
+
+}  // namespace tempo_admission::app

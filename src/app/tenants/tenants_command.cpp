@@ -1,0 +1,107 @@
+// The command `tenants`: reads whole installations from files or from a cluster.
+#include <algorithm>
+#include <filesystem>
+#include <string>
+#include <system_error>
+#include <utility>
+#include <vector>
+#include "app/cluster_access.hpp"
+#include "app/commands.hpp"
+#include "app/files/base_tree.hpp"
+#include "app/files/file_search.hpp"
+#include "app/files/input_groups.hpp"
+#include "app/files/read_state.hpp"
+#include "app/output.hpp"
+#include "app/policy_source.hpp"
+#include "app/scan/cluster_scan.hpp"
+#include "app/tenants/limit_changes.hpp"
+#include "app/tenants/limit_table.hpp"
+#include "tempo_admission/check/comparison.hpp"
+#include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/check/tenant_limits.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+Result<check::State, Lines> read_cluster(const TenantsCommand& command, const ReadyPolicy& policy) {
+  ScanCommand scan = command.scan;
+  static_cast<ReportCommand&>(scan) = command;
+  scan.options.wants_parts = true;
+  const auto kubectl = prepare_access(scan.cluster, CurrentContext::used, scan.timeout);
+  auto api = kubectl ? client::ApiServer::open(scan.cluster) : tl::unexpected(kubectl.error());
+  if (!api) return tl::unexpected(Lines{api.error().message});
+  auto scanned = scan_cluster(*api, scan, policy);
+  if (!scanned.failures.empty()) return tl::unexpected(std::move(scanned.failures));
+  return check::State{
+      check::assemble(policy.policy, command.options.tempo, std::move(scanned.parts))};
+}
+
+Result<check::State, Lines> read_files(const CheckCommand& command, const policy::Policy& policy) {
+  const Inputs inputs = find_inputs(command, 1);
+  ReadState read = read_state(policy, command.options, inputs, 1);
+  print_warnings(read.warnings);
+  read.failures.insert(read.failures.begin(), inputs.failures.begin(), inputs.failures.end());
+  if (!read.failures.empty()) return tl::unexpected(std::move(read.failures));
+  return std::move(read.state);
+}
+
+void warn_if_empty(const check::State& state) {
+  if (state.installed.tempos.empty()) print_warnings({"no installation of Tempo was found"});
+}
+
+// Whether the path, which may be a pattern, names anything.
+bool names_files(const std::string& path) {
+  std::error_code ignored;
+  if (std::filesystem::exists(path, ignored)) return true;
+  const bool is_pattern = path.find_first_of("*?[") != path.npos;
+  return is_pattern && find_files({path}, Searched::directories).failures.empty();
+}
+
+// The paths are looked up in the base. If it has none of them, it stands for the first one.
+BaseTree base_of(TenantsCommand& command) {
+  const auto is_in_base = [&](const std::string& path) {
+    return names_files(command.base + '/' + path);
+  };
+  if (std::ranges::any_of(command.files, is_in_base))
+    if (auto tree = BaseTree::open(command)) return *std::move(tree);
+  return BaseTree::for_first_path(command);
+}
+
+int compare_with_base(TenantsCommand command, const policy::Policy& policy) {
+  const BaseTree tree = base_of(command);
+  auto after = read_files(command, policy);
+  if (!after) return report_failure(after.error());
+  warn_if_empty(*after);
+  Result<check::State, Lines> before;
+  const auto visited = tree.visit([&](CheckCommand in_base) {
+    std::erase_if(in_base.files, [](const std::string& path) { return !names_files(path); });
+    before = read_files(in_base, policy);
+  });
+  if (!visited) return report_failure(visited.error());
+  if (!before) {
+    for (std::string& line : before.error()) line.insert(0, command.base + '/');
+    return report_failure(before.error());
+  }
+  tree.attach(*before, BaseTree::Side::base);
+  tree.attach(*after, BaseTree::Side::today);
+  return print_changes(policy, *before, *after, command);
+}
+
+}  // namespace
+
+int run(TenantsCommand command) {
+  const auto loaded = load_chosen_policy(command.policy);
+  if (!loaded) return report_failure(loaded.error());
+  command.options.tempo.version = command.policy.tempo_version;
+  command.options.now = now_in_seconds();
+  if (!command.base.empty()) return compare_with_base(std::move(command), loaded->policy);
+  const auto state =
+      command.reads_cluster ? read_cluster(command, *loaded) : read_files(command, loaded->policy);
+  if (!state) return report_failure(state.error());
+  warn_if_empty(*state);
+  print_limits(check::tenant_limits(loaded->policy, command.options.tempo, state->installed),
+               command);
+  return exit_ok;
+}
+
+}  // namespace tempo_admission::app

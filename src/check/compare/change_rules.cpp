@@ -1,0 +1,77 @@
+#include "check/compare/change_rules.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+#include "check/input/creation.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/decide.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+constexpr std::array codes_of_changes = {
+    code::configmap_leaves_rule.code,    code::tenants_change_too_large.code,
+    code::tenants_delete_protected.code, code::tenants_immutable_field.code,
+    code::tenants_not_compared.code,     code::tenants_removed.code};
+
+// Null if no ConfigMap holds such a text, or stands for it.
+const TextSource* holder_in(const Installed* one, policy::TextFormat format) {
+  for (std::size_t i = 0; one != nullptr && i < one->sources.size(); ++i)
+    if (one->setup.texts[i].format == format && !one->sources[i].object.empty())
+      return &one->sources[i];
+  return nullptr;
+}
+
+// A chart still writes the ConfigMap when its last tenant goes.
+std::string without_tenants(const TextSource& source, const policy::Text& text) {
+  auto object = nlohmann::json::parse(source.object, nullptr, false);
+  for (const auto& [format, key] : source.holder.keys) object["data"][key] = text.bytes;
+  return dump(object);
+}
+
+}  // namespace
+
+policy::Decision decide_update(const policy::Policy& policy, const CheckOptions& options,
+                               const Installed& before, const Installed* after,
+                               policy::TextFormat format) {
+  const TextSource* stored = holder_in(&before, format);
+  const TextSource* written = holder_in(after, format);
+  if (stored == nullptr || (written != nullptr && written->object == stored->object)) return {};
+  const policy::Text* text = after != nullptr ? after->setup.text(format) : nullptr;
+  if (after != nullptr && text == nullptr) return {};  // it is not known what is there now
+  std::string json = written != nullptr ? written->object : "";
+  if (written == nullptr && text != nullptr && stored->holder.is != policy::Holder::Is::object)
+    json = without_tenants(*stored, *text);
+  kube::JsonReader old_reader;
+  kube::JsonReader new_reader;
+  kube::AdmissionRequest request;
+  request.kind = request.request_kind = {.group = "", .version = "v1", .kind = "ConfigMap"};
+  request.operation = json.empty() ? kube::Operation::remove : kube::Operation::update;
+  request.old_object = kube::Object(old_reader.read({stored->object}).value_or(kube::JsonValue()));
+  if (!json.empty())
+    request.object = kube::Object(new_reader.read({json}).value_or(kube::JsonValue()));
+  const std::string space = before.namespace_name();
+  request.name = request.old_object.name();
+  request.namespace_name = space.empty() ? request.old_object.namespace_name() : space;
+  const policy::Setup setup{.image_tag = (after != nullptr ? *after : before).setup.image_tag};
+  policy::Decision decision = decide(policy, {.request = request,
+                                              .now = options.now,
+                                              .setup = setup,
+                                              .holder = stored->holder,
+                                              .terms = options.tempo});
+  const auto is_other = [](const policy::Finding& one) {
+    return std::ranges::count(codes_of_changes, one.what.code) == 0;
+  };
+  std::erase_if(decision.findings, is_other);
+  std::erase_if(decision.suppressed, [&](const auto& one) { return is_other(one.finding); });
+  return decision;
+}
+
+}  // namespace tempo_admission::check

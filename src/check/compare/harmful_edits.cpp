@@ -1,0 +1,23 @@
+#include "check/compare/harmful_edits.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+#include "check/compare/settled.hpp"
+#include "tempo_admission/check/comparison.hpp"
+#include "tempo_admission/policy/loss.hpp"
+
+namespace tempo_admission::check {
+
+bool edits_may_lose_traces(const policy::Policy& policy, const CheckOptions& options,
+                           std::vector<Installed> before, std::vector<Installed> after) {
+  const State old{assemble(policy, options.tempo, std::move(before))};
+  const State now{assemble(policy, options.tempo, std::move(after))};
+  return std::ranges::any_of(pair_installations(old, now), [&](const Pairing& pair) {
+    if (pair.before == nullptr || pair.after == nullptr) return false;
+    return may_lose_traces(policy, {.before = settled_setup(policy, options.tempo, *pair.before),
+                                    .after = settled_setup(policy, options.tempo, *pair.after)});
+  });
+}
+
+}  // namespace tempo_admission::check

@@ -1,0 +1,16 @@
+// Whether edits that a program makes may lose traces.
+#pragma once
+
+#include <vector>
+#include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/policy/policy.hpp"
+
+namespace tempo_admission::check {
+
+// The parts are those of the same files before and after the edits.
+[[nodiscard]] bool edits_may_lose_traces(const policy::Policy& policy, const CheckOptions& options,
+                                         std::vector<Installed> before,
+                                         std::vector<Installed> after);
+
+}  // namespace tempo_admission::check

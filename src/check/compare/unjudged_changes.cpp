@@ -1,0 +1,81 @@
+#include "check/compare/unjudged_changes.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+#include "check/input/subject.hpp"
+#include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/discovery/layers.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+constexpr auto deciding_words = std::to_array<std::string_view>(
+    {"retention", "compaction_disabled", "backend:", "bucket:", "bucket_name", "container_name",
+     " prefix:", "multitenancy", "persistence"});
+
+std::vector<std::string> deciding_lines(std::string_view text) {
+  std::vector<std::string> lines;
+  while (!text.empty()) {
+    const std::string line = ' ' + lower_case(without_blanks_around(take_line(text)));
+    const auto is_in_line = [&](std::string_view word) { return line.find(word) != line.npos; };
+    if (!line.starts_with(" #") && std::ranges::any_of(deciding_words, is_in_line))
+      lines.push_back(line);
+  }
+  return lines;
+}
+
+// Nothing that it runs with was read: its chart is somebody's own, or its files are elsewhere.
+bool is_unread(const Installed& one) {
+  return one.setup.texts.empty();
+}
+
+// By their names below the top directory, as the state names them.
+std::map<std::string, std::string> unjudged_files(const State& state) {
+  std::map<std::string, std::string> files;
+  for (const std::string& file : state.unjudged) files.emplace(state.name_of(file), file);
+  for (const Installed& one : state.installed.tempos) {
+    if (one.setup.gaps.empty()) continue;
+    for (const std::string& file : files_behind(one)) {
+      const std::string name = state.name_of(file);
+      if (is_unread(one) || is_encrypted(state.read(name).value_or(""))) files.emplace(name, file);
+    }
+  }
+  return files;
+}
+
+}  // namespace
+
+std::set<std::string> files_behind(const Installed& one) {
+  const discovery::Installation& found = one.installation;
+  std::set<std::string> files{found.place.file};
+  if (found.release)
+    for (std::string& file : files_of(*found.release)) files.insert(std::move(file));
+  if (found.recipe)
+    for (std::string& file : files_of(found.recipe->release)) files.insert(std::move(file));
+  for (const Gap& gap : one.setup.gaps)
+    if (!gap.place.file.empty()) files.insert(gap.place.file);
+  return files;
+}
+
+std::vector<std::string> unjudged_changes(const State& before, const State& after) {
+  std::map<std::string, std::string> files = unjudged_files(after);
+  for (const auto& [name, file] : unjudged_files(before)) files.emplace(name, name);
+  std::vector<std::string> changed;
+  for (const auto& [name, file] : files) {
+    const auto old_text = before.read(name);
+    const auto new_text = after.read(name);
+    if (old_text && new_text && deciding_lines(*old_text) != deciding_lines(*new_text))
+      changed.push_back(file);
+  }
+  return changed;
+}
+
+}  // namespace tempo_admission::check

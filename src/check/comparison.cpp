@@ -1,0 +1,197 @@
+#include "tempo_admission/check/comparison.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+#include "check/compare/change_rules.hpp"
+#include "check/compare/settled.hpp"
+#include "check/compare/unjudged_changes.hpp"
+#include "check/judge/scales.hpp"
+#include "check/judge/upgrade_start.hpp"
+#include "check/resolve/loose_file.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/policy/loss.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+using policy::TextFormat;
+
+CheckResult result_for(const Installed& one, const CheckOptions& options) {
+  const discovery::Installation& found = one.installation;
+  const std::string space = one.namespace_name();
+  CheckResult result;
+  result.file = found.place.file;
+  result.line = found.place.line;
+  result.kind = "Installation";
+  result.namespace_name = space.empty() ? options.namespace_name : space;
+  result.name = found.name.empty() ? found.place.file : found.name;
+  result.written = Written::part_of_file;
+  result.installation = found.place.text();
+  return result;
+}
+
+bool has_secret(const Installed& one) {
+  return std::ranges::any_of(one.setup.texts, &policy::Text::is_secret);
+}
+
+// `text` is the one of the installation that the finding's position is in; it may be null.
+ReportedFinding in_its_file(policy::Finding finding, const Installed& one,
+                            const policy::Text* text) {
+  ReportedFinding found{.finding = std::move(finding)};
+  if (text == nullptr) return found;
+  const TextSource& source = one.sources[static_cast<std::size_t>(text - one.setup.texts.data())];
+  const Position position = found.finding.what.position;
+  if (const Place place = source.place_of(*text, position); place.line > 0) {
+    found.file = place.file;
+    found.in_file = Position{place.line, text->origin->in_file(position)->column};
+  }
+  return found;
+}
+
+void add_to(CheckResult& result, ReportedFinding found, const std::string* suppressed_for) {
+  if (suppressed_for != nullptr) {
+    result.suppressed.push_back({std::move(found), *suppressed_for});
+    ++result.suppressed_count;
+    return;
+  }
+  if (policy::denies(found.finding)) result.allowed = false;
+  result.findings.push_back(std::move(found));
+}
+
+class Comparer {
+ public:
+  Comparer(const policy::Policy& policy, const CheckOptions& options)
+      : policy_(policy), options_(options) {}
+
+  // `before` is the setup of pair.before, with its version.
+  void add_losses(const Pairing& pair, const policy::Setup& before, CheckResult& result) const {
+    const Installed& one = *pair.after;
+    const policy::Setup after = settled_setup(policy_, options_.tempo, one);
+    // Objects without a namespace are read as if they were in "default".
+    std::string space = one.namespace_name();
+    if (space.empty() || space == "default")
+      space = options_.names_namespace() ? options_.namespace_name : "";
+    const policy::Change change{.before = before,
+                                .after = after,
+                                .namespace_name = space,
+                                .chart = helm::base_name(one.installation.chart.name),
+                                .now = options_.now,
+                                .is_upgrade = options_.tempo.upgraded_from.has_value()};
+    for (policy::Loss& loss : decide(policy_, change)) {
+      loss.finding.rule = "check";
+      loss.finding.key = loss.file == TextFormat::config ? config_key : "overrides.yaml";
+      if (has_secret(*pair.before) || has_secret(one)) policy::forget_values(loss.finding.what);
+      const auto* text = loss.text ? &one.setup.texts[number_in(after, *loss.text)] : nullptr;
+      ReportedFinding found = in_its_file(std::move(loss.finding), one, text);
+      found.tenants = std::move(loss.tenants);
+      add_to(result, std::move(found), loss.confirmed_by ? &loss.confirmed_by->reason : nullptr);
+    }
+  }
+
+  void add_refused_changes(const Pairing& pair, TextFormat format, CheckResult& result) const {
+    policy::Decision decision = decide_update(policy_, options_, *pair.before, pair.after, format);
+    const Installed& one = pair.after != nullptr ? *pair.after : *pair.before;
+    const policy::Text* text = pair.after != nullptr ? one.setup.text(format) : nullptr;
+    const auto add = [&](policy::Finding& finding, const std::string* suppressed_for) {
+      if (has_secret(one)) policy::forget_values(finding.what);
+      add_to(result, in_its_file(std::move(finding), one, text), suppressed_for);
+    };
+    for (policy::Finding& finding : decision.findings) add(finding, nullptr);
+    for (policy::SuppressedFinding& off : decision.suppressed) add(off.finding, &off.reason);
+  }
+
+  void add_unknown(std::string message, std::string hint, CheckResult& result) const {
+    const auto loss = policy::unknown_change(policy_, result.namespace_name, options_.now,
+                                             std::move(message), std::move(hint));
+    if (!loss) return;
+    add_to(result, {loss->finding}, loss->confirmed_by ? &loss->confirmed_by->reason : nullptr);
+  }
+
+  [[nodiscard]] CheckResult of_pair(const Pairing& pair) const {
+    CheckResult result = result_for(pair.after != nullptr ? *pair.after : *pair.before, options_);
+    if (pair.after == nullptr)
+      add_unknown(
+          "the installation is gone, or cannot be paired with a new one; traces may be lost",
+          "if it has moved, compare its retention and its storage yourself", result);
+    else if (pair.before->setup != pair.after->setup)
+      add_losses(pair, settled_setup(policy_, options_.tempo, *pair.before), result);
+    add_refused_changes(pair, TextFormat::overrides, result);
+    return result;
+  }
+
+  [[nodiscard]] CheckResult of_unjudged(const std::string& file) const {
+    CheckResult result = result_for({{{file}}}, options_);
+    result.kind = "File";
+    result.written = Written::file;
+    result.installation.clear();
+    add_unknown(
+        "lines about retention, storage or multitenancy have changed; traces may be lost: the file "
+        "is not judged",
+        "compare what it renders before and after the change, or try --render", result);
+    return result;
+  }
+
+ private:
+  static std::size_t number_in(const policy::Setup& setup, const policy::Text& text) {
+    return static_cast<std::size_t>(&text - setup.texts.data());
+  }
+
+  const policy::Policy& policy_;
+  const CheckOptions& options_;
+};
+
+bool keep_if_found(CheckResult result, CheckReport& report) {
+  if (result.findings.empty() && result.suppressed.empty()) return false;
+  report.results.push_back(std::move(result));
+  return true;
+}
+
+}  // namespace
+
+CheckReport compare(const policy::Policy& policy, const CheckOptions& options, const State& before,
+                    const State& after, const std::vector<Pairing>& pairs) {
+  const Comparer comparer(policy, options);
+  CheckReport report;
+  std::set<std::string> reported;  // files
+  for (const Pairing& pair : pairs)
+    if (pair.before != nullptr && keep_if_found(comparer.of_pair(pair), report) && pair.after)
+      reported.merge(files_behind(*pair.after));
+  for (const std::string& file : unjudged_changes(before, after))
+    if (!reported.contains(file)) keep_if_found(comparer.of_unjudged(file), report);
+
+  const State old{.installed = {.tempos = before.installed.declarations, .declarations = {}},
+                  .name_of = before.name_of};
+  const State now{.installed = {.tempos = after.installed.declarations, .declarations = {}},
+                  .name_of = after.name_of};
+  for (const Pairing& pair : pair_installations(old, now)) {
+    if (pair.before == nullptr) continue;
+    CheckResult result = result_for(pair.after != nullptr ? *pair.after : *pair.before, options);
+    comparer.add_refused_changes(pair, TextFormat::declared_tenants, result);
+    keep_if_found(std::move(result), report);
+  }
+  return report;
+}
+
+CheckReport compare_upgrade(const policy::Policy& policy, const CheckOptions& options,
+                            const State& before, const State& after) {
+  const Comparer comparer(policy, options);
+  CheckReport report;
+  for (const Pairing& pair : pair_installations(before, after)) {
+    if (pair.before == nullptr || pair.after == nullptr) continue;
+    policy::Setup today = pair.before->setup;
+    const auto running = upgrade_start(options, {today.image_tag}).version;
+    if (!running || *running >= options.tempo.version.value().version) continue;
+    today.version = policy::ChosenVersion{.version = *running, .doubt = {}, .others = {}};
+    CheckResult result = result_for(*pair.after, options);
+    comparer.add_losses(pair, today, result);
+    keep_if_found(std::move(result), report);
+  }
+  return report;
+}
+
+}  // namespace tempo_admission::check
