@@ -85,7 +85,6 @@ class Comparer {
     for (policy::Loss& loss : decide(policy_, change)) {
       loss.finding.rule = "check";
       loss.finding.key = loss.file == TextFormat::config ? config_key : "overrides.yaml";
-      if (has_secret(*pair.before) || has_secret(one)) policy::forget_values(loss.finding.what);
       const auto* text = loss.text ? &one.setup.texts[number_in(after, *loss.text)] : nullptr;
       ReportedFinding found = in_its_file(std::move(loss.finding), one, text);
       found.tenants = std::move(loss.tenants);

@@ -102,6 +102,10 @@ class ReadSetup {
   bool has_unreadable_config_ = false;
 };
 
+bool has_secret(const Setup& setup) {
+  return std::ranges::any_of(setup.texts, &Text::is_secret);
+}
+
 }  // namespace
 
 std::vector<Loss> decide(const Policy& policy, const Change& change) {
@@ -114,7 +118,8 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   const Keeping keeps = after.keeping();
   std::vector<Harm> harms = harms_between(kept, keeps);
   if (!change.is_upgrade && after.is_refused()) doubt_all(harms, new_file_is_refused);
-  const Occasion occasion{change.namespace_name, change.chart, change.now};
+  const Occasion occasion{change.namespace_name, change.chart, change.now,
+                          has_secret(change.before) || has_secret(change.after)};
   std::vector<Loss> losses = losses_of(policy.model(), occasion, std::move(harms));
   for (Loss& loss : losses) {
     if (loss.text == nullptr) loss.text = change.after.text(loss.file);

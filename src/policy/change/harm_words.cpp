@@ -94,7 +94,8 @@ std::string what_storage_does(const Harm& harm) {
     default:
       if (is_certain)
         return "the storage moves: " + field + " changes; stored traces cannot be read";
-      return field.empty() ? "the storage may move" : "the storage may move: " + field + " changes";
+      if (field.empty() || harm.before->text == harm.after->text) return "the storage may move";
+      return "the storage may move: " + field + " changes";
   }
 }
 
@@ -153,6 +154,17 @@ Diagnostic describe_harms(std::span<const Harm> harms, std::string_view chart) {
   if (!is_certain) message.append("; traces may be lost: ").append(harm.missing);
   Diagnostic what = diagnostic(is_certain ? code::change_loses_traces : code::change_not_known, {},
                                std::move(message), how_to_keep(harm, chart));
+  what.from_policy = true;
+  return what;
+}
+
+Diagnostic describe_secret_retention(const Harm& harm) {
+  const bool is_certain = harm.missing.empty();
+  Diagnostic what = diagnostic(
+      is_certain ? code::change_loses_traces : code::change_not_known, {},
+      is_certain ? "a retention gets shorter; older traces are deleted"
+                 : "a retention may get shorter; traces may be lost: " + std::string(harm.missing),
+      "keep the old retention; its value is not shown, because it may be in a Secret");
   what.from_policy = true;
   return what;
 }

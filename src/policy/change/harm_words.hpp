@@ -17,4 +17,7 @@ namespace tempo_admission::policy {
 // the name of the chart that writes the files, or empty.
 [[nodiscard]] Diagnostic describe_harms(std::span<const Harm> harms, std::string_view chart);
 
+// The same for a retention that is in a Secret: it names no tenant and no duration.
+[[nodiscard]] Diagnostic describe_secret_retention(const Harm& harm);
+
 }  // namespace tempo_admission::policy

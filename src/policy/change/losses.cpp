@@ -136,14 +136,18 @@ void locate_loss(const Harm& harm, Loss& loss) {
 }
 
 Loss loss_of(const HarmGroup& group, const Model& model, const Occasion& occasion) {
+  const Harm& first = group.harms.front();
+  const bool is_secret = occasion.has_secret && first.to == Harm::To::retention;
   Loss loss{.finding = {.rule = {},
                         .mode = model.loss_mode,
                         .key = {},
-                        .what = describe_harms(group.harms, occasion.chart)},
+                        .what = is_secret ? describe_secret_retention(first)
+                                          : describe_harms(group.harms, occasion.chart)},
             .confirmed_by = group.confirmed_by};
   Diagnostic& what = loss.finding.what;
   what.severity = severity_of(model, what);
-  locate_loss(group.harms.front(), loss);
+  locate_loss(first, loss);
+  if (is_secret) return loss;
   if (group.has_one_cause && group.confirmed_by == nullptr) {
     loss.finding.confirmation = confirmation_for(group.harms, occasion);
     what.hint += or_confirm + loss.finding.confirmation;

@@ -17,6 +17,7 @@ struct Occasion {
   std::string_view namespace_name;  // empty: not known, so a confirmation for any one counts
   std::string_view chart;           // the name of the one that writes the files; may be empty
   std::optional<std::chrono::sys_seconds> now;
+  bool has_secret = false;  // the settings may come from one, so no tenant or duration is shown
 };
 
 // The findings have the policy's mode for losses, and no rule or key yet.

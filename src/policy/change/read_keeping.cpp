@@ -100,7 +100,8 @@ std::optional<Setting> retention_of_block(std::optional<Setting> retention,
 
 Block read_defaults(const Settings& settings) {
   if (!settings.has_config())
-    return {.retention = Setting{.text = "of the defaults", .missing = settings.doubt()}};
+    return {.retention =
+                Setting{.text = "of the defaults", .missing = settings.doubt_about(of_compactor)}};
   return {.retention = retention_of_block(
               settings.written("overrides.defaults.compaction.block_retention"),
               settings.written("overrides.defaults.compaction.compaction_disabled"),
@@ -126,7 +127,8 @@ std::vector<Block> read_blocks(const Settings& settings,
 // Why the file that Tempo reads may have blocks that `file` does not show; empty if it has none.
 std::string why_more_blocks(const Settings& settings, const ReadTenants& file,
                             const Setting& path) {
-  if (settings.has_config() && !settings.doubt().empty()) return settings.doubt();
+  const std::string& doubt = settings.doubt_about(path.field);
+  if (settings.has_config() && !doubt.empty()) return doubt;
   if (file.tenants == nullptr) return "the tenants' overrides are in another file or object";
   if (file.tenants->hides_tenants) return "a variable provides tenants";
   const bool has_other_name = settings.has_config() && !file.key.empty() &&
@@ -190,8 +192,9 @@ Keeping read_keeping(const Settings& settings, const ReadTenants& file) {
   keeping.defaults = read_defaults(settings);
   read_tenants(settings, file, keeping);
   if (!settings.has_config()) {
-    keeping.of_process = {.text = "of the process", .missing = settings.doubt()};
-    keeping.backend = keeping.multitenancy = {.missing = settings.doubt()};
+    const std::string& why = settings.doubt_about(of_compactor);
+    keeping.of_process = {.text = "of the process", .missing = why};
+    keeping.backend = keeping.multitenancy = {.missing = why};
     return keeping;
   }
   read_process(settings, keeping);

@@ -22,27 +22,38 @@ namespace {
 // The last keys of the values that may decide a loss, in Tempo's charts and in tempo.yaml, and of
 // the mappings around them.
 // clang-format off
-constexpr auto deciding_keys = std::to_array<std::string_view>({
-    // The retention.
+constexpr auto keys_of_retention = std::to_array<std::string_view>({
     "backendScheduler", "backendWorker", "backend_worker", "block_retention", "compaction",
-    "compaction_disabled", "compactor", "defaults", "disabled", "overrides",
-    "per_tenant_override_config", "per_tenant_overrides", "provider", "retention",
-    // The storage.
-    "azure", "backend", "bucket", "bucket_name", "container_name", "enabled", "endpoint", "gcs",
-    "local", "minio", "path", "persistence", "prefix", "s3", "storage", "storage_account_name",
-    "trace",
-    // Multitenancy.
-    "auth_enabled", "multitenancyEnabled", "multitenancy_enabled",
-    // Any of them.
+    "compaction_disabled", "compactor", "defaults", "overrides", "per_tenant_override_config",
+    "per_tenant_overrides", "provider", "retention"});
+constexpr auto keys_of_storage = std::to_array<std::string_view>({
+    "azure", "backend", "bucket", "bucket_name", "container_name", "endpoint", "endpoint_suffix",
+    "gcs", "local", "minio", "path", "persistence", "prefix", "s3", "storage",
+    "storage_account_name", "trace"});
+constexpr auto keys_of_multitenancy = std::to_array<std::string_view>({
+    "auth_enabled", "multitenancyEnabled", "multitenancy_enabled"});
+constexpr auto keys_of_everything = std::to_array<std::string_view>({
     "config", "image", "structuredConfig", "tag", "tempo", "version"});
 // clang-format on
 
+// A switch is named by its mapping: "persistence" for persistence.enabled.
+std::string_view last_key_of(std::string_view path) {
+  for (const std::string_view suffix : {".enabled", ".disabled"})
+    if (path.ends_with(suffix)) path.remove_suffix(suffix.size());
+  return path.substr(path.rfind('.') + 1);
+}
+
 // A missing file or a variable shows where it matters.
-bool may_decide(const Gap& gap) {
+bool may_decide(const Gap& gap, std::string_view field) {
   if (gap.lack == Lack::file || gap.lack == Lack::variable) return false;
   const std::string_view path = gap.only_value;
-  return path.empty() || is_one_of(path.substr(path.rfind('.') + 1), deciding_keys) ||
-         path.find("extraArgs") != path.npos;
+  const std::string_view key = last_key_of(path);
+  if (path.empty() || is_one_of(key, keys_of_everything) || path.find("extraArgs") != path.npos)
+    return true;
+  const auto has_both = [&](const auto& keys) {
+    return is_one_of(key, keys) && is_one_of(last_key_of(field), keys);
+  };
+  return has_both(keys_of_retention) || has_both(keys_of_storage) || has_both(keys_of_multitenancy);
 }
 
 bool is_users(const ConfigLayer& layer, Position position) {
@@ -76,12 +87,16 @@ Settings::Settings(const Setup& setup, std::vector<ConfigLayer> layers, tempo::V
                    std::string without_config)
     : setup_(setup), layers_(std::move(layers)), version_(version) {
   const auto is_whole = [](const ConfigLayer& one) { return !one.text || one.text->is_whole; };
-  if (const auto gap = std::ranges::find_if(setup.gaps, may_decide); gap != setup.gaps.end())
-    doubt_ = gap->reason;
-  else if (layers_.empty())
-    doubt_ = std::move(without_config);
+  if (layers_.empty())
+    doubt_about_all_ = std::move(without_config);
   else if (std::ranges::none_of(layers_, is_whole))
-    doubt_ = "only a part of tempo.yaml is known";
+    doubt_about_all_ = "only a part of tempo.yaml is known";
+}
+
+const std::string& Settings::doubt_about(std::string_view field) const {
+  for (const Gap& gap : setup_.gaps)
+    if (may_decide(gap, field)) return gap.reason;
+  return doubt_about_all_;
 }
 
 // The text takes in the variables that it names, so that it changes with them.
@@ -124,7 +139,8 @@ std::optional<Setting> Settings::in_layer(const ConfigLayer& layer, std::string_
     if (found == fields->end()) continue;
     Setting setting = of_value(found->value);
     // What a chart writes by itself gives way to values that are not known.
-    if (setting.is_known() && !is_users(layer, setting.position)) setting.missing = doubt_;
+    if (setting.is_known() && !is_users(layer, setting.position))
+      setting.missing = doubt_about(field);
     return setting;
   }
   return std::nullopt;
@@ -176,7 +192,7 @@ Setting Settings::effective(std::string_view field, std::string_view flag) const
   if (!setting) {
     const auto usual = has_config() ? tempo::config_default(field, version_) : std::nullopt;
     setting = usual ? of_value(usual->value) : Setting();
-    setting->missing = doubt_;
+    setting->missing = doubt_about(field);
   }
   setting->field = field;
   return *std::move(setting);

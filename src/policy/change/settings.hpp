@@ -32,8 +32,8 @@ class Settings {
   [[nodiscard]] const Setup& setup() const { return setup_; }
   [[nodiscard]] tempo::Version version() const { return version_; }
   [[nodiscard]] bool has_config() const { return !layers_.empty(); }
-  // Why there may be more settings than those that were read; empty if there are none.
-  [[nodiscard]] const std::string& doubt() const { return doubt_; }
+  // Why something that was not read may set this field; empty if nothing can.
+  [[nodiscard]] const std::string& doubt_about(std::string_view field) const;
 
   // What the file sets; nullopt if it is silent. `field` must outlive the result.
   [[nodiscard]] std::optional<Setting> written(std::string_view field) const;
@@ -53,7 +53,7 @@ class Settings {
   const Setup& setup_;
   std::vector<ConfigLayer> layers_;
   tempo::Version version_;
-  std::string doubt_;
+  std::string doubt_about_all_;
 };
 
 }  // namespace tempo_admission::policy
