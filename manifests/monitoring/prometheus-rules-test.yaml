@@ -268,3 +268,29 @@ tests:
         runbook: docs/alerts.md#tempoadmissionscanincomplete
     - exp_labels: {severity: warning, namespace: gone}
       exp_annotations: *incomplete
+- name: the first update that loses traces
+  interval: 1m
+  input_series:
+  - series: tempo_admission_losses_total{namespace="tempo-admission", pod="a", code="change/loses-traces", allowed="true"}
+    values: 0x9 1x80
+  - series: tempo_admission_losses_total{namespace="tempo-admission", pod="b", code="change/loses-traces", allowed="true"}
+    values: 0x90
+  alert_rule_test:
+  - {eval_time: 9m, alertname: TempoAdmissionTracesLost, exp_alerts: []}
+  - eval_time: 10m
+    alertname: TempoAdmissionTracesLost
+    exp_alerts:
+    - exp_labels: {severity: critical, namespace: tempo-admission}
+      exp_annotations:
+        summary: An update was allowed that deletes stored traces or puts them out of reach; undo it now unless it is intended.
+        runbook: docs/alerts.md#tempoadmissiontraceslost
+  - {eval_time: 75m, alertname: TempoAdmissionTracesLost, exp_alerts: []}
+- name: losses that were refused, and changes whose effect is not known
+  interval: 1m
+  input_series:
+  - series: tempo_admission_losses_total{namespace="tempo-admission", code="change/loses-traces", allowed="false"}
+    values: 0+1x30
+  - series: tempo_admission_losses_total{namespace="tempo-admission", code="change/not-known", allowed="true"}
+    values: 0+1x30
+  alert_rule_test:
+  - {eval_time: 20m, alertname: TempoAdmissionTracesLost, exp_alerts: []}

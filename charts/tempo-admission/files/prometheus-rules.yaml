@@ -107,6 +107,14 @@ groups:
     annotations:
       summary: tempo-admission answered 500 because of a bug in it.
       runbook: docs/alerts.md#tempoadmissioninternalerrors
+  # Without `for`: Tempo may delete the traces within minutes. change/not-known has no alert, because the webhook often sees
+  # only one of the two files that decide a retention.
+  - alert: TempoAdmissionTracesLost
+    expr: sum by (namespace) (increase(tempo_admission_losses_total{code="change/loses-traces", allowed="true"}[1h])) > 0
+    labels: {severity: critical}
+    annotations:
+      summary: An update was allowed that deletes stored traces or puts them out of reach; undo it now unless it is intended.
+      runbook: docs/alerts.md#tempoadmissiontraceslost
   # One alert for each code. The second gauge serves where the first is dropped, or the scanner is older than these rules.
   - alert: TempoAdmissionStoredErrors
     expr: |

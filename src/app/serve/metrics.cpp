@@ -24,13 +24,16 @@ std::uint64_t sum_of(const Workers& workers, const auto& counter_of) {
   return sum;
 }
 
-// Adds the combinations that have occurred.
+// Which combinations of labels have a series: increase() misses the first event of a new one.
+enum class Series : bool { occurred, all };
+
 template <class Counters>
 void add_counted(prometheus::MetricFamily& family, const Workers& workers,
-                 Counters WorkerMetrics::* counters) {
+                 Counters WorkerMetrics::* counters, Series series = Series::occurred) {
   for (std::size_t index = 0; index < Counters::size; ++index) {
     const auto cell = [&](const auto& worker) -> auto& { return (worker.*counters).cells[index]; };
-    if (const auto sum = sum_of(workers, cell)) add(family, Counters::labels_of(index), sum);
+    const auto sum = sum_of(workers, cell);
+    if (sum > 0 || series == Series::all) add(family, Counters::labels_of(index), sum);
   }
 }
 
@@ -48,6 +51,9 @@ void collect_requests(MetricsPage& page, const Workers& workers) {
       page.counter("tempo_admission_tempo_verdicts_total",
                    "Objects with files of Tempo, by whether it loads them and keeps running"),
       workers, &WorkerMetrics::tempo_verdicts);
+  add_counted(page.counter("tempo_admission_losses_total",
+                           "Updates that lose traces or may, without dry runs and confirmed ones"),
+              workers, &WorkerMetrics::losses, Series::all);
   auto& suppressed = page.counter("tempo_admission_suppressed_findings_total",
                                   "Findings that the policy has turned off");
   for (std::size_t phase = 0; phase < phase_count; ++phase) {

@@ -16,6 +16,16 @@ std::size_t answer_number(std::optional<bool> answer) {
   return answer ? static_cast<std::size_t>(*answer) : 2;
 }
 
+// Counts an update once, in the last phase that it reaches.
+void count_losses(LabelledCounters<loss_labels>& losses, kube::Phase phase,
+                  const policy::Decision& decision) {
+  if (phase == kube::Phase::mutate && decision.allowed) return;
+  for (std::size_t index = 0; index < loss_codes.size(); ++index) {
+    const auto has_code = [&](const auto& found) { return found.what.code == loss_codes[index]; };
+    if (std::ranges::any_of(decision.findings, has_code)) losses.add(index, decision.allowed);
+  }
+}
+
 }  // namespace
 
 void Histogram::observe(std::chrono::nanoseconds duration) {
@@ -36,6 +46,7 @@ void WorkerMetrics::count(kube::Phase phase, const policy::Admission& admission,
                request.dry_run);
   for (const policy::FileVerdict& file : decision.files)
     tempo_verdicts.add(phase, file.kind, answer_number(file.accepts), answer_number(file.runs));
+  if (!request.dry_run) count_losses(losses, phase, decision);
   suppressed[static_cast<std::size_t>(phase)].add(decision.suppressed_count);
   Histogram* stage = stages[static_cast<std::size_t>(phase)].data();
   for (const auto time : {times.decode, times.decide, times.encode, times.total()})

@@ -6,11 +6,13 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <string_view>
 #include <tuple>
 #include <vector>
 
 #include "app/serve/outcome.hpp"
 #include "app/serve/stage_clock.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/server/totals.hpp"
 
 namespace tempo_admission::app {
@@ -65,6 +67,12 @@ inline constexpr auto verdict_labels = std::to_array<NumberedLabel>(
      {"file", policy::text_format_names.size(), enum_text<policy::TextFormat>},
      {"accepts", answer_names.size(), answer_text},
      {"runs", answer_names.size(), answer_text}});
+// An update with a finding about lost traces, and whether it was let through.
+inline constexpr std::array<std::string_view, 2> loss_codes{code::change_loses_traces.code,
+                                                            code::change_not_known.code};
+inline constexpr auto loss_labels = std::to_array<NumberedLabel>(
+    {{"code", loss_codes.size(), [](std::size_t value) { return loss_codes[value]; }},
+     {"allowed", 2, answer_text}});
 
 // A counter for each combination of values of the labels, which are the digits of its index.
 template <const auto& labels>
@@ -96,6 +104,7 @@ struct WorkerMetrics {
   LabelledCounters<request_labels> requests;
   std::array<std::array<Histogram, 4>, phase_count> stages;  // decode, decide, encode, and in all
   LabelledCounters<verdict_labels> tempo_verdicts;  // only of objects with a file that Tempo reads
+  LabelledCounters<loss_labels> losses;             // without dry runs and what the policy confirms
   std::array<server::Counter, phase_count> suppressed;  // findings that the policy has turned off
   server::Counter malformed;                            // HTTP 400: not an AdmissionReview
   server::Counter failed;                               // HTTP 500: an error of ours

@@ -3,6 +3,7 @@
 import re
 import time
 
+import pytest
 from program import ROOT
 from reviews import TYPO, overrides, review, service
 
@@ -86,3 +87,38 @@ def test_what_is_no_review_is_counted(serve):
     assert server.post("mutate", "{}").status == 400
     assert server.metric("tempo_admission_malformed_requests_total") == 1
     assert server.metric("tempo_admission_internal_errors_total") == 0
+
+
+LOSES, NOT_KNOWN = "change/loses-traces", "change/not-known"
+EXTENDS = "extends: default\n"
+
+
+def retention_update(new, **request):
+    """Of a tenant that keeps its traces for 500h; without a value, the retention of tempo.yaml applies."""
+    def kept_for(retention):
+        compaction = f"    compaction: {{block_retention: {retention}}}\n" if retention else ""
+        return overrides(f"overrides:\n  maps:\n    ingestion: {{rate_limit_bytes: 9000, burst_size_bytes: 9000}}\n{compaction}")
+    return review(kept_for(new), "UPDATE", kept_for("500h"), **request)
+
+
+def losses_after(server, body):
+    """The series above 0, after the calls that an API server makes."""
+    if server.post("mutate", body).review["allowed"]:
+        server.post("validate", body)
+    series = re.findall(r'^tempo_admission_losses_total{code="(.*)",allowed="(.*)"} (\d+)$',
+                        server.get("/metrics").bytes.decode(), re.MULTILINE)
+    assert len(series) == 4
+    return {(code, allowed): int(count) for code, allowed, count in series if count != "0"}
+
+
+@pytest.mark.parametrize(("changes", "body", "counted"), [
+    ("", retention_update("100h"), {(LOSES, "true"): 1}),
+    ("mode: audit\n", retention_update("100h"), {(LOSES, "true"): 1}),
+    (f"severity: {{{LOSES}: error}}\n", retention_update("100h"), {(LOSES, "false"): 1}),
+    ("", retention_update(None), {(NOT_KNOWN, "true"): 1}),
+    ("", retention_update("900h"), {}),
+    ("", retention_update("100h", dryRun=True), {}),
+    (f"suppressions: [{{code: {LOSES}, tenants: [maps], newValue: 100h, reason: agreed}}]\n", retention_update("100h"), {}),
+], ids=["warned", "audited", "refused", "not known", "longer", "dry run", "confirmed"])
+def test_an_update_that_loses_traces_is_counted_once_in_a_series_that_starts_at_zero(serve, policy, changes, body, counted):
+    assert losses_after(serve("--policy", policy(EXTENDS + changes)), body) == counted
