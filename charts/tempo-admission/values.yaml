@@ -12,6 +12,8 @@ timeoutSeconds: 3
 policy:
   # -- The built-in policy that the values below change: `default` or `scrape-gossip-ring`
   preset: default
+  # -- [Refuse an update that loses stored traces](#refusing-updates-that-lose-traces), also in `tempo.yaml`; needs `mode: enforce`
+  refuseLosses: false
   # -- Changes to the preset's rules for Services, by `name`, and new rules. This value and the next nine are
   # [keys of the policy file](../../docs/policy.md)
   services: []

@@ -109,3 +109,37 @@ def test_the_notes_list_the_charts_and_limits_that_are_left():
             '    overrides: compaction.block_retention min "1h" tenants ["a-*"]\n'
             ) in notes(*values({"recognize": {"charts": ["traces"]}, **overrides(limits=limits)}))
     assert "  limits: none\n" in notes(*values(overrides(limits=LIMITS, mode="off")))
+
+
+LOSS = "change/loses-traces"
+OTHER = "overrides/foreign-org-id"
+OWN = yaml.safe_dump({**HEAD, "extends": "default"}) + "services: [{name: gateway, mode: off}]\n"
+
+
+@pytest.mark.parametrize("policy", [
+    {}, {"severity": {OTHER: "error"}, **CHANGES["limit"]}, {"severity": {LOSS: "error"}}, {"inline": OWN.rstrip()},
+    {"inline": f"{OWN}severity: {{}}\n"}, {"inline": f"{OWN}severity: {{{OTHER}: error}}\nlossMode: enforce\n"},
+    {"inline": f"severity: # ours\n\n  # one Mimir\n    {OTHER}: error\n{OWN}"}], ids=range(7))
+def test_refuse_losses_adds_two_settings_and_changes_nothing_else(tmp_path, policy):
+    before, after = (rendered(*GIVEN, *values({**policy, "refuseLosses": refuses})) for refuses in (False, True))
+    old = before["ConfigMap", NAME]["data"].get("policy.yaml") or yaml.safe_dump({**HEAD, "extends": "default"})
+    files = after["ConfigMap", NAME]["data"]
+    own, new = (yaml.load(text, yaml.BaseLoader) for text in (old, files["policy.yaml"]))  # every scalar as it is written
+    assert new == {**own, "lossMode": "enforce", "severity": {**own.get("severity", {}), LOSS: "error"}}
+    assert webhooks(after) == webhooks(before)
+    checked = validate(tmp_path, files["policy.yaml"], files["webhooks.yaml"])
+    assert checked.returncode == 0 and "configs/config: warn" in checked.stdout, checked.stdout + checked.stderr
+
+
+@pytest.mark.parametrize("policy, why", [
+    ({"severity": {LOSS: "warning"}}, "contradicts"), ({"inline": f"{OWN}lossMode: off\n"}, "contradicts"),
+    ({"existingConfigMap": "mine"}, "`lossMode: enforce` in that file"),
+    ({"inline": json.dumps({**HEAD, "extends": "default"})}, "`lossMode: enforce` in that file")], ids=range(4))
+def test_refuse_losses_is_never_ignored(policy, why):
+    assert why in refusal(*GIVEN, *values({**policy, "refuseLosses": True}))
+
+
+@pytest.mark.parametrize("mode, said", [("enforce", "refuses updates that lose stored traces"),
+                                        ("warn", "policy.refuseLosses refuses nothing in mode warn")])
+def test_the_notes_say_whether_losses_are_refused(mode, said):
+    assert said in notes(*values({"refuseLosses": True}), "--set", f"mode={mode}")

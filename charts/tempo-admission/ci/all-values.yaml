@@ -6,7 +6,7 @@ nameOverride: guard
 commonLabels: {team: observability}
 mode: warn
 timeoutSeconds: 5
-policy: {preset: scrape-gossip-ring, valuesSecret: my-values}
+policy: {preset: scrape-gossip-ring, refuseLosses: true, valuesSecret: my-values}
 namespaceSelector:
   matchLabels: {team: observability}
 objectSelector:

@@ -1,7 +1,7 @@
 {{/* The values that change the preset, as JSON. */}}
 {{- define "tempo-admission.policyChanges" -}}
 {{- $changes := dict }}
-{{- range $key, $value := omit .Values.policy "preset" "inline" "existingConfigMap" "valuesSecret" | deepCopy }}
+{{- range $key, $value := omit .Values.policy "preset" "inline" "existingConfigMap" "valuesSecret" "refuseLosses" | deepCopy }}
 {{- if $value }}
 {{- $_ := set $changes $key $value }}
 {{- end }}
@@ -19,14 +19,54 @@
 {{- $changes := include "tempo-admission.policyChanges" . | fromJson }}
 {{- if and $changes (or .Values.policy.inline .Values.policy.existingConfigMap) }}
 {{- fail (printf "policy.%s changes the preset, which policy.inline and policy.existingConfigMap replace: write it in that file" (keys $changes | sortAlpha | first)) }}
-{{- else if $changes -}}
-apiVersion: tempo-admission.io/v1alpha1
-kind: Policy
-extends: {{ .Values.policy.preset }}
-{{ toYaml $changes }}
-{{ else }}
-{{- .Values.policy.inline }}
 {{- end }}
+{{- $text := .Values.policy.inline | default "" }}
+{{- $head := printf "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: %s\n" .Values.policy.preset }}
+{{- if $changes }}
+{{- $text = printf "%s%s\n" $head (toYaml $changes) }}
+{{- end }}
+{{- if not .Values.policy.refuseLosses }}
+{{- $text }}
+{{- else if .Values.policy.existingConfigMap }}
+{{- fail (printf "policy.refuseLosses cannot change policy.existingConfigMap: %s" (include "tempo-admission.refuseLossesByHand" .)) }}
+{{- else }}
+{{- include "tempo-admission.refusingLosses" ($text | default $head) }}
+{{- end }}
+{{- end }}
+
+{{/*
+The text of a policy with what refuses losses. It adds lines, because Helm would write the rest anew without its comments, and
+with off as false. Fails if the policy says otherwise, or if the result is not the policy with these two settings.
+*/}}
+{{- define "tempo-admission.refusingLosses" -}}
+{{- $code := "change/loses-traces" }}
+{{- $own := fromYaml . }}
+{{- if $own.Error }}
+{{- fail (printf "policy.inline is not a valid policy: %s" $own.Error) }}
+{{- end }}
+{{- $severity := ternary $own.severity dict (kindIs "map" $own.severity) }}
+{{- if or (ne (dig "lossMode" "enforce" $own | toString) "enforce") (ne (dig $code "error" $severity | toString) "error") }}
+{{- fail (printf "policy.refuseLosses contradicts the policy's lossMode or its severity of %s: remove one of them" $code) }}
+{{- end }}
+{{- $text := printf "%s\n" (trimSuffix "\n" .) }}
+{{- if not (hasKey $own "severity") }}
+{{- $text = printf "%sseverity: {%s: error}\n" $text $code }}
+{{- else if not (hasKey $severity $code) }}
+{{- $text = regexReplaceAll "(?m)^severity: *\\{" $text (printf "${0}%s: error, " $code) }}
+{{- $text = regexReplaceAll "(?m)^severity:(?:\\s*#.*)*\\s*\\n( +)" $text (printf "${0}%s: error\n${1}" $code) }}
+{{- end }}
+{{- if not (hasKey $own "lossMode") }}
+{{- $text = printf "%slossMode: enforce\n" $text }}
+{{- end }}
+{{- $_ := set (set $own "lossMode" "enforce") "severity" (set $severity $code "error") }}
+{{- if not (deepEqual (fromYaml $text) $own) }}
+{{- fail (printf "policy.refuseLosses cannot add to policy.inline as it is written: %s" (include "tempo-admission.refuseLossesByHand" .)) }}
+{{- end }}
+{{- $text }}
+{{- end }}
+
+{{- define "tempo-admission.refuseLossesByHand" -}}
+write `severity: {change/loses-traces: error}` and `lossMode: enforce` in that file instead
 {{- end }}
 
 {{/* Where the policy file is; empty: the policy is built in. */}}
