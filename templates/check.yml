@@ -7,8 +7,8 @@ spec:
     stage:
       default: test
     image:
-      description: Needs bash and glibc 2.36 or newer; also curl and dpkg unless `program` is set
-      default: buildpack-deps:bookworm-curl
+      description: Needs bash and glibc 2.36 or newer, and Git to get the base; also curl and dpkg unless `program` is set
+      default: buildpack-deps:bookworm-scm
     release:
       description: URL of a release's files, among them SHA256SUMS; required unless `program` is set
       default: ""
@@ -25,8 +25,12 @@ spec:
       description: Tempo version to check for, in quotes ("2.10"); if empty, what the manifests say
       default: ""
     fail-on:
-      description: What fails the job (error, warning, not-judged or never), or a list such as warning,not-judged
+      description: What fails the job (error, warning, not-judged, loss or never), or a list such as warning,loss; loss is a change that loses stored traces, or may
       default: error
+    only-new:
+      description: Whether the job fails only for findings that the base does not have
+      type: boolean
+      default: false
     render:
       description: Whether to run the image's Helm, kustomize or Compose for installations that the files alone do not settle
       type: boolean
@@ -46,6 +50,7 @@ spec:
     TEMPO_ADMISSION_POLICY: "$[[ inputs.policy ]]"
     TEMPO_ADMISSION_TEMPO_VERSION: "$[[ inputs.tempo-version ]]"
     TEMPO_ADMISSION_FAIL_ON: "$[[ inputs.fail-on ]]"
+    TEMPO_ADMISSION_ONLY_NEW: "$[[ inputs.only-new ]]"
     TEMPO_ADMISSION_RENDER: "$[[ inputs.render ]]"
   script:
     - |
@@ -64,11 +69,81 @@ spec:
       read -r -d '' -a paths <<<"$TEMPO_ADMISSION_PATHS" || true
       read -ra arguments <<<"$TEMPO_ADMISSION_ARGUMENTS"
       check() { "$program" check "${arguments[@]}" "$@" -- "${paths[@]}"; }
+      tenants() { "$program" tenants "$@" --base "$base" -- "${paths[@]}"; }
+
+      # The base gets a repository of its own, so that the job's checkout stays as it is.
+      base=
+      in_base() { GIT_TERMINAL_PROMPT=0 timeout 300 git -C "$base" "$@" 2>/dev/null; }
+      get_base() {
+        in_base init --quiet && in_base remote add origin "${CI_REPOSITORY_URL:-}" || return
+        if [[ $commit == fork-point ]]; then
+          # A shallow clone may end before it, so this fetches the history of both branches without their files.
+          in_base fetch --quiet --filter=blob:none origin "+refs/heads/$CI_DEFAULT_BRANCH:refs/default" "$CI_COMMIT_SHA" &&
+            commit=$(in_base merge-base refs/default "$CI_COMMIT_SHA") || return
+        else
+          in_base fetch --quiet --depth=1 -- "$PWD" "$commit" || in_base fetch --quiet --depth=1 origin "$commit" || return
+        fi
+        in_base checkout --quiet --detach "$commit"
+      }
+      # Only a merged results pipeline has the first variable; it runs on a merge with that commit.
+      commit=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-${CI_MERGE_REQUEST_DIFF_BASE_SHA:-}}
+      if [[ -z $commit && -n ${CI_COMMIT_BRANCH:-} ]]; then
+        if [[ $CI_COMMIT_BRANCH == "$CI_DEFAULT_BRANCH" ]]; then commit=${CI_COMMIT_BEFORE_SHA:-}; else commit=fork-point; fi
+      fi
+
       status=0
-      check || status=$?
-      # The first run has reported what went wrong.
-      check --format junit >tempo-admission.xml 2>/dev/null || true
-      check --format code-quality >tempo-admission.json 2>/dev/null || true
+      fail_on=${TEMPO_ADMISSION_FAIL_ON// /}
+      causes=,$fail_on,
+      if [[ " ${arguments[*]}" != *" --base"* && -z ${TEMPO_ADMISSION_BASE:-} ]]; then
+        # `loss` needs a base, so only the run that decides about losses gets that word.
+        others=${causes//,loss,/,error,}
+        export TEMPO_ADMISSION_FAIL_ON=${others:1:-1}
+        if [[ -z ${commit//0/} ]]; then
+          echo "This pipeline has no base, so losses were not looked for."
+        elif ! { base=$(mktemp -d) && get_base; }; then
+          rm -rf -- "$base"
+          base=
+          echo "warning: the base could not be fetched, so all findings count and a loss cannot be ruled out; the image needs Git"
+          if [[ $causes == *,loss,* ]]; then status=1; fi
+        fi
+      fi
+
+      decide() { check "$@" || status=$(($? > status ? $? : status)); }
+      reported=()
+      if [[ -n $base ]]; then
+        # A directory that the change adds is empty in the base.
+        for path in "${paths[@]}"; do
+          if [[ -d $path && /$path/ != */../* ]]; then mkdir -p -- "$base/$path" || true; fi
+        done
+        if [[ $TEMPO_ADMISSION_ONLY_NEW == true ]]; then reported=(--base "$base"); fi
+        echo "What changes for tenants:"
+        # Some flags of `check` mean nothing to `tenants`.
+        tenants "${arguments[@]}" 2>/dev/null || tenants 2>/dev/null || echo "The tenants could not be compared."
+        printf '\nNew findings:\n'
+        if [[ $causes == *,loss,* || ${#reported[@]} != 0 ]]; then
+          decide --base "$base" --fail-on "$fail_on"
+        else
+          check --base "$base" || true
+        fi
+        if ((${#reported[@]} == 0)); then printf '\nAll findings:\n'; fi
+      fi
+      if ((${#reported[@]} == 0)); then decide; fi
+
+      # The runs above have reported what went wrong.
+      report() { check "$@" 2>/dev/null || true; }
+      report "${reported[@]}" --format junit >tempo-admission.xml
+      if [[ -n $base && ${#reported[@]} == 0 ]]; then
+        # A job has one Code Quality report: the losses, then all findings. This prints the entries of some codes, each with a comma.
+        entries() { sed -nE '/^  \{/h; /^    /H; /^  \}/{x; /\n    "check_name": "'"$1"'/s/$/\n  },/p}'; }
+        {
+          echo '['
+          report --base "$base" --format code-quality | entries 'change.(loses-traces|not-known)"'
+          report --format code-quality | entries ''
+        } | sed '$s/,$//; $a]' >tempo-admission.json
+      else
+        report "${reported[@]}" --format code-quality >tempo-admission.json
+      fi
+      if [[ -n $base ]]; then rm -rf -- "$base"; fi # its remote has the job's token
       exit "$status"
   artifacts:
     when: always

@@ -5,7 +5,24 @@ import os
 import re
 
 import pytest
-from workspace import BAD, BINARY, COMMIT, GOOD, ROOT, VERSION, config_map, release, repository, run, snippet, tamper_with, write
+from workspace import (
+    BAD,
+    BINARY,
+    COMMIT,
+    GOOD,
+    LONG,
+    LOSS,
+    ROOT,
+    SHORT,
+    VERSION,
+    config_map,
+    release,
+    repository,
+    run,
+    snippet,
+    tamper_with,
+    write,
+)
 
 WORKFLOW = ".github/workflows/tempo.yml"
 ACTION = ".github/actions/check/action.yml"
@@ -36,25 +53,32 @@ def folder(tmp_path):
     return tmp_path
 
 
-def pull_request(folder, workspace, base, base_is_in):
-    """The flags of act for a pull request whose base has these overrides. Its commit is in "checkout", "origin" or nowhere."""
+EVENTS = {
+    "pull_request": lambda commit: {"pull_request": {"base": {"sha": commit}}},
+    "merge_group": lambda commit: {"merge_group": {"base_sha": commit}},
+    "push": lambda commit: {"before": commit, "ref": "refs/heads/main", "repository": {"default_branch": "main"}},
+}
+
+
+def change(folder, workspace, event, base, base_is_in):
+    """The flags of act for an event whose base has these overrides. Its commit is in "checkout", "origin" or nowhere."""
     other = repository(folder / "base", {"clusters/tempo.yaml": config_map(base)})
     commit = run("git", "rev-parse", "HEAD", cwd=other).stdout.strip()
     run("git", "remote", "set-url", "origin", str(other if base_is_in == "origin" else folder / "gone"), cwd=workspace)
     if base_is_in == "checkout":
         run("git", "fetch", str(other), "main:base", cwd=workspace)
-    write(folder, {"event.json": json.dumps({"pull_request": {"base": {"sha": commit}}})})
+    write(folder, {"event.json": json.dumps(EVENTS[event](commit))})
     return ["--eventpath", str(folder / "event.json")]
 
 
-def act(folder, overrides, base=None, base_is_in="origin", **inputs):
+def act(folder, overrides, base=None, base_is_in="origin", event="pull_request", **inputs):
     """Runs the page's workflow on a repository with these overrides, perhaps with other inputs."""
     given = "".join(f"\n          {name.replace('_', '-')}: {json.dumps(value)}" for name, value in inputs.items())
-    workflow = snippet(WORKFLOW).rstrip("\n") + (f"\n        with:{given}\n" if given else "\n")
+    workflow = snippet(WORKFLOW).replace("pull_request", event).rstrip("\n") + (f"\n        with:{given}\n" if given else "\n")
     workspace = repository(folder / "repository", {WORKFLOW: workflow, "clusters/tempo.yaml": config_map(overrides)})
     codeql = re.search(r"github/codeql-action/upload-sarif@(\w+)", (ROOT / ACTION).read_text(encoding="utf-8"))[1]
-    event = pull_request(folder, workspace, base, base_is_in) if base else []
-    return run("act", "pull_request", *event, "--platform", "ubuntu-24.04=-self-hosted", "--no-cache-server",
+    flags = change(folder, workspace, event, base, base_is_in) if base else []
+    return run("act", event, *flags, "--platform", "ubuntu-24.04=-self-hosted", "--no-cache-server",
                "--secret", "GITHUB_TOKEN=token", "--action-cache-path", f"{folder}/cache",
                "--local-repository", f"OWNER/tempo-admission@{COMMIT}={folder}/ours",
                "--local-repository", f"github/codeql-action@{codeql}={folder}/codeql",
@@ -108,6 +132,28 @@ def test_the_summary_says_what_changes_for_tenants(folder):
 def test_without_the_base_all_findings_count(folder, overrides, status):
     done = act(folder, overrides, base=overrides, base_is_in=None, only_new=True)
     assert done.returncode == status and "could not be fetched" in done.stdout, done.stdout
+
+
+@pytest.mark.parametrize(("inputs", "status"), [
+    ({}, 0), ({"fail_on": "loss"}, 1), ({"fail_on": "not-judged,loss", "only_new": True}, 1),
+    ({"fail_on": "loss", "event": "push"}, 1), ({"fail_on": "loss", "event": "merge_group"}, 1)], ids=str)
+def test_a_loss_starts_the_summary_and_fails_on_request(folder, inputs, status):
+    done = act(folder, SHORT, base=LONG, **inputs)
+    assert done.returncode == status and uploaded(folder) is not None, done.stdout
+    assert re.search(rf"Summary - ### New findings\s+\*\*This change may lose stored traces[^#]*{LOSS}", done.stdout), done.stdout
+
+
+@pytest.mark.parametrize(("overrides", "base", "base_is_in", "status", "said"), [
+    (LONG, SHORT, "origin", 0, "### New findings"), (BAD, BAD, "origin", 1, "### All findings"),
+    (LONG, LONG, None, 1, "a loss cannot be ruled out"), (LONG, None, None, 0, "this event has no base")],
+    ids=["longer", "old error", "base is missing", "no change"])
+def test_failing_on_losses_where_none_is_found(folder, overrides, base, base_is_in, status, said):
+    done = act(folder, overrides, base=base, base_is_in=base_is_in, fail_on="loss")
+    assert done.returncode == status and said in done.stdout, done.stdout
+
+
+def test_a_push_fails_for_old_findings_even_with_only_new(folder):
+    assert act(folder, BAD, base=BAD, event="push", only_new=True).returncode == 1
 
 
 def test_an_archive_that_is_not_the_released_one_is_not_run(folder):

@@ -5,19 +5,53 @@ import re
 import xml.etree.ElementTree as ElementTree
 
 import pytest
-from workspace import BAD, GOOD, ROOT, config_map, release, repository, run, snippet, tamper_with
+from workspace import BAD, COMMIT, GOOD, LONG, LOSS, ROOT, SHORT, config_map, release, repository, run, snippet, tamper_with, write
 
 COMPONENT = "templates/check.yml"
 
 
-def pipeline(folder, overrides):
-    """The page's pipeline on a repository with these overrides."""
+def git(*arguments, cwd):
+    done = run("git", *arguments, cwd=cwd)
+    assert done.returncode == 0, done.stdout
+    return done.stdout.strip()
+
+
+def commit(origin, overrides):
+    write(origin, {"clusters/tempo.yaml": config_map(overrides)})
+    git("commit", "--all", "--allow-empty", "--message=Change", cwd=origin)
+
+
+def pipeline(folder, overrides, base=None, kind="merge request", **inputs):
+    """The page's pipeline in a shallow clone of a branch with these overrides, two commits after a base with others."""
     text = re.sub(r"component: \S+", f"local: {COMPONENT}", snippet(".gitlab-ci.yml"))
     text = re.sub(r"https://\S+", f"file://{folder}/release", text)
-    workspace = repository(folder / "repository", {
-        ".gitlab-ci.yml": text, "clusters/tempo.yaml": config_map(overrides),
+    text += "".join(f"      {name.replace('_', '-')}: {json.dumps(value)}\n" for name, value in inputs.items())
+    origin = repository(folder / "origin", {
+        ".gitlab-ci.yml": text, "clusters/tempo.yaml": config_map(base or overrides),
         COMPONENT: (ROOT / COMPONENT).read_text(encoding="utf-8")})
-    return run("gitlab-ci-local", "--force-shell-executor", cwd=workspace)
+    start = git("rev-parse", "HEAD", cwd=origin)
+    git("config", "uploadpack.allowFilter", "true", cwd=origin)
+    commit(origin, overrides)  # the default branch has moved on, so its tip is not the base
+    git("switch", "--create", "topic", start, cwd=origin)
+    commit(origin, f"# first\n{overrides}")
+    commit(origin, overrides)
+    workspace = folder / "repository"
+    git("clone", "--depth=1", f"file://{origin}", str(workspace), cwd=origin)
+    git("remote", "set-url", "origin", "https://gitlab.invalid/a/b.git", cwd=workspace)  # gitlab-ci-local only reads names from it
+    variables = {"CI_REPOSITORY_URL": f"file://{origin}", "CI_DEFAULT_BRANCH": "main", **{
+        "merge request": {"CI_MERGE_REQUEST_DIFF_BASE_SHA": start},
+        "merged results": {"CI_MERGE_REQUEST_DIFF_BASE_SHA": COMMIT, "CI_MERGE_REQUEST_TARGET_BRANCH_SHA": start},
+        "branch": {"CI_COMMIT_BRANCH": "topic"},
+        "default branch": {"CI_COMMIT_BRANCH": "main", "CI_COMMIT_BEFORE_SHA": start},
+        "base is missing": {"CI_MERGE_REQUEST_DIFF_BASE_SHA": COMMIT},
+        "schedule": {"CI_COMMIT_BRANCH": "main", "CI_COMMIT_BEFORE_SHA": "0" * 40}}[kind]}
+    return run("gitlab-ci-local", "--force-shell-executor", *(f"--variable={name}={value}" for name, value in variables.items()),
+               cwd=workspace)
+
+
+def codes(folder):
+    """Of the Code Quality report."""
+    return [found["check_name"] for found in json.loads((folder / "repository" / "tempo-admission.json").read_text(encoding="utf-8"))]
 
 
 @pytest.fixture
@@ -46,3 +80,40 @@ def test_an_archive_that_is_not_the_released_one_is_not_run(folder):
     done = pipeline(folder, GOOD)
     assert done.returncode == 1 and "FAILED" in done.stdout, done.stdout
     assert not (folder / "repository" / "tempo-admission.xml").exists()
+
+
+@pytest.mark.parametrize("kind", ["merge request", "merged results", "branch", "default branch"])
+def test_a_loss_fails_on_request(folder, kind):
+    done = pipeline(folder, SHORT, base=LONG, kind=kind, fail_on="loss")
+    assert done.returncode == 1 and LOSS in done.stdout, done.stdout
+
+
+def test_a_loss_comes_first_and_passes_by_default(folder):
+    doubtful = "    metrics_generator: {remote_write_headers: {X-Scope-OrgID: all}}\n"
+    done = pipeline(folder, SHORT + doubtful, base=LONG + doubtful)
+    assert done.returncode == 0 and re.search(rf"What changes for tenants:\n.*{LOSS}", done.stdout), done.stdout
+    assert codes(folder) == ["change/loses-traces", "overrides/foreign-org-id"]
+
+
+@pytest.mark.parametrize(("kind", "status", "said"), [
+    ("merge request", 0, "New findings:"), ("base is missing", 1, "could not be fetched"), ("schedule", 0, "has no base")])
+def test_failing_on_losses_where_none_is_found(folder, kind, status, said):
+    done = pipeline(folder, LONG, base=SHORT, kind=kind, fail_on="loss")
+    assert done.returncode == status and said in done.stdout and codes(folder) == [], done.stdout
+
+
+def test_a_missing_base_fails_nothing_by_default(folder):
+    done = pipeline(folder, GOOD, kind="base is missing")
+    assert done.returncode == 0 and "could not be fetched" in done.stdout, done.stdout
+
+
+@pytest.mark.parametrize(("base", "status"), [(BAD, 0), (GOOD, 1)], ids=["old", "new"])
+def test_only_new_findings_fail_on_request(folder, base, status):
+    done = pipeline(folder, BAD, base=base, only_new=True)
+    assert done.returncode == status and ("overrides/unknown-field" in codes(folder)) == bool(status), done.stdout
+
+
+def test_a_base_in_args_is_used_instead(folder):
+    own = write(folder / "own", {"clusters/tempo.yaml": config_map(BAD)})
+    done = pipeline(folder, BAD, base=GOOD, args=f"--base {own}")
+    assert done.returncode == 0 and re.search(r"\d old findings? left out", done.stdout), done.stdout

@@ -16,6 +16,8 @@ COMMIT = "0123456789abcdef0123456789abcdef01234567"  # for the page's COMMIT
 LIMITS = "{rate_limit_bytes: 15000000, burst_size_bytes: 20000000}"
 GOOD = f"overrides:\n  team-a:\n    ingestion: {LIMITS}\n"
 BAD = GOOD.replace("rate_limit_bytes", "rate_limit_byte")
+LONG, SHORT = (f"{GOOD}    compaction: {{block_retention: {hours}h}}\n" for hours in (600, 120))
+LOSS = "team-a: retention 25d → 5d"
 
 
 def snippets():

@@ -13,7 +13,7 @@ inputs:
     description: Tempo version to check for, in quotes ("2.10"); if empty, what the files say
     default: ""
   fail-on:
-    description: What fails the job (error, warning, not-judged or never), or a list such as warning,not-judged
+    description: What fails the job (error, warning, not-judged, loss or never), or a list such as warning,loss; loss is a change that loses stored traces, or may
     default: error
   only-new:
     description: Whether a pull request fails only for findings that its base does not have
@@ -73,14 +73,17 @@ runs:
         ./tempo-admission version
 
     # Into a repository of its own, so that the job's checkout stays as it is.
-    - name: Get the base of the pull request
+    - name: Get the base of the change
       id: base
-      if: github.event.pull_request.base.sha
       shell: bash
       env:
-        COMMIT: ${{ github.event.pull_request.base.sha }}
+        COMMIT: >-
+          ${{ github.event.pull_request.base.sha || github.event.merge_group.base_sha ||
+          github.event.ref == format('refs/heads/{0}', github.event.repository.default_branch) && github.event.before || '' }}
         TOKEN: ${{ github.token }}
       run: |
+        # The first push of a branch follows a commit of zeros.
+        if [[ -z ${COMMIT//0/} ]]; then exit 0; fi
         base=$(mktemp -d "$RUNNER_TEMP/tempo-admission-base.XXXXXX")
         # Git sends the token only to the server that issued it.
         export GIT_TERMINAL_PROMPT=0 GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0=http.$GITHUB_SERVER_URL/.extraheader
@@ -91,7 +94,8 @@ runs:
           git -C "$base" checkout --quiet --detach FETCH_HEAD; then
           echo "directory=$base" >>"$GITHUB_OUTPUT"
         else
-          echo "::warning::the base of the pull request could not be fetched, so all findings count; check out with fetch-depth: 0"
+          echo "missing=true" >>"$GITHUB_OUTPUT"
+          echo "::warning::the base of the change could not be fetched, so all findings count; check out with fetch-depth: 0"
         fi
 
     - name: Check
@@ -102,10 +106,11 @@ runs:
         PATHS: ${{ inputs.paths }}
         ARGUMENTS: ${{ inputs.args }}
         BASE: ${{ steps.base.outputs.directory }}
-        ONLY_NEW: ${{ inputs.only-new }}
+        BASE_IS_MISSING: ${{ steps.base.outputs.missing }}
+        ONLY_NEW: ${{ github.event.pull_request.base.sha && inputs.only-new }}
+        FAIL_ON: ${{ inputs.fail-on }}
         TEMPO_ADMISSION_POLICY: ${{ inputs.policy }}
         TEMPO_ADMISSION_TEMPO_VERSION: ${{ inputs.tempo-version }}
-        TEMPO_ADMISSION_FAIL_ON: ${{ inputs.fail-on }}
         TEMPO_ADMISSION_RENDER: ${{ inputs.render }}
       run: |
         program=${PROGRAM:-$RUNNER_TEMP/tempo-admission/tempo-admission}
@@ -114,6 +119,10 @@ runs:
         read -ra arguments <<<"$ARGUMENTS"
         check() { "$program" check "${arguments[@]}" "$@" -- "${paths[@]}"; }
         tenants() { "$program" tenants "$@" --base "$BASE" --format markdown -- "${paths[@]}"; }
+        # `loss` needs a base, so only the run that decides about losses gets that word.
+        causes=,${FAIL_ON// /},
+        others=${causes//,loss,/,error,}
+        export TEMPO_ADMISSION_FAIL_ON=${others:1:-1}
         deciding=()
         if [[ -n $BASE ]]; then
           # A directory that the pull request adds is empty in the base.
@@ -123,7 +132,21 @@ runs:
           if [[ $ONLY_NEW == true ]]; then deciding=(--base "$BASE"); fi
         fi
         status=0
-        check "${deciding[@]}" || status=$?
+        decide() { check "$@" || status=$(($? > status ? $? : status)); }
+        if [[ $causes != *,loss,* ]]; then
+          decide "${deciding[@]}"
+        elif [[ -n $BASE ]]; then
+          decide --base "$BASE" --fail-on "$FAIL_ON"
+          if ((${#deciding[@]} == 0)); then decide; fi
+        else
+          if [[ -n $BASE_IS_MISSING ]]; then
+            echo "::error::fail-on has loss, and without the base a loss cannot be ruled out"
+            status=1
+          else
+            echo "::notice::this event has no base, so losses were not looked for"
+          fi
+          decide
+        fi
         printf '%s\n' "status=$status" "sarif=$sarif" >>"$GITHUB_OUTPUT"
         # The first run has reported what went wrong.
         {
