@@ -5,6 +5,7 @@
 
 #include "app/serve/outcome.hpp"
 #include "tempo_admission/base/json_writer.hpp"
+#include "tempo_admission/policy/loss.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -68,24 +69,30 @@ void add_patch_keys(JsonWriter& line, const JsonName& name,
   line.end_list();
 }
 
+void add_finding(JsonWriter& line, const policy::Finding& finding) {
+  line.begin_object();
+  line.text("code", finding.what.code).text("rule", finding.rule);
+  if (!finding.key.empty()) line.text("key", finding.key);
+  line.text("severity", finding.what.severity == Severity::error ? "error" : "warning");
+  if (finding.what.tempo_fatal != Fatal::never)
+    line.text("tempoFatal", to_string(finding.what.tempo_fatal));
+  if (!finding.what.path.empty()) line.text("path", finding.what.path);
+  if (finding.what.position.known()) {
+    line.number("line", finding.what.position.line);
+    line.number("column", finding.what.position.column);
+  }
+  line.end_object();
+}
+
+// Losses come first, so that the line which an alert leads to has them however many others it cuts.
 void add_findings(JsonWriter& line, const policy::Decision& decision) {
   if (decision.findings.empty()) return;
   line.begin_list("findings");
-  for (std::size_t index = 0; index < std::min(decision.findings.size(), max_items); ++index) {
-    const policy::Finding& finding = decision.findings[index];
-    line.begin_object();
-    line.text("code", finding.what.code).text("rule", finding.rule);
-    if (!finding.key.empty()) line.text("key", finding.key);
-    line.text("severity", finding.what.severity == Severity::error ? "error" : "warning");
-    if (finding.what.tempo_fatal != Fatal::never)
-      line.text("tempoFatal", to_string(finding.what.tempo_fatal));
-    if (!finding.what.path.empty()) line.text("path", finding.what.path);
-    if (finding.what.position.known()) {
-      line.number("line", finding.what.position.line);
-      line.number("column", finding.what.position.column);
-    }
-    line.end_object();
-  }
+  std::size_t items = 0;
+  for (const policy::Finding& finding : decision.findings)
+    if (policy::is_about_loss(finding.what) && items++ < max_items) add_finding(line, finding);
+  for (const policy::Finding& finding : decision.findings)
+    if (!policy::is_about_loss(finding.what) && items++ < max_items) add_finding(line, finding);
   line.end_list();
   line.number("findingCount", decision.findings.size());
 }

@@ -156,3 +156,14 @@ def test_nothing_is_lost_when_the_process_ends(serve):
     assert server.terminate() == 0
     assert len(server.lines("admission decision")) == 500
     assert server.lines("stopped")
+
+
+def test_a_loss_is_logged_before_the_findings_that_are_cut(serve):
+    def tenants(count, retention):
+        block = ("{ingestion: {rate_limit_bytes: 9000, burst_size_bytes: 9000}, compaction: {block_retention: " + retention + "},"
+                 " metrics_generator: {remote_write_headers: {X-Scope-OrgID: all}}}")
+        return overrides("overrides:\n" + "".join(f"  team-{index}: {block}\n" for index in range(count)))
+    server = serve()
+    server.post("validate", review(tenants(30, "100h"), "UPDATE", tenants(1, "500h")))
+    [line] = decisions(server)
+    assert line["findingCount"] > len(line["findings"]) and line["findings"][0]["code"] == "change/loses-traces"
