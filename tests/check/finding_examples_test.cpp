@@ -23,7 +23,7 @@ namespace {
 constexpr std::string_view object_before = "# the object before\n";
 
 std::vector<const FindingInfo*> findings_of_manifests() {
-  return findings_of({"service/", "annotation/", "configmap/", "tempo/", "manifest/"});
+  return findings_of({"service/", "annotation/", "configmap/", "tempo/", "manifest/", "change/"});
 }
 
 std::string text_limits(const FindingExample& example) {
