@@ -21,7 +21,9 @@ import pytest
 from program import BINARY, ROOT, clean_environment
 
 DOCS = ROOT / "docs"
-PAGES = [*(DOCS / name for name in ("first-run.md", "check.md", "fixing.md", "tenants.md")), *sorted((DOCS / "recipes").glob("*.md"))]
+OTHER_PAGES = ("first-run.md", "check.md", "fixing.md", "tenants.md", "keeping-traces.md")
+PAGES = [*(DOCS / name for name in OTHER_PAGES), *sorted((DOCS / "recipes").glob("*.md"))]
+NOW = "2026-12-27T00:00:00Z"  # the hint that confirms a loss has a date
 BLOCK = re.compile(r"^(?:<!-- (?P<note>[^\n]*) -->\n)?```(?P<language>\w*)\n(?P<body>.*?)^```$", re.DOTALL | re.MULTILINE)
 
 
@@ -61,7 +63,8 @@ class Terminal:
         (folder / ".gitconfig").write_text("[user]\nname = Example\nemail = example@example.com\n")
         inherited = {name: value for name, value in clean_environment().items() if not name.startswith(("GIT_", "GITHUB_", "XDG_"))}
         self.environment = inherited | {"PATH": f"{folder / 'bin'}:{os.environ['PATH']}", "HOME": str(folder), "TMPDIR": str(folder),
-                                        "LC_ALL": "C.UTF-8", "GIT_CONFIG_NOSYSTEM": "1", "LAST_DIRECTORY": str(self.last_directory)}
+                                        "LC_ALL": "C.UTF-8", "GIT_CONFIG_NOSYSTEM": "1", "LAST_DIRECTORY": str(self.last_directory),
+                                        "TEMPO_ADMISSION_NOW": NOW}
 
     def type(self, commands):
         script = f"trap 'pwd > \"$LAST_DIRECTORY\"' EXIT\n{commands}"
