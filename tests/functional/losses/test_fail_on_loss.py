@@ -1,0 +1,54 @@
+"""`--fail-on loss` fails on both codes, and is refused where nothing is compared."""
+
+import pytest
+from changed_installations import REFUSE_LOSSES, PullRequest, Tempo, compose_project, s3
+from program import run
+from repositories import write
+
+BEFORE = compose_project(Tempo())
+AFTER = {
+    "loss": compose_project(Tempo(retention="120h")),
+    "not known": compose_project(Tempo(storage=s3(endpoint="other.example.org"))),
+    "harmless": compose_project(Tempo(retention="2000h")),
+    "error": BEFORE | {"overrides.yaml": "overrides: {maps: {ingestoin: {}}}\n"},
+}
+
+
+@pytest.mark.parametrize("command", ["check", "tenants"])
+@pytest.mark.parametrize(
+    ("change", "words", "exit_code"),
+    [
+        ("loss", None, 0),
+        ("loss", "loss", 1),
+        ("loss", "error,loss", 1),
+        ("loss", "error", 0),
+        ("not known", None, 0),
+        ("not known", "loss", 1),
+        ("harmless", "loss", 0),
+        ("error", "loss", 1),
+    ],
+)
+def test_the_exit_code(tmp_path, command, change, words, exit_code):
+    done = PullRequest(tmp_path, BEFORE, AFTER[change]).run(command, ".", *(["--fail-on", words] if words else []))
+    assert done.returncode == exit_code, done.stdout.decode() + done.stderr.decode()
+
+
+@pytest.mark.parametrize(("change", "exit_code"), [("loss", 1), ("not known", 0)])
+def test_a_policy_can_make_a_loss_an_error(tmp_path, policy, change, exit_code):
+    assert PullRequest(tmp_path, BEFORE, AFTER[change]).run("check", ".", "--policy", policy(REFUSE_LOSSES)).returncode == exit_code
+
+
+@pytest.mark.parametrize(
+    ("arguments", "words"),
+    [
+        (["check", "."], "--base"),
+        (["check", ".", "--fix"], "--base"),
+        (["tenants", "."], "--base"),
+        (["scan"], "scan compares nothing"),
+    ],
+)
+@pytest.mark.parametrize("value", ["loss", "warning,loss"])
+def test_without_two_sides_it_is_a_usage_error(tmp_path, arguments, words, value):
+    write(tmp_path, BEFORE)
+    done = run(*arguments, "--fail-on", value, cwd=tmp_path, env={"PATH": str(tmp_path), "KUBERNETES_SERVICE_HOST": ""})
+    assert (done.returncode, done.stdout) == (2, b"") and words in done.stderr.decode()

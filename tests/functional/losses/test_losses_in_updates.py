@@ -1,0 +1,129 @@
+"""The webhook compares the stored and the new object. It warns of a loss, and refuses it where the policy says so."""
+
+from dataclasses import replace
+
+import pytest
+from changed_installations import LOSS, NOT_KNOWN, REFUSE_LOSSES, Tempo, codes_in, config_map_of, kept, report_of, s3, update
+from program import run
+from reviews import review
+
+OWN = Tempo(tenants={"maps": kept("2400h"), "*": kept("120h")})
+
+
+def config(**keys):
+    return config_map_of(Tempo(**keys), "tempo.yaml")
+
+
+def overrides(tenants):
+    return config_map_of(Tempo(tenants=tenants), "overrides.yaml")
+
+
+def from_chart(release, **keys):
+    one = config(**keys)
+    one["metadata"]["labels"]["helm.sh/chart"] = f"tempo-distributed-{release}"
+    return one
+
+
+def misspelt(one, key):
+    return one | {"data": {name: content.replace(key, key[:-1]) for name, content in one["data"].items()}}
+
+
+LOSSES = {
+    "a tenant's retention": (overrides(OWN.tenants), overrides(OWN.tenants | {"maps": kept("96h")}), "maps: retention 100d → 4d"),
+    "a block goes": (overrides(OWN.tenants), overrides({"*": kept("120h")}), "maps: retention 100d → 5d"),
+    "the process's retention": (config(), config(retention="120h"), "60d → 5d"),
+    "an upgrade of the chart": (from_chart("2.26.2"), from_chart("3.3.0", version="3.0", retention="48h"), "60d → 2d"),
+    "an upgrade to Tempo's default": (config(), config(version="3.0", retention=None), "60d → 14d"),
+    "backend": (config(), config(storage={"backend": "gcs", "gcs": {"bucket_name": "spans"}}), "the storage moves"),
+    "bucket": (config(), config(storage=s3("spans-2")), "the storage moves"),
+    "prefix": (config(), config(storage=s3(prefix="west")), "the storage moves"),
+    "multitenancy": (config(), config(multitenancy=False), "multitenancy is switched off"),
+}
+BOTH_FILES = pytest.mark.parametrize("name", ["a tenant's retention", "the process's retention"])
+
+
+@pytest.mark.parametrize(("before", "after", "words"), LOSSES.values(), ids=LOSSES)
+def test_a_loss_is_a_warning_until_the_policy_makes_it_an_error(policy, before, after, words):
+    warned = update(before, after)
+    assert warned["allowed"] and codes_in(warned) == [LOSS]
+    assert words in warned["warnings"][0] and words in warned["auditAnnotations"]["loses-traces"]
+    refused = update(before, after, "--policy", policy(REFUSE_LOSSES))
+    assert not refused["allowed"] and words in refused["status"]["message"]
+
+
+def test_what_the_object_does_not_show_is_not_known_and_not_refused(policy):
+    response = update(overrides({"maps": kept("2400h"), "ads": {}}), overrides({"ads": {}}), "--policy", policy(REFUSE_LOSSES))
+    assert response["allowed"] and codes_in(response) == [NOT_KNOWN]
+    assert "maps: retention 100d → unknown" in response["warnings"][0]
+    assert "tempo.yaml is in another object" in response["auditAnnotations"]["loses-traces"]
+
+
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [
+        (overrides(OWN.tenants), overrides(OWN.tenants | {"maps": kept("3000h")})),
+        (overrides({"maps": {}}), config_map_of(Tempo(tenants={"maps": {}}, search_bytes=9000), "overrides.yaml")),
+        (config(), config(storage=s3(hedge_requests_at="400ms"))),
+        (from_chart("2.26.2"), from_chart("3.3.0", version="3.0")),
+    ],
+    ids=["longer", "another limit", "the same bucket", "an upgrade that keeps the retention"],
+)
+def test_an_update_that_loses_nothing_is_quiet(policy, before, after):
+    response = update(before, after, "--policy", policy(REFUSE_LOSSES))
+    assert response["allowed"] and codes_in(response) == [] and "loses-traces" not in response["auditAnnotations"]
+
+
+def test_a_config_map_that_is_created_is_not_compared(policy):
+    done = run("review", "--phase", "validate", "--policy", policy(REFUSE_LOSSES), stdin=review(config(retention="1h")))
+    response = report_of(done)["response"]
+    assert response["allowed"] and codes_in(response) == []
+
+
+def test_the_hint_names_the_value_of_the_new_chart(policy):
+    before, after, _ = LOSSES["an upgrade of the chart"]
+    message = update(before, after, "--policy", policy(REFUSE_LOSSES))["status"]["message"]
+    assert "set backendWorker.config.compaction.block_retention: 1440h" in message
+
+
+def test_refusing_losses_enforces_nothing_else_in_tempo_yaml(policy):
+    response = update(config(), misspelt(config(), "max_bytes_per_tag_values_query"), "--policy", policy(REFUSE_LOSSES))
+    assert response["allowed"] and "unknown field" in response["warnings"][0]
+
+
+@BOTH_FILES
+@pytest.mark.parametrize(
+    ("loss_mode", "ceiling", "expected"),
+    [
+        ("enforce", "enforce", "refused"),
+        ("enforce", "warn", "warned"),
+        ("enforce", "audit", "recorded"),
+        ("enforce", "off", "silent"),
+        ("warn", "enforce", "warned"),
+        ("audit", "warn", "recorded"),
+        ("off", "enforce", "silent"),
+    ],
+)
+def test_losses_have_a_mode_of_their_own_below_the_ceiling(policy, name, loss_mode, ceiling, expected):
+    response = update(*LOSSES[name][:2], "--policy", policy(f'{REFUSE_LOSSES}lossMode: "{loss_mode}"\n'), "--mode", ceiling)
+    is_warned = any("retention" in warning for warning in response.get("warnings", []))
+    assert (not response["allowed"], is_warned, codes_in(response) == [LOSS]) == {
+        "refused": (True, False, True),
+        "warned": (False, True, True),
+        "recorded": (False, False, True),
+        "silent": (False, False, False),
+    }[expected]
+
+
+def test_a_rule_that_only_audits_does_not_soften_a_loss(policy):
+    softened = policy(REFUSE_LOSSES + "tenants:\n- {name: overrides, mode: audit}\n")
+    assert not update(*LOSSES["a tenant's retention"][:2], "--policy", softened)["allowed"]
+
+
+def test_the_ratchet_does_not_apply(policy):
+    """The stored object has an error, which the ratchet lets pass as long as nothing is lost."""
+    flags = ["--policy", policy(REFUSE_LOSSES + "tenants:\n- {name: overrides, ratchet: true, maxTenants: 1}\n")]
+    stored = config_map_of(OWN, "overrides.yaml")
+    assert not update(overrides({}), stored, *flags)["allowed"]
+    assert update(stored, config_map_of(replace(OWN, search_bytes=9000), "overrides.yaml"), *flags)["allowed"]
+    refused = update(stored, overrides(OWN.tenants | {"maps": kept("96h")}), *flags)
+    assert not refused["allowed"] and LOSS in refused["status"]["message"]
