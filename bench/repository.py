@@ -3,7 +3,8 @@
 
 The repository is like those of Flux users: each application has a release, a source, a kustomization and some objects,
 and few of them mention Tempo. Of 1,332 files, one application is Tempo. Further tables have many releases in one file, the
-time to refuse a file that is past a limit, `tenants` beside `check`, and `--render` beside Helm alone.
+time to refuse a file that is past a limit, `tenants` beside `check`, `tenants --base` as the installations grow, and `--render`
+beside Helm alone.
 """
 import concurrent.futures
 import json
@@ -20,10 +21,15 @@ SIZES = (1_332, 10_000, 100_000)
 RELEASES = 1_000
 RENDERS = 20
 TENANTS = 10_000
+COMPARED_INSTALLATIONS = (100, 400, 1_600)
 APPLICATIONS_PER_CLUSTER = 222
 TOOLS = pathlib.Path(__file__).resolve().parents[1] / "tests" / "e2e" / ".cache" / "bin"
 TEMPO_VALUES = "    tempo:\n      retention: 48h\n      per_tenant_overrides:\n        a:\n" \
                "          ingestion: {rate_limit_bytes: 1000000, burst_size_bytes: 2000000}\n"
+COMPOSE_PROJECT = """\
+services:
+  tempo: {image: "grafana/tempo:2.10.8", command: [-config.file=/conf/tempo.yaml], volumes: ["./tempo.yaml:/conf/tempo.yaml"]}
+"""
 # As small as a chart can be, so that Helm's own time is at its shortest.
 OWN_CHART = {
     "Chart.yaml": "{apiVersion: v2, name: own, version: 1.0.0}\n",
@@ -201,11 +207,37 @@ def print_tenants(program: str, runs: int) -> None:
                   f"{statistics.median(own / other for own, other in pairs):8.2f}", flush=True)
 
 
+def write_sites(root: pathlib.Path, sites: int, retention: str) -> None:
+    """Compose projects of one name, so that only their paths tell them apart."""
+    for number in range(sites):
+        directory = root / f"site-{number}"
+        directory.mkdir(parents=True)
+        (directory / "compose.yaml").write_text(COMPOSE_PROJECT)
+        (directory / "tempo.yaml").write_text(OWN_CHART["values.yaml"] + f"compactor: {{compaction: {{block_retention: {retention}}}}}\n")
+
+
+def print_comparisons(program: str, runs: int) -> None:
+    """Every installation loses traces. The time is linear if that for one installation, and the ratio to a listing, stay level."""
+    print(f"\n{'tenants . --base':26}{'ms':>9}{'us/each':>10}{'tenants . ms':>15}{'ratio':>8}")
+    for sites in COMPARED_INSTALLATIONS:
+        with tempfile.TemporaryDirectory() as temporary:
+            root = pathlib.Path(temporary)
+            write_sites(root / "base", sites, "720h")
+            write_sites(root / "head", sites, "48h")
+            pairs = [(measure([program, "tenants", ".", "--base", "../base", "--fail-on", "loss"], root / "head", exit_code=1)[0],
+                      measure([program, "tenants", "."], root / "head")[0]) for _ in range(runs)]
+        seconds = statistics.median(both for both, _ in pairs)
+        print(f"  {f'{sites:,} installations':24}{seconds * 1e3:9,.0f}{seconds * 1e6 / sites:10,.0f}"
+              f"{statistics.median(one for _, one in pairs) * 1e3:15,.0f}"
+              f"{statistics.median(both / one for both, one in pairs):8.2f}", flush=True)
+
+
 def print_all(program: str, runs: int) -> None:
     print_repositories(program, runs)
     print_releases(program, runs)
     print_refusals(program, runs)
     print_tenants(program, runs)
+    print_comparisons(program, runs)
     print_renders(program, runs)
 
 
