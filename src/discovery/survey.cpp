@@ -43,6 +43,8 @@ Installation lone_installation(const FileFacts& facts, const Entry* generated) {
   alone.tool = facts.content == Content::config ? Tool::config : Tool::overrides;
   alone.files = {{.kind = facts.content, .file = facts.file, .is_secret = is_secret}};
   alone.files.back().is_config_map = generated != nullptr && !is_secret;
+  if (generated != nullptr && generated->written.is_labelled_tempo)
+    alone.files.back().version_label = generated->written.version_label;
   alone.has_variables = facts.has_variables;
   return alone;
 }

@@ -93,6 +93,9 @@ struct TempoFile {
   bool is_secret = false;      // kustomize makes a Secret of the file
   bool is_replaced = false;    // an overlay has another text for the key, so this one is not read
   bool is_config_map = false;  // kustomize makes a ConfigMap of the file
+  // Its labels and the file's key there are those by which the webhook knows Tempo's files.
+  bool is_labelled_tempo = false;
+  std::string version_label = {};  // that kustomize gives it
 
   friend bool operator==(const TempoFile&, const TempoFile&) = default;
 };

@@ -66,6 +66,8 @@ void add_use(const discovery::TempoFile& file, View& view) {
   if (file.object.empty())
     reading.holder.is =
         file.is_config_map ? policy::Holder::Is::config_map_to_be : policy::Holder::Is::file;
+  reading.setup.version_label = file.version_label;
+  if (file.is_labelled_tempo) reading.seen_by_webhook = {.version_label = file.version_label};
   if (file.kind == Content::overrides) reading.holder.is_mounted = true;
   const auto format = file.kind == Content::config ? TextFormat::config : TextFormat::overrides;
   if (file.is_replaced)
@@ -78,7 +80,8 @@ bool read_alike(const View& a, const View& b) {
   const Reading& x = a.readings.front();
   const Reading& y = b.readings.front();
   return a.gaps.empty() && b.gaps.empty() && x.setup == y.setup && x.holder.keys == y.holder.keys &&
-         x.replaced == y.replaced && x.namespace_name == y.namespace_name;
+         x.replaced == y.replaced && x.namespace_name == y.namespace_name &&
+         x.seen_by_webhook == y.seen_by_webhook;
 }
 
 void add_view(View view, std::vector<View>& views) {
@@ -110,7 +113,9 @@ void Setups::add(const Installation& installation, const CheckOptions& options) 
       view.installations = {&installation};
       view.gaps = installation.gaps;
       Reading& reading = view.readings.front();
+      std::string label = std::move(reading.setup.version_label);
       reading.setup = setup;
+      reading.setup.version_label = std::move(label);
       if (tells_namespaces_apart_) reading.namespace_name = installation.place.namespace_name;
       if (reading.holder.is == policy::Holder::Is::object) reading.seen_by_webhook.emplace();
       add_view(std::move(view), views_[name]);

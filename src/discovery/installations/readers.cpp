@@ -213,8 +213,8 @@ class ReaderSurvey {
   }
 
   void add_file(const Mounted& mounted, Content kind, Installation& installation) {
-    TempoFile file =
-        mounted.file.empty() ? mounted.entry->written : TempoFile{.file = mounted.file};
+    TempoFile file = mounted.entry != nullptr ? mounted.entry->written : TempoFile();
+    if (!mounted.file.empty()) file.file = mounted.file;
     file.kind = kind;
     const std::string generated = mounted.file.empty() ? "" : mounted.source;
     file.is_secret = generated.starts_with("Secret/");

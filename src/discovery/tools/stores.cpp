@@ -1,7 +1,10 @@
 // The keys of ConfigMaps and Secrets, written out or generated. Knows nothing of who reads them.
 #include <algorithm>
 #include <set>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 #include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
 #include "discovery/text/variables.hpp"
@@ -88,13 +91,34 @@ std::vector<Entry> entries_of(const Value& generator, const Documents& documents
   return entries;
 }
 
+bool is_key_of_tempo(const Entry& entry) {
+  return entry.key == "tempo.yaml" || entry.key == "overrides.yaml";
+}
+
+std::string built_label(const Object& object, const std::string& label) {
+  const auto added = object.labels.find(label);
+  return added == object.labels.end() ? label_at(*object.tree, label) : added->second;
+}
+
+// No manifest shows the labels of a generated ConfigMap, so its entries do.
+std::vector<Entry> generated_entries(const Object& object) {
+  std::vector<Entry> entries = object.generated;
+  if (object.kind != "ConfigMap") return entries;
+  for (Entry& entry : entries) {
+    entry.written.is_labelled_tempo =
+        is_key_of_tempo(entry) && built_label(object, "app.kubernetes.io/name") == "tempo";
+    entry.written.version_label = built_label(object, "app.kubernetes.io/version");
+  }
+  return entries;
+}
+
 }  // namespace
 
 Store store_of(const Object& object, Documents& documents) {
   Store store{.origin = object.origin,
               .name = object.kind + '/' + object.name,
               .release = release_label_of(*object.tree),
-              .entries = object.generated};
+              .entries = generated_entries(object)};
   for (const char* section : {"stringData", "data", "binaryData"}) {
     for (const Member& member : members_at(*object.tree, section))
       store.entries.push_back(entry_of(object, section, member, documents));
@@ -103,9 +127,7 @@ Store store_of(const Object& object, Documents& documents) {
   std::set<std::string_view> keys;
   for (Entry& entry : store.entries)
     if (!entry.is_replaced && !keys.insert(entry.key).second) entry.is_replaced = true;
-  const bool has_files = std::ranges::any_of(store.entries, [](const Entry& entry) {
-    return entry.key == "tempo.yaml" || entry.key == "overrides.yaml";
-  });
+  const bool has_files = std::ranges::any_of(store.entries, is_key_of_tempo);
   if (has_files && label_at(*object.tree, "app.kubernetes.io/name") == "tempo")
     store.tempo_version = label_at(*object.tree, "app.kubernetes.io/version");
   return store;
@@ -125,6 +147,9 @@ std::vector<Generated> generated_by(const Value& kustomization, Documents& docum
           .name = text_at(generator, "name"),
           .generated = entries_of(generator, documents)};
       object.first_namespace = object.origin.place.namespace_name = text_at(generator, "namespace");
+      for (const auto labels : {members_at(kustomization, "generatorOptions.labels"),
+                                members_at(generator, "options.labels")})
+        for (const Member& label : labels) object.labels[label.key] = text_at(label.value, "");
       for (Entry& entry : object.generated)
         entry.layer.holder = is_secret ? Layer::Holder::secret : Layer::Holder::plain;
       note_unknown_keys(generator, "name namespace files literals behavior options type", documents,

@@ -219,6 +219,10 @@ class Transformer {
     object.tree = patched;
     object.address.steps.push_back({{}, std::make_shared<const Address>(at)});
     if (patch->kind == NodeKind::mapping) object.manifests.push_back({patch, at, at.steps.empty()});
+    // The patch wins over the labels that a generator has given.
+    if (!object.generated.empty())
+      for (const Member& label : members_at(*patch, "metadata.labels"))
+        object.labels.erase(label.key);
     for (Entry& entry : object.generated)
       entry.is_replaced |=
           std::ranges::count(members_at(*patch, "data"), entry.key, &Member::key) > 0 ||
@@ -326,6 +330,7 @@ void generate(const Value& kustomization, Documents& documents, std::vector<Obje
     append(base->origin.gaps, made.origin.gaps);
     if (behavior == "replace") base->tree = made.tree;
     for (Entry& entry : base->generated) entry.is_replaced |= behavior == "replace";
+    for (const auto& [label, value] : made.labels) base->labels[label] = value;
     append(made.generated, base->generated);
     base->generated = std::move(made.generated);
   }
