@@ -135,7 +135,8 @@ Plan Planner::plan(std::vector<std::string_view> files, const discovery::ReadFil
     if (text) text = std::string(without_mark(as_utf8(*text).value_or(*text)));
     return text;
   };
-  auto survey = run ? rendered_survey(facts_, std::move(files), decoded, run, plan)
+  const std::string for_helm = namespace_name_ == "default" ? "" : namespace_name_;  // Helm's own
+  auto survey = run ? rendered_survey(facts_, std::move(files), decoded, for_helm, run, plan)
                     : discovery::survey(facts_, std::move(files), decoded);
   plan.installations = std::move(survey.installations);
   for (auto& numbers : discovery::group_files(traits_)) {

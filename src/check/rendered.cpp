@@ -1,6 +1,7 @@
 #include "tempo_admission/check/rendered.hpp"
 
 #include <algorithm>
+#include <string>
 #include <utility>
 #include "tempo_admission/discovery/examine.hpp"
 
@@ -30,11 +31,12 @@ void move_to_render(const Render& render, Installation& one) {
 class RenderedSurvey {
  public:
   RenderedSurvey(std::span<const FileFacts> facts, std::vector<std::string_view> files,
-                 const discovery::ReadFile& read, Rendered& made)
+                 const discovery::ReadFile& read, std::string namespace_name, Rendered& made)
       : facts_(facts),
         read_(read),
+        namespace_name_(std::move(namespace_name)),
         made_(made),
-        survey_(discovery::survey(facts, files, read, Rendering::on)),
+        survey_(discovery::survey(facts, files, read, Rendering::on, namespace_name_)),
         written_(survey_.installations.size()),
         files_(std::move(files)) {
     // The output has all that these say.
@@ -83,8 +85,9 @@ class RenderedSurvey {
     const FileFacts& own = facts.emplace_back(std::move(output));
     auto files = own.is_compose || !own.declared.releases.empty() ? files_ : decltype(files_)();
     files.push_back(own.file);
-    auto inner = discovery::survey(facts, std::move(files), read_,
-                                   own.is_compose ? Rendering::off : Rendering::on);
+    auto inner =
+        discovery::survey(facts, std::move(files), read_,
+                          own.is_compose ? Rendering::off : Rendering::on, namespace_name_);
     if (own.is_compose)
       std::erase_if(inner.installations, [](auto& one) { return one.tool != Tool::compose; });
     return inner;
@@ -168,6 +171,7 @@ class RenderedSurvey {
 
   std::span<const FileFacts> facts_;
   const discovery::ReadFile& read_;
+  std::string namespace_name_;
   Rendered& made_;
   Survey survey_;
   std::size_t written_;  // the number of installations that are not from an output
@@ -179,8 +183,9 @@ class RenderedSurvey {
 }  // namespace
 
 Survey rendered_survey(std::span<const FileFacts> facts, std::vector<std::string_view> files,
-                       const discovery::ReadFile& read, const RunRenders& run, Rendered& made) {
-  return RenderedSurvey(facts, std::move(files), read, made).run(run);
+                       const discovery::ReadFile& read, const std::string& namespace_name,
+                       const RunRenders& run, Rendered& made) {
+  return RenderedSurvey(facts, std::move(files), read, namespace_name, made).run(run);
 }
 
 }  // namespace tempo_admission::check

@@ -179,7 +179,7 @@ std::vector<Layer> other_layers(std::span<const std::string> files,
 }  // namespace
 
 Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> files, ReadFile read,
-              Rendering rendering) {
+              Rendering rendering, const std::string& namespace_name) {
   Documents documents(std::move(read));
   Repository repository(facts, std::move(files), documents);
   const Scopes scopes(repository);
@@ -199,7 +199,7 @@ Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> fi
       doubt_lone_values(result.unread, repository, one.installation);
   append(result.unread, scopes.unfollowed());
   if (rendering == Rendering::on)
-    conclude_with_renders(std::move(found), scopes, repository, result);
+    conclude_with_renders(std::move(found), scopes, namespace_name, repository, result);
   else
     conclude(std::move(found), scopes, repository, result);
   return result;

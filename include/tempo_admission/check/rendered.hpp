@@ -30,6 +30,7 @@ struct Rendered {
 [[nodiscard]] discovery::Survey rendered_survey(std::span<const discovery::FileFacts> facts,
                                                 std::vector<std::string_view> files,
                                                 const discovery::ReadFile& read,
+                                                const std::string& namespace_name,
                                                 const RunRenders& run, Rendered& made);
 
 // Moves all that `run` says about rendered texts to the user's files, and removes its edits.

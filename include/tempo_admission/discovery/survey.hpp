@@ -15,9 +15,11 @@
 namespace tempo_admission::discovery {
 
 // `files` are the names of all files, whether or not they were examined. `read` is asked only for
-// those that something refers to, and for kustomizations and Terraform's files.
+// those that something refers to, and for kustomizations and Terraform's files. Helm is to
+// render a release without a namespace into `namespace_name`, unless that is empty.
 [[nodiscard]] Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> files,
-                            ReadFile read, Rendering rendering = Rendering::off);
+                            ReadFile read, Rendering rendering = Rendering::off,
+                            const std::string& namespace_name = {});
 
 struct NamedValues {
   std::vector<Installation> installations;  // each has a release, of whatever chart

@@ -52,7 +52,8 @@ void conclude(std::vector<Found> found, const Scopes& scopes, Repository& reposi
 
 // As conclude(), but a chart of the user's own that has Tempo is an installation, too. One that
 // cannot be rendered gets a gap that says why, or what to run instead.
-void conclude_with_renders(std::vector<Found> found, const Scopes& scopes, Repository& repository,
+void conclude_with_renders(std::vector<Found> found, const Scopes& scopes,
+                           const std::string& namespace_name, Repository& repository,
                            Survey& result);
 
 }  // namespace tempo_admission::discovery

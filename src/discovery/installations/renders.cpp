@@ -179,11 +179,16 @@ RenderKey key_of_release(const Installation& one) {
 }
 
 // Returns false if the user has to run the tool. Only Helm is needed for a chart among the files.
-Result<bool> add_release_runs(Installation& one, Repository& repository, Render& render) {
+Result<bool> add_release_runs(Installation& one, const std::string& namespace_name,
+                              Repository& repository, Render& render) {
   const auto advice = left_to_user(one);
   if (advice) one.gaps.push_back(*advice);
   if (advice && (one.recipe->chart_file.empty() || one.tool == Tool::helmfile)) return false;
-  return add_helm_runs(*one.recipe, repository, render).map([&] {
+  ChartRecipe recipe = *one.recipe;
+  // kustomize does not pass the namespace of the command that applies its output to Helm.
+  if (recipe.namespace_name.empty() && !is_kustomization(recipe.place.file))
+    recipe.namespace_name = namespace_name;
+  return add_helm_runs(recipe, repository, render).map([&] {
     if (advice && !render.gaps.empty()) render.gaps.push_back(*advice);
     return true;
   });
@@ -193,7 +198,8 @@ using InflatedCharts = std::map<const BuildRecipe*, std::vector<Installation>>;
 
 // Builds come first, because their output has the releases in them, too.
 std::map<RenderKey, Render> renders_for(std::span<Installation> all, const OwnCharts& charts,
-                                        InflatedCharts& inflated, Repository& repository) {
+                                        InflatedCharts& inflated, const std::string& namespace_name,
+                                        Repository& repository) {
   std::map<RenderKey, Render> renders;
   const auto keep = [&](Installation& one, const RenderKey& key, const Result<bool>& added,
                         Render& render) {
@@ -212,7 +218,8 @@ std::map<RenderKey, Render> renders_for(std::span<Installation> all, const OwnCh
         !is_partial(one, charts, repository.documents))
       continue;
     Render render{Renderer::helm, one.place};
-    keep(one, key_of_release(one), add_release_runs(one, repository, render), render);
+    keep(one, key_of_release(one), add_release_runs(one, namespace_name, repository, render),
+         render);
   }
   return renders;
 }
@@ -241,7 +248,8 @@ std::string shell_word(std::string_view path) {
   return std::ranges::all_of(word, is_plain) ? word : in_quotes(word);
 }
 
-void conclude_with_renders(std::vector<Found> found, const Scopes& scopes, Repository& repository,
+void conclude_with_renders(std::vector<Found> found, const Scopes& scopes,
+                           const std::string& namespace_name, Repository& repository,
                            Survey& result) {
   OwnCharts charts = own_charts(result.unread, repository);
   add_own_charts(charts, repository, found);
@@ -255,7 +263,8 @@ void conclude_with_renders(std::vector<Found> found, const Scopes& scopes, Repos
   conclude(std::move(found), scopes, repository, result);
   add_files_left_to_user(repository, result.unread);
   auto& all = result.installations;
-  result.renders = with_installations(renders_for(all, charts, inflated, repository), all);
+  result.renders =
+      with_installations(renders_for(all, charts, inflated, namespace_name, repository), all);
 }
 
 }  // namespace tempo_admission::discovery
