@@ -18,6 +18,7 @@
 #include "tempo_admission/discovery/layers.hpp"
 #include "tempo_admission/discovery/links.hpp"
 #include "tempo_admission/discovery/survey.hpp"
+#include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/helm/operator_files.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
@@ -86,7 +87,8 @@ class ValuesResolver {
  private:
   [[nodiscard]] std::vector<const Installation*> releases();
   [[nodiscard]] std::vector<const yaml::Value*> resources();
-  [[nodiscard]] helm::Settings settings_for(const Installation& installation) const;
+  [[nodiscard]] helm::Settings settings_for(const Installation& installation,
+                                            const yaml::Value& values) const;
   void add_release(const Installation& installation, bool is_shared);
   void add_views(const View& empty, const helm::TenantFiles& made);
   void add_not_judged(const helm::UnreadValue& value, const View& view);
@@ -131,12 +133,16 @@ void ValuesResolver::add_releases() {
     known_.notes.push_back(why_empty_);
 }
 
-helm::Settings ValuesResolver::settings_for(const Installation& installation) const {
+helm::Settings ValuesResolver::settings_for(const Installation& installation,
+                                            const yaml::Value& values) const {
   helm::Settings settings{.chart = options_.chart,
                           .takes_text = takes_text,
                           .has_field = has_field,
                           .is_search = options_.is_search,
                           .image_tag = installation.tempo_version};
+  // Without --values, --chart is for the files that may be values of Tempo, and this one is not.
+  const bool is_declaration = helm::has_short_form(values) && helm::has_form_of_declaration(values);
+  if (is_declaration && !options_.installations.empty()) settings.chart = {};
   if (options_.tempo.upgraded_from && options_.tempo.version)
     settings.upgrade_to = to_string(options_.tempo.version->version);
   return settings;
@@ -159,8 +165,8 @@ void ValuesResolver::add_release(const Installation& installation, bool is_share
     view.lines.emplace();
     note_lines(values.merged, read_.documents, view);
   }
-  const helm::TenantFiles& made = read_.made.emplace_back(
-      helm::tenant_files(values, read_.documents.texts(), settings_for(installation)));
+  const helm::TenantFiles& made = read_.made.emplace_back(helm::tenant_files(
+      values, read_.documents.texts(), settings_for(installation, values.merged)));
   if (merged.is_enabled && !options_.installations.empty())
     known_.frontages[&installation] = discovery::frontage_of({.installation = installation,
                                                               .values = values,
