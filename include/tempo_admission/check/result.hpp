@@ -58,6 +58,7 @@ struct ReportedFinding {
   bool is_new = false;  // the Tempo that runs now does not have this finding
   // It would stop Tempo, but what is not known of the installation may remove it.
   bool may_stop_tempo = false;
+  bool may_be_rejected = false;  // the same for a finding by which Tempo does not load the file
 
   // False if it has no edits, or if they cannot be written in the file.
   [[nodiscard]] bool is_fixable() const {

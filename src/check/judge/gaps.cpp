@@ -63,6 +63,7 @@ void settle(CheckResult& result) {
 void demote(ReportedFinding& found) {
   Diagnostic& what = found.finding.what;
   if (what.stops_tempo()) found.may_stop_tempo = true;
+  if (what.tempo_rejects) found.may_be_rejected = true;
   what.severity = Severity::warning;
   what.tempo_rejects = false;
   what.tempo_fatal = Fatal::never;

@@ -23,9 +23,15 @@ bool is_in_config(std::string_view path) {
          tempo::is_config_section(first_two);
 }
 
+// A gap changes how sure a finding is, and not whose text it is about.
+bool is_rejection(const ReportedFinding& found) {
+  return found.finding.what.tempo_rejects || found.may_be_rejected;
+}
+
 // For a hint that names no path, and whose finding is not at the key that it is about.
-void add_own_key(Diagnostic& what, const TenantFile& file) {
-  const bool needs_other_chart = what.tempo_rejects && what.code != code::config_dies_on_null.code;
+void add_own_key(ReportedFinding& found, const TenantFile& file) {
+  Diagnostic& what = found.finding.what;
+  const bool needs_other_chart = is_rejection(found) && what.code != code::config_dies_on_null.code;
   if (what.hint.empty() || needs_other_chart || !is_in_config(what.path)) return;
   const helm::ValuesKey key = file.key_of(what.path);
   if (key.is_switch) return;
@@ -58,25 +64,28 @@ bool name_keys(Diagnostic& what, const TenantFile& file) {
   return has_path;
 }
 
-void adapt_hint(Diagnostic& what, const TenantFile& file) {
+void adapt_hint(ReportedFinding& found, const TenantFile& file) {
+  Diagnostic& what = found.finding.what;
   if (what.code == code::config_unexpanded_env.code && !file.tempo.how_to_expand.empty())
     what.hint = file.tempo.how_to_expand + ", unless your deployment tool replaces the variable";
   if (!file.key_of) return;
   if (what.code == code::config_dies_on_null.code) what.hint = "give this block its settings";
   if (!name_keys(what, file) &&
       (is_about_absence(what) || what.code == code::config_changed_default.code))
-    add_own_key(what, file);
+    add_own_key(found, file);
 }
 
-void move_to_key(Diagnostic& what, const TenantFile& file, std::string& advice) {
-  const bool blames_tag = what.stops_tempo() && file.tempo.tag_position.known();
+void move_to_key(ReportedFinding& found, const TenantFile& file, std::string& advice) {
+  Diagnostic& what = found.finding.what;
+  const bool stops_tempo = what.stops_tempo() || found.may_stop_tempo;
+  const bool blames_tag = stops_tempo && file.tempo.tag_position.known();
   what.position = blames_tag ? file.tempo.tag_position : Position();
-  if (!what.stops_tempo() && file.key_of) what.position = file.key_of(what.path).position;
+  if (!stops_tempo && file.key_of) what.position = file.key_of(what.path).position;
   if (!what.position.known()) what.position = file.position;
-  if (what.tempo_rejects || (what.stops_tempo() && is_in_config(what.path)))
+  if (is_rejection(found) || (stops_tempo && is_in_config(what.path)))
     what.message = "in the tempo.yaml of the chart: " + what.message;
   const bool is_charts_flag = file.tempo.chart == "tempo" && what.path == "-mem-ballast-size-mbs";
-  if (what.tempo_rejects || is_charts_flag) what.hint = std::exchange(advice, {});
+  if (is_rejection(found) || is_charts_flag) what.hint = std::exchange(advice, {});
 }
 
 // The resource has other names for limits, and people write those; `extraConfig` has Tempo's own.

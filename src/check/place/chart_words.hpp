@@ -14,11 +14,11 @@ namespace tempo_admission::check {
 bool name_keys(Diagnostic& what, const helm::TenantFile& file);
 
 // For a finding in the tempo.yaml `file`.
-void adapt_hint(Diagnostic& what, const helm::TenantFile& file);
+void adapt_hint(ReportedFinding& found, const helm::TenantFile& file);
 
 // Moves a finding about what the chart writes itself to the key that changes it. If Tempo refuses
 // it, the user can only choose another chart or image; the first such finding takes that `advice`.
-void move_to_key(Diagnostic& what, const helm::TenantFile& file, std::string& advice);
+void move_to_key(ReportedFinding& found, const helm::TenantFile& file, std::string& advice);
 
 void word_for_operator(ReportedFinding& found, helm::TenantFile::Kind kind);
 

@@ -24,6 +24,13 @@ void for_each_finding(CheckResult& result, const auto& visit) {
   for (SuppressedReport& one : result.suppressed) visit(one.reported);
 }
 
+// A source map keeps only the finding, and not what it was before a gap made it a warning.
+void take_place(ReportedFinding located, ReportedFinding& found) {
+  located.may_stop_tempo = found.may_stop_tempo;
+  located.may_be_rejected = found.may_be_rejected;
+  found = std::move(located);
+}
+
 // Gives the findings of one answer their lines in its source.
 class AnswerPlacer {
  public:
@@ -37,15 +44,13 @@ class AnswerPlacer {
 
   void place(ReportedFinding& found) {
     policy::Finding& finding = found.finding;
-    if (found.in_file) return;                         // the rule has read the file itself
-    const bool may_stop_tempo = found.may_stop_tempo;  // the map keeps only the finding
+    if (found.in_file) return;  // the rule has read the file itself
     if (finding.key.empty() && (finding.what.position.known() || !subject_.is_object()))
-      found = map_.in_file(std::move(finding));
+      take_place(map_.in_file(std::move(finding)), found);
     else if (form_ != nullptr)
       place_in_values(found);
     else
-      found = map_.locate(finding, answer_.texts[finding.key]);
-    found.may_stop_tempo = may_stop_tempo;
+      take_place(map_.locate(finding, answer_.texts[finding.key]), found);
     if (answer_.result.kind == "Secret" && !found.finding.key.empty()) found.excerpt = {};
     if (view_.made != nullptr && !subject_.made.empty()) reword(found);
   }
@@ -54,12 +59,12 @@ class AnswerPlacer {
   void place_in_values(ReportedFinding& found) {
     policy::Finding& finding = found.finding;
     if (is_in_users_text(finding.what, *form_)) {
-      found = map_.locate(std::move(finding), form_->text);
+      take_place(map_.locate(std::move(finding), form_->text), found);
     } else {
-      move_to_key(finding.what, *form_, advice_);
-      found = map_.in_file(std::move(finding));
+      move_to_key(found, *form_, advice_);
+      take_place(map_.in_file(std::move(finding)), found);
     }
-    adapt_hint(found.finding.what, *form_);
+    adapt_hint(found, *form_);
   }
 
   void reword(ReportedFinding& found) const {
