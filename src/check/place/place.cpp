@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <iterator>
+#include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -121,6 +123,16 @@ void move_to_files(const Source& source, CheckResult& result) {
   });
 }
 
+// One line of `tenantsByName` makes two tokens and two access policies, which share its problems.
+void merge_equal_findings(CheckResult& result) {
+  std::set<std::tuple<Position, std::string, std::string, Severity>> known;
+  std::erase_if(result.findings, [&](const ReportedFinding& found) {
+    const Diagnostic& what = found.finding.what;
+    return found.in_file &&
+           !known.emplace(*found.in_file, what.code, what.message, what.severity).second;
+  });
+}
+
 // A file that any installation makes a Secret of is a secret for all.
 bool is_secret(const Batch& batch, const View& view) {
   return batch.of == Batch::Of::values ? view.is_secret
@@ -133,6 +145,9 @@ CheckResult placed(Answer answer, const View& view, const Batch& batch) {
   for_each_finding(result, [&](ReportedFinding& found) { placer.place(found); });
   if (answer.form != nullptr)
     std::ranges::stable_sort(result.findings, {}, &ReportedFinding::in_file);
+  const auto made = answer.reading->subject->made;
+  if (!made.empty() && made.back().kind == helm::TenantFile::Kind::declared_tenants)
+    merge_equal_findings(result);
   add_patch_edits(*answer.reading->subject, result);
   move_to_files(*batch.source, result);
   for_each_finding(result, [&](ReportedFinding& found) { move_to_container(view, found); });
