@@ -6,7 +6,7 @@ import os
 import pytest
 from generated_values import LIMITS, S3, findings_in, with_key
 from planted_faults import planted
-from repositories import Report, config_map, deployment, text, umbrella, write
+from repositories import Report, config_map, deployment, flux, text, umbrella, write
 from ways_in import WAYS, answer_of, check, policy_flags
 
 DISTRIBUTED = "tempo-distributed@2.26.2"
@@ -87,3 +87,74 @@ def test_a_render_keeps_the_findings_about_values(tmp_path, key, found):
     assert (tmp_path / "ran").exists()
     assert {one["code"] for one in findings_in(json.loads(rendered.stdout))} == found
     assert (answer_of(rendered), rendered.returncode) == (answer_of(plain), plain.returncode)
+
+
+@pytest.mark.parametrize(
+    ("tags", "found"),
+    [
+        ({"distributor": "2.10.8"}, []),
+        ({"distributor": "2.10.8", "querier": "2.10.7"}, []),
+        ({"distributor": "2.10.8", "querier": "2.9.1"}, [("error", "overrides/field-of-other-version")]),
+        ({"querier": "2.9.1"}, [("error", "overrides/field-of-other-version")]),
+    ],
+)
+def test_without_a_release_only_the_tags_in_the_values_count(tmp_path, tags, found):
+    values = BASE | {name: {"image": {"tag": tag}} for name, tag in tags.items()} | {"per_tenant_overrides": OF_2_10}
+    report = Report(tmp_path, {"values.yaml": values}, "--values", "values.yaml")
+    assert [(one["severity"], one["code"]) for one in report.findings] == found
+
+
+@pytest.mark.parametrize("unknown", [{}, {"valuesFrom": [{"kind": "Secret", "name": "elsewhere"}]}], ids=["complete", "partial"])
+def test_an_upgrade_blames_the_chart_for_its_own_fields(tmp_path, unknown):
+    release = flux("2.2.4", chart="tempo", values={"tempo": {"reportingEnabled": False}}, **unknown)
+    plan = check(tmp_path, {"release.yaml": release}, "--upgrade", "3.0", ".").stdout.decode()
+    assert "in the tempo.yaml of the chart: Tempo 3.0 has no field 'compactor'" in plan
+    assert "remove the block" not in plan
+
+
+@pytest.mark.parametrize(
+    ("declared", "flags", "given"),
+    [
+        (None, [], []),
+        (None, ["--namespace", "production"], ["--namespace=production"]),
+        ("", ["--namespace", "production"], ["--namespace=production"]),
+        ("staging", ["--namespace", "production"], ["--namespace=staging"]),
+    ],
+)
+def test_a_release_without_a_namespace_is_rendered_into_that_of_the_flag(tmp_path, declared, flags, given):
+    """`declared` is None for a chart that no release installs. A script stands in for Helm."""
+    output = text(deployment(), config_map({"main.yaml": text({"storage": {"trace": S3}})}))
+    script = f"#!/bin/sh\necho \"$@\" >>'{tmp_path}/arguments'\nexec /bin/cat '{tmp_path}/output'\n"
+    write(tmp_path, {"output": output, "bin/helm": script})
+    (tmp_path / "bin/helm").chmod(0o755)
+    files = {
+        "own/Chart.yaml": {"apiVersion": "v2", "name": "own", "version": "1.0.0"},
+        "own/values.yaml": {"image": "grafana/tempo:2.10.8"},
+        "own/templates/all.yaml": '{{ include "all" . }}\n',
+    }
+    if declared is not None:
+        files["release.yaml"] = with_key(
+            flux(name="tempo", namespace=declared, chart="./own"),
+            "spec.chart.spec.sourceRef",
+            {"kind": "GitRepository", "name": "flux-system"},
+        )
+    check(tmp_path / "files", files, ".", "--render", *flags, env={"PATH": os.fspath(tmp_path / "bin")})
+    assert [word for word in (tmp_path / "arguments").read_text().split() if word.startswith("--namespace")] == given
+
+
+def test_the_two_tokens_of_a_tenant_share_a_finding(tmp_path):
+    report = Report(tmp_path, {"tenants.yaml": "tenantsByName:\n  shop: {}\n  search: {}\n"})
+    assert sorted((one["fileLine"], one["code"]) for one in report.findings) == [(line, "declared/missing-expiration") for line in (2, 3)]
+
+
+@pytest.mark.parametrize(
+    ("given", "code"),
+    [
+        (["."], "declared/missing-expiration"),
+        (["values.yaml", "tenants.yaml"], "declared/missing-expiration"),
+        (["--values", "values.yaml", "tenants.yaml"], "values/ignored-key"),
+    ],
+)
+def test_the_chart_of_the_flag_gets_a_declaration_only_as_its_values(tmp_path, given, code):
+    files = {"values.yaml": BASE, "tenants.yaml": {"tenantsByName": {"shop": {}}}}
+    assert Report(tmp_path, files, *given, "--chart", DISTRIBUTED).warnings == [f"tenants.yaml {code}"]
