@@ -28,6 +28,10 @@ bool is_rejection(const ReportedFinding& found) {
   return found.finding.what.tempo_rejects || found.may_be_rejected;
 }
 
+bool may_stop_tempo(const ReportedFinding& found) {
+  return found.finding.what.stops_tempo() || found.may_stop_tempo;
+}
+
 // For a hint that names no path, and whose finding is not at the key that it is about.
 void add_own_key(ReportedFinding& found, const TenantFile& file) {
   Diagnostic& what = found.finding.what;
@@ -77,7 +81,7 @@ void adapt_hint(ReportedFinding& found, const TenantFile& file) {
 
 void move_to_key(ReportedFinding& found, const TenantFile& file, std::string& advice) {
   Diagnostic& what = found.finding.what;
-  const bool stops_tempo = what.stops_tempo() || found.may_stop_tempo;
+  const bool stops_tempo = may_stop_tempo(found);
   const bool blames_tag = stops_tempo && file.tempo.tag_position.known();
   what.position = blames_tag ? file.tempo.tag_position : Position();
   if (!stops_tempo && file.key_of) what.position = file.key_of(what.path).position;
