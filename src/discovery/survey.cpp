@@ -43,6 +43,8 @@ Installation lone_installation(const FileFacts& facts, const Entry* generated) {
   alone.tool = facts.content == Content::config ? Tool::config : Tool::overrides;
   alone.files = {{.kind = facts.content, .file = facts.file, .is_secret = is_secret}};
   alone.files.back().is_config_map = generated != nullptr && !is_secret;
+  if (generated != nullptr && generated->written.is_labelled_tempo)
+    alone.files.back().version_label = generated->written.version_label;
   alone.has_variables = facts.has_variables;
   return alone;
 }
@@ -177,7 +179,7 @@ std::vector<Layer> other_layers(std::span<const std::string> files,
 }  // namespace
 
 Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> files, ReadFile read,
-              Rendering rendering) {
+              Rendering rendering, const std::string& namespace_name) {
   Documents documents(std::move(read));
   Repository repository(facts, std::move(files), documents);
   const Scopes scopes(repository);
@@ -197,7 +199,7 @@ Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> fi
       doubt_lone_values(result.unread, repository, one.installation);
   append(result.unread, scopes.unfollowed());
   if (rendering == Rendering::on)
-    conclude_with_renders(std::move(found), scopes, repository, result);
+    conclude_with_renders(std::move(found), scopes, namespace_name, repository, result);
   else
     conclude(std::move(found), scopes, repository, result);
   return result;

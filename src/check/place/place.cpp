@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <iterator>
+#include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -24,6 +26,13 @@ void for_each_finding(CheckResult& result, const auto& visit) {
   for (SuppressedReport& one : result.suppressed) visit(one.reported);
 }
 
+// A source map keeps only the finding, and not what it was before a gap made it a warning.
+void take_place(ReportedFinding located, ReportedFinding& found) {
+  located.may_stop_tempo = found.may_stop_tempo;
+  located.may_be_rejected = found.may_be_rejected;
+  found = std::move(located);
+}
+
 // Gives the findings of one answer their lines in its source.
 class AnswerPlacer {
  public:
@@ -37,15 +46,13 @@ class AnswerPlacer {
 
   void place(ReportedFinding& found) {
     policy::Finding& finding = found.finding;
-    if (found.in_file) return;                         // the rule has read the file itself
-    const bool may_stop_tempo = found.may_stop_tempo;  // the map keeps only the finding
+    if (found.in_file) return;  // the rule has read the file itself
     if (finding.key.empty() && (finding.what.position.known() || !subject_.is_object()))
-      found = map_.in_file(std::move(finding));
+      take_place(map_.in_file(std::move(finding)), found);
     else if (form_ != nullptr)
       place_in_values(found);
     else
-      found = map_.locate(finding, answer_.texts[finding.key]);
-    found.may_stop_tempo = may_stop_tempo;
+      take_place(map_.locate(finding, answer_.texts[finding.key]), found);
     if (answer_.result.kind == "Secret" && !found.finding.key.empty()) found.excerpt = {};
     if (view_.made != nullptr && !subject_.made.empty()) reword(found);
   }
@@ -54,12 +61,12 @@ class AnswerPlacer {
   void place_in_values(ReportedFinding& found) {
     policy::Finding& finding = found.finding;
     if (is_in_users_text(finding.what, *form_)) {
-      found = map_.locate(std::move(finding), form_->text);
+      take_place(map_.locate(std::move(finding), form_->text), found);
     } else {
-      move_to_key(finding.what, *form_, advice_);
-      found = map_.in_file(std::move(finding));
+      move_to_key(found, *form_, advice_);
+      take_place(map_.in_file(std::move(finding)), found);
     }
-    adapt_hint(found.finding.what, *form_);
+    adapt_hint(found, *form_);
   }
 
   void reword(ReportedFinding& found) const {
@@ -116,6 +123,16 @@ void move_to_files(const Source& source, CheckResult& result) {
   });
 }
 
+// One line of `tenantsByName` makes two tokens and two access policies, which share its problems.
+void merge_equal_findings(CheckResult& result) {
+  std::set<std::tuple<Position, std::string, std::string, Severity>> known;
+  std::erase_if(result.findings, [&](const ReportedFinding& found) {
+    const Diagnostic& what = found.finding.what;
+    return found.in_file &&
+           !known.emplace(*found.in_file, what.code, what.message, what.severity).second;
+  });
+}
+
 // A file that any installation makes a Secret of is a secret for all.
 bool is_secret(const Batch& batch, const View& view) {
   return batch.of == Batch::Of::values ? view.is_secret
@@ -128,6 +145,9 @@ CheckResult placed(Answer answer, const View& view, const Batch& batch) {
   for_each_finding(result, [&](ReportedFinding& found) { placer.place(found); });
   if (answer.form != nullptr)
     std::ranges::stable_sort(result.findings, {}, &ReportedFinding::in_file);
+  const auto made = answer.reading->subject->made;
+  if (!made.empty() && made.back().kind == helm::TenantFile::Kind::declared_tenants)
+    merge_equal_findings(result);
   add_patch_edits(*answer.reading->subject, result);
   move_to_files(*batch.source, result);
   for_each_finding(result, [&](ReportedFinding& found) { move_to_container(view, found); });
