@@ -324,8 +324,9 @@ int run_with_base(CheckCommand command, const policy::Policy& policy) {
   tree->attach(after, BaseTree::Side::today);
   const auto pairs = check::pair_installations(before, after);
   old.follow(pairs);
-  return judge_all(command, policy, inputs,
-                   check::compare(policy, command.options, before, after, pairs), &old);
+  return judge_all(
+      command, policy, inputs,
+      check::compare(policy, command.options, before, after, pairs, check::Errors::reported), &old);
 }
 
 }  // namespace

@@ -2,12 +2,12 @@ add_room(check
   SOURCES
     check.cpp
     compare/change_rules.cpp
+    compare/comparison.cpp
     compare/harmful_edits.cpp
     compare/hidden_errors.cpp
     compare/pairing.cpp
     compare/unjudged_changes.cpp
     compare/unpinned_images.cpp
-    comparison.cpp
     endpoints.cpp
     engine.cpp
     fix/edited_text.cpp

@@ -102,8 +102,21 @@ class ReadSetup {
   bool has_unreadable_config_ = false;
 };
 
-bool has_secret(const Setup& setup) {
-  return std::ranges::any_of(setup.texts, &Text::is_secret);
+// A claim of the same name in another namespace is another volume.
+void leave_claims_behind(Keeping& keeping) {
+  if (!keeping.volume.text.empty()) keeping.volume.text += " in another namespace";
+  keeping.bundled_store.clear();
+}
+
+// What a chart has only by default is known well enough to see that an edit makes it longer.
+bool makes_default_longer(const Harm& harm) {
+  return harm.to == Harm::To::retention && harm.before->text.empty() && harm.after->text.empty() &&
+         harm.before->number > 0 && harm.after->number >= harm.before->number;
+}
+
+bool has_secret(const Change& change) {
+  return std::ranges::any_of(change.before.texts, &Text::is_secret) ||
+         std::ranges::any_of(change.after.texts, &Text::is_secret);
 }
 
 }  // namespace
@@ -113,13 +126,16 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   const ReadSetup before(policy.model(), change.before, ReadSetup::Is::running);
   const ReadSetup after(policy.model(), change.after, ReadSetup::Is::planned);
   // Running pods go on with what they have read.
-  if (after.is_unreadable()) return {};
+  if (after.is_unreadable() && (!change.hides_errors || before.is_unreadable())) return {};
   const Keeping kept = before.keeping();
-  const Keeping keeps = after.keeping();
-  std::vector<Harm> harms = harms_between(kept, keeps);
+  Keeping keeps = after.keeping();
+  if (change.changes_namespace) leave_claims_behind(keeps);
+  const Setting unread{.missing = std::string(new_file_is_refused)};
+  std::vector<Harm> harms = after.is_unreadable()
+                                ? std::vector{unknown_harm(Harm::To::unseen_blocks, unread)}
+                                : harms_between(kept, keeps);
   if (!change.is_upgrade && after.is_refused()) doubt_all(harms, new_file_is_refused);
-  const Occasion occasion{change.namespace_name, change.chart, change.now,
-                          has_secret(change.before) || has_secret(change.after)};
+  const Occasion occasion{change.namespace_name, change.chart, change.now, has_secret(change)};
   std::vector<Loss> losses = losses_of(policy.model(), occasion, std::move(harms));
   for (Loss& loss : losses) {
     if (loss.text == nullptr) loss.text = change.after.text(loss.file);
@@ -134,8 +150,7 @@ std::optional<Loss> unknown_change(const Policy& policy, std::string_view namesp
                                    std::string hint) {
   if (policy.model().loss_mode == Mode::off) return std::nullopt;
   const Setting unknown{.missing = "nothing is known"};
-  const Harm harm{
-      .to = Harm::To::storage, .before = &unknown, .after = &unknown, .missing = unknown.missing};
+  const Harm harm = unknown_harm(Harm::To::storage, unknown);
   Loss loss = losses_of(policy.model(), {namespace_name, {}, now}, {harm}).front();
   Finding& finding = loss.finding;
   finding.rule = "check";
@@ -151,9 +166,9 @@ bool may_lose_traces(const Policy& policy, const Change& change) {
   if (before.is_unreadable() || after.is_unreadable()) return false;
   const Keeping kept = before.keeping();
   const Keeping keeps = after.keeping();
-  // No Tempo has run with a file that all refuse, so its storage and its unknowns say nothing.
+  // No Tempo has run with a file that all refuse, so its unknowns say nothing.
   const auto counts = [&](const Harm& harm) {
-    return !before.is_refused() || (harm.to == Harm::To::retention && harm.missing.empty());
+    return harm.missing.empty() || (!before.is_refused() && !makes_default_longer(harm));
   };
   return std::ranges::any_of(harms_between(kept, keeps), counts);
 }

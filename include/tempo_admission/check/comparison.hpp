@@ -34,11 +34,14 @@ struct Pairing {
 // number. One that an overlay has split off is paired with the one that it was a part of.
 [[nodiscard]] std::vector<Pairing> pair_installations(const State& before, const State& after);
 
+// Whether the caller also reports the errors of the new files.
+enum class Errors : bool { reported, hidden };
+
 // Reports lost traces, and what the policy's rules about changes refuse. There is one result for
 // each installation that has a finding.
 [[nodiscard]] CheckReport compare(const policy::Policy& policy, const CheckOptions& options,
                                   const State& before, const State& after,
-                                  const std::vector<Pairing>& pairs);
+                                  const std::vector<Pairing>& pairs, Errors errors);
 
 // Reports the traces that the upgrade of the options loses. `after` was resolved with these
 // options, and `before` without an upgrade.

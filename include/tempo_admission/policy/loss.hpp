@@ -26,6 +26,9 @@ struct Change {
   std::optional<std::chrono::sys_seconds> now = {};
   // The files are those of today, read by a later Tempo: what it refuses will be taken out.
   bool is_upgrade = false;
+  bool changes_namespace = false;  // claims stay behind in the old one
+  // Nobody reports the errors of the new files, so one that cannot be read is change/not-known.
+  bool hides_errors = false;
 };
 
 // A finding of change/loses-traces or change/not-known.

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 #include <vector>
-#include "app/report/report.hpp"
+#include "tempo_admission/check/result.hpp"
 
 namespace tempo_admission::app {
 
@@ -22,7 +22,7 @@ struct FoundFile {
 struct FoundFiles {
   std::vector<FoundFile> files;     // in the order given, each once; those of one search by name
   std::vector<std::string> others;  // in the directories; only a reference makes them count
-  SkippedFiles skipped;
+  check::SkippedFiles skipped;
   std::vector<std::string> failures;  // "WHAT: why nothing was found"
 };
 

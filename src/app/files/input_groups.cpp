@@ -168,29 +168,34 @@ void note_unrelated(std::span<const FoundFile> files, Inputs& inputs) {
     if (!related.contains(mention.place.file)) inputs.possible_clients.insert(mention.place.file);
 }
 
-}  // namespace
-
-Inputs find_inputs(const CheckCommand& command, std::size_t threads) {
-  const bool has_kind = command.options.input != InputKind::manifests;
-  const bool are_values = command.options.input == InputKind::helm_values;
-  auto found = find_files(command.files,
-                          !has_kind    ? Searched::directories
-                          : are_values ? Searched::nothing
-                                       : Searched::patterns,
-                          command.excluded);
-  Inputs inputs;
-  inputs.failures = std::move(found.failures);
-  inputs.is_search = !std::ranges::all_of(found.files, &FoundFile::is_named);
+// Files of values are the layers of one release; any other file stands alone.
+void plan_by_flag(std::span<const FoundFile> files, InputKind kind, Inputs& inputs) {
   auto& groups = inputs.plan.groups;
-  if (!has_kind) plan_by_content(command, found.files, found.others, threads, inputs);
-  for (const FoundFile& file : has_kind ? std::span(found.files) : std::span<FoundFile>()) {
-    if (groups.empty() || !are_values) groups.emplace_back();
+  for (const FoundFile& file : files) {
+    if (groups.empty() || kind != InputKind::helm_values) groups.emplace_back();
     groups.back().files.push_back(file.name);
     ++groups.back().new_files;
     if (!is_output_of_command(file.name) || inputs.piped.contains(file.name)) continue;
     if (auto text = read_input(file.name)) inputs.piped[file.name] = *std::move(text);
   }
-  for (const check::Group& group : groups) inputs.files += group.new_files;
+}
+
+}  // namespace
+
+Inputs find_inputs(const CheckCommand& command, std::size_t threads) {
+  const bool has_kind = command.options.input != InputKind::manifests;
+  const bool are_values = command.options.input == InputKind::helm_values;
+  const Searched with_kind = are_values ? Searched::nothing : Searched::patterns;
+  auto found =
+      find_files(command.files, has_kind ? with_kind : Searched::directories, command.excluded);
+  Inputs inputs;
+  inputs.failures = std::move(found.failures);
+  inputs.is_search = !std::ranges::all_of(found.files, &FoundFile::is_named);
+  if (has_kind)
+    plan_by_flag(found.files, command.options.input, inputs);
+  else
+    plan_by_content(command, found.files, found.others, threads, inputs);
+  for (const check::Group& group : inputs.plan.groups) inputs.files += group.new_files;
   inputs.plan.report.skipped = found.skipped;
   if (inputs.is_search) note_unrelated(found.files, inputs);
   return inputs;

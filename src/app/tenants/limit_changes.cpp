@@ -176,7 +176,8 @@ void print_as_list(const std::vector<Facts>& losses, const std::vector<Facts>& c
 int print_changes(const policy::Policy& policy, const check::State& before,
                   const check::State& after, const TenantsCommand& command) {
   const auto pairs = check::pair_installations(before, after);
-  CheckReport report = check::compare(policy, command.options, before, after, pairs);
+  CheckReport report =
+      check::compare(policy, command.options, before, after, pairs, check::Errors::hidden);
   keep_losses(command, report);
   redact_urls(report);
 

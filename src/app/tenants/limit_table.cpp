@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 #include "app/output.hpp"
+#include "app/policy_source.hpp"
 #include "app/report/markdown_text.hpp"
 #include "app/report/report.hpp"
 #include "app/terminal_text.hpp"

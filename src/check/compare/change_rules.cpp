@@ -36,19 +36,26 @@ std::string without_tenants(const TextSource& source, const policy::Text& text) 
   return dump(object);
 }
 
+// As JSON; empty if it is deleted, and nullopt if it is not known what is there now.
+std::optional<std::string> object_after(const TextSource& stored, const Installed* after,
+                                        policy::TextFormat format) {
+  if (after == nullptr) return "";
+  if (const TextSource* written = holder_in(after, format)) return written->object;
+  const policy::Text* text = after->setup.text(format);
+  if (text == nullptr) return std::nullopt;
+  return stored.holder.is == policy::Holder::Is::object ? "" : without_tenants(stored, *text);
+}
+
 }  // namespace
 
 policy::Decision decide_update(const policy::Policy& policy, const CheckOptions& options,
                                const Installed& before, const Installed* after,
                                policy::TextFormat format) {
   const TextSource* stored = holder_in(&before, format);
-  const TextSource* written = holder_in(after, format);
-  if (stored == nullptr || (written != nullptr && written->object == stored->object)) return {};
-  const policy::Text* text = after != nullptr ? after->setup.text(format) : nullptr;
-  if (after != nullptr && text == nullptr) return {};  // it is not known what is there now
-  std::string json = written != nullptr ? written->object : "";
-  if (written == nullptr && text != nullptr && stored->holder.is != policy::Holder::Is::object)
-    json = without_tenants(*stored, *text);
+  if (stored == nullptr) return {};
+  const auto new_object = object_after(*stored, after, format);
+  if (!new_object || *new_object == stored->object) return {};
+  const std::string& json = *new_object;
   kube::JsonReader old_reader;
   kube::JsonReader new_reader;
   kube::AdmissionRequest request;

@@ -1,12 +1,13 @@
 #include "policy/answer/answer.hpp"
 
 #include <algorithm>
+#include <cstdint>
 #include <set>
 #include <utility>
 
 #include "policy/answer/finding_text.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/status.hpp"
-#include "tempo_admission/policy/loss.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -83,22 +84,24 @@ Finding all_missing(const Finding& first, const std::vector<Finding>& findings,
   return line;
 }
 
+// Losses come first, and then what would be denied, so that they are not cut.
+enum class Rank : std::uint8_t { loss, error, warning };
+
+Rank rank_of(const Diagnostic& what) {
+  if (what.code == code::change_loses_traces.code) return Rank::loss;
+  return what.severity == Severity::error ? Rank::error : Rank::warning;
+}
+
 }  // namespace
 
 std::vector<std::string> caller_warnings(const std::vector<Finding>& findings,
                                          std::string_view object_name) {
   std::vector<std::string> warnings;
   std::size_t more = 0;
-  // Losses come first, and then what would be denied, so that they are not cut.
-  for (const auto& finding : findings)
-    if (finding.mode >= Mode::warn && !denies(finding) && is_about_loss(finding.what))
-      add(finding, object_name, warnings, more);
-  for (const auto severity : {Severity::error, Severity::warning}) {
+  for (const auto rank : {Rank::loss, Rank::error, Rank::warning}) {
     std::set<Mode> with_line;  // of missing annotations
     for (const auto& finding : findings) {
-      if (finding.mode < Mode::warn || denies(finding) || finding.what.severity != severity)
-        continue;
-      if (is_about_loss(finding.what)) continue;
+      if (finding.mode < Mode::warn || denies(finding) || rank_of(finding.what) != rank) continue;
       if (finding.missing.empty())
         add(finding, object_name, warnings, more);
       else if (with_line.insert(finding.mode).second)

@@ -38,4 +38,9 @@ struct Harm {
 // In the order: storage, then tenants by name, then all other tenants.
 [[nodiscard]] std::vector<Harm> harms_between(const Keeping& before, const Keeping& after);
 
+// For a change of which nothing is known. Borrows `unknown`, which says what is missing.
+[[nodiscard]] inline Harm unknown_harm(Harm::To to, const Setting& unknown) {
+  return {.to = to, .before = &unknown, .after = &unknown, .missing = unknown.missing};
+}
+
 }  // namespace tempo_admission::policy

@@ -21,8 +21,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-constexpr std::size_t max_loss_findings = 20;    // those beyond are one finding for each code
-constexpr std::size_t max_confirmed_names = 50;  // in one printed suppression
+constexpr std::size_t max_loss_findings = 20;      // those beyond are one finding for each code
+constexpr std::size_t max_confirmed_bytes = 6000;  // of the names in one printed suppression
 constexpr std::chrono::days time_to_confirm{7};
 
 std::string_view code_of(const Harm& harm) {
@@ -70,9 +70,16 @@ std::string quoted_list(const std::vector<std::string_view>& names) {
 // The entry of `suppressions` that confirms these harms, and no others.
 std::string confirmation_for(std::span<const Harm> harms, const Occasion& occasion) {
   std::vector<std::string_view> blocks;
-  for (const Harm& harm : harms)
-    if (!harm.changed_block.empty() && blocks.size() < max_confirmed_names)
+  std::size_t bytes = 0;
+  std::size_t left_out = 0;
+  for (const Harm& harm : harms) {
+    if (harm.changed_block.empty()) continue;
+    bytes += harm.changed_block.size() + std::string_view(R"("", )").size();
+    if (bytes <= max_confirmed_bytes)
       blocks.push_back(harm.changed_block);
+    else
+      ++left_out;
+  }
   std::string entry = "- {code: " + std::string(code_of(harms.front()));
   if (!occasion.namespace_name.empty())
     entry += ", namespaces: " + quoted_list({occasion.namespace_name});
@@ -82,7 +89,9 @@ std::string confirmation_for(std::span<const Harm> harms, const Occasion& occasi
     const auto last_day = std::chrono::floor<std::chrono::days>(*occasion.now) + time_to_confirm;
     entry += ", until: \"" + text_of_day(last_day) + '"';
   }
-  return entry + ", reason: intended}";
+  entry += ", reason: intended}";
+  if (left_out == 0) return entry;
+  return entry + "  # the next run prints an entry for " + counted(left_out, "other tenant");
 }
 
 // Harms with one cause.

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -67,6 +69,17 @@ bool is_around(const tempo::Field& block, std::string_view field) {
   return block.path.empty() || is_at_or_below(field, block.path);
 }
 
+// "the variable KEEP" for "${KEEP:-720h}" and for "$(KEEP)".
+std::string first_variable_in(std::string_view text) {
+  constexpr std::size_t max_name_bytes = 64;
+  const auto start = text.find_first_not_of("${(", text.find('$'));
+  if (start == text.npos) return "a variable";
+  const std::string_view rest = text.substr(start, max_name_bytes);
+  const auto is_in_name = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; };
+  const std::string name(rest.begin(), std::ranges::find_if_not(rest, is_in_name));
+  return name.empty() ? "a variable" : "the variable " + name;
+}
+
 std::string text_of_value(const tempo::FieldValue& value) {
   return std::visit(
       [](const auto& held) {
@@ -113,9 +126,9 @@ Setting Settings::from_environment(std::string text, Position position) const {
     }
     if (!values.empty()) break;
   }
+  std::string missing = "the value comes from " + first_variable_in(text);
   text += values.empty() || !names_variables ? values + of_any_name : values;
-  return {
-      .text = std::move(text), .missing = "the value comes from a variable", .position = position};
+  return {.text = std::move(text), .missing = std::move(missing), .position = position};
 }
 
 Setting Settings::of_value(const tempo::FieldValue& value) const {

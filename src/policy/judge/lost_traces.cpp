@@ -141,6 +141,12 @@ class ObjectSide {
   const ConfigMapText* tenants_;
 };
 
+// If the new file cannot be read, running pods go on with what they have, and no new one starts.
+bool may_lose(const ObjectSide& before, const ObjectSide& after) {
+  return !before.is_same(after) && !after.is_unreadable() &&
+         before.has_config() == after.has_config();
+}
+
 void add_loss(Loss loss, std::string_view key, ConfigMapUnderRule& judged) {
   Finding& finding = loss.finding;
   finding.rule = judged.rule.name;
@@ -166,17 +172,12 @@ void note_lost_traces(std::span<ConfigMapUnderRule* const> judged) {
   const ObjectSide before(of_config, of_tenants, readings.before,
                           &ConfigMapUnderRule::stored_version);
   const ObjectSide after(of_config, of_tenants, readings.after, &ConfigMapUnderRule::new_version);
-  // Running pods go on with what they have read, and no new one starts.
-  if (before.is_same(after) || after.is_unreadable() || before.has_config() != after.has_config())
-    return;
+  if (!may_lose(before, after)) return;
   const Keeping kept = before.keeping();
   const Keeping keeps = after.keeping();
   const Setting unread{.missing = "the files are too large to compare"};
   const auto steps = steps_of(before.instructions(any->model) + after.instructions(any->model));
-  std::vector<Harm> harms{{.to = Harm::To::unseen_blocks,
-                           .before = &unread,
-                           .after = &unread,
-                           .missing = unread.missing}};
+  std::vector<Harm> harms{unknown_harm(Harm::To::unseen_blocks, unread)};
   if (readings.before.effort().spend(steps, "looking for lost traces"))
     harms = harms_between(kept, keeps);
   if (after.is_refused()) doubt_all(harms, new_file_is_refused);

@@ -422,14 +422,23 @@ def test_other_settings_move_to_their_new_places(text, fixed):
 
 @pytest.mark.parametrize("text", [
     "ingester:\n  max_block_duration: 5m\ntarget: all\n",
-    "compactor: {compaction: {block_retention: 2160h}}\ntarget: all\n",
-    COMPACTOR + "backend_worker:\n  compaction:\n    block_retention: 1h\n",
+    "compactor: {compaction: {compaction_window: 2h}}\ntarget: all\n",
+    "compactor:\n  compaction:\n    compaction_window: 2h\nbackend_worker:\n  compaction:\n    compaction_window: 3h\n",
 ])
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])
 def test_fix_fails_while_a_value_is_only_commented_out(text, encoding):
     first = fix_config(text.encode(encoding))
     assert (first.returncode, fix_config(first.stdout).returncode) == (1, 1)
     assert fix_config(first.stdout.decode(encoding).replace("# tempo-admission: ", "# done: ")).returncode == 0
+
+
+@pytest.mark.parametrize("text", [
+    "compactor: {compaction: {block_retention: 2160h}}\ntarget: all\n",
+    COMPACTOR + "backend_worker:\n  compaction:\n    block_retention: 1h\n",
+])
+def test_a_retention_that_cannot_move_is_not_commented_out(text):
+    done = fix_config(text.encode())
+    assert (done.returncode, done.stdout.decode()) == (1, text) and b"stored traces may be lost" in done.stderr
 
 
 def test_an_upgrade_is_planned_then_done(file):

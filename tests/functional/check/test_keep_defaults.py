@@ -158,9 +158,9 @@ def test_a_flat_tenant_gets_sections_or_else_flat_names(tree):
 
 
 def test_what_the_tenant_sets_stays_even_if_it_is_misspelled(tree):
-    tree.write(compose(SHOP + "  compaction: {block_retension: 48h}\n  global: {max_bytes_per_trace: 0}\n"))
+    tree.write(compose(SHOP + "  compaction: {block_retension: 960h}\n  global: {max_bytes_per_trace: 0}\n"))
     tree.keep()
-    assert tree.tenants()["shop"] == {**KEPT, "compaction": {"block_retention": "48h"}, "global": {"max_bytes_per_trace": 0}}
+    assert tree.tenants()["shop"] == {**KEPT, "compaction": {"block_retention": "960h"}, "global": {"max_bytes_per_trace": 0}}
 
 
 def test_a_tenant_without_rates_gets_those_of_the_defaults(tree):
@@ -171,10 +171,10 @@ def test_a_tenant_without_rates_gets_those_of_the_defaults(tree):
 
 def test_variables_are_copied_and_hide_nothing_else(tree):
     tree.write(compose(SHOP.replace(RATES, "ingestion:\n    rate_limit_bytes: ${RATE}\n    burst_size_bytes: 60000000"),
-                       "compaction:\n  block_retention: ${KEEP:-720h}\n", ", -config.expand-env=true"))
+                       "compaction:\n  compaction_window: ${WINDOW:-2h}\n", ", -config.expand-env=true"))
     assert len(tree.lost()) == 1
     tree.keep()
-    assert tree.tenants()["shop"]["compaction"] == {"block_retention": "${KEEP:-720h}"}
+    assert tree.tenants()["shop"]["compaction"] == {"compaction_window": "${WINDOW:-2h}"}
 
 
 def test_the_encoding_and_the_line_ends_stay(tree):
@@ -184,11 +184,11 @@ def test_the_encoding_and_the_line_ends_stay(tree):
     assert yaml.safe_load(text)["overrides"]["shop"] == KEPT and text.count("\n") == text.count("\r\n")
 
 
-def test_a_credential_is_written_and_never_shown(tree):
+def test_a_credential_is_neither_copied_nor_shown(tree):
     tree.write(compose(defaults="metrics_generator: {remote_write_headers: {Authorization: hunter2x}}\n"))
     for more in (["--diff"], ["--diff", "--format", "json"], ["--diff", "--format", "sarif"], []):
         assert "hunter2x" not in tree.keep(*more, ".")
-    assert tree.tenants()["shop"]["metrics_generator"] == {"remote_write_headers": {"Authorization": "hunter2x"}}
+    assert "metrics_generator" not in tree.tenants()["shop"]
 
 
 def test_nothing_is_copied_from_a_secret(tree):

@@ -213,21 +213,22 @@ def test_declared_tenants_have_their_tokens(tmp_path):
 
 
 def test_a_change_lists_a_shorter_retention_first(tmp_path):
-    write(tmp_path / "main", {**COMPOSED, "overrides.yaml": "overrides: {}\n"})
-    lines = output(tmp_path / "new", COMPOSED, ".", "--base", "../main").splitlines()
-    assert lines[0] == "shop: retention 30d → 14d, traces older than that are deleted"
+    files = {**COMPOSED, "tempo.yaml": "multitenancy_enabled: true\n" + CONFIG}
+    write(tmp_path / "main", {**files, "overrides.yaml": "overrides: {}\n"})
+    lines = output(tmp_path / "new", files, ".", "--base", "../main").splitlines()
+    assert lines[0] == "shop: retention 30d → 14d; traces older than 14d are deleted [change/loses-traces]"
     assert "shop: trace size 8 MB → none" in lines and all(line.startswith("shop: ") for line in lines)
 
 
 def test_moved_lines_and_other_units_change_nothing(tmp_path):
     write(tmp_path / "main", {**COMPOSED, "tempo.yaml": "\n" + CONFIG.replace("30d", "720h")})
-    assert json.loads(output(tmp_path / "new", COMPOSED, "--base", "../main", "--format", "json")) == {"changes": []}
+    assert json.loads(output(tmp_path / "new", COMPOSED, "--base", "../main", "--format", "json")) == {"losses": [], "changes": []}
 
 
 def test_an_installation_that_comes_or_goes_is_a_change(tmp_path):
     write(tmp_path / "main", {**COMPOSED, "old.yaml": RELEASE})
-    lines = output(tmp_path / "new", {**COMPOSED, "new.yaml": RELEASE}, ".", "--base", "../main").splitlines()
-    assert [line.split(":")[0] for line in lines] == ["the installation is new (new.yaml", "the installation is gone (../main/old.yaml"]
+    assert "the installation is gone (../main/old.yaml" in output(tmp_path / "new", COMPOSED, ".", "--base", "../main")
+    assert output(tmp_path / "main", COMPOSED, ".", "--base", "../new").startswith("the installation is new (old.yaml")
 
 
 @pytest.mark.parametrize(("broken", "message"), [("main", "the limits of the base are not known"), ("new", "the limits are not known")])

@@ -35,7 +35,9 @@ def test_every_help_fits_100_columns_and_has_each_variable_beside_its_flag():
     assert [line for line in lines if len(line) > 100] == []
     flags = [line for line in lines if line.startswith("  -") and not line.startswith(("  -h,", "  --version"))]
     assert len(flags) > 50
-    assert [line for line in flags if "[TEMPO_ADMISSION_" not in line] == []
+    # A variable that is set for `check` must not fail `tenants`.
+    of_tenants = "  --fail-on error|warning|not-judged|loss|never (default never)"
+    assert [line for line in flags if "[TEMPO_ADMISSION_" not in line] == [of_tenants]
 
 
 @pytest.mark.parametrize("written, meant", [("--tempo-verison=3.0", "--tempo-version"), ("--fial-on", "--fail-on"), ("-fix", "--fix")])

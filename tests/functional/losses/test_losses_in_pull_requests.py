@@ -205,7 +205,7 @@ def test_an_installation_is_compared_with_itself(tmp_path, layout, after, expect
     assert PullRequest(tmp_path, layout(PLAIN, False), layout(after, True)).said() == expected
 
 
-@pytest.mark.parametrize("rest", [{}, below("trial", helm_release(TRIAL))], ids=["the only one", "one of two"])
+@pytest.mark.parametrize("rest", [{"ci.yaml": "steps: []\n"}, below("trial", helm_release(TRIAL))], ids=["the only one", "one of two"])
 def test_an_installation_that_is_gone_is_reported(tmp_path, rest):
     [(code, message)] = PullRequest(tmp_path, rest | below("live", helm_release(PLAIN)), rest | {"README.md": "Moved.\n"}).said()
     assert code == NOT_KNOWN and "gone" in message

@@ -35,6 +35,18 @@ CheckResult result_for(const Installed& one, const CheckOptions& options) {
   return result;
 }
 
+// Objects without a namespace are read as if they were in "default", so that name says nothing.
+std::string named_namespace(const Installed& one) {
+  const std::string space = one.namespace_name();
+  return space == "default" ? "" : space;
+}
+
+bool changes_namespace(const Pairing& pair) {
+  const std::string before = named_namespace(*pair.before);
+  const std::string after = named_namespace(*pair.after);
+  return !before.empty() && !after.empty() && before != after;
+}
+
 bool has_secret(const Installed& one) {
   return std::ranges::any_of(one.setup.texts, &policy::Text::is_secret);
 }
@@ -49,6 +61,8 @@ ReportedFinding in_its_file(policy::Finding finding, const Installed& one,
   if (const Place place = source.place_of(*text, position); place.line > 0) {
     found.file = place.file;
     found.in_file = Position{place.line, text->origin->in_file(position)->column};
+  } else {
+    found.finding.what.position = {};  // a line of what a chart renders helps nobody
   }
   return found;
 }
@@ -65,23 +79,23 @@ void add_to(CheckResult& result, ReportedFinding found, const std::string* suppr
 
 class Comparer {
  public:
-  Comparer(const policy::Policy& policy, const CheckOptions& options)
-      : policy_(policy), options_(options) {}
+  Comparer(const policy::Policy& policy, const CheckOptions& options, Errors errors)
+      : policy_(policy), options_(options), errors_(errors) {}
 
   // `before` is the setup of pair.before, with its version.
   void add_losses(const Pairing& pair, const policy::Setup& before, CheckResult& result) const {
     const Installed& one = *pair.after;
     const policy::Setup after = settled_setup(policy_, options_.tempo, one);
-    // Objects without a namespace are read as if they were in "default".
-    std::string space = one.namespace_name();
-    if (space.empty() || space == "default")
-      space = options_.names_namespace() ? options_.namespace_name : "";
+    std::string space = named_namespace(one);
+    if (space.empty() && options_.names_namespace()) space = options_.namespace_name;
     const policy::Change change{.before = before,
                                 .after = after,
                                 .namespace_name = space,
                                 .chart = helm::base_name(one.installation.chart.name),
                                 .now = options_.now,
-                                .is_upgrade = options_.tempo.upgraded_from.has_value()};
+                                .is_upgrade = options_.tempo.upgraded_from.has_value(),
+                                .changes_namespace = changes_namespace(pair),
+                                .hides_errors = errors_ == Errors::hidden};
     for (policy::Loss& loss : decide(policy_, change)) {
       loss.finding.rule = "check";
       loss.finding.key = loss.file == TextFormat::config ? config_key : "overrides.yaml";
@@ -142,6 +156,7 @@ class Comparer {
 
   const policy::Policy& policy_;
   const CheckOptions& options_;
+  Errors errors_;
 };
 
 bool keep_if_found(CheckResult result, CheckReport& report) {
@@ -153,8 +168,8 @@ bool keep_if_found(CheckResult result, CheckReport& report) {
 }  // namespace
 
 CheckReport compare(const policy::Policy& policy, const CheckOptions& options, const State& before,
-                    const State& after, const std::vector<Pairing>& pairs) {
-  const Comparer comparer(policy, options);
+                    const State& after, const std::vector<Pairing>& pairs, Errors errors) {
+  const Comparer comparer(policy, options, errors);
   CheckReport report;
   std::set<std::string> reported;  // files
   for (const Pairing& pair : pairs)
@@ -178,7 +193,7 @@ CheckReport compare(const policy::Policy& policy, const CheckOptions& options, c
 
 CheckReport compare_upgrade(const policy::Policy& policy, const CheckOptions& options,
                             const State& before, const State& after) {
-  const Comparer comparer(policy, options);
+  const Comparer comparer(policy, options, Errors::reported);
   CheckReport report;
   for (const Pairing& pair : pair_installations(before, after)) {
     if (pair.before == nullptr || pair.after == nullptr) continue;
