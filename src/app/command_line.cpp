@@ -31,7 +31,7 @@ constexpr const char* about =
     "Start with 'tempo-admission check .' in your repository.";
 
 constexpr const char* footnote =
-    "Every flag can be set by an environment variable (--tls-cert: TEMPO_ADMISSION_TLS_CERT); the\n"
+    "A flag can also be set by the environment variable beside it (TEMPO_ADMISSION_POLICY); the\n"
     "flag takes precedence. Exit codes: 0 success, 1 findings (check, scan, policy validate),\n"
     "not all provisioned (provision) or not ready (health), 2 could not run.";
 
@@ -40,6 +40,7 @@ constexpr const char* check_examples =
     "  tempo-admission check .                             # a repository\n"
     "  tempo-admission check tempo.yaml --tempo-version 2.10\n"
     "  helm template tempo CHART -f values.yaml | tempo-admission check -\n"
+    "  tempo-admission check . --base ../main              # what a change breaks or loses\n"
     "  tempo-admission check . --upgrade 3.0               # what an upgrade breaks\n"
     "  tempo-admission check . --fix --diff                # what --fix would change\n\n";
 
@@ -199,7 +200,9 @@ void add_selector(CLI::App& sub, const std::string& flag, kube::LabelSelector& s
     if (!is_valid) throw CLI::ValidationError(flag, "is not a valid label selector in JSON");
     selector = kube::read_label_selector(json);
   };
-  sub.add_option_function<std::string>(flag, store, "The webhook's; files outside it are unguarded")
+  sub.add_option_function<std::string>(
+         flag, store,
+         "The selector of your webhook; Tempo's files outside it are reported as unguarded")
       ->envname(environment_twin(flag))
       ->type_name("JSON");
 }
@@ -221,14 +224,16 @@ void add_scan(CLI::App& sub, std::optional<Command>& chosen) {
   numbers.duration("--timeout", scan.timeout, {milliseconds(10), week}, "Time limit for one scan");
   begin_group(sub, "How to judge it");
   add_policy_flags(sub, scan.policy);
-  add_text(sub, "--own-namespace", scan.policy.own_namespace, "Namespace of the webhook: exempt")
+  add_text(sub, "--own-namespace", scan.policy.own_namespace,
+           "Namespace in which the webhook runs; its objects are exempt")
       ->type_name("NAME");
   add_selector(sub, "--namespace-selector", scan.webhook.namespaces);
   add_selector(sub, "--object-selector", scan.webhook.objects);
   using enum policy::Mode;
   add_choice<policy::Mode>(
       sub, "--webhook-mode", {{"audit", audit}, {"warn", warn}, {"enforce", enforce}},
-      [&scan](auto mode) { scan.webhook.mode = mode; }, "The webhook's mode; it only words hints");
+      [&scan](auto mode) { scan.webhook.mode = mode; },
+      "The mode of your webhook, so that hints say what it would do");
   begin_group(sub, "Report");
   add_format(sub, scan.format);
   add_fail_on(sub, scan.fail_on);
@@ -310,9 +315,11 @@ void add_tenants(CLI::App& sub, std::optional<Command>& chosen) {
   tenants.fail_on = FailOn();
   tenants.files = {"."};
   tenants.scan.skips_service_monitors = true;
-  auto* paths = sub.add_option("PATH", tenants.files, "What check takes; default: .");
+  auto* paths = sub.add_option("PATH", tenants.files,
+                               "Files, directories or patterns to search for Tempo; default: .");
   add_input_kinds(sub, tenants);
-  add_setter(sub, "--render", tenants.renders, true, "Render as check does");
+  add_setter(sub, "--render", tenants.renders, true,
+             "Run Helm, kustomize or Compose where the files alone do not say enough");
   add_text(sub, "--tenant", tenants.tenant, "Print every field of this tenant")->type_name("NAME");
   auto* base = add_text(sub, "--base", tenants.base,
                         "An older copy of the files: print the changes since, lost traces first");
@@ -323,13 +330,16 @@ void add_tenants(CLI::App& sub, std::optional<Command>& chosen) {
       ->default_str("never")
       ->description(
           "With --base, what gives exit code 1; loss: a change that loses traces, or may");
-  add_setter(sub, "--cluster", tenants.reads_cluster, true, "Read as scan does")
+  add_setter(sub, "--cluster", tenants.reads_cluster, true,
+             "Read the objects that a cluster stores, not files")
       ->excludes(paths->type_name(""), base);
-  add_list(sub, "-n,--namespace", tenants.scan.namespaces, "With --cluster: read only these");
+  add_list(sub, "-n,--namespace", tenants.scan.namespaces,
+           "With --cluster: a namespace to read; repeatable; default all");
   add_cluster_flags(sub, tenants.scan.cluster);
   add_policy_flags(sub, tenants.policy);
   add_tempo_flags(sub, tenants);
   add_chart(sub, tenants.options.chart);
+  add_now(sub, tenants.now);
   add_format(sub, tenants.format)->type_name("text|json|markdown")->description("Output format");
   add_color(sub, tenants.colour);
 }
@@ -350,7 +360,7 @@ void add_policy_webhooks(CLI::App& policy, std::optional<Command>& chosen) {
   auto& webhooks = command_of<PolicyWebhooksCommand>(sub, chosen);
   add_optional(sub, "--policy", "FILE", webhooks.policy.source, "A file, or preset:NAME");
   add_optional(sub, "--namespace", "NAME", webhooks.namespace_name,
-               "Namespace of the webhook: exempt");
+               "Namespace in which the webhook runs; its objects are exempt");
   add_optional(sub, "--service", "NAME", webhooks.service, "Service that the API server calls");
   add_text(sub, "--ca-bundle", webhooks.ca_bundle, "CA certificates of the webhook, PEM")
       ->type_name("FILE");

@@ -210,7 +210,7 @@ CLI::Option* add_now(CLI::App& app, GivenTime& now) {
                                               "YYYY-MM-DD or YYYY-MM-DDThh:mm:ssZ");
   };
   return add_parsed(app, "--now", "TIME", parse,
-                    "Judge as at this time: tokens and suppressions expire; default: now");
+                    "The time by which tokens and suppressions count as expired; default: now");
 }
 
 std::string is_not_negative(const std::string& text) {

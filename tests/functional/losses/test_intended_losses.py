@@ -75,7 +75,7 @@ def test_the_same_entry_passes_the_update_and_the_pull_request(tmp_path, confirm
     assert answer(before, after, confirmed)["allowed"]
     for form, command in ((helm_release, "check"), (manifests, "tenants")):
         done = PullRequest(tmp_path / command, form(before), form(after)).run(
-            command, ".", "--policy", confirmed, "--fail-on", "loss", *(["--now", NOW] if command == "check" else [])
+            command, ".", "--policy", confirmed, "--fail-on", "loss", "--now", NOW
         )
         assert done.returncode == 0, done.stdout.decode()
 
