@@ -26,10 +26,10 @@ main() {
     fi
     case $scope in
         # A new header is checked as a file of its own, so that the old headers it includes need not be.
-        --new) step clang-tidy "$(grep -E '\.[ch]pp$' <<<"$new")" tidy '^$' ;;
-        --changed) step clang-tidy "$(changed_sources | compiled)" tidy '/(src|include)/' ;;
-        --shipped) step clang-tidy "$(files 'src/*.cpp')" tidy '/(src|include)/' ;;
-        --all) step clang-tidy "$(files '*.cpp' | compiled)" tidy '/(src|include|tests|bench)/' ;;
+        --new) step clang-tidy "$(grep -E '\.[ch]pp$' <<<"$new")" tidy '^$' misc-include-cleaner ;;
+        --changed) step clang-tidy "$(changed_sources | compiled)" tidy '/(src|include)/' '' ;;
+        --shipped) step clang-tidy "$(files 'src/*.cpp')" tidy '/(src|include)/' '' ;;
+        --all) step clang-tidy "$(files '*.cpp' | compiled)" tidy '/(src|include|tests|bench)/' '' ;;
         *) sed -n '3,8s/^# //p' "$0" >&2; exit 2 ;;
     esac
     return "$status"
@@ -70,15 +70,17 @@ compiled() {
     grep -Fxf <(sed -n "s|^ *\"file\": \"$PWD/\(.*\)\",\{0,1\}\$|\1|p" "$build_dir/compile_commands.json") || true
 }
 
-# tidy HEADER_FILTER FILE...: one process for each file, so that a slow file does not hold up the others. The build may
-# be GCC's, whose options clang does not know; cmake/build_settings.cmake explains the other warnings that are off.
+# tidy HEADER_FILTER MORE_CHECKS FILE...: one process for each file, so that a slow file does not hold up the others.
+# The build may be GCC's, whose options clang does not know; cmake/build_settings.cmake explains the other warnings that
+# are off.
 tidy() {
     # shellcheck disable=SC2016 # for the inner shell
-    printf '%s\n' "${@:2}" | xargs -P "$jobs" -I{} bash -c '
-        out=$(timeout 300 clang-tidy-19 -p "$1" --header-filter="$2" --quiet --extra-arg=-Wno-unknown-warning-option \
-            --extra-arg=-Wno-deprecated-declarations --extra-arg=-Wno-unused-command-line-argument \
-            --extra-arg=-Wno-sign-conversion --extra-arg=-Wno-missing-designated-field-initializers "$3" 2>&1) && exit 0
-        printf "%s\n" "$out" | grep -v "warnings generated"; exit 1' _ "$build_dir" "$1" {}
+    printf '%s\n' "${@:3}" | xargs -P "$jobs" -I{} bash -c '
+        out=$(timeout 300 clang-tidy-19 -p "$1" --header-filter="$2" --checks="$3" --quiet \
+            --extra-arg=-Wno-unknown-warning-option --extra-arg=-Wno-deprecated-declarations \
+            --extra-arg=-Wno-unused-command-line-argument --extra-arg=-Wno-sign-conversion \
+            --extra-arg=-Wno-missing-designated-field-initializers "$4" 2>&1) && exit 0
+        printf "%s\n" "$out" | grep -v "warnings generated"; exit 1' _ "$build_dir" "$1" "$2" {}
 }
 
 main

@@ -1,21 +1,28 @@
 #include "app/cluster_access.hpp"
 
 #include <fcntl.h>
+#include <stdlib.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <chrono>
 #include <cstdlib>
 #include <filesystem>
 #include <memory>
 #include <string>
 #include <string_view>
+#include <system_error>
 #include <utility>
 #include <vector>
 
+#include "app/child_process.hpp"
 #include "app/output.hpp"
 #include "app/signals.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/client/http_client.hpp"
 
 namespace tempo_admission::app {
 namespace {

@@ -1,10 +1,12 @@
 // Turns the flags into a way to the API server: a URL, the pod's account, or a context of kubectl.
 #pragma once
 
+#include <chrono>
 #include <memory>
 #include <string>
 
 #include "app/child_process.hpp"
+#include "tempo_admission/base/result.hpp"
 #include "tempo_admission/client/api_server.hpp"
 
 namespace tempo_admission::app {

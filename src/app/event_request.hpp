@@ -1,12 +1,14 @@
 // The request that creates a Kubernetes Event.
 #pragma once
 
+#include <cstddef>
 #include <string>
 #include <string_view>
 
 #include "app/serve/log.hpp"
 #include "tempo_admission/base/json_writer.hpp"
-#include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/base/text_buffer.hpp"
+#include "tempo_admission/client/http_client.hpp"
 
 namespace tempo_admission::app {
 

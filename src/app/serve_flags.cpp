@@ -1,10 +1,13 @@
 #include "app/serve_flags.hpp"
+#include "app/command.hpp"
 #include "app/manual/help.hpp"
 
 #include <chrono>
 #include <cstdint>
 
 #include "app/flag_values.hpp"
+#include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/server/options.hpp"
 
 namespace tempo_admission::app {
 namespace {

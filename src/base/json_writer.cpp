@@ -1,9 +1,14 @@
 #include "tempo_admission/base/json_writer.hpp"
 
 #include <charconv>
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
 
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/clean_text.hpp"
+#include "tempo_admission/base/text_buffer.hpp"
+#include "tempo_admission/base/utf8.hpp"
 
 namespace tempo_admission {
 namespace {

@@ -1,6 +1,9 @@
 #include "tempo_admission/base/utf16.hpp"
 
 #include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
 
 #include "tempo_admission/base/utf8.hpp"
 

@@ -1,7 +1,12 @@
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/utf8.hpp"
 
 #include <algorithm>
+#include <span>
+#include <string>
+#include <string_view>
 #include <utility>
 
 namespace tempo_admission {

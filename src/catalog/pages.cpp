@@ -1,6 +1,11 @@
 #include "tempo_admission/catalog/pages.hpp"
 
 #include <algorithm>
+#include <string>
+#include <string_view>
+#include <vector>
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission {
 

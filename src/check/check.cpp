@@ -20,6 +20,13 @@
 #include "check/resolve/listing.hpp"
 #include "check/resolve/parts.hpp"
 #include "check/resolve/resolve.hpp"
+#include "check/resolve/resolved.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
+#include "tempo_admission/kube/json_patch.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
 namespace {

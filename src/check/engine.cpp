@@ -6,6 +6,10 @@
 #include "check/place/place.hpp"
 #include "check/resolve/parts.hpp"
 #include "check/resolve/resolve.hpp"
+#include "check/resolve/resolved.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::check {
 

@@ -11,11 +11,19 @@
 #include <utility>
 #include <variant>
 #include <vector>
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
 #include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/policy/assumptions.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
+#include "tempo_admission/tempo/field.hpp"
+#include "tempo_admission/tempo/settings.hpp"
 
 namespace tempo_admission::check {
 namespace {

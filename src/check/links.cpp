@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 #include "tempo_admission/check/check.hpp"
+#include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
 

@@ -1,9 +1,18 @@
 // What the webhook does at the next edit of a stored object: it does not know who reads the object.
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
 #include "check/judge/scales.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/policy/decide.hpp"
+#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
+#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::check {
 namespace {

@@ -1,13 +1,28 @@
 #include "tempo_admission/check/plan.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <map>
+#include <optional>
 #include <set>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 #include "check/resolve/listing.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/utf16.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/rendered.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/examine.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/file_groups.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/layers.hpp"
+#include "tempo_admission/discovery/survey.hpp"
 
 namespace tempo_admission::check {
 namespace {

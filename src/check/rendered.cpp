@@ -1,9 +1,23 @@
 #include "tempo_admission/check/rendered.hpp"
 
-#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <set>
+#include <span>
 #include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/examine.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
+#include "tempo_admission/discovery/render.hpp"
+#include "tempo_admission/discovery/survey.hpp"
+#include "tempo_admission/discovery/survey_result.hpp"
 
 namespace tempo_admission::check {
 namespace {

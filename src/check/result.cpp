@@ -1,6 +1,12 @@
 #include "tempo_admission/check/result.hpp"
 
 #include <algorithm>
+#include <map>
+#include <string>
+#include <variant>
+#include <vector>
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/kube/json_patch.hpp"
 #include "tempo_admission/policy/loss.hpp"
 
 namespace tempo_admission::check {

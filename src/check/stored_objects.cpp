@@ -5,22 +5,41 @@
 #include <iterator>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <set>
 #include <string>
+#include <string_view>
+#include <tuple>
 #include <utility>
+#include <vector>
 
 #include "check/judge/neighbours.hpp"
 #include "check/judge/open_gateways.hpp"
 #include "check/judge/scales.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/check.hpp"
+#include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/plan.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/discovery/examine.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/links.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
+#include "tempo_admission/discovery/survey.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/label_selector.hpp"
+#include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decide.hpp"
+#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
 
 namespace tempo_admission::check {
 namespace {

@@ -1,15 +1,40 @@
 #include "tempo_admission/check/tenant_limits.hpp"
 
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <cstdlib>
+#include <initializer_list>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include <vector>
 #include "tempo_admission/base/duration_text.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/go_duration.hpp"
+#include "tempo_admission/base/position.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
 #include "tempo_admission/policy/assumptions.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/declared_objects.hpp"
+#include "tempo_admission/tempo/field.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 #include "tempo_admission/tempo/secret.hpp"
+#include "tempo_admission/tempo/settings.hpp"
+#include "tempo_admission/tempo/tenant.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
 namespace {

@@ -1,10 +1,13 @@
 #include "tempo_admission/client/api_server.hpp"
 
 #include <cstdlib>
+#include <string_view>
 #include <utility>
 
 #include "client/list_splitter.hpp"
 #include "tempo_admission/base/ip_address.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/status.hpp"
 

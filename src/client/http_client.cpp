@@ -16,14 +16,21 @@
 #include <boost/beast/http/basic_dynamic_body.hpp>
 #include <boost/beast/http/parser.hpp>
 #include <charconv>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
 #include <limits>
+#include <memory>
 #include <optional>
+#include <string>
+#include <string_view>
 #include <thread>
 #include <utility>
 
 #include "client/url.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/ip_address.hpp"
+#include "tempo_admission/base/result.hpp"
 
 namespace tempo_admission::client {
 namespace {

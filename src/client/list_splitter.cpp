@@ -1,4 +1,7 @@
 #include "client/list_splitter.hpp"
+#include <string>
+#include <string_view>
+#include "tempo_admission/base/result.hpp"
 
 namespace tempo_admission::client {
 

@@ -1,11 +1,14 @@
 #include <cerrno>
 #include <cstddef>
 #include <fstream>
+#include <ios>
 #include <string>
+#include <string_view>
 #include <system_error>
 
 #include "client/url.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/result.hpp"
 #include "tempo_admission/client/http_client.hpp"
 
 namespace tempo_admission::client {

@@ -3,10 +3,13 @@
 #include <algorithm>
 #include <charconv>
 #include <cstdint>
+#include <string_view>
+#include <utility>
 
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/ip_address.hpp"
+#include "tempo_admission/base/result.hpp"
 
 namespace tempo_admission::client {
 namespace {

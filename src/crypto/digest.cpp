@@ -4,10 +4,15 @@
 #include <openssl/sha.h>
 
 #include <array>
+#include <cstddef>
 #include <span>
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "tempo_admission/base/base64.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/text_buffer.hpp"
 
 namespace tempo_admission::crypto {
 namespace {

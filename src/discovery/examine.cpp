@@ -17,8 +17,13 @@
 #include "discovery/tools/mentions.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/tempo/recognition.hpp"
 

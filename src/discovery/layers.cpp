@@ -8,14 +8,22 @@
 #include <utility>
 #include <variant>
 #include <vector>
-#include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
 #include "discovery/text/trees.hpp"
 #include "discovery/text/variables.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/examine.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/layer.hpp"
+#include "tempo_admission/helm/rendering.hpp"
+#include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/yaml/kinds.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

@@ -10,12 +10,24 @@
 #include <vector>
 #include "discovery/installations/environments.hpp"
 #include "discovery/installations/found.hpp"
+#include "discovery/installations/scopes.hpp"
+#include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
+#include "discovery/text/repository.hpp"
 #include "discovery/text/trees.hpp"
 #include "discovery/tools/templated_releases.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/examine.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/render.hpp"
+#include "tempo_admission/discovery/survey_result.hpp"
 #include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/helm/pod_spec.hpp"
+#include "tempo_admission/helm/texts.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

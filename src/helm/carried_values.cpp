@@ -9,13 +9,19 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "helm/chart_config.hpp"
+#include "helm/chart_data.hpp"
 #include "helm/moved_keys.hpp"
 #include "helm/template_reads.hpp"
 #include "helm/value_trees.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/yaml/document.hpp"
 #include "tempo_admission/yaml/mapping_editor.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
 namespace {

@@ -1,13 +1,19 @@
 #include "helm/chart_config.hpp"
 
 #include <ranges>
+#include <span>
 #include <utility>
 
 #include <algorithm>
 #include <string>
+#include "helm/chart_data.hpp"
+#include "helm/passage.hpp"
 #include "helm/value_trees.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
+#include "tempo_admission/yaml/scalar.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
 namespace {

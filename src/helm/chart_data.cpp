@@ -1,18 +1,28 @@
 #include "helm/chart_data.hpp"
 
+#include <cstdint>
+#include <memory>
+#include <optional>
 #include <ranges>
+#include <span>
+#include <string>
+#include <string_view>
 #include <tuple>
 #include <utility>
 
 #include <algorithm>
 #include <array>
 #include <variant>
+#include <vector>
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/helm/text_search.hpp"
 #include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/kube/chart_range.hpp"
 #include "tempo_admission/yaml/document.hpp"
+#include "tempo_admission/yaml/scalar.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
 

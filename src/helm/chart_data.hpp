@@ -18,7 +18,6 @@
 #include <string_view>
 #include <vector>
 
-#include <cstdint>
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {

@@ -5,7 +5,11 @@
 #include <string>
 #include <string_view>
 #include <vector>
+#include "helm/chart_data.hpp"
+#include "helm/installation.hpp"
 #include "helm/value_trees.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/helm/pod_spec.hpp"
 #include "tempo_admission/helm/texts.hpp"
 
 namespace tempo_admission::helm {

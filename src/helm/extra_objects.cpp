@@ -6,10 +6,12 @@
 #include <string_view>
 #include <utility>
 
+#include "helm/chart_config.hpp"
 #include "helm/installation.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/rendering.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/yaml/value.hpp"
 

@@ -1,5 +1,7 @@
 #include "helm/ignored_keys.hpp"
 
+#include <cstddef>
+#include <string>
 #include <utility>
 
 #include <algorithm>
@@ -7,16 +9,21 @@
 #include <optional>
 #include <string_view>
 #include <tuple>
+#include <vector>
 #include "helm/carried_values.hpp"
 #include "helm/chart_config.hpp"
+#include "helm/chart_data.hpp"
 #include "helm/moved_keys.hpp"
 #include "helm/template_reads.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/helm/texts.hpp"
 
 namespace tempo_admission::helm {
 namespace {

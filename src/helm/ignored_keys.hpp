@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 #include "helm/chart_config.hpp"
+#include "helm/chart_data.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/helm/rendering.hpp"

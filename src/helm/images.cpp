@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/helm/rendering.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 #include "helm/chart_config.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/helm/rendering.hpp"

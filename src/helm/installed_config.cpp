@@ -1,18 +1,28 @@
 // The tempo.yaml that the chart makes of the values of one installation.
+#include <cstddef>
+#include <functional>
 #include <limits>
+#include <optional>
+#include <string_view>
 #include <utility>
 
 #include <algorithm>
 #include <array>
 #include <span>
+#include <vector>
 #include "helm/chart_config.hpp"
+#include "helm/chart_data.hpp"
 #include "helm/ignored_keys.hpp"
 #include "helm/installation.hpp"
 #include "helm/moved_keys.hpp"
 #include "helm/passage.hpp"
 #include "helm/value_trees.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/helm/rendering.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 
 namespace tempo_admission::helm {

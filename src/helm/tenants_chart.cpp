@@ -2,12 +2,24 @@
 
 #include <algorithm>
 #include <functional>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 
 #include "helm/passage.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/helm/release.hpp"
+#include "tempo_admission/helm/rendering.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/yaml/kinds.hpp"
+#include "tempo_admission/yaml/scalar.hpp"
+#include "tempo_admission/yaml/value.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 
 namespace tempo_admission::helm {

@@ -6,6 +6,7 @@
 
 #include "helm/installation.hpp"
 #include "tempo_admission/helm/rendering.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/texts.hpp"
 
 namespace tempo_admission::helm {

@@ -1,17 +1,24 @@
 #include "tempo_admission/helm/tenants_gateway.hpp"
 
+#include <optional>
+#include <string_view>
 #include <utility>
 
 #include <algorithm>
 #include <array>
 #include <string>
+#include "helm/installation.hpp"
 #include "helm/tenants_chart.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/text_search.hpp"
+#include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
 namespace {

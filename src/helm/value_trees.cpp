@@ -1,6 +1,7 @@
 #include "helm/value_trees.hpp"
 
 #include <iterator>
+#include <string_view>
 #include <utility>
 
 #include <algorithm>

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "tempo_admission/yaml/kinds.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {

@@ -9,6 +9,13 @@
 #include "policy/judge/review.hpp"
 #include "policy/judge/tempo_version.hpp"
 #include "policy/model/model.hpp"
+#include "policy/model/object_filter.hpp"
+#include "policy/model/text_rule.hpp"
+#include "tempo_admission/policy/chosen_version.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 
 namespace tempo_admission::policy {
 

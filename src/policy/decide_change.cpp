@@ -1,6 +1,9 @@
+#include "policy/change/keeping.hpp"
+#include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/loss.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <deque>
 #include <optional>
 #include <string>
@@ -12,10 +15,15 @@
 #include "policy/change/settings.hpp"
 #include "policy/judge/readings.hpp"
 #include "policy/model/model.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 #include "tempo_admission/tempo/secret.hpp"
+#include "tempo_admission/tempo/settings.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::policy {
 namespace {

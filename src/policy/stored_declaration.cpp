@@ -1,11 +1,27 @@
 #include "tempo_admission/policy/stored_declaration.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <set>
+#include <string>
+#include <vector>
 
+#include "policy/judge/config_map_text.hpp"
 #include "policy/judge/readings.hpp"
 #include "policy/model/model.hpp"
+#include "policy/model/text_rule.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decide.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/declared_objects.hpp"
+#include "tempo_admission/tempo/declared_tenants.hpp"
 
 namespace tempo_admission::policy {
 namespace {

@@ -1,8 +1,14 @@
 #include "provision/admin_api.hpp"
 
+#include <cstdint>
+#include <string>
 #include <utility>
 
+#include "provision/admin_objects.hpp"
 #include "provision/exchange.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/client/http_client.hpp"
+#include "tempo_admission/provision/outcome.hpp"
 
 namespace tempo_admission::provision {
 namespace {

@@ -2,15 +2,24 @@
 // created. A later run that finds a noted token without its value first marks it as abandoned in
 // the Secret. That write makes the store of a slower run fail, and only then is the token
 // deactivated: nobody can hold it.
+#include <chrono>
+#include <cstddef>
+#include <iterator>
 #include <optional>
 #include <set>
+#include <string>
 #include <tuple>
 #include <utility>
+#include <vector>
 
+#include "provision/admin_objects.hpp"
+#include "provision/grant.hpp"
 #include "provision/plan.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/crypto/digest.hpp"
+#include "tempo_admission/provision/outcome.hpp"
+#include "tempo_admission/tempo/declared_objects.hpp"
 
 namespace tempo_admission::provision {
 namespace {

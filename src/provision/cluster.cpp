@@ -1,12 +1,21 @@
 #include "provision/cluster.hpp"
 
 #include <array>
+#include <cstddef>
+#include <string>
 #include <utility>
 
+#include "provision/admin_objects.hpp"
 #include "provision/exchange.hpp"
 #include "provision/password_file.hpp"
+#include "provision/secret.hpp"
 #include "tempo_admission/base/base64.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/text_buffer.hpp"
+#include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/crypto/digest.hpp"
+#include "tempo_admission/provision/outcome.hpp"
+#include "tempo_admission/provision/world.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
 
 namespace tempo_admission::provision {

@@ -6,6 +6,8 @@
 
 #include "provision/admin_objects.hpp"
 #include "provision/secret.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/provision/outcome.hpp"
 #include "tempo_admission/provision/world.hpp"
 
 namespace tempo_admission::provision {

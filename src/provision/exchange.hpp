@@ -3,12 +3,11 @@
 #pragma once
 
 #include <string>
-#include <utility>
 
 #include "provision/admin_objects.hpp"
-#include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/kube/json_value.hpp"
-#include "tempo_admission/provision/world.hpp"
+#include "tempo_admission/provision/outcome.hpp"
 
 namespace tempo_admission::provision {
 

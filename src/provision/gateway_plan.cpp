@@ -5,13 +5,22 @@
 // A rotation's password waits beside the old one until the file has it, so the Secret always works.
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <ctime>
+#include <iterator>
 #include <limits>
+#include <string>
 #include <utility>
+#include <vector>
 
+#include "provision/grant.hpp"
 #include "provision/password_file.hpp"
 #include "provision/plan.hpp"
+#include "provision/secret.hpp"
+#include "tempo_admission/base/result.hpp"
 #include "tempo_admission/crypto/digest.hpp"
+#include "tempo_admission/provision/outcome.hpp"
+#include "tempo_admission/tempo/declared_objects.hpp"
 
 namespace tempo_admission::provision {
 namespace {

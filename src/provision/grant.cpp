@@ -1,6 +1,9 @@
 #include "provision/grant.hpp"
 
+#include <chrono>
+#include <string>
 #include "tempo_admission/base/rfc3339.hpp"
+#include "tempo_admission/tempo/declared_objects.hpp"
 
 namespace tempo_admission::provision {
 namespace {

@@ -3,7 +3,11 @@
 #include <algorithm>
 #include <charconv>
 #include <set>
+#include <string>
+#include <string_view>
 
+#include "provision/grant.hpp"
+#include "provision/secret.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/words.hpp"
 

@@ -1,15 +1,25 @@
 #include "tempo_admission/provision/provision.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <map>
 #include <optional>
 #include <utility>
+#include <variant>
+#include <vector>
 
+#include "provision/cluster.hpp"
+#include "provision/plan.hpp"
 #include "provision/survey.hpp"
 #include "provision/writes.hpp"
+#include "tempo_admission/base/result.hpp"
 #include "tempo_admission/crypto/digest.hpp"
 #include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/stored_declaration.hpp"
+#include "tempo_admission/provision/outcome.hpp"
+#include "tempo_admission/provision/world.hpp"
 
 namespace tempo_admission::provision {
 namespace {

@@ -1,7 +1,18 @@
 #include "provision/survey.hpp"
 
 #include <algorithm>
+#include <string>
 #include <utility>
+#include <vector>
+#include "provision/admin_api.hpp"
+#include "provision/admin_objects.hpp"
+#include "provision/grant.hpp"
+#include "provision/plan.hpp"
+#include "provision/secret.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/provision/outcome.hpp"
+#include "tempo_admission/provision/world.hpp"
+#include "tempo_admission/tempo/declared_objects.hpp"
 
 namespace tempo_admission::provision {
 namespace {

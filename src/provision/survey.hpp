@@ -6,6 +6,10 @@
 #include "provision/admin_api.hpp"
 #include "provision/cluster.hpp"
 #include "provision/plan.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/provision/outcome.hpp"
+#include "tempo_admission/provision/world.hpp"
+#include "tempo_admission/tempo/declared_objects.hpp"
 
 namespace tempo_admission::provision {
 

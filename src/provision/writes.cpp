@@ -1,8 +1,18 @@
 #include "provision/writes.hpp"
 
+#include <cstddef>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <variant>
 
+#include "provision/admin_api.hpp"
+#include "provision/admin_objects.hpp"
+#include "provision/cluster.hpp"
+#include "provision/plan.hpp"
+#include "tempo_admission/base/result.hpp"
 #include "tempo_admission/crypto/digest.hpp"
+#include "tempo_admission/provision/outcome.hpp"
 
 namespace tempo_admission::provision {
 namespace {

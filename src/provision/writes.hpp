@@ -6,6 +6,8 @@
 #include "provision/admin_api.hpp"
 #include "provision/cluster.hpp"
 #include "provision/plan.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/provision/outcome.hpp"
 
 namespace tempo_admission::provision {
 

@@ -2,12 +2,19 @@
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
 #include <optional>
 #include <thread>
 #include <utility>
 
 #include "server/health_server.hpp"
+#include "server/listener.hpp"
 #include "server/worker.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/server/application.hpp"
+#include "tempo_admission/server/options.hpp"
 
 namespace tempo_admission::server {
 namespace {

@@ -1,7 +1,14 @@
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/base/position.hpp"
+#include "tempo_admission/yaml/block_lines.hpp"
 #include "tempo_admission/yaml/nested_entries.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <string>
+#include <string_view>
+#include <vector>
 
 #include "tempo_admission/base/utf8.hpp"
 

@@ -13,8 +13,16 @@
 #include <vector>
 
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/yaml/document.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
+#include "tempo_admission/yaml/kinds.hpp"
+#include "tempo_admission/yaml/scalar.hpp"
+#include "tempo_admission/yaml/text_origin.hpp"
+#include "tempo_admission/yaml/value.hpp"
 #include "yaml/written_entries.hpp"
 
 namespace tempo_admission::yaml {

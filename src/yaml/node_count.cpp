@@ -1,12 +1,17 @@
 #include "tempo_admission/yaml/node_count.hpp"
 
 #include <algorithm>
+#include <cstddef>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::yaml {
 namespace {

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <cstdint>
 #include <optional>
 #include <span>
 #include <string>
@@ -12,6 +11,8 @@
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/yaml/document.hpp"
+#include "tempo_admission/yaml/kinds.hpp"
 
 namespace tempo_admission::yaml {
 namespace {

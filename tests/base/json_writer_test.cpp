@@ -1,9 +1,13 @@
 #include "tempo_admission/base/json_writer.hpp"
+#include "tempo_admission/base/text_buffer.hpp"
 
 #include <gtest/gtest.h>
 
+#include <cstddef>
 #include <nlohmann/json.hpp>
 #include <random>
+#include <string>
+#include <string_view>
 
 namespace tempo_admission {
 namespace {

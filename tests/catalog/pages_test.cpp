@@ -1,9 +1,11 @@
 #include "tempo_admission/catalog/pages.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <string>
+#include <string_view>
 
 #include "finding_example.hpp"
 

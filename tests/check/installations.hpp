@@ -2,9 +2,16 @@
 #pragma once
 
 #include <algorithm>
+#include <optional>
+#include <string>
 #include <vector>
 
+#include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/plan.hpp"
+#include "tempo_admission/discovery/examine.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/survey.hpp"
 
 namespace tempo_admission::check {
 

@@ -1,9 +1,12 @@
 #include "client/list_splitter.hpp"
+#include "tempo_admission/base/result.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <cstddef>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace tempo_admission::client {

@@ -1,4 +1,5 @@
 #include "tempo_admission/crypto/digest.hpp"
+#include <string>
 
 #include <gtest/gtest.h>
 

@@ -7,9 +7,15 @@
 #include <string_view>
 #include <vector>
 
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/examine.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/layers.hpp"
 #include "tempo_admission/discovery/survey.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"
 
 namespace tempo_admission::discovery::installed_facts_test {

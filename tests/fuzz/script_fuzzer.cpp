@@ -10,6 +10,7 @@
 #include "discovery/text/shell.hpp"
 #include "discovery/tools/commands.hpp"
 #include "fuzz/invariant.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

@@ -7,6 +7,7 @@
 
 #include "discovery/text/variables.hpp"
 #include "fuzz/invariant.hpp"
+#include "tempo_admission/discovery/layer.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

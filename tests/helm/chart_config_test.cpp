@@ -9,6 +9,8 @@
 
 #include "helm/rendered.hpp"
 #include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/yaml/document.hpp"
+#include "tempo_admission/yaml/value.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 #include "test_data.hpp"
 

@@ -2,14 +2,26 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <array>
 #include <condition_variable>
+#include <cstdint>
 #include <list>
+#include <map>
 #include <mutex>
 #include <random>
+#include <set>
+#include <string>
 #include <thread>
+#include <vector>
 
 #include "servers.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/crypto/digest.hpp"
+#include "tempo_admission/provision/outcome.hpp"
+#include "tempo_admission/provision/provision.hpp"
+#include "tempo_admission/provision/world.hpp"
 
 namespace tempo_admission::provision::interleaving_test {
 namespace {

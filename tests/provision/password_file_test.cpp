@@ -1,4 +1,7 @@
 #include "provision/password_file.hpp"
+#include <map>
+#include "provision/grant.hpp"
+#include "provision/secret.hpp"
 
 #include <gtest/gtest.h>
 

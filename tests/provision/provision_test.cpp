@@ -1,10 +1,20 @@
 #include "tempo_admission/provision/provision.hpp"
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <string>
+#include <vector>
+#include "tempo_admission/client/http_client.hpp"
+#include "tempo_admission/policy/load_policy.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/provision/outcome.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "servers.hpp"
 #include "tempo_admission/crypto/digest.hpp"
+#include "tempo_admission/provision/world.hpp"
 
 namespace tempo_admission::provision::provision_test {
 namespace {

@@ -1,9 +1,17 @@
 // A token's second value, and the end of its first.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <chrono>
+#include <string>
+#include <utility>
+#include <vector>
 
 #include "servers.hpp"
+#include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/crypto/digest.hpp"
+#include "tempo_admission/provision/outcome.hpp"
+#include "tempo_admission/provision/provision.hpp"
+#include "tempo_admission/provision/world.hpp"
 
 namespace tempo_admission::provision::rotation_test {
 namespace {

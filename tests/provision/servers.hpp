@@ -2,6 +2,7 @@
 // in tests/e2e show that the real API server has the same preconditions.
 #pragma once
 
+#include <chrono>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <set>
@@ -9,8 +10,11 @@
 #include <vector>
 
 #include "tempo_admission/base/base64.hpp"
+#include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
-#include "tempo_admission/provision/provision.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/provision/outcome.hpp"
+#include "tempo_admission/provision/world.hpp"
 
 namespace tempo_admission::provision {
 

@@ -10,9 +10,13 @@
 #include <vector>
 
 #include "tempo/recorded.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/config.hpp"
+#include "tempo_admission/tempo/settings.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::tempo::config_running_test {
 namespace {

@@ -5,6 +5,7 @@
 #include <initializer_list>
 #include <random>
 #include <string>
+#include <string_view>
 
 namespace tempo_admission::tempo::recognition_test {
 namespace {

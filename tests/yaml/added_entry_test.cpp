@@ -1,3 +1,5 @@
+#include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/yaml/block_lines.hpp"
 #include "tempo_admission/yaml/nested_entries.hpp"
 
 #include <gtest/gtest.h>

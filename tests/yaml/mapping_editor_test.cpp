@@ -1,4 +1,5 @@
 #include "tempo_admission/yaml/mapping_editor.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 
 #include <gtest/gtest.h>
 

@@ -3,8 +3,11 @@
 #include <gtest/gtest.h>
 
 #include <array>
+#include <cstddef>
+#include <optional>
 #include <random>
 #include <string>
+#include <string_view>
 
 #include "tempo_admission/yaml/document.hpp"
 

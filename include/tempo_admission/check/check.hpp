@@ -7,7 +7,9 @@
 #include <span>
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/result.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
+#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::check {
 

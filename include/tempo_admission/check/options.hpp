@@ -8,11 +8,10 @@
 #include <optional>
 #include <span>
 #include <string>
-#include <vector>
 
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/discovery/installation.hpp"
-#include "tempo_admission/helm/tenant_files.hpp"
+#include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"

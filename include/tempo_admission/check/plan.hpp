@@ -12,8 +12,12 @@
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/rendered.hpp"
 #include "tempo_admission/check/result.hpp"
+#include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/examine.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/file_groups.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/discovery/survey.hpp"
 
 namespace tempo_admission::check {

@@ -2,8 +2,19 @@
 // leads its findings back to the files. Starts no program itself.
 #pragma once
 
+#include <functional>
+#include <map>
+#include <set>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+#include "tempo_admission/base/result.hpp"
 #include "tempo_admission/check/result.hpp"
-#include "tempo_admission/discovery/survey.hpp"
+#include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/render.hpp"
+#include "tempo_admission/discovery/survey_result.hpp"
 
 namespace tempo_admission::check {
 

@@ -12,13 +12,18 @@
 #include <utility>
 #include <vector>
 
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/check/endpoints.hpp"
 #include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
+#include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/kube/json_patch.hpp"
+#include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
 

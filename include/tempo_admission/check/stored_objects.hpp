@@ -12,13 +12,18 @@
 #include <utility>
 #include <vector>
 
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/label_selector.hpp"
+#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
 
 namespace tempo_admission::check {
 

@@ -2,10 +2,22 @@
 #pragma once
 
 #include <array>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
 
 #include <nlohmann/json.hpp>
 
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
 
 namespace tempo_admission::check {
 

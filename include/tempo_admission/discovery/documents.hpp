@@ -12,8 +12,13 @@
 #include <utility>
 #include <vector>
 
-#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/position.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/discovery/layer.hpp"
 #include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
 

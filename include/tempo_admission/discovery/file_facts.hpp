@@ -9,11 +9,15 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/layer.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/helm/pod_spec.hpp"
+#include "tempo_admission/helm/release.hpp"
 
 namespace tempo_admission::discovery {
 

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/helm/rendering.hpp"

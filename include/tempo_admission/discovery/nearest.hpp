@@ -3,12 +3,13 @@
 #pragma once
 
 #include <cstddef>
+#include <iterator>
 #include <map>
 #include <string>
 #include <string_view>
 #include <tuple>
-
-#include "tempo_admission/discovery/installation.hpp"
+#include <utility>
+#include "tempo_admission/base/gap.hpp"
 
 namespace tempo_admission::discovery {
 

@@ -1,13 +1,16 @@
 // What to run so that the real tools make an installation's objects. Runs nothing itself.
 #pragma once
 
+#include <cstddef>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
-
-#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/discovery/layer.hpp"
 
 namespace tempo_admission::discovery {
 

@@ -10,6 +10,8 @@
 
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/render.hpp"
 #include "tempo_admission/discovery/survey_result.hpp"
 
 namespace tempo_admission::discovery {

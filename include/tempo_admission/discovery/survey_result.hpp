@@ -1,6 +1,9 @@
 // All that the search of a repository finds.
 #pragma once
 
+#include <vector>
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/discovery/render.hpp"
 

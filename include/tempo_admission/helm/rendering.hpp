@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/yaml/value.hpp"

@@ -1,6 +1,7 @@
 // Looks for words in whole files, as fast as they can be read.
 #pragma once
 
+#include <string.h>
 #include <algorithm>
 #include <cstddef>
 #include <cstring>

@@ -5,10 +5,12 @@
 #include <map>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
+#include "tempo_admission/yaml/limits.hpp"
 
 namespace tempo_admission::tempo {
 

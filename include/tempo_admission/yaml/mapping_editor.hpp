@@ -10,7 +10,6 @@
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/yaml/document.hpp"
 #include "tempo_admission/yaml/text_origin.hpp"
-#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::yaml {
 

@@ -6,7 +6,10 @@
 #include <string>
 #include <system_error>
 #include <utility>
+#include "app/command.hpp"
 #include "app/input_file.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/check/comparison.hpp"
 
 namespace tempo_admission::app {
 namespace {

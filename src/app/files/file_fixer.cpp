@@ -3,14 +3,25 @@
 #include <algorithm>
 #include <filesystem>
 #include <string>
+#include <system_error>
 #include <utility>
+#include <vector>
 
+#include "app/command.hpp"
+#include "app/files/git_ignore.hpp"
 #include "app/files/replace_file.hpp"
+#include "app/input_file.hpp"
 #include "app/output.hpp"
 #include "tempo_admission/base/clean_text.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/utf16.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/check.hpp"
 #include "tempo_admission/check/line_diff.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::app {
 namespace {

@@ -6,7 +6,9 @@
 
 #include "app/command.hpp"
 #include "app/files/git_ignore.hpp"
-#include "tempo_admission/check/check.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::app {
 

@@ -2,11 +2,18 @@
 
 #include <fnmatch.h>
 
+#include <cstddef>
+#include <filesystem>
 #include <ranges>
 
 #include <optional>
 #include <span>
+#include <string>
 #include <string_view>
+#include <system_error>
+#include <tuple>
+#include <utility>
+#include <vector>
 #include "app/input_file.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/line_index.hpp"

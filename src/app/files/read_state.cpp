@@ -6,11 +6,16 @@
 #include <string>
 #include <utility>
 #include <vector>
+#include "app/files/input_groups.hpp"
 #include "app/files/ordered_work.hpp"
 #include "tempo_admission/check/check.hpp"
 #include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/plan.hpp"
 #include "tempo_admission/check/result.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/setup.hpp"
 
 namespace tempo_admission::app {
 namespace {

@@ -1,12 +1,17 @@
 #include "app/files/renderer.hpp"
 
 #include <semaphore.h>
+#include <stdlib.h>
 #include <unistd.h>
 
+#include <cerrno>
+#include <chrono>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <ostream>
 #include <sstream>
+#include <system_error>
 #include <thread>
 
 #include <algorithm>
@@ -17,11 +22,16 @@
 #include <utility>
 #include <vector>
 #include "app/child_process.hpp"
+#include "app/command.hpp"
 #include "app/files/ordered_work.hpp"
 #include "app/files/progress.hpp"
 #include "app/output.hpp"
 #include "app/signals.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/check/rendered.hpp"
+#include "tempo_admission/discovery/render.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::app {

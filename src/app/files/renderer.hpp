@@ -4,7 +4,9 @@
 #include <span>
 #include <vector>
 #include "app/command.hpp"
-#include "tempo_admission/check/plan.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/check/rendered.hpp"
+#include "tempo_admission/discovery/render.hpp"
 
 namespace tempo_admission::app {
 

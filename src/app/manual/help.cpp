@@ -1,8 +1,10 @@
 #include "app/manual/help.hpp"
 
 #include <cstddef>
+#include <memory>
 #include <set>
 #include <sstream>
+#include <string>
 
 #include "tempo_admission/base/words.hpp"
 

@@ -1,10 +1,17 @@
 #include "app/provision/problem_events.hpp"
 
 #include <algorithm>
+#include <chrono>
+#include <cstddef>
 #include <span>
+#include <vector>
 
 #include "app/event_request.hpp"
 #include "app/provision/provision_output.hpp"
+#include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/client/http_client.hpp"
+#include "tempo_admission/provision/outcome.hpp"
+#include "tempo_admission/provision/world.hpp"
 
 namespace tempo_admission::app {
 namespace {

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/provision/outcome.hpp"
 #include "tempo_admission/provision/world.hpp"
 
 namespace tempo_admission::app {

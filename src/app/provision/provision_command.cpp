@@ -1,9 +1,15 @@
 #include <algorithm>
+#include <chrono>
+#include <map>
 #include <memory>
 #include <random>
+#include <string>
 #include <thread>
+#include <utility>
+#include <vector>
 
 #include "app/cluster_access.hpp"
+#include "app/command.hpp"
 #include "app/commands.hpp"
 #include "app/input_file.hpp"
 #include "app/output.hpp"
@@ -11,9 +17,17 @@
 #include "app/provision/problem_events.hpp"
 #include "app/provision/provision_output.hpp"
 #include "tempo_admission/base/base64.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/text_buffer.hpp"
 #include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/provision/outcome.hpp"
 #include "tempo_admission/provision/provision.hpp"
+#include "tempo_admission/provision/world.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::app {
 namespace {

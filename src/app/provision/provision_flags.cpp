@@ -1,9 +1,13 @@
 #include "app/provision/provision_flags.hpp"
 
+#include <chrono>
 #include <memory>
+#include <optional>
 
+#include "app/command.hpp"
 #include "app/flag_values.hpp"
 #include "app/manual/help.hpp"
+#include "tempo_admission/provision/world.hpp"
 
 namespace tempo_admission::app {
 namespace {

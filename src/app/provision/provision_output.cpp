@@ -1,12 +1,15 @@
 #include "app/provision/provision_output.hpp"
 
-#include <algorithm>
+#include <cstddef>
 #include <string_view>
 
 #include "app/output.hpp"
-#include "app/policy_source.hpp"
 #include "app/serve/log.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/json_writer.hpp"
+#include "tempo_admission/base/text_buffer.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/provision/outcome.hpp"
 
 namespace tempo_admission::app {
 namespace {

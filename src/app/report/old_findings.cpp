@@ -3,12 +3,17 @@
 #include <algorithm>
 #include <array>
 #include <initializer_list>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "app/report/report.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/comparison.hpp"
+#include "tempo_admission/check/result.hpp"
 
 namespace tempo_admission::app {
 namespace {

@@ -1,4 +1,5 @@
 // What the report of a scan has beyond that of `check`.
+#include "app/command.hpp"
 #include "app/report/report.hpp"
 
 #include <algorithm>
@@ -7,7 +8,9 @@
 #include <utility>
 #include "app/cluster_access.hpp"
 #include "tempo_admission/base/clean_text.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::app {

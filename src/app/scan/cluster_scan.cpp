@@ -7,10 +7,17 @@
 #include <utility>
 
 #include "app/cluster_access.hpp"
+#include "app/command.hpp"
 #include "app/files/progress.hpp"
 #include "app/input_file.hpp"
+#include "app/policy_source.hpp"
 #include "app/report/report.hpp"
+#include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/stored_objects.hpp"
+#include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/client/http_client.hpp"
 
 namespace tempo_admission::app {
 namespace {

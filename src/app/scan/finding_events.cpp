@@ -1,15 +1,23 @@
 #include "app/scan/finding_events.hpp"
 
 #include <algorithm>
-#include <cstddef>
+#include <chrono>
 #include <functional>
+#include <map>
 #include <string>
 #include <thread>
 #include <utility>
 
 #include "app/event_request.hpp"
 #include "app/report/report.hpp"
+#include "app/serve/log.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/check/stored_objects.hpp"
+#include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/kube/status.hpp"
 
 namespace tempo_admission::app {

@@ -1,12 +1,15 @@
 // Kubernetes Events about stored objects that have findings.
 #pragma once
 
+#include <chrono>
 #include <map>
 #include <string>
+#include <utility>
 
 #include "app/serve/log.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/client/http_client.hpp"
 
 namespace tempo_admission::app {
 

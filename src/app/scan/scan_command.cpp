@@ -1,6 +1,8 @@
+#include "app/command.hpp"
 #include "app/commands.hpp"
 
 #include <poll.h>
+#include <signal.h>
 
 #include <chrono>
 #include <csignal>
@@ -10,12 +12,20 @@
 #include "app/cluster_access.hpp"
 #include "app/flag_values.hpp"
 #include "app/output.hpp"
+#include "app/policy_source.hpp"
 #include "app/report/report.hpp"
 #include "app/scan/cluster_scan.hpp"
 #include "app/scan/finding_events.hpp"
 #include "app/scan/scan_gauges.hpp"
 #include "app/serve/log.hpp"
 #include "app/signals.hpp"
+#include "tempo_admission/base/json_writer.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/text_buffer.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/check/stored_objects.hpp"
+#include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/server/health_port.hpp"
 
 namespace tempo_admission::app {

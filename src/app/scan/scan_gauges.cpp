@@ -2,11 +2,15 @@
 
 #include <cstddef>
 #include <map>
+#include <mutex>
 #include <string>
 #include <utility>
 
 #include "app/input_file.hpp"
 #include "app/serve/metric_family.hpp"
+#include "app/serve/worker_metrics.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/check/result.hpp"
 
 namespace tempo_admission::app {
 namespace {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "app/report/report.hpp"
+#include "tempo_admission/check/result.hpp"
 #include "tempo_admission/server/application.hpp"
 
 namespace tempo_admission::app {

@@ -1,7 +1,6 @@
 #include "app/tenants/limit_changes.hpp"
 
 #include <algorithm>
-#include <cstddef>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <set>
@@ -9,15 +8,19 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "app/command.hpp"
 #include "app/output.hpp"
 #include "app/report/json_parts.hpp"
 #include "app/report/report.hpp"
 #include "app/tenants/limit_table.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/comparison.hpp"
+#include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/tenant_limits.hpp"
 #include "tempo_admission/policy/loss.hpp"
+#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::app {
 namespace {

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "app/command.hpp"
 #include "app/output.hpp"
 #include "app/policy_source.hpp"
 #include "app/report/markdown_text.hpp"
@@ -17,6 +18,7 @@
 #include "tempo_admission/base/json_writer.hpp"
 #include "tempo_admission/base/text_buffer.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/tenant_limits.hpp"
 
 namespace tempo_admission::app {
 namespace {

@@ -6,19 +6,24 @@
 #include <utility>
 #include <vector>
 #include "app/cluster_access.hpp"
+#include "app/command.hpp"
 #include "app/commands.hpp"
 #include "app/files/base_tree.hpp"
 #include "app/files/file_search.hpp"
 #include "app/files/input_groups.hpp"
 #include "app/files/read_state.hpp"
+#include "app/input_file.hpp"
 #include "app/output.hpp"
 #include "app/policy_source.hpp"
 #include "app/scan/cluster_scan.hpp"
 #include "app/tenants/limit_changes.hpp"
 #include "app/tenants/limit_table.hpp"
+#include "tempo_admission/base/result.hpp"
 #include "tempo_admission/check/comparison.hpp"
 #include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/check/tenant_limits.hpp"
+#include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -93,7 +98,7 @@ int run(TenantsCommand command) {
   const auto loaded = load_chosen_policy(command.policy);
   if (!loaded) return report_failure(loaded.error());
   command.options.tempo.version = command.policy.tempo_version;
-  command.options.now = now_in_seconds();
+  command.options.now = command.now.value_or(now_in_seconds());
   if (!command.base.empty()) return compare_with_base(std::move(command), loaded->policy);
   const auto state =
       command.reads_cluster ? read_cluster(command, *loaded) : read_files(command, loaded->policy);

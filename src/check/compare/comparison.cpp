@@ -9,12 +9,20 @@
 #include "check/compare/change_rules.hpp"
 #include "check/compare/settled.hpp"
 #include "check/compare/unjudged_changes.hpp"
-#include "check/judge/scales.hpp"
 #include "check/judge/upgrade_start.hpp"
 #include "check/resolve/loose_file.hpp"
-#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/base/position.hpp"
+#include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/policy/chosen_version.hpp"
+#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/loss.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 
 namespace tempo_admission::check {
 namespace {

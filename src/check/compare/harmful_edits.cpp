@@ -5,7 +5,10 @@
 #include <vector>
 #include "check/compare/settled.hpp"
 #include "tempo_admission/check/comparison.hpp"
+#include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/check/options.hpp"
 #include "tempo_admission/policy/loss.hpp"
+#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::check {
 

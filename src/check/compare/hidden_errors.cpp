@@ -1,5 +1,6 @@
 #include "check/compare/hidden_errors.hpp"
 
+#include <cstddef>
 #include <tuple>
 
 #include <algorithm>
@@ -8,11 +9,16 @@
 #include <span>
 #include <string>
 #include <utility>
+#include <vector>
 #include "check/engine.hpp"
 #include "check/input/subject.hpp"
 #include "check/judge/gaps.hpp"
 #include "check/resolve/loose_file.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::check {
 namespace {

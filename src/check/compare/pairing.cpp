@@ -10,7 +10,9 @@
 #include <vector>
 #include "tempo_admission/check/comparison.hpp"
 #include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/layers.hpp"
+#include "tempo_admission/policy/setup.hpp"
 
 namespace tempo_admission::check {
 namespace {

@@ -11,7 +11,11 @@
 #include "check/input/subject.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"
-#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/check/comparison.hpp"
+#include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/layers.hpp"
 
 namespace tempo_admission::check {

@@ -3,8 +3,15 @@
 #include <algorithm>
 #include <map>
 #include <utility>
+#include "check/judge/scales.hpp"
 #include "check/judge/upgrade_start.hpp"
 #include "check/resolve/listing.hpp"
+#include "tempo_admission/base/position.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
 

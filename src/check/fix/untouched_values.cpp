@@ -1,14 +1,20 @@
 #include "check/fix/untouched_values.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/yaml/document.hpp"
+#include "tempo_admission/yaml/kinds.hpp"
+#include "tempo_admission/yaml/limits.hpp"
 #include "tempo_admission/yaml/text_origin.hpp"
 
 namespace tempo_admission::check {

@@ -1,14 +1,20 @@
 #include "check/input/api_refusals.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
 
 #include <algorithm>
 #include <array>
+#include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <variant>
+#include <vector>
 
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/base64.hpp"
@@ -16,7 +22,9 @@
 #include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/json_conversion.hpp"
+#include "tempo_admission/yaml/document.hpp"
 #include "tempo_admission/yaml/scalar_edit.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::check {
 namespace {

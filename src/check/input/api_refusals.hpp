@@ -8,6 +8,7 @@
 
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::check {

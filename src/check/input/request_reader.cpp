@@ -3,6 +3,11 @@
 #include <string>
 #include <variant>
 #include "check/input/creation.hpp"
+#include "check/input/subject.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/object.hpp"
 
 namespace tempo_admission::check {
 

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <string>
+#include "check/input/creation.hpp"
 #include "check/input/subject.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/kube/admission_review.hpp"

@@ -9,11 +9,22 @@
 #include <utility>
 #include <vector>
 #include "check/judge/gaps.hpp"
+#include "check/judge/judged.hpp"
+#include "check/judge/object.hpp"
 #include "check/judge/upgrade_start.hpp"
 #include "check/resolve/made_files.hpp"
+#include "check/resolve/resolved.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/base/result.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/policy/assumptions.hpp"
+#include "tempo_admission/policy/chosen_version.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {

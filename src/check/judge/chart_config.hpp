@@ -8,6 +8,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/policy/policy.hpp"
 

@@ -1,12 +1,9 @@
 // What holds of a result when its installation is partial.
 #pragma once
 
-#include <functional>
-
 #include <span>
-#include <string>
-#include <string_view>
 #include "check/judge/judged.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/check/result.hpp"
 

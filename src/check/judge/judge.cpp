@@ -4,16 +4,22 @@
 #include <cstddef>
 #include <span>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
+#include "check/input/subject.hpp"
+#include "check/judge/judged.hpp"
 #include "check/judge/open_gateways.hpp"
 #include "check/judge/reading.hpp"
 #include "check/judge/scales.hpp"
 #include "check/judge/scraped_twice.hpp"
 #include "check/judge/tenants_twice.hpp"
 #include "check/judge/unfinished_fixes.hpp"
+#include "check/resolve/resolved.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::check {
 namespace {

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 #include "check/judge/scales.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
 

@@ -11,14 +11,29 @@
 #include <variant>
 #include <vector>
 #include "check/input/creation.hpp"
+#include "check/input/request_reader.hpp"
+#include "check/input/subject.hpp"
+#include "check/judge/judged.hpp"
 #include "check/judge/upgrade_start.hpp"
 #include "check/resolve/loose_file.hpp"
+#include "check/resolve/resolved.hpp"
 #include "check/resolve/unjudged_parts.hpp"
+#include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/endpoints.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/json_patch.hpp"
+#include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decide.hpp"
+#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
+#include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/fixing.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
 namespace {

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <optional>
-#include <string>
 #include <string_view>
 #include "check/input/request_reader.hpp"
 #include "check/judge/judged.hpp"
@@ -10,9 +9,9 @@
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/check/endpoints.hpp"
 #include "tempo_admission/check/options.hpp"
-#include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/setup.hpp"
 
 namespace tempo_admission::check {
 

@@ -1,8 +1,20 @@
 #include "check/judge/open_gateways.hpp"
 
+#include <optional>
+#include <string>
 #include <string_view>
+#include <utility>
+#include <variant>
+#include <vector>
+#include "check/input/creation.hpp"
+#include "check/input/subject.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/helm/password_secret.hpp"
 #include "tempo_admission/helm/tenants_gateway.hpp"
+#include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::check {
 namespace {

@@ -8,9 +8,8 @@
 #include <utility>
 #include <vector>
 #include "check/input/subject.hpp"
-#include "tempo_admission/base/line_index.hpp"
-#include "tempo_admission/check/result.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/decision.hpp"
 
 namespace tempo_admission::check {
 

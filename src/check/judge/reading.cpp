@@ -5,10 +5,21 @@
 #include <string>
 #include <utility>
 #include <variant>
+#include "check/input/creation.hpp"
+#include "check/input/subject.hpp"
 #include "check/judge/chart_config.hpp"
 #include "check/judge/gaps.hpp"
+#include "check/judge/judged.hpp"
+#include "check/resolve/resolved.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/result.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
 #include "tempo_admission/policy/assumptions.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 
 namespace tempo_admission::check {
 namespace {

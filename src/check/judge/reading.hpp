@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <utility>
+#include "check/input/subject.hpp"
 #include "check/judge/judged.hpp"
 #include "check/judge/object.hpp"
 #include "check/judge/open_gateways.hpp"

@@ -4,9 +4,14 @@
 #include <string>
 #include <vector>
 #include "check/resolve/releases.hpp"
+#include "check/resolve/resolved.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
+#include "tempo_admission/tempo/tenant.hpp"
 
 namespace tempo_admission::check {
 namespace {

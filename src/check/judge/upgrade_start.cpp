@@ -1,9 +1,15 @@
 #include "check/judge/upgrade_start.hpp"
 
-#include <algorithm>
-#include <map>
-
+#include <initializer_list>
+#include <optional>
+#include <string_view>
+#include <vector>
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
 

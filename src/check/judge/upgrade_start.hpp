@@ -1,12 +1,13 @@
 // The Tempo from which an upgrade starts, and images that any pull upgrades.
 #pragma once
 
-#include <functional>
 #include <initializer_list>
 #include <optional>
 #include <string>
 #include <string_view>
 
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/tempo/version.hpp"

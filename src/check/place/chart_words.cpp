@@ -6,6 +6,8 @@
 #include "check/judge/gaps.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 
 namespace tempo_admission::check {

@@ -7,16 +7,21 @@
 #include <string_view>
 #include <tuple>
 #include <utility>
-#include <variant>
 #include <vector>
 #include "check/input/annotation_place.hpp"
 #include "check/judge/chart_config.hpp"
+#include "check/judge/judged.hpp"
 #include "check/place/chart_words.hpp"
 #include "check/place/shared_files.hpp"
 #include "check/place/source_map.hpp"
+#include "check/resolve/resolved.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/policy/decision.hpp"
 
 namespace tempo_admission::check {
 namespace {

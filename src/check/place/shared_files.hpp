@@ -2,11 +2,6 @@
 // judged.
 #pragma once
 
-#include <cstdint>
-#include <optional>
-#include <set>
-#include <string>
-#include <utility>
 #include <vector>
 
 #include "check/resolve/resolved.hpp"

@@ -1,10 +1,22 @@
 #include "check/place/source_map.hpp"
 
+#include <algorithm>
+#include <cstddef>
+#include <map>
 #include <optional>
+#include <span>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/result.hpp"
 #include "tempo_admission/yaml/nested_entries.hpp"
+#include "tempo_admission/yaml/text_origin.hpp"
 
 namespace tempo_admission::check {
 namespace {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -9,7 +10,9 @@
 #include "check/place/excerpt.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/check/result.hpp"
+#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/yaml/block_lines.hpp"
+#include "tempo_admission/yaml/text_origin.hpp"
 
 namespace tempo_admission::check {
 

@@ -1,13 +1,26 @@
 // Finds the user's line for a finding in rendered text. It compares lines and not trees, because a
 // template is not YAML. A wrong line is worse than none, so a doubt leaves the finding where it is.
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
 #include <tuple>
 
 #include <algorithm>
 #include <deque>
+#include <vector>
 #include "check/place/excerpt.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/rendered.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/policy/decision.hpp"
 
 namespace tempo_admission::check {
 namespace {

@@ -4,6 +4,9 @@
 #include <span>
 #include <string>
 #include <tuple>
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
 
 namespace tempo_admission::check {

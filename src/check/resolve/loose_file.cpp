@@ -3,11 +3,15 @@
 #include <nlohmann/json.hpp>
 #include <string>
 #include <string_view>
-#include <variant>
+#include "check/input/creation.hpp"
+#include "check/input/subject.hpp"
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/text_buffer.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/policy/assumptions.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
 
 namespace tempo_admission::check {

@@ -9,9 +9,16 @@
 #include "check/input/creation.hpp"
 #include "check/input/subject.hpp"
 #include "check/resolve/loose_file.hpp"
+#include "check/resolve/resolved.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
 #include "tempo_admission/helm/charts.hpp"
-#include "tempo_admission/policy/assumptions.hpp"
+#include "tempo_admission/helm/rendering.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {

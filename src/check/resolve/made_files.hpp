@@ -7,6 +7,7 @@
 #include "tempo_admission/helm/rendering.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 
 namespace tempo_admission::check {
 

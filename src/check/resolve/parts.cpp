@@ -6,12 +6,22 @@
 #include <utility>
 #include <variant>
 #include <vector>
+#include "check/input/joined_files.hpp"
 #include "check/input/request_reader.hpp"
+#include "check/input/subject.hpp"
 #include "check/resolve/loose_file.hpp"
 #include "check/resolve/made_files.hpp"
+#include "check/resolve/resolved.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/assumptions.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 
 namespace tempo_admission::check {
 namespace {

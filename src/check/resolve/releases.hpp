@@ -2,6 +2,7 @@
 // Where no container says what belongs together, that label does.
 #pragma once
 
+#include <cstddef>
 #include <map>
 #include <string>
 #include <utility>

@@ -8,9 +8,17 @@
 #include "check/input/subject.hpp"
 #include "check/resolve/loose_file.hpp"
 #include "check/resolve/releases.hpp"
+#include "check/resolve/resolved.hpp"
 #include "check/resolve/setups.hpp"
 #include "check/resolve/unjudged_parts.hpp"
 #include "check/resolve/values.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 
 namespace tempo_admission::check {
 namespace {

@@ -2,7 +2,6 @@
 // that reads it. It holds no finding of a rule.
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
 #include <deque>
 #include <optional>

@@ -7,11 +7,17 @@
 #include <utility>
 #include <variant>
 #include <vector>
+#include "check/input/creation.hpp"
 #include "check/input/subject.hpp"
+#include "check/resolve/resolved.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/check/options.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
 #include "tempo_admission/policy/assumptions.hpp"
+#include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 
 namespace tempo_admission::check {
 namespace {

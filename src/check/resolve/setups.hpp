@@ -6,8 +6,10 @@
 #include <string>
 #include <tuple>
 #include <vector>
+#include "check/input/subject.hpp"
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/check/options.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::check {

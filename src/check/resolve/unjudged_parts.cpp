@@ -6,9 +6,18 @@
 #include <utility>
 #include <variant>
 #include <vector>
+#include "check/input/creation.hpp"
+#include "check/input/request_reader.hpp"
+#include "check/input/subject.hpp"
+#include "check/resolve/resolved.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
 
 namespace tempo_admission::check {
 namespace {

@@ -7,6 +7,7 @@
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
 
 namespace tempo_admission::check {
 

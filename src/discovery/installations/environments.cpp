@@ -4,11 +4,19 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include "discovery/installations/found.hpp"
+#include "discovery/installations/scopes.hpp"
 #include "discovery/text/file_names.hpp"
+#include "discovery/text/repository.hpp"
 #include "discovery/text/trees.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/layers.hpp"
+#include "tempo_admission/helm/pod_spec.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

@@ -2,14 +2,18 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <iterator>
 #include <map>
 #include <set>
 #include <string>
 #include <utility>
 #include <vector>
 #include "discovery/text/object.hpp"
-#include "discovery/text/trees.hpp"
+#include "discovery/text/repository.hpp"
 #include "discovery/tools/local_charts.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/layers.hpp"
 #include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/tempo/version.hpp"

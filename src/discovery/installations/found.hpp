@@ -7,6 +7,11 @@
 #include <vector>
 #include "discovery/installations/scopes.hpp"
 #include "discovery/text/repository.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/layer.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/discovery/survey_result.hpp"
 
 namespace tempo_admission::discovery {

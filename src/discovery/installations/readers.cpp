@@ -13,9 +13,18 @@
 #include <vector>
 #include "discovery/installations/environments.hpp"
 #include "discovery/installations/found.hpp"
+#include "discovery/installations/scopes.hpp"
+#include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
+#include "discovery/text/repository.hpp"
 #include "discovery/text/trees.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/nearest.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/helm/pod_spec.hpp"
 
 namespace tempo_admission::discovery {

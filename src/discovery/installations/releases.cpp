@@ -1,5 +1,7 @@
 // Follows the references of releases to their charts and values.
 #include <algorithm>
+#include <deque>
+#include <functional>
 #include <map>
 #include <memory>
 #include <set>
@@ -8,10 +10,18 @@
 #include <utility>
 #include <vector>
 #include "discovery/installations/found.hpp"
+#include "discovery/installations/scopes.hpp"
+#include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
+#include "discovery/text/repository.hpp"
 #include "discovery/text/trees.hpp"
 #include "discovery/tools/local_charts.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/layer.hpp"
+#include "tempo_admission/discovery/nearest.hpp"
 #include "tempo_admission/helm/charts.hpp"
 
 namespace tempo_admission::discovery {

@@ -10,11 +10,21 @@
 #include <utility>
 #include <vector>
 #include "discovery/installations/found.hpp"
+#include "discovery/installations/scopes.hpp"
 #include "discovery/installations/tool_runs.hpp"
+#include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
+#include "discovery/text/repository.hpp"
 #include "discovery/text/trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/layers.hpp"
+#include "tempo_admission/discovery/render.hpp"
+#include "tempo_admission/discovery/survey_result.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"
 
 namespace tempo_admission::discovery {

@@ -6,9 +6,13 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "discovery/text/object.hpp"
+#include "discovery/text/repository.hpp"
 #include "discovery/text/trees.hpp"
 #include "discovery/tools/commands.hpp"
 #include "discovery/tools/kustomize.hpp"
+#include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

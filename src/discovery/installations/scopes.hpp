@@ -10,6 +10,8 @@
 #include <string_view>
 #include <vector>
 #include "discovery/text/repository.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
 
 namespace tempo_admission::discovery {

@@ -14,10 +14,20 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "discovery/text/file_names.hpp"
+#include "discovery/text/repository.hpp"
 #include "discovery/text/trees.hpp"
 #include "discovery/text/variables.hpp"
 #include "discovery/tools/local_charts.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/layer.hpp"
 #include "tempo_admission/discovery/layers.hpp"
+#include "tempo_admission/discovery/render.hpp"
+#include "tempo_admission/helm/release.hpp"
+#include "tempo_admission/yaml/value.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 
 namespace tempo_admission::discovery {

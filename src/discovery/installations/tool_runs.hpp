@@ -1,7 +1,11 @@
 // The runs of Helm for one release, and of kustomize or Compose for one build. Runs nothing.
 #pragma once
 
+#include <span>
+#include <string>
 #include "discovery/text/repository.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/render.hpp"
 
 namespace tempo_admission::discovery {

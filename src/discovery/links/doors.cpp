@@ -11,10 +11,18 @@
 #include "discovery/installations/found.hpp"
 #include "discovery/text/trees.hpp"
 #include "discovery/tools/mentions.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/links.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/helm/rendering.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/tempo/listening.hpp"
 #include "tempo_admission/tempo/version.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

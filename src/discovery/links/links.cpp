@@ -2,9 +2,11 @@
 #include "tempo_admission/discovery/links.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <iterator>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <span>
 #include <string>
@@ -13,7 +15,15 @@
 #include <utility>
 #include <vector>
 #include "discovery/installations/found.hpp"
+#include "discovery/installations/scopes.hpp"
+#include "discovery/text/file_names.hpp"
+#include "discovery/text/repository.hpp"
 #include "discovery/text/trees.hpp"
+#include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/nearest.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
+#include "tempo_admission/discovery/survey_result.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

@@ -10,6 +10,11 @@
 #include <utility>
 #include <variant>
 #include "discovery/text/trees.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/position.hpp"
+#include "tempo_admission/discovery/layer.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
 

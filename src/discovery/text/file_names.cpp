@@ -1,11 +1,15 @@
 #include "discovery/text/file_names.hpp"
 
+#include <cstddef>
+#include <span>
+#include <string>
+#include <string_view>
 #include <utility>
 
 #include <algorithm>
 #include <vector>
 #include "discovery/text/trees.hpp"
-#include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
 

@@ -8,8 +8,12 @@
 #include <string_view>
 #include <vector>
 #include "discovery/text/trees.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/layer.hpp"
+#include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
 

@@ -10,6 +10,8 @@
 #include <string_view>
 #include <vector>
 #include "discovery/text/trees.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

@@ -7,12 +7,12 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <system_error>
 #include <vector>
 
-#include <span>
-#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/text_search.hpp"
 #include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/yaml/kinds.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {

@@ -10,7 +10,9 @@
 #include <string_view>
 #include "discovery/text/trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/discovery/layer.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

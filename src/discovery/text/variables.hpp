@@ -4,7 +4,8 @@
 #include <string>
 #include <string_view>
 #include <vector>
-#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/discovery/layer.hpp"
 
 namespace tempo_admission::discovery {
 

@@ -11,11 +11,17 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
 #include "discovery/text/shell.hpp"
+#include "discovery/text/trees.hpp"
 #include "discovery/text/variables.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/layer.hpp"
 #include "tempo_admission/helm/charts.hpp"
 
 namespace tempo_admission::discovery {

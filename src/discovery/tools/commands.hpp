@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 #include "discovery/text/repository.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
 
 namespace tempo_admission::discovery {
 

@@ -10,14 +10,24 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
+#include "discovery/text/repository.hpp"
 #include "discovery/text/shell.hpp"
+#include "discovery/text/trees.hpp"
 #include "discovery/text/variables.hpp"
 #include "discovery/tools/commands.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/layer.hpp"
 #include "tempo_admission/helm/pod_spec.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

@@ -3,11 +3,23 @@
 #include "discovery/tools/deployments.hpp"
 
 #include <algorithm>
+#include <cstddef>
+#include <memory>
 #include <optional>
+#include <span>
+#include <string>
 #include <utility>
+#include <vector>
+#include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
+#include "discovery/text/repository.hpp"
 #include "discovery/text/trees.hpp"
 #include "discovery/text/variables.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/layer.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

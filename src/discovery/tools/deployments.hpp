@@ -8,6 +8,8 @@
 #include <vector>
 #include "discovery/text/object.hpp"
 #include "discovery/text/repository.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/discovery/layer.hpp"
 
 namespace tempo_admission::discovery {
 

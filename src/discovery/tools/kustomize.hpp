@@ -8,6 +8,11 @@
 #include <vector>
 #include "discovery/text/object.hpp"
 #include "discovery/text/repository.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/layer.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
 

@@ -6,9 +6,15 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "discovery/text/file_names.hpp"
+#include "discovery/text/repository.hpp"
 #include "discovery/text/trees.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/kube/chart_range.hpp"
 
 namespace tempo_admission::discovery {

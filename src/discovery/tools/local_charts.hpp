@@ -2,11 +2,16 @@
 // nothing of values.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <string>
-#include <string_view>
 #include <vector>
+#include "discovery/text/file_names.hpp"
 #include "discovery/text/repository.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/helm/release.hpp"
 
 namespace tempo_admission::discovery {
 

@@ -2,9 +2,18 @@
 
 #include <re2/re2.h>
 
+#include <algorithm>
+#include <cstdint>
+#include <string_view>
 #include <utility>
+#include <variant>
+#include <vector>
+#include "discovery/text/object.hpp"
 #include "discovery/text/trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

@@ -4,7 +4,9 @@
 
 #include <string>
 #include <vector>
-#include "discovery/text/object.hpp"
+#include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
 

@@ -8,12 +8,20 @@
 #include <string_view>
 #include <utility>
 #include <variant>
+#include <vector>
 #include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
+#include "discovery/text/trees.hpp"
 #include "discovery/text/variables.hpp"
 #include "discovery/tools/tools.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/layer.hpp"
 #include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

@@ -7,11 +7,15 @@
 #include <vector>
 #include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
+#include "discovery/text/trees.hpp"
 #include "discovery/text/variables.hpp"
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/helm/pod_spec.hpp"
 #include "tempo_admission/tempo/recognition.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

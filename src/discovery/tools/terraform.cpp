@@ -9,12 +9,19 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "discovery/text/file_names.hpp"
 #include "discovery/text/hcl.hpp"
 #include "discovery/text/object.hpp"
+#include "discovery/text/repository.hpp"
+#include "discovery/text/trees.hpp"
 #include "discovery/text/variables.hpp"
 #include "discovery/tools/commands.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/layer.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

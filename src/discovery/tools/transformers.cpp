@@ -13,10 +13,16 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
+#include "discovery/text/repository.hpp"
 #include "discovery/text/trees.hpp"
 #include "discovery/tools/kustomize.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/layer.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

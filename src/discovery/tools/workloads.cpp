@@ -14,9 +14,16 @@
 #include "discovery/text/shell.hpp"
 #include "discovery/text/trees.hpp"
 #include "discovery/text/variables.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/layer.hpp"
 #include "tempo_admission/helm/pod_spec.hpp"
+#include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/tempo/version.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

@@ -9,6 +9,9 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "policy/change/harms.hpp"
+#include "policy/change/keeping.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/duration_text.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "policy/change/keeping.hpp"
 
 namespace tempo_admission::policy {
 namespace {

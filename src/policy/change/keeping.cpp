@@ -2,7 +2,6 @@
 // in tempodb/retention.go of Tempo.
 #include "policy/change/keeping.hpp"
 
-#include <algorithm>
 #include <string_view>
 
 namespace tempo_admission::policy {

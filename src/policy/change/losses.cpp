@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
-#include <cstdint>
 #include <map>
 #include <span>
 #include <string>
@@ -12,11 +11,18 @@
 #include <utility>
 #include <vector>
 #include "policy/change/harm_words.hpp"
+#include "policy/change/harms.hpp"
+#include "policy/model/model.hpp"
+#include "policy/model/object_filter.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/go_duration.hpp"
 #include "tempo_admission/base/json_writer.hpp"
 #include "tempo_admission/base/text_buffer.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/loss.hpp"
+#include "tempo_admission/policy/suppression.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 
 namespace tempo_admission::policy {
 namespace {

@@ -7,7 +7,10 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "policy/change/keeping.hpp"
+#include "policy/change/settings.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
 #include "tempo_admission/tempo/version.hpp"
 

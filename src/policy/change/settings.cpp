@@ -12,11 +12,17 @@
 #include <utility>
 #include <variant>
 #include <vector>
+#include "policy/change/keeping.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
+#include "tempo_admission/tempo/field.hpp"
+#include "tempo_admission/tempo/tenant.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::policy {
 namespace {

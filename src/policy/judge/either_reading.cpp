@@ -10,6 +10,9 @@
 #include <utility>
 #include <vector>
 
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 
 namespace tempo_admission::policy {

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "policy/model/model.hpp"
+#include "policy/model/text_rule.hpp"
 #include "tempo_admission/policy/question.hpp"
 
 namespace tempo_admission::policy {

@@ -10,10 +10,26 @@
 #include <utility>
 #include <vector>
 #include "policy/change/harms.hpp"
+#include "policy/change/keeping.hpp"
 #include "policy/change/losses.hpp"
 #include "policy/change/read_keeping.hpp"
 #include "policy/change/settings.hpp"
+#include "policy/judge/config_map_text.hpp"
+#include "policy/judge/config_map_under_rule.hpp"
+#include "policy/judge/readings.hpp"
+#include "policy/model/model.hpp"
+#include "policy/model/object_filter.hpp"
 #include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/chosen_version.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/loss.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/tenant.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -128,7 +144,11 @@ class ObjectSide {
 
   // Without the file, there are none.
   [[nodiscard]] const tempo::OverridesJudgement& tenants() const {
-    static const tempo::OverridesJudgement none{{.tempo_accepts = true}};
+    static const auto none = [] {
+      tempo::OverridesJudgement empty;
+      empty.tempo_accepts = true;
+      return empty;
+    }();
     if (tenants_ == nullptr) return none;
     return readings_.overrides(*tenants_, of_tenants_->rule, of_tenants_->*version_);
   }

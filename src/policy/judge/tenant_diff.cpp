@@ -1,11 +1,23 @@
 #include "policy/judge/tenant_diff.hpp"
 
 #include <algorithm>
+#include <cstdint>
 #include <set>
+#include <span>
+#include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "policy/judge/comparison_cost.hpp"
+#include "policy/judge/config_map_text.hpp"
+#include "policy/judge/config_map_under_rule.hpp"
+#include "policy/judge/readings.hpp"
+#include "policy/model/object_filter.hpp"
+#include "policy/model/text_rule.hpp"
+#include "policy/tenants/tenant_changes.hpp"
+#include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/tempo/overrides.hpp"
 
 namespace tempo_admission::policy {
 namespace {

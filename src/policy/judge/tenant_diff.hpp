@@ -7,8 +7,11 @@
 #include <string>
 #include <vector>
 
+#include "policy/judge/config_map_text.hpp"
 #include "policy/judge/config_map_under_rule.hpp"
+#include "policy/model/text_rule.hpp"
 #include "policy/tenants/tenant_changes.hpp"
+#include "tempo_admission/tempo/overrides.hpp"
 
 namespace tempo_admission::policy {
 

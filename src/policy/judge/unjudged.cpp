@@ -5,10 +5,16 @@
 #include <string_view>
 
 #include "policy/judge/readings.hpp"
+#include "policy/judge/review.hpp"
 #include "policy/judge/text_kinds.hpp"
 #include "policy/judge/unlabelled.hpp"
+#include "policy/model/object_filter.hpp"
+#include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/label_selector.hpp"
+#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::policy {
 namespace {

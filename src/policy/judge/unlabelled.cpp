@@ -2,9 +2,18 @@
 
 #include <algorithm>
 #include <array>
+#include <cstddef>
 #include <string>
 #include <string_view>
 
+#include "policy/judge/config_map_text.hpp"
+#include "policy/judge/readings.hpp"
+#include "policy/model/model.hpp"
+#include "policy/model/object_filter.hpp"
+#include "policy/model/text_rule.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/recognition.hpp"
 
 namespace tempo_admission::policy {

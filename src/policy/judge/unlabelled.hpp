@@ -1,9 +1,12 @@
 // Whose a ConfigMap is, if its labels do not say that it is Tempo's.
 #pragma once
 
+#include <string_view>
 #include "policy/judge/readings.hpp"
 #include "policy/model/model.hpp"
+#include "policy/model/text_rule.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/object.hpp"
 
 namespace tempo_admission::policy {
 

@@ -1,7 +1,18 @@
 #include "policy/judge/wanted_annotations.hpp"
 
 #include <algorithm>
+#include <cstddef>
+#include <string>
 #include <variant>
+#include <vector>
+#include "policy/judge/review.hpp"
+#include "policy/model/model.hpp"
+#include "policy/model/object_filter.hpp"
+#include "policy/model/service_rule.hpp"
+#include "policy/model/value_template.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::policy {
 namespace {

@@ -9,8 +9,11 @@
 #include <vector>
 
 #include "policy/judge/review.hpp"
-#include "policy/model/model.hpp"
+#include "policy/model/service_rule.hpp"
+#include "tempo_admission/base/result.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::policy {
 

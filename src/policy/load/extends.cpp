@@ -2,14 +2,19 @@
 
 #include <algorithm>
 #include <array>
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "policy/load/policy_reader.hpp"
+#include "policy/load/policy_tree.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/yaml/kinds.hpp"
 
 namespace tempo_admission::policy {
 namespace {

@@ -1,10 +1,16 @@
 #include "policy/load/policy_tree.hpp"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
 #include <iterator>
+#include <string>
 
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/yaml/document.hpp"
+#include "tempo_admission/yaml/kinds.hpp"
 
 namespace tempo_admission::policy {
 namespace {

@@ -11,6 +11,7 @@
 
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/yaml/document.hpp"
+#include "tempo_admission/yaml/kinds.hpp"
 
 namespace tempo_admission::policy {
 

@@ -1,5 +1,8 @@
 // The one list of what the gateway refuses, for `check`, the webhook and `provision`.
+#include <cstddef>
 #include "tempo/declared/checks.hpp"
+#include "tempo/declared/report.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

@@ -1,9 +1,21 @@
 #include "tempo_admission/tempo/declared_objects.hpp"
 
+#include <cstddef>
 #include <deque>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
 
 #include "tempo/declared/checks.hpp"
+#include "tempo/declared/report.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/result.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/declared_tenants.hpp"
+#include "tempo_admission/yaml/document.hpp"
+#include "tempo_admission/yaml/limits.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

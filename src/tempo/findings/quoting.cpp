@@ -1,6 +1,9 @@
 #include "tempo/findings/quoting.hpp"
 
 #include <algorithm>
+#include <cstddef>
+#include <string>
+#include <string_view>
 
 #include "tempo_admission/tempo/secret.hpp"
 

@@ -1,8 +1,14 @@
 #include "tempo/findings/version_search.hpp"
 
+#include <cstddef>
+#include <functional>
 #include <optional>
+#include <vector>
 
 #include "tempo/findings/any_version.hpp"
+#include "tempo_admission/tempo/findings.hpp"
+#include "tempo_admission/tempo/version.hpp"
+#include "tempo_admission/tempo/version_notes.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

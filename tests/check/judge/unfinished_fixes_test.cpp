@@ -2,8 +2,11 @@
 
 #include <gtest/gtest.h>
 
+#include <string>
 #include <vector>
 #include "check/engine.hpp"
+#include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 
 namespace tempo_admission::check::unfinished_fixes_test {

@@ -1,7 +1,12 @@
 #include <gtest/gtest.h>
+#include <string>
 
 #include "check/engine.hpp"
+#include "tempo_admission/base/position.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
+#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::check::loose_file_test {
 namespace {

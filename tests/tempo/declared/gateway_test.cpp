@@ -1,8 +1,13 @@
 // What is different for a declaration whose backend is the gateway.
 #include <gmock/gmock.h>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
 
 #include "tempo/declared/judged_declaration.hpp"
 #include "tempo_admission/tempo/declared_objects.hpp"
+#include "tempo_admission/tempo/declared_tenants.hpp"
 
 namespace tempo_admission::tempo::declared {
 namespace {

@@ -1,11 +1,17 @@
 // Whatever the search leaves unread, its answer is that of the real loaders.
 #include "tempo/findings/version_search.hpp"
+#include <cstddef>
+#include <string>
+#include <vector>
 
 #include <gtest/gtest.h>
 
 #include "tempo/recorded.hpp"
 #include "tempo_admission/tempo/config.hpp"
+#include "tempo_admission/tempo/findings.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
+#include "tempo_admission/tempo/settings.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::tempo::version_search_test {
 namespace {

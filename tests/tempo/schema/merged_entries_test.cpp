@@ -5,6 +5,7 @@
 #include <string>
 
 #include "tempo/judged.hpp"
+#include "tempo_admission/tempo/overrides.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 
 namespace tempo_admission::tempo {

@@ -1,17 +1,28 @@
 // Durations of tempo.yaml that lack their unit.
+#include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <variant>
+#include <vector>
 
+#include "tempo/config/decoded_config.hpp"
 #include "tempo/config/rules/config_rule.hpp"
-#include "tempo/findings/messages.hpp"
+#include "tempo/findings/path.hpp"
+#include "tempo/findings/report.hpp"
+#include "tempo/schema/field_table.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/schema/tempo_fields.hpp"
 #include "tempo/strict/types/block_fields.hpp"
 #include "tempo/values/values.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/yaml/go_document.hpp"
+#include "tempo_admission/yaml/kinds.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

@@ -4,10 +4,18 @@
 #include <filesystem>
 #include <map>
 #include <string>
+#include <string_view>
 #include <tuple>
 #include <vector>
 
+#include "tempo/config/rules/config_rule.hpp"
 #include "tempo/config/running/running_rule.hpp"
+#include "tempo/config/start/start_rule.hpp"
+#include "tempo/config/start/start_scene.hpp"
+#include "tempo/findings/quoting.hpp"
+#include "tempo/findings/report.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 

@@ -1,12 +1,16 @@
 // Flags on a container's command line that its Tempo does not define.
 #include <algorithm>
+#include <cstddef>
 #include <map>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "tempo/config/running/running_rule.hpp"
+#include "tempo/config/start/start_rule.hpp"
 #include "tempo/findings/messages.hpp"
-#include "tempo_admission/base/words.hpp"
+#include "tempo/findings/quoting.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::tempo {
@@ -22,6 +26,7 @@ const std::vector<TempoFlag>& tempo_flags() {
   using enum Version;
   static const std::vector<TempoFlag> flags = {
 #include "tempo/config/running/tempo_flags.inc"
+#include "tempo_admission/tempo/version.hpp"
   };
   return flags;
 }

@@ -1,11 +1,19 @@
 // Finds a partly configured metrics-generator that silently makes no metrics.
 #include <algorithm>
 #include <array>
+#include <cstddef>
+#include <string>
 #include <string_view>
 
 #include "tempo/config/running/running_rule.hpp"
+#include "tempo/config/start/start_rule.hpp"
+#include "tempo/config/start/start_scene.hpp"
 #include "tempo/schema/field_value.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/version.hpp"
+#include "tempo_admission/yaml/go_document.hpp"
+#include "tempo_admission/yaml/kinds.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

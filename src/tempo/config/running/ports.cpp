@@ -1,15 +1,24 @@
 // Where Tempo listens, and whether clients are sent there.
 #include <algorithm>
 #include <array>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
+#include <utility>
 
 #include "tempo/config/running/running_rule.hpp"
+#include "tempo/config/start/start_rule.hpp"
+#include "tempo/findings/path.hpp"
+#include "tempo/findings/report.hpp"
 #include "tempo/schema/field_value.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/listening.hpp"
+#include "tempo_admission/tempo/version.hpp"
+#include "tempo_admission/yaml/kinds.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

@@ -3,9 +3,13 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdint>
 #include <map>
+#include <span>
+#include <string_view>
 #include <vector>
 #include "tempo_admission/tempo/listening.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::tempo {
 namespace receiver_table {

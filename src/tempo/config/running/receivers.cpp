@@ -1,18 +1,30 @@
 // Reads distributor.receivers as the Collector's confmap does when the distributor starts: names
 // are case-sensitive, a null is an empty block, and types are strict since Tempo 2.7.
+#include <cstdint>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <variant>
 #include <vector>
 
+#include "tempo/config/rules/config_rule.hpp"
 #include "tempo/config/running/receiver_fields.hpp"
 #include "tempo/config/running/running_rule.hpp"
 #include "tempo/findings/messages.hpp"
+#include "tempo/findings/path.hpp"
+#include "tempo/findings/quoting.hpp"
+#include "tempo/findings/report.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/strict/types/block_fields.hpp"
 #include "tempo/values/values.hpp"
+#include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/go_duration.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/version.hpp"
+#include "tempo_admission/yaml/go_document.hpp"
+#include "tempo_admission/yaml/kinds.hpp"
+#include "tempo_admission/yaml/scalar.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

@@ -1,12 +1,23 @@
 // Rings that cannot form: their members do not find each other, or are too few.
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
 #include <map>
 #include <string>
+#include <string_view>
 
+#include "tempo/config/rules/config_rule.hpp"
 #include "tempo/config/running/running_rule.hpp"
+#include "tempo/config/start/start_rule.hpp"
+#include "tempo/findings/path.hpp"
+#include "tempo/findings/report.hpp"
 #include "tempo/schema/field_value.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/version.hpp"
+#include "tempo_admission/yaml/go_document.hpp"
+#include "tempo_admission/yaml/kinds.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

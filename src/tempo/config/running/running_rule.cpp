@@ -2,6 +2,17 @@
 
 #include <algorithm>
 #include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+#include "tempo/config/rules/config_rule.hpp"
+#include "tempo/config/start/start_rule.hpp"
+#include "tempo/config/start/start_scene.hpp"
+#include "tempo/findings/path.hpp"
+#include "tempo/findings/report.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/yaml/go_document.hpp"
 
 namespace tempo_admission::tempo {
 

@@ -7,8 +7,11 @@
 #include <string_view>
 #include <vector>
 
+#include "tempo/config/rules/config_rule.hpp"
 #include "tempo/config/start/start_rule.hpp"
+#include "tempo/findings/report.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 
 namespace tempo_admission::tempo {

@@ -2,9 +2,15 @@
 // and a retention that the store does not get.
 #include <algorithm>
 #include <array>
+#include <cstdint>
 #include <string>
+#include <string_view>
 
+#include "tempo/config/config_values.hpp"
+#include "tempo/config/rules/config_rule.hpp"
 #include "tempo/config/running/running_rule.hpp"
+#include "tempo/config/start/start_rule.hpp"
+#include "tempo/config/start/start_scene.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/words.hpp"

@@ -1,11 +1,18 @@
 // References to environment variables in a file that some container reads as it is written.
-#include <string>
+#include <cstddef>
+#include <string_view>
 #include <vector>
 
+#include "tempo/config/rules/config_rule.hpp"
 #include "tempo/config/running/running_rule.hpp"
+#include "tempo/findings/path.hpp"
+#include "tempo/findings/report.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/yaml/go_document.hpp"
+#include "tempo_admission/yaml/kinds.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

@@ -2,14 +2,20 @@
 // model/relabel/relabel.go of prometheus/prometheus.
 #include <algorithm>
 #include <array>
+#include <cstddef>
+#include <optional>
 #include <string>
+#include <string_view>
+#include <utility>
 
 #include "tempo/strict/types/block_fields.hpp"
 #include "tempo/strict/types/go_texts.hpp"
 #include "tempo/strict/types/own_types.hpp"
+#include "tempo/strict/types/type_reader.hpp"
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/yaml/go_document.hpp"
 
 namespace tempo_admission::tempo::own_types {
 namespace {
