@@ -246,3 +246,11 @@ def test_the_charts_empty_opencensus_is_left_alone(tmp_path, port):
 def test_a_burst_without_a_rate_lasts_a_while(limits, start):
     [found] = findings("--tempo-version", "3.0", "--overrides", "-", stdin="overrides: {a: {ingestion: {" + limits + "}}}")
     assert found["message"].startswith(start)
+
+
+@pytest.mark.parametrize(("tag", "valid", "refused"), [("2.7.2", "", "compaction."), ("2.8.2", "compaction.", "")])
+def test_the_flag_of_the_retention_got_another_name_in_2_8(tag, valid, refused):
+    def is_unknown(middle):
+        return FLAG in [found["code"] for found in kubernetes(tag=tag, args=[f"-compactor.compaction.{middle}block-retention=48h"])]
+
+    assert not is_unknown(valid) and is_unknown(refused)
