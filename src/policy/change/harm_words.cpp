@@ -107,8 +107,14 @@ std::string how_to_keep_retention(const Harm& harm, std::string_view chart) {
   if (harm.before->number == for_ever)
     return "to keep them, leave compaction disabled, or set a retention that covers them all";
   const auto value = in_largest_unit(static_cast<std::uint64_t>(harm.before->number), units_for_go);
+  const std::string entry = "compaction.block_retention: " + value;
+  // A block with nothing else would have no rate limit, and Tempo would refuse all spans.
+  if (harm.loses_block) return "to keep them, keep the block, with its limits and " + entry;
   if (!harm.changed_block.empty())
-    return "to keep them, set compaction.block_retention: " + value + " in the tenant's overrides";
+    return "to keep them, set " + entry +
+           (harm.changed_block == "*" ? " in the block of '*'" : " in the tenant's overrides");
+  if (!harm.after->flag.empty())
+    return "to keep them, set the flag -" + std::string(harm.after->flag) + " to " + value;
   const auto key = std::ranges::find_if(retention_keys, [&](const RetentionKey& row) {
     return row.chart == chart && row.field == harm.after->field;
   });

@@ -122,6 +122,8 @@ class Comparison {
       harm.changed_block = name;
     else if (new_block == nullptr && !are_alike(before_.block_of("*"), wildcard))
       harm.changed_block = "*";
+    harm.loses_block =
+        !harm.changed_block.empty() && after_.block_of(harm.changed_block) == nullptr;
     if (const Block* applies = new_block != nullptr ? new_block : wildcard)
       harm.block_position = applies->position;
   }

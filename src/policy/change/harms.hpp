@@ -32,6 +32,7 @@ struct Harm {
   // The block in the overrides file whose change causes it: the tenant's, or "*". Empty if the
   // cause is in tempo.yaml.
   std::string_view changed_block = {};
+  bool loses_block = false;      // the changed block is removed
   Position block_position = {};  // of the block that applies afterwards, if there is one
 };
 

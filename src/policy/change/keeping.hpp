@@ -22,6 +22,7 @@ struct Setting {
   std::int64_t number = 0;      // nanoseconds of a retention, or 1 for a switch that is on
   std::string missing = {};     // why the value is not known; empty if it is
   std::string_view field = {};  // its path in tempo.yaml; empty in a tenant's block
+  std::string_view flag = {};   // that sets it, and wins over the file
   Position position = {};       // unknown if the file does not set it
   const Text* layer = nullptr;  // of a setup, the text that sets it
 

@@ -207,7 +207,10 @@ std::optional<Setting> Settings::by_flag(std::string_view field, std::string_vie
 
 Setting Settings::effective(std::string_view field, std::string_view flag) const {
   std::optional<Setting> setting = flag.empty() ? std::nullopt : by_flag(field, flag);
-  if (!setting) setting = written(field);
+  if (setting)
+    setting->flag = flag;
+  else
+    setting = written(field);
   if (!setting) {
     const auto usual = has_config() ? tempo::config_default(field, version_) : std::nullopt;
     setting = usual ? of_value(usual->value) : Setting();

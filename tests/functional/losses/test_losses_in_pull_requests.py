@@ -293,3 +293,17 @@ def test_the_rules_on_changes_apply_as_in_the_webhook(tmp_path, policy, form, af
     errors = [found for found in PullRequest(tmp_path, form(OWN), form(after)).findings(".", *flags) if found["severity"] == "error"]
     assert response["allowed"] == is_allowed and len(errors) == (0 if is_allowed else 1)
     assert all(found["message"] in response["status"]["message"] for found in errors)
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "advice"),
+    [
+        (PLAIN, Tempo(flag="120h"), "set the flag -compactor.compaction.compaction.block-retention to 1440h"),
+        (OWN, PLAIN, "keep the block, with its limits and compaction.block_retention: 2400h"),
+        (PLAIN, Tempo(tenants={"*": kept("120h")}), "set compaction.block_retention: 1440h in the block of '*'"),
+    ],
+    ids=["a flag wins over the file", "a block without limits takes no spans", "the wildcard"],
+)
+def test_the_hint_names_what_keeps_the_traces(tmp_path, before, after, advice):
+    [found] = [one for one in PullRequest(tmp_path, compose_project(before), compose_project(after)).findings() if one["code"] == LOSS]
+    assert advice in found["hint"]
