@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """What is measured, as files: bench/workload.py DIRECTORY
 
-Two AdmissionReviews as an API server sent them (bench/reviews), one of a ConfigMap of 1,000 tenants (150 KB), and
-overrides files of 1 to 10,000 tenants (1 MiB).
+Two AdmissionReviews as an API server sent them (bench/reviews), one of a ConfigMap of 1,000 tenants (150 KB), one
+of an update to it, and overrides files of 1 to 10,000 tenants (1 MiB).
 """
 import json
 import pathlib
@@ -12,6 +12,7 @@ import sys
 RECORDED = pathlib.Path(__file__).parent / "reviews"
 SERVICES = ("gossip-ring", "distributor")
 CONFIG_MAP = "configmap-1000-tenants"
+UPDATE = "update-1000-tenants"
 TENANTS = (1, 20, 100, 1000, 5000, 10_000)  # 20 are 2 KiB, 10,000 are 1 MiB
 
 SMALL_TENANT = """\
@@ -56,6 +57,15 @@ def config_map_review(text):
     }
 
 
+def update_review(text):
+    """The update raises one tenant's rate, so both files are read and their retentions compared."""
+    review = config_map_review(text)
+    stored = config_map_review(text.replace("15000000", "14000000", 1))["request"]["object"]
+    review["request"].update(operation="UPDATE", oldObject=stored,
+                             options={"kind": "UpdateOptions", "apiVersion": "meta.k8s.io/v1"})
+    return review
+
+
 def write(directory):
     directory = pathlib.Path(directory)
     directory.mkdir(parents=True, exist_ok=True)
@@ -63,6 +73,8 @@ def write(directory):
         shutil.copyfile(RECORDED / f"{name}.json", directory / f"{name}.json")
     review = config_map_review(overrides(1000, USUAL_TENANT))
     (directory / f"{CONFIG_MAP}.json").write_text(json.dumps(review, separators=(",", ":")))
+    update = update_review(overrides(1000, USUAL_TENANT))
+    (directory / f"{UPDATE}.json").write_text(json.dumps(update, separators=(",", ":")))
     (directory / f"{CONFIG_MAP}.yaml").write_text(overrides(1000, USUAL_TENANT))
     for tenants in TENANTS:
         (directory / f"tenants-{tenants}.yaml").write_text(overrides(tenants, SMALL_TENANT))

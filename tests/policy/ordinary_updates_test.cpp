@@ -68,7 +68,8 @@ class OrdinaryUpdate : public testing::TestWithParam<Change> {
     std::vector<std::string> found;
     for (const auto& finding :
          validate(policy, update(GetParam().after, GetParam().before)).findings)
-      if (finding.rule == "overrides") found.push_back(finding.what.message);
+      if (finding.rule == "overrides" && !is_about_loss(finding.what))
+        found.push_back(finding.what.message);
     return found;
   }
 };

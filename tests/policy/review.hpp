@@ -10,6 +10,7 @@
 #include "tempo_admission/policy/admit.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
+#include "tempo_admission/policy/loss.hpp"
 
 namespace tempo_admission::policy {
 
@@ -125,9 +126,12 @@ inline Json patched(const Json& object, const std::vector<kube::PatchOp>& patch)
   return object.patch(Json::parse(kube::encode_patch(patch)));
 }
 
+// Without those about lost traces, which any update that drops a tenant may get beside them;
+// tests/functional/losses has their tests.
 inline std::vector<std::string> codes_of(const Decision& decision) {
   std::vector<std::string> codes;
-  for (const auto& finding : decision.findings) codes.push_back(finding.what.code);
+  for (const auto& finding : decision.findings)
+    if (!is_about_loss(finding.what)) codes.push_back(finding.what.code);
   return codes;
 }
 

@@ -34,8 +34,8 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Instructions to read and compare the retention of one tenant, for each of its fields, and to
-// weigh one harm by one suppression; measured with callgrind, rounded up.
+// Upper bounds of the instructions to read and compare the retention of one tenant, to look at each
+// of its fields, and to read tempo.yaml. A tenant that loses nothing takes about 900.
 constexpr std::uint64_t for_kept_tenant = 6000;
 constexpr std::uint64_t for_kept_field = 100;
 constexpr std::uint64_t for_keeping = 2'000'000;
