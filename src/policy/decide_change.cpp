@@ -58,6 +58,8 @@ class ReadSetup {
     return has_refused_config_ || (tenants_ && tenants_->tempo_accepts == false);
   }
 
+  [[nodiscard]] bool is_broken() const { return is_unreadable() || is_refused(); }
+
   [[nodiscard]] Keeping keeping() const {
     const Settings settings(setup_, layers_, version_,
                             has_unreadable_config_ ? "the earlier tempo.yaml cannot be read"
@@ -133,16 +135,16 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   if (policy.model().loss_mode == Mode::off) return {};
   const ReadSetup before(policy.model(), change.before, ReadSetup::Is::running);
   const ReadSetup after(policy.model(), change.after, ReadSetup::Is::planned);
-  // Running pods go on with what they have read.
-  if (after.is_unreadable() && (!change.hides_errors || before.is_unreadable())) return {};
   const Keeping kept = before.keeping();
   Keeping keeps = after.keeping();
   if (change.changes_namespace) leave_claims_behind(keeps);
-  const Setting unread{.missing = std::string(new_file_is_refused)};
-  std::vector<Harm> harms = after.is_unreadable()
-                                ? std::vector{unknown_harm(Harm::To::unseen_blocks, unread)}
-                                : harms_between(kept, keeps);
+  // If the new files cannot be read, running pods go on with what they have.
+  std::vector<Harm> harms;
+  if (!after.is_unreadable()) harms = harms_between(kept, keeps);
   if (!change.is_upgrade && after.is_refused()) doubt_all(harms, new_file_is_refused);
+  const Setting unread{.missing = std::string(new_file_is_refused)};
+  if (change.hides_errors && harms.empty() && after.is_broken() && !before.is_broken())
+    harms.push_back(unknown_harm(Harm::To::unseen_blocks, unread));
   const Occasion occasion{change.namespace_name, change.chart, change.now, has_secret(change)};
   std::vector<Loss> losses = losses_of(policy.model(), occasion, std::move(harms));
   for (Loss& loss : losses) {

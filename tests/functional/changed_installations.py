@@ -60,7 +60,8 @@ def defaults_of(tempo: Tempo) -> Tree:
 
 
 def flags_of(tempo: Tempo) -> list[str]:
-    return [f"-{DELETERS[tempo.version].replace('_', '-')}.compaction.block-retention={tempo.flag}"] if tempo.flag else []
+    name = {"2.10": "compactor.compaction.compaction", "3.0": "backend-worker.compaction"}[tempo.version]
+    return [f"-{name}.block-retention={tempo.flag}"] if tempo.flag else []
 
 
 def bare_files(tempo: Tempo) -> Tree:

@@ -1,10 +1,9 @@
 // Looks for words in whole files, as fast as they can be read.
 #pragma once
 
-#include <string.h>
 #include <algorithm>
 #include <cstddef>
-#include <cstring>
+#include <cstring>  // NOLINT(misc-include-cleaner): glibc declares memmem here too
 #include <initializer_list>
 #include <string_view>
 #include <vector>
@@ -17,6 +16,7 @@ using Words = std::initializer_list<std::string_view>;
 // no null pointer, which an empty view may have.
 [[nodiscard]] inline std::size_t offset_of(std::string_view text, std::string_view word) {
   if (text.empty() || word.empty()) return text.find(word);
+  // NOLINTNEXTLINE(misc-include-cleaner)
   const void* found = ::memmem(text.data(), text.size(), word.data(), word.size());
   return found == nullptr ? text.npos
                           : static_cast<std::size_t>(static_cast<const char*>(found) - text.data());

@@ -27,7 +27,7 @@ struct Change {
   // The files are those of today, read by a later Tempo: what it refuses will be taken out.
   bool is_upgrade = false;
   bool changes_namespace = false;  // claims stay behind in the old one
-  // Nobody reports the errors of the new files, so one that cannot be read is change/not-known.
+  // Nobody reports the errors of the new files, so one that Tempo refuses is change/not-known.
   bool hides_errors = false;
 };
 

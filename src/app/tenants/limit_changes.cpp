@@ -72,7 +72,8 @@ class LimitChanges {
   // One of them is null for an installation that is new, or gone.
   void add(const InstalledTenants* before, const InstalledTenants* after) {
     if (before == nullptr) return add_whole(*after, "the installation is new");
-    if (after == nullptr) return add_whole(*before, "the installation is gone");
+    if (after == nullptr)
+      return add_whole(*before, "the installation is gone", command_.base + '/');
     for (const InstalledTenants* one : {before, after})
       for (const std::string& note : one->notes)
         print_warnings({one->installation.place.text() + ": " + note});
@@ -93,8 +94,9 @@ class LimitChanges {
   }
 
  private:
-  void add_whole(const InstalledTenants& one, const char* message) {
-    const auto place = one.installation.place.text();
+  void add_whole(const InstalledTenants& one, const char* message,
+                 const std::string& directory = {}) {
+    const auto place = directory + one.installation.place.text();
     changes_.push_back({{"installation", place}, {"deletes", false}, {"message", message}});
   }
 

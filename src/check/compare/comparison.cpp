@@ -139,7 +139,7 @@ class Comparer {
       add_unknown(
           "the installation is gone, or cannot be paired with a new one; traces may be lost",
           "if it has moved, compare its retention and its storage yourself", result);
-    else if (pair.before->setup != pair.after->setup)
+    else if (pair.before->setup != pair.after->setup || changes_namespace(pair))
       add_losses(pair, settled_setup(policy_, options_.tempo, *pair.before), result);
     add_refused_changes(pair, TextFormat::overrides, result);
     return result;

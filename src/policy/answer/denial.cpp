@@ -12,7 +12,7 @@ namespace {
 constexpr std::size_t max_lines = 20;
 constexpr std::size_t max_causes = 50;
 constexpr std::size_t max_line_bytes = 500;
-constexpr std::size_t max_confirmation_bytes = 8000;
+constexpr std::size_t max_confirmation_bytes = 4096;
 constexpr std::size_t max_field_bytes = 300;
 
 using Denying = std::vector<const Finding*>;

@@ -27,8 +27,9 @@
 namespace tempo_admission::policy {
 namespace {
 
-constexpr std::size_t max_loss_findings = 20;      // those beyond are one finding for each code
-constexpr std::size_t max_confirmed_bytes = 6000;  // of the names in one printed suppression
+constexpr std::size_t max_loss_findings = 20;  // those beyond are one finding for each code
+// Of the names in one printed suppression. It ends a hint, and redact() cuts those at 4 KiB.
+constexpr std::size_t max_confirmed_bytes = 3000;
 constexpr std::chrono::days time_to_confirm{7};
 
 std::string_view code_of(const Harm& harm) {

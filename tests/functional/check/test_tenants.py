@@ -236,5 +236,6 @@ def test_a_side_that_tempo_refuses_is_one_change_with_its_reason(tmp_path, broke
     for side in ("main", "new"):
         write(tmp_path / side, {**COMPOSED, **({"overrides.yaml": "overrides: {shop: {nope: 1}}\n"} if side == broken else {})})
     done = run("tenants", ".", "--base", "../main", cwd=tmp_path / "new")
-    assert done.stdout.decode() == f"{message} (compose.yaml:2)\n"
+    assert done.stdout.decode().endswith(f"{message} (compose.yaml:2)\n")
+    assert (b"[change/not-known]" in done.stdout) == (broken == "new")
     assert "Tempo does not run with these files" in done.stderr.decode()

@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 import pytest
+import yaml
 from changed_installations import (
     LOSS,
     REFUSE_LOSSES,
@@ -128,3 +129,11 @@ def test_the_pull_request_prints_the_entry_that_the_webhook_needs(tmp_path, poli
     printed = printed_suppressions(answer(before, after, refusing)["status"]["message"])
     assert len(entries) == 2 and sorted(entries, key=str) == sorted(printed, key=str)
     assert run("policy", "validate", policy(REFUSE_LOSSES + text({"suppressions": entries}))).returncode == 0
+
+
+def test_an_entry_that_cannot_name_all_tenants_says_so(tmp_path):
+    before, after = (Tempo(tenants={f"tenant-{n:03}": kept(value) for n in range(400)}) for value in ("2400h", "96h"))
+    [found] = [one for one in PullRequest(tmp_path, manifests(before), manifests(after)).findings() if one["code"] == LOSS]
+    line = found["hint"].splitlines()[-1]
+    [entry] = yaml.safe_load(line)
+    assert line.endswith(f"# the next run prints an entry for {400 - len(entry['tenants'])} other tenants")
