@@ -27,7 +27,7 @@ gateway:
       }
 
       # Without a header, a request is for all tenants of its token. Each tenant in a header must be one of them.
-      map "$http_x_scope_orgid $token_tenants" $request_tenants {
+      map "$http_x_scope_orgid $token_tenants" $request_wanted_tenants {
         "~^ [\w|-]+$" $token_tenants;
         "~^(?:([\w-]+)(?=(?:\|[\w-]+)* (?:[\w-]+\|)*\1(?:\||$))[| ])+[\w|-]+$" $http_x_scope_orgid;
         default "";
@@ -44,7 +44,7 @@ gateway:
         "~^/tempopb\.StreamingQuerier/\w+$" read;
         default closed;
       }
-      map "$token_scope $request_scope $request_tenants" $request_refusal {
+      map "$token_scope $request_scope $request_wanted_tenants" $request_refusal {
         "~^\S+ probe " "";
         "~^none " 401;
         "~^(read(-write)? read|(read-)?write write) \S" "";
@@ -53,17 +53,28 @@ gateway:
 
       # A user name with a tenant or scope that its token has lost is only in narrowed.htpasswd. That file is used if
       # the request is for one tenant, and a file TOKEN.SCOPE.TENANT says that the token still has it.
-      map "$request_scope $request_tenants $remote_user" $token_grant_file {
+      map "$request_scope $request_wanted_tenants $remote_user" $token_grant_file {
         "~^(read|write) ([\w-]+) [\w|-]+\.[a-z-]+\.([a-z0-9-]+)$" /etc/nginx/secrets/$3.$1.$2;
         default "";
       }
       map $request_scope $token_checked {
-        probe yes;
+        probe unneeded;
+        default "";
+      }
+
+      # A `break`, or a `rewrite` with a flag, skips the lines after it. So only a request that is on its way to the
+      # password check, or has passed it, has a tenant.
+      map "$token_checked $uri" $request_tenants {
+        volatile;
+        " /token/check" $request_wanted_tenants;
+        "~^yes " $request_wanted_tenants;
         default "";
       }
     serverSnippet: |
       if ($token_checked) { break; }
       if ($request_refusal = 403) { return 403; }
+      # nginx asks a subrequest for no password, so that of auth_request must not reach the check.
+      if ($uri = /token/checked) { break; }
       set $token_password_file /etc/nginx/secrets/.htpasswd;
       if (-f $token_grant_file) { set $token_password_file /etc/nginx/secrets/narrowed.htpasswd; }
       if ($request_refusal = 401) { set $token_password_file /dev/null; }
@@ -87,7 +98,7 @@ gateway:
       auth_request /token/checked;
       location = /token/checked {
         internal;
-        if ($token_checked) { return 204; }
+        if ($token_checked = yes) { return 204; }
         return 403;
       }
 

@@ -105,6 +105,8 @@ def test_nginx_does_not_start_with_a_snippet_replaced(folder, snippet, has_auth)
     ("allow 127.0.0.1; deny all;", ["200 team-a", "401", "403"]),
     ("deny all;", ["403", "403", "403"]),
     ("if ($http_x_scope_orgid) { return 429; }", ["429", "429", "403"]),
+    ("if ($request_tenants = team-a) { return 429; }", ["429", "429", "403"]),
+    ("rewrite ^/tempo(/api/search)$ $1 last;", ["200 team-a", "401", "403"]),
 ])
 def test_ones_own_lines_take_effect_and_open_nothing(served, lines, answers):
     tenants, _ = served
@@ -114,6 +116,31 @@ def test_ones_own_lines_take_effect_and_open_nothing(served, lines, answers):
         gateway.mount(tenants.secret(PASSWORDS))
         assert [gateway.ask((user, word), "/api/search", tenant)
                 for word, tenant in ((password, "team-a"), ("wrong", "team-a"), (password, "team-b"))] == answers
+
+
+@pytest.mark.parametrize(("line", "path"), [
+    ("rewrite ^/otlp(/v1/traces)$ $1 last;", "/otlp/v1/traces"),
+    ("rewrite ^/otlp(/v1/traces)$ $1 break;", "/otlp/v1/traces"),
+    ("rewrite ^/$ /v1/traces last;", "/"),
+    ("if ($uri ~ Export) { break; }", EXPORT),
+    ("break;", "/v1/traces"),
+])
+def test_a_line_that_skips_ours_opens_no_tenant(served, tmp_path, line, path):
+    tenants, _ = served
+    values = with_snippets(serverSnippet=f"{line}\n{VALUES['gateway']['nginxConfig']['serverSnippet']}")
+    with Gateway(tmp_path / "nginx", values) as gateway:
+        gateway.mount(tenants.secret(PASSWORDS))
+        assert {gateway.ask(login, path, "team-a") for login in (None, ("team-a.write.made-up", "any"))} <= {"401", "403"}
+        # The chart's own auth_basic takes a valid password. Tempo refuses a request without a tenant.
+        assert gateway.ask(tenants.login("read-team-a"), path, "team-a") == "200"
+
+
+def test_a_rewrite_of_every_path_opens_no_tenant(served, tmp_path):
+    """The subrequest of auth_request is rewritten too, so the stand-in for Tempo answers it."""
+    values = with_snippets(serverSnippet="rewrite ^ /v1/traces last;\n" + VALUES["gateway"]["nginxConfig"]["serverSnippet"])
+    with Gateway(tmp_path / "nginx", values) as gateway:
+        gateway.mount(served[0].secret(PASSWORDS))
+        assert gateway.ask(("team-a.write.made-up", "any"), "/v1/traces", "team-a") == "200"
 
 
 @pytest.mark.parametrize(("path", "mebibytes"), [("/v1/traces", 20), (EXPORT, 5)])
