@@ -1,12 +1,13 @@
 """A declaration over its life with Helm: access ends whatever else goes wrong, and what somebody holds keeps working."""
 
 import json
+import subprocess
 
 import pytest
 import yaml
 from harness.gateway import Gateway
 from harness.provisioning import CHART, NAME, Run, Tenants, declaration, running_jobs
-from harness.tools import REPOSITORY
+from harness.tools import REPOSITORY, tool
 
 PASSWORDS = "tempo-gateway-htpasswd"
 EXPORT = "/opentelemetry.proto.collector.trace.v1.TraceService/Export"
@@ -88,6 +89,47 @@ def test_a_policy_that_cannot_be_read_stops_no_revocation(teams):
 def test_a_dry_run_names_the_tokens_that_an_upgrade_removes(teams):
     helm, runs = teams.upgrade("--dry-run=server", **declaration("team-b"))
     assert "revokes them for good: read-team-a, write-team-a." in helm.stdout and runs == []
+
+
+MIXED = {**shared("team-a"), "tenantsByName": {"shop": {}}}
+EMPTIED = [("tenantsByName", "{}", "read-shop, write-shop"), ("tokens", "[]", "shared")]
+
+
+@pytest.mark.parametrize(("key", "empty", "tokens"), EMPTIED)
+def test_a_key_without_a_value_revokes_nothing_and_an_empty_one_does(cluster, folder, tmp_path, key, empty, tokens):
+    tenants, last = Tenants(cluster, folder, **MIXED), tmp_path / "last.yaml"
+    tenants.upgrade()
+    versions = tenants.versions()
+    last.write_text(f"{key}:\n")
+    helm, runs = tenants.upgrade("--values", last)
+    assert (helm.returncode, runs, tenants.versions()) == (1, [], versions)
+    assert f"{key} has no value, which would revoke {tokens};" in helm.stderr and f"write {key}: {empty}" in helm.stderr
+    # Uninstalling revokes nothing, and leaves no declaration to compare with.
+    tenants.helm("uninstall")
+    assert (tenants.upgrade("--values", last)[0].returncode, tenants.versions()) == (1, versions)
+    helm, (run,) = tenants.upgrade(**{key: yaml.safe_load(empty)})
+    assert (helm.returncode, run.actions()) == (0, [f"revoke token {token}" for token in tokens.split(", ")])
+
+
+@pytest.mark.parametrize(("before", "after", "revoked"), [
+    ({"tenantsByName": {"shop": {}}, "tenants": None, "access_policies": None, "tokens": None}, {}, []),
+    ({**shared("team-a"), "tenantsByName": None}, {"tokens": []}, ["shared"]),
+    ({"tenantsByName": {"shop": {}, "old": {}}, "tokens": None}, {"tenantsByName": {"shop": {}}}, ["read-old", "write-old"]),
+    ({**MIXED, "tenantsByName": {"shop": {"status": "inactive"}}}, {"tenantsByName": None}, []),
+])
+def test_a_key_without_a_value_passes_where_it_takes_nothing_away(cluster, folder, before, after, revoked):
+    tenants = Tenants(cluster, folder, **before)
+    assert tenants.upgrade()[0].returncode == 0
+    helm, (run,) = tenants.upgrade(**after)
+    assert (helm.returncode, run.actions()) == (0, [f"revoke token {token}" for token in revoked])
+
+
+@pytest.mark.parametrize("helm", ["helm", "helm4"])
+@pytest.mark.parametrize("key", [row[0] for row in EMPTIED])
+def test_without_a_cluster_a_key_without_a_value_still_renders(helm, key):
+    done = subprocess.run([tool(helm), "template", "tenants", CHART, "--values", "-"], input=json.dumps(MIXED | {key: None}),
+                          capture_output=True, text=True, timeout=60)
+    assert done.returncode == 0, done.stderr
 
 
 def test_a_subchart_keeps_the_role_for_a_namespace_that_its_parent_creates(cluster, folder):

@@ -58,10 +58,16 @@ def test_files_add_up_to_what_the_five_entries_render(tmp_path):
     [f"tenantsByName: {{shop: {{read: {{rotation: {{generation: 20300131, oldValueUntil: '{PAST}'}}}}}}}}"],
     ["tenantsByName: {other: {}}", "tenantsByName: null\n" + LISTS.replace("shop", "old")],
 ])
-def test_check_finds_in_the_values_what_it_finds_in_the_rendering(tmp_path, layers):
+def test_check_finds_in_the_values_what_it_finds_in_the_rendering(cluster, tmp_path, layers):
     flags = values_flags(tmp_path, layers)
-    rendered = template([*flags, "--show-only", "templates/configmap.yaml"])
-    assert findings(*flags) == findings("-", text=rendered.stdout) != []
+    rendered = cluster.helm("template", "tenants", CHART, "--namespace", cluster.create_namespace("new"), "--dry-run=server", *flags,
+                            "--show-only", "templates/configmap.yaml")
+    found = findings("-", text=rendered.stdout)
+    # In the values, a problem of both tokens of an entry is reported once, for the write token.
+    tokens = yaml.safe_load(yaml.safe_load(rendered.stdout)["data"]["tenants.yaml"])["tokens"]
+    repeated = {(code, path.replace(f"tokens[{at}]", f"tokens[{at + 1}]")) for code, path in found for at, token in enumerate(tokens)
+                if token["name"].startswith("write-") and path.startswith(f"tokens[{at}]")}
+    assert findings(*flags) == [each for each in found if each not in repeated] != []
 
 
 @pytest.mark.parametrize("layers", [

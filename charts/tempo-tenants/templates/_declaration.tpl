@@ -44,6 +44,59 @@ src/helm/tenants_chart.cpp does the same for `check`.
 {{- if contains "{{" (include "tempo-tenants.declaration" .) }}
 {{- fail "the declaration has an unrendered template; write the value" }}
 {{- end }}
+{{- if eq .Values.backend "gateway" }}
+{{- include "tempo-tenants.checkValueless" (list . "tenantsByName" "{}") }}
+{{- include "tempo-tenants.checkValueless" (list . "tokens" "[]") }}
+{{- end }}
+{{- end }}
+
+{{/*
+A key without a value drops the entries of earlier files, which may be an accident. It takes the root context, the key and
+its empty value. The other two lists need no such check: a token that loses its access policy or tenant is refused.
+*/}}
+{{- define "tempo-tenants.checkValueless" -}}
+{{- $root := first . }}
+{{- $key := index . 1 }}
+{{- if kindIs "invalid" (index $root.Values $key) }}
+{{- $hint := printf "remove the key to keep the entries of earlier files, or write %s: %s if it is meant to be empty" $key (last .) }}
+{{- if include "tempo-tenants.stored" $root }}
+{{- with include "tempo-tenants.droppedTokens" (list $root $key) | fromJsonArray }}
+{{- fail (printf "%s has no value, which would revoke %s; %s" $key (sortAlpha . | join ", ") $hint) }}
+{{- end }}
+{{- else if lookup "v1" "Secret" $root.Release.Namespace $root.Values.gateway.passwordSecret }}
+{{- /* Tokens outlive their release. Without a cluster nothing is found, and values that lose nothing must still render. */}}
+{{- fail (printf "%s has no value, which may revoke tokens; %s" $key $hint) }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* The active tokens of the stored declaration that are gone and may have come from a key, as a JSON list. */}}
+{{- define "tempo-tenants.droppedTokens" -}}
+{{- $root := first . }}
+{{- $stored := include "tempo-tenants.stored" $root | fromYaml }}
+{{- $active := list }}
+{{- range include "tempo-tenants.secrets" (list $root $stored) | fromJson }}
+{{- $active = concat $active . }}
+{{- end }}
+{{- $declared := dict }}
+{{- range $list, $entries := include "tempo-tenants.lists" $root | fromJson }}
+{{- range $entries }}
+{{- $_ := set $declared (print $list "/" .name) true }}
+{{- end }}
+{{- end }}
+{{- $dropped := list }}
+{{- range $stored.tokens }}
+{{- $name := toString .name }}
+{{- if and (has (print "tempo-token-" $name) $active) (not (hasKey $declared (print "tokens/" $name))) }}
+{{- /* An entry of tenantsByName takes its access policies with it. So does a list of them that has no value either. */}}
+{{- $isShort := and (regexMatch "^(read|write)-" $name) (eq $name (toString .access_policy)) (not (hasKey $declared (print "access_policies/" $name))) }}
+{{- $isListed := or (not $isShort) (kindIs "invalid" $root.Values.access_policies) }}
+{{- if ternary $isListed $isShort (eq (last $) "tokens") }}
+{{- $dropped = append $dropped $name }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- toJson $dropped }}
 {{- end }}
 
 {{/* It comes first, because the other checks name places in the lists. */}}
