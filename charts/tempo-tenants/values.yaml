@@ -23,7 +23,7 @@ otherNamespaces:
 gateway:
   # -- Name of the Secret for the password file: `gateway.basicAuth.existingSecret` in Tempo's values
   passwordSecret: tempo-gateway-htpasswd
-  # -- When the CronJob revokes expired tokens and old values. It exists if the declaration has an `expiration`, a `rotation`, a `secretNamespace` or something inactive
+  # -- When the CronJob revokes expired tokens, old values, and removed tokens that a restored backup brought back
   schedule: "*/10 * * * *"
 
 adminApi:

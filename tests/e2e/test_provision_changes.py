@@ -1,11 +1,14 @@
 """A declaration over its life with Helm: access ends whatever else goes wrong, and what somebody holds keeps working."""
 
 import json
+import re
 import subprocess
 
 import pytest
 import yaml
+from harness.documented import sections
 from harness.gateway import Gateway
+from harness.processes import wait_until
 from harness.provisioning import CHART, NAME, Run, Tenants, declaration, running_jobs
 from harness.tools import REPOSITORY, tool
 
@@ -130,6 +133,50 @@ def test_without_a_cluster_a_key_without_a_value_still_renders(helm, key):
     done = subprocess.run([tool(helm), "template", "tenants", CHART, "--values", "-"], input=json.dumps(MIXED | {key: None}),
                           capture_output=True, text=True, timeout=60)
     assert done.returncode == 0, done.stderr
+
+
+def backed_up(tenants):
+    """Returns a function that restores the Secrets as they are now."""
+    backup = tenants.cluster.api.list("Secret", tenants.namespace, "tempo-admission.io/owner")
+
+    def restore():
+        for secret in backup:
+            metadata = {key: secret["metadata"].get(key) for key in ("name", "namespace", "labels", "annotations")}
+            tenants.cluster.api.delete("Secret", tenants.namespace, metadata["name"])
+            assert tenants.cluster.api.create({**secret, "apiVersion": "v1", "kind": "Secret", "metadata": metadata}).ok
+
+    return restore
+
+
+def test_the_cron_job_revokes_a_removed_token_that_a_backup_brought_back(cluster, folder):
+    tenants = Tenants(cluster, folder, tenantsByName={"shop": {}, "old": {}})
+    tenants.upgrade()
+    restore = backed_up(tenants)
+    tenants.upgrade(tenantsByName={"shop": {}})
+    restore()
+    assert has_login(tenants, "read-old")
+    with running_jobs(cluster, tenants.namespace, tenants.folder / "scheduled") as runs:
+        cluster.kubectl("create", "job", "scheduled", f"--from=cronjob/{NAME}", "--namespace", tenants.namespace)
+        wait_until(lambda: runs, "the scheduled run")
+    assert [has_login(tenants, token) for token in ("read-old", "write-old", "read-shop")] == [False, False, True]
+
+
+def test_the_pages_rotation_ends_a_replaced_value_that_a_backup_brought_back(cluster, folder):
+    rotation = yaml.safe_load(re.search(r"`(rotation: .*?)`", sections("provisioning.md")["After restoring a backup"])[1])
+    tenants = Tenants(cluster, folder, tenantsByName={"shop": {}})
+    tenants.upgrade()
+    restore, leaked = backed_up(tenants), tenants.login("read-shop")
+    for status in ("inactive", "active"):
+        tenants.upgrade(tenantsByName={"shop": {"read": {"status": status}}})
+    restore()
+    with Gateway(tenants.folder / "nginx") as gateway:
+        def answers(**token):
+            assert tenants.upgrade(tenantsByName={"shop": {"read": token}})[0].returncode == 0
+            gateway.mount(tenants.secret(PASSWORDS))
+            return [gateway.ask(login, "/api/search") for login in (leaked, tenants.login("read-shop"))]
+
+        assert answers() == ["200 shop", "200 shop"]
+        assert answers(**rotation) == ["401", "200 shop"]
 
 
 def test_a_subchart_keeps_the_role_for_a_namespace_that_its_parent_creates(cluster, folder):

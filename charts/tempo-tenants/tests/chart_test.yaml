@@ -62,9 +62,15 @@ tests:
   asserts:
   - matchRegex: {path: metadata.name, pattern: "^.{52}$"}
 
-- it: has no CronJob if it has nothing to revoke
+- it: has a CronJob also if nothing expires
   template: cronjob.yaml
   set: {tenants: [{name: team-a}, {name: team-b}], tokens: [{name: grafana, access_policy: read-all}]}
+  asserts:
+  - hasDocuments: {count: 1}
+
+- it: has no CronJob with the admin API
+  template: cronjob.yaml
+  set: {backend: admin-api, adminApi.url: "https://admin"}
   asserts:
   - hasDocuments: {count: 0}
 

@@ -43,18 +43,6 @@ tests:
   asserts:
   - equal: {path: metadata.annotations.remove, value: shop}
 
-- it: has a CronJob for an expiry
-  template: cronjob.yaml
-  set: {tenantsByName.shop.expiration: "2099-01-01T00:00:00Z"}
-  asserts:
-  - hasDocuments: {count: 1}
-
-- it: has a CronJob for the end of an old value
-  template: cronjob.yaml
-  set: {tenantsByName.shop.read.rotation: &rotation {generation: 2, oldValueUntil: "2099-01-01T00:00:00Z"}}
-  asserts:
-  - hasDocuments: {count: 1}
-
 - it: refuses a tenant that the list has too
   template: configmap.yaml
   set: {tenants: [{name: other}, {name: shop}]}
@@ -81,7 +69,7 @@ tests:
 
 - it: refuses a rotation with the admin API
   template: configmap.yaml
-  set: {backend: admin-api, adminApi.url: "https://admin", tenantsByName.shop.read.rotation: *rotation}
+  set: {backend: admin-api, adminApi.url: "https://admin", tenantsByName.shop.read.rotation: {generation: 2, oldValueUntil: "2099-01-01T00:00:00Z"}}
   asserts:
   - failedTemplate: {errorPattern: "token read-shop: rotation is not supported with the admin API"}
 
