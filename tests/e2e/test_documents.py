@@ -22,6 +22,7 @@ TYPED = {"1. An image", "2. Install in audit mode", "3. Read the findings", "4. 
          "Overlays", "The way out, at once", "Certificates", "Changing the policy", "Webhook configurations of your own",
          "A policy of your own"}
 TYPED_IN_GITOPS = {"A refused helm upgrade", "A stuck helm uninstall"}  # with both Helms
+TYPED_IN_PROVISIONING = {"A release of tempo-tenants is locked"}
 AGAIN = f"kubectl apply -k {FOLDER}"
 
 
@@ -51,7 +52,7 @@ def test_kustomize_works_as_written_from_the_first_command_to_the_last(cluster, 
 
 def test_every_section_with_commands_is_typed_in_here():
     found = {heading for page in (INSTALL, OPERATE, CHART_PAGE) for heading, text in page.items() if shell_blocks(text)}
-    assert found == TYPED | TYPED_IN_GITOPS
+    assert found == TYPED | TYPED_IN_GITOPS | TYPED_IN_PROVISIONING
 
 
 def install_to_look_first(cluster, reader, installation):

@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 import yaml
-from harness.documented import sections
+from harness.documented import Reader, sections, shell_blocks
 from harness.gateway import Gateway
 from harness.processes import wait_until
 from harness.provisioning import CHART, NAME, Run, Tenants, declaration, running_jobs
@@ -292,3 +292,26 @@ def test_a_refused_declaration_leaves_no_right_in_its_namespace(cluster, folder,
     helm, runs = tenants.upgrade()
     assert (helm.returncode, runs) == (1, []) and "may not be written to namespace" in helm.stderr
     assert cluster.kubectl("get", "roles,rolebindings", "--namespace", vault, "--output", "name").stdout == ""
+
+
+def test_the_pages_way_out_of_a_failed_rollback_allows_a_revocation(cluster, folder, install):
+    first, second = cluster.create_namespace("apps"), cluster.create_namespace("apps")
+    cluster.kubectl("create", "namespace", "locked")
+    tenants = Tenants(cluster, folder, "locked")
+    install("enforce")
+    for namespace in (first, second):
+        tokens = [{"name": "app", "access_policy": "read-shop", "secretNamespace": namespace}]
+        assert tenants.upgrade(tokens=tokens, tenantsByName={"shop": {}})[0].returncode == 0
+    install("enforce", policy=DEFAULT_POLICY.replace("  format: tenants\n", f"""  format: tenants
+  declared: {{secretNamespaces: [{second}]}}
+"""))
+    assert "denied the request" in tenants.helm("rollback", "1", check=False).stderr
+    assert cluster.kubectl("get", "roles", "--namespace", first, "--output", "name").stdout == ""
+    tenants.values["tenantsByName"]["shop"]["write"] = {"status": "inactive"}
+    page, error = sections("troubleshooting.md")["A release of tempo-tenants is locked"], tenants.upgrade()[0].stderr
+    assert re.search(r"`(another operation.*?)`", page)[1] in error
+    reader = Reader(cluster, folder / "locked-reader", 443)
+    with running_jobs(cluster, tenants.namespace, tenants.folder / "way-out"):
+        printed = reader.type("".join(shell_blocks(page)).replace("--namespace tracing", "--namespace locked"))
+    assert re.search(r"(?m)^2\s.*\sdeployed\s.*\n3\s.*\spending-rollback\s", printed)
+    assert (tenants.upgrade()[0].returncode, has_login(tenants, "write-shop")) == (0, False)
