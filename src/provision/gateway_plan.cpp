@@ -3,12 +3,15 @@
 // noted the version as pending for its token. After that, a password that is not in the file can
 // never become valid, whether it was revoked or never used, and so its Secret can get a new one.
 // A rotation's password waits beside the old one until the file has it, so the Secret always works.
+// A Secret in a new namespace gets a further value in the same way: the old Secret cannot be read.
 #include <algorithm>
 #include <array>
 #include <chrono>
 #include <ctime>
 #include <iterator>
 #include <limits>
+#include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -18,6 +21,7 @@
 #include "provision/plan.hpp"
 #include "provision/secret.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/crypto/digest.hpp"
 #include "tempo_admission/provision/outcome.hpp"
 #include "tempo_admission/tempo/declared_objects.hpp"
@@ -30,6 +34,7 @@ constexpr std::size_t max_user_names = 10;
 constexpr std::size_t max_secret_bytes = 1'000'000;  // Kubernetes takes 1 MiB
 constexpr std::size_t max_revoked_lines = 100;
 constexpr std::size_t max_former_hashes = 10;
+constexpr int any_move = std::numeric_limits<int>::max();
 
 // Appends a line, and drops the first lines beyond `most`.
 void append_keeping(std::string& lines, const std::string& line, std::size_t most) {
@@ -59,6 +64,25 @@ int newest_in(const Logins& logins, const std::string& token,
   return last != logins.rend() && last->first.token == token ? last->first.generation : 0;
 }
 
+// Returns until when a value that is not the newest was promised to work; empty if that is unknown.
+// The declaration can change that only for the values that its own rotation has replaced.
+std::string promise_for(const Logins& logins, const TokenValue& value, const Grant& grant) {
+  const std::string& noted = logins.lower_bound(value)->second.until;
+  if (value.generation >= grant.generation || grant.old_value_until.empty()) return noted;
+  const int newest = newest_in(logins, value.token);
+  const bool is_declared =
+      grant.generation == newest && value.generation == newest_in(logins, value.token, newest);
+  return is_declared || noted.empty() ? grant.old_value_until : noted;
+}
+
+bool meet(const std::set<std::string>& some, const std::set<std::string>& others) {
+  return std::ranges::any_of(some, [&](const auto& each) { return others.contains(each); });
+}
+
+bool shares_a_tenant(const std::string& user, const Grant& grant) {
+  return meet(grant_in(user).tenants, grant.tenants);
+}
+
 // Empties a password, and notes it in case an older password file comes back.
 void retire(Secret& secret, std::string& password, const std::string& token) {
   if (password.empty()) return;
@@ -74,6 +98,7 @@ class GatewayPlanner {
   Changes plan(const TokenSecrets& secrets) && {
     for (const auto& [value, login] : stored_.logins) keep_or_revoke(value, login);
     for (const auto& [token, secret] : secrets) plan_secret(token, secret);
+    note_promises();
     plan_file();
     return std::move(plan_);
   }
@@ -87,6 +112,9 @@ class GatewayPlanner {
     const Grant& grant = found->second;
     if (!grant.ended.empty()) return revoke(token, grant.ended);
     if (grant.tenants.empty()) return revoke(token, "its access policy or tenant is inactive");
+    if (std::ranges::none_of(login.users,
+                             [&](const auto& user) { return shares_a_tenant(user, grant); }))
+      return revoke(token, "none of its tenants is left");
     if (is_outdated(value, grant))
       return revoke(token, "old value, of generation " + std::to_string(value.generation));
     const std::string current = user_name(value, grant);
@@ -101,20 +129,24 @@ class GatewayPlanner {
     wanted_.logins[value] = std::move(login);
   }
 
-  // A declaration of an earlier generation, as after a rollback, keeps only the newest value.
+  // A promise outlasts a rollback, and so does the limit that the newest rotation has set.
   [[nodiscard]] bool is_outdated(const TokenValue& value, const Grant& grant) const {
-    if (value.generation >= grant.generation)
-      return value.generation != newest_in(stored_.logins, value.token);
-    return grant.has_overlap_ended ||
-           value.generation != newest_in(stored_.logins, value.token, grant.generation);
+    if (value.generation < grant.generation && grant.has_overlap_ended) return true;
+    const Logins& logins = stored_.logins;
+    const int newest = newest_in(logins, value.token);
+    if (value.generation == newest) return false;
+    const std::string until = promise_for(logins, value, grant);
+    if (until.empty()) return value.generation >= grant.generation;
+    const TokenValue previous{value.token, newest_in(logins, value.token, newest)};
+    return has_passed(until) || has_passed(promise_for(logins, previous, grant));
+  }
+
+  [[nodiscard]] bool has_passed(const std::string& time) const {
+    return !time.empty() && parse_rfc3339(time).value_or(now_) <= now_;
   }
 
   static bool serves(const std::string& user, const Grant& grant) {
-    const Grant named = grant_in(user);
-    const auto meet = [](const auto& some, const auto& others) {
-      return std::ranges::any_of(some, [&](const auto& each) { return others.contains(each); });
-    };
-    return meet(named.tenants, grant.tenants) && meet(named.scopes, grant.scopes);
+    return shares_a_tenant(user, grant) && meet(grant_in(user).scopes, grant.scopes);
   }
 
   void revoke(const std::string& token, const std::string& why) {
@@ -131,23 +163,55 @@ class GatewayPlanner {
                                           "it is not rotated, because it already has generation " +
                                               std::to_string(newest.generation),
                                           "write that generation, or a higher one to rotate it"}));
-    plan_held_login(newest, grant, *read);
+    const auto held = value_for(newest, *read);
+    if (held) return plan_held_login(*held, grant, *read);
+    if (newest.generation < grant.generation)
+      return plan_new_login({token, grant.generation}, *read);
+    const auto last = std::prev(wanted_.logins.upper_bound({token, newest.generation, any_move}));
+    plan_new_login({token, newest.generation, last->first.move + 1}, *read);
+  }
+
+  [[nodiscard]] std::string place_of(const Secret& secret) const {
+    return secret.namespace_name == file_.namespace_name ? "" : secret.namespace_name;
+  }
+
+  // Returns the value of this generation that the Secret holds, has held or should hold. There is
+  // none if the token has moved to its namespace.
+  [[nodiscard]] std::optional<TokenValue> value_for(const TokenValue& first,
+                                                    const Secret& secret) const {
+    const std::string& token = first.token;
+    const auto begin = wanted_.logins.lower_bound(first);
+    const auto end = wanted_.logins.upper_bound({token, first.generation, any_move});
+    for (const std::string* password : {&secret.password, &secret.next_password})
+      for (auto each = begin; each != end; ++each)
+        if (each->second.hash == crypto::salted_sha1(*password, token)) return each->first;
+    for (auto each = begin; each != end; ++each)
+      if (has_replaced(secret, each->second.hash)) return each->first;
+    for (auto each = begin; each != end; ++each)
+      if (each->second.place == place_of(secret)) return each->first;
+    return std::nullopt;
+  }
+
+  static bool has_replaced(const Secret& secret, const std::string& hash) {
+    return !secret.password.empty() && secret.former_hashes.find(hash + '\n') != std::string::npos;
   }
 
   void plan_held_login(const TokenValue& newest, const Grant& grant, Secret secret) {
     const std::string& token = newest.token;
     const std::string user = user_name(newest, grant);
     const std::string hash = crypto::salted_sha1(secret.password, token);
+    wanted_.logins.at(newest).place = place_of(secret);
     std::string& valid = wanted_.logins.at(newest).hash;
     if (valid != hash && valid == crypto::salted_sha1(secret.next_password, token)) {
       retire(secret, secret.password, token);
       secret.password.swap(secret.next_password);
       secret.username = user;
       plan_.steps.push_back({{{"update", secret.subject(), "new value"}}, WriteSecret{secret}});
-    } else if (valid != hash && !secret.password.empty() &&
-               secret.former_hashes.find(valid + '\n') != std::string::npos) {
+    } else if (valid != hash && has_replaced(secret, valid)) {
       valid = hash;
-      wanted_.logins.erase({token, newest_in(wanted_.logins, token, newest.generation)});
+      std::erase_if(wanted_.logins, [&](const auto& each) {
+        return each.first.token == token && each.first != newest;
+      });
       revoke(token, "a former value came back with an older password file");
       changes_.push_back({"activate", {"token", token}, "user " + user});
     } else if (newest.generation < grant.generation) {
@@ -167,8 +231,11 @@ class GatewayPlanner {
     const auto field = rotates ? &Secret::next_password : &Secret::password;
     const std::string mark = rotates ? "next " + file_.version : version_for(token);
     if (std::exchange(secret.issued_for, mark) == mark && file_.exists() &&
-        !(secret.*field).empty()) {
-      wanted_.logins[value] = {crypto::salted_sha1(secret.*field, token), {user}};
+        !(secret.*field).empty() &&
+        (rotates || shares_a_tenant(secret.username, grants_.at(token)))) {
+      wanted_.logins[value] = {.hash = crypto::salted_sha1(secret.*field, token),
+                               .users = {user},
+                               .place = place_of(secret)};
       return changes_.push_back({"activate", {"token", token}, "user " + user});
     }
     if (!rotates) {
@@ -176,7 +243,8 @@ class GatewayPlanner {
       retire(secret, secret.password, token);
       retire(secret, secret.next_password, token);
     }
-    const Action action{rotates ? "rotate" : "issue", {"token", token}, secret.subject().text()};
+    const char* const verb = rotates && value.move == 0 ? "rotate" : "issue";
+    const Action action{verb, {"token", token}, secret.subject().text()};
     plan_.steps.push_back({{action}, IssuePassword{std::move(secret), field}});
   }
 
@@ -187,6 +255,13 @@ class GatewayPlanner {
   [[nodiscard]] bool awaits_login(const std::string& token) const {
     return grants_.contains(token) && grants_.at(token).is_usable() &&
            newest_in(wanted_.logins, token) == 0;
+  }
+
+  // The declaration has only the time of its last rotation.
+  void note_promises() {
+    for (auto& [value, login] : wanted_.logins)
+      if (value.generation != newest_in(wanted_.logins, value.token))
+        login.until = promise_for(wanted_.logins, value, grants_.at(value.token));
   }
 
   // A Secret that grew too large could not be written, and nothing could be revoked.
@@ -259,6 +334,7 @@ Changes plan_gateway_revocations(const tempo::DeclaredObjects& written, Grants g
     Grant& grant = grants[token];
     grant.tenants = std::move(held.tenants);
     grant.scopes = std::move(held.scopes);
+    grant.old_value_until.clear();
     if (!grant.has_overlap_ended) grant.generation = value.generation;
   }
   return plan_gateway(grants, {}, file, now);

@@ -17,7 +17,8 @@ struct Grant {
   std::set<std::string> scopes;
   std::string ended;  // "inactive" or "expired"; empty if the token itself is neither
   int generation = 1;
-  bool has_overlap_ended = false;  // the time for the value of an earlier generation has passed
+  std::string old_value_until;     // RFC 3339; empty without a rotation
+  bool has_overlap_ended = false;  // that time has passed
 
   [[nodiscard]] bool is_usable() const { return ended.empty() && !tenants.empty(); }
 };

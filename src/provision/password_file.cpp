@@ -1,6 +1,7 @@
 #include "provision/password_file.hpp"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <set>
 #include <string>
@@ -17,20 +18,33 @@ namespace {
 constexpr const char* narrowed_key = "narrowed.htpasswd";
 constexpr std::string_view pending_mark = "# pending ";
 
+// What is known of a value stands in comments: MARK NAME TEXT.
+struct LoginNote {
+  std::string_view mark;
+  std::string Login::* text;
+};
+constexpr std::array login_notes = {LoginNote{"# until ", &Login::until},
+                                    LoginNote{"# namespace ", &Login::place}};
+
 std::string scope_word(const Grant& grant) {
   if (!grant.scopes.contains("traces:write")) return "read";
   return grant.scopes.contains("traces:read") ? "read-write" : "write";
 }
 
 std::string name_in_user(const TokenValue& value) {
-  return value.token + (value.generation > 1 ? "-v" + std::to_string(value.generation) + '-' : "");
+  if (value.generation <= 1 && value.move <= 0) return value.token;
+  return value.token + "-v" + std::to_string(value.generation) + '-' +
+         (value.move > 0 ? 'm' + std::to_string(value.move) + '-' : "");
 }
 
 TokenValue value_named(const std::string& name) {
   const auto mark = name.rfind("-v");
   TokenValue value{name.substr(0, mark)};
-  if (mark != std::string::npos)
-    std::from_chars(name.data() + mark + 2, name.data() + name.size(), value.generation);
+  if (mark == std::string::npos) return value;
+  const char* const end = name.data() + name.size();
+  std::from_chars(name.data() + mark + 2, end, value.generation);
+  if (const auto move = name.find("-m", mark); move != std::string::npos)
+    std::from_chars(name.data() + move + 2, end, value.move);
   return name_in_user(value) == name ? value : TokenValue{name};
 }
 
@@ -52,6 +66,18 @@ Passwords parse_passwords(std::string_view text) {
   return passwords;
 }
 
+void read_notes(std::string_view text, Logins& logins) {
+  while (!text.empty()) {
+    const std::string_view line = take_line(text);
+    for (const auto& [mark, field] : login_notes) {
+      if (!line.starts_with(mark)) continue;
+      const std::string_view note = line.substr(mark.size());
+      const auto login = logins.find(value_named(std::string(note.substr(0, note.find(' ')))));
+      if (login != logins.end()) login->second.*field = note.substr(note.find(' ') + 1);
+    }
+  }
+}
+
 }  // namespace
 
 Passwords read_passwords(const Secret& file) {
@@ -65,6 +91,7 @@ Passwords read_passwords(const Secret& file) {
     if (narrowed.contains(value) && narrowed.at(value).hash == login.hash)
       login = narrowed.at(value);
   }
+  read_notes(file.password_file, passwords.logins);
   return passwords;
 }
 
@@ -76,6 +103,9 @@ Secret with_passwords(Secret file, const Passwords& passwords, const Grants& gra
     file.password_file.append(pending_mark).append(token).append(" ").append(version) += '\n';
   for (const auto& [value, login] : passwords.logins) {
     const Grant& grant = grants.at(value.token);
+    for (const auto& [mark, field] : login_notes)
+      if (!(login.*field).empty())
+        file.password_file.append(mark).append(name_in_user(value) + ' ' + login.*field) += '\n';
     std::set<std::string> within;
     for (const std::string& user : login.users)
       if (is_within(user, grant)) within.insert(user);

@@ -13,10 +13,12 @@
 namespace tempo_admission::provision {
 
 // nginx reads only the first line of a user name, so each value of a token has its own names. After
-// a rotation they end in TOKEN-vGENERATION-, which is not a valid name of any token.
+// a rotation they end in TOKEN-vGENERATION-, which is not a valid name of any token, and after a
+// move in TOKEN-vGENERATION-mMOVE-.
 struct TokenValue {
   std::string token;
   int generation = 1;
+  int move = 0;  // counts the values that this generation got for other namespaces
   auto operator<=>(const TokenValue&) const = default;
 };
 
@@ -24,6 +26,8 @@ struct TokenValue {
 struct Login {
   std::string hash;
   std::vector<std::string> users;  // the oldest first
+  std::string until = {};          // RFC 3339: what the rotation that replaced it has promised
+  std::string place = {};  // its Secret's namespace; empty if that is the file's, or was not noted
   bool operator==(const Login&) const = default;
 };
 using Logins = std::map<TokenValue, Login>;

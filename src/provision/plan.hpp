@@ -79,9 +79,9 @@ struct Changes {
   return tolerable(
       {{"token", token},
        "it exists, but " + secret.subject().text() + " does not hold it",
-       "restore the Secret, or set the token's secretNamespace to where the Secret is (a second "
-       "realm changes the default); for a new value, provision the token once with status: "
-       "inactive, or rename it",
+       "restore the Secret, copy it from the token's former namespace, or set secretNamespace to "
+       "where it is (a second realm changes the default); for a new value, provision the token "
+       "once with status: inactive, or rename it",
        Retry::briefly});
 }
 

@@ -162,7 +162,7 @@ class History {
     std::set<std::string> reported;
     for (const Problem& problem : outcome.problems) reported.insert(problem.subject.name);
     EXPECT_EQ(reported.erase("here/tempo-token-foreign"), 1U);
-    EXPECT_TRUE(moves_ || reported.empty()) << *reported.begin();
+    EXPECT_TRUE((moves_ && !is_gateway()) || reported.empty()) << *reported.begin();
     for (const auto& [name, wish] : wishes_)
       if (!reported.contains(name)) expect_as_wished(name, wish);
     EXPECT_EQ(servers_.stored[foreign_secret], foreign_);
@@ -176,6 +176,7 @@ class History {
  private:
   struct Life {
     std::string token;
+    std::string tenant;
     int generation = 0;    // in the user name with which it works
     bool is_held = false;  // it has been in a Secret
     bool has_worked = false;
@@ -198,7 +199,10 @@ class History {
         wish.state == Wish::State::active ? Wish::State(random_() % 4) : Wish::State::active;
     for (const auto& [name, each] : wishes_)
       if (each.state != Wish::State::active) ever_ended_.insert(name);
+    const std::string tenant = wish.tenant;
     if (one_in(3)) wish.tenant = one_in(2) ? "team-a" : "team-b";
+    for (const auto& [name, each] : wishes_)
+      if (&each == &wish && wish.tenant != tenant) ever_ended_.insert(name);
     if (moves_) wish.secret_namespace = namespaces.at(random_() % 2);
     declare();
     watch_values();
@@ -254,15 +258,14 @@ class History {
     return user.ends_with('-') ? std::stoi(user.substr(user.rfind("-v") + 2)) : 1;
   }
 
-  // Only the newest value must work, and during an overlap the one before the declared generation.
+  // The newest value must work, and during an overlap all before the declared generation.
   bool is_outdated(const Life& life) const {
     const Wish& wish = wishes_.at(life.token);
     if (life.generation < wish.generation && !wish.has_overlap) return true;
     return std::ranges::any_of(lives_, [&](const auto& each) {
       const Life& other = each.second;
       return other.token == life.token && other.has_worked && !other.has_stopped &&
-             other.generation > life.generation &&
-             (other.generation < wish.generation || life.generation >= wish.generation);
+             other.generation > life.generation && life.generation >= wish.generation;
     });
   }
 
@@ -296,11 +299,16 @@ class History {
   }
 
   void watch(const std::string& value, Life& life) {
-    if (!tenant_of(value, life.token).empty()) {
+    if (const std::string tenant = tenant_of(value, life.token); !tenant.empty()) {
+      if (is_gateway() && life.has_worked) {
+        EXPECT_EQ(tenant, life.tenant) << "a value of " << life.token << " changed its tenant";
+      }
+      life.tenant = tenant;
       EXPECT_FALSE(life.has_stopped) << "a revoked value of " << life.token << " works again";
       life.has_worked = true;
       life.generation = generation_in(user_of(value, life.token));
-      life.may_stop = life.may_stop || is_ended(wishes_.at(life.token));
+      life.may_stop = life.may_stop || is_ended(wishes_.at(life.token)) ||
+                      (is_gateway() && tenant != wishes_.at(life.token).tenant);
     } else if (life.has_worked) {
       EXPECT_TRUE(life.may_stop || !life.is_held) << "a held value of " << life.token << " stopped";
       life.has_stopped = true;
@@ -326,15 +334,16 @@ class History {
     const int generation = lives_.at(held).generation;
     EXPECT_GE(generation, wish.generation);
     const auto is_old = [&](const auto& each) {
-      return lives_.at(each.first).generation < wish.generation;
+      const int its = lives_.at(each.first).generation;
+      const bool is_promised = its < generation && (wish.has_overlap || its >= wish.generation);
+      const bool is_left_behind = is_gateway() && moves_ && its == generation && each.first != held;
+      return each.second == wish.tenant && (is_promised || is_left_behind);
     };
-    EXPECT_LE(std::erase_if(working, is_old), wish.has_overlap ? 1U : 0U);
+    std::erase_if(working, is_old);
     EXPECT_THAT(working, testing::ElementsAre(testing::Pair(held, wish.tenant)));
     EXPECT_EQ(
         servers_.value_in(secret_path(wish.secret_namespace, "tempo-token-" + name), "username"),
-        is_gateway() ? wish.tenant + ".write." + name +
-                           (generation > 1 ? "-v" + std::to_string(generation) + '-' : "")
-                     : wish.tenant);
+        is_gateway() ? user_of(held, name) : wish.tenant);
   }
 
   const Json foreign_ = {{"metadata", {{"resourceVersion", "0"}}},

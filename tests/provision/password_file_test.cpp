@@ -10,6 +10,7 @@ namespace {
 
 TEST(PasswordFile, ReadsWhatItWrites) {
   const Passwords passwords = {{{{"one"}, {"{SSHA}a", {"a.read.one", "a|b.read.one"}}},
+                                {{"one", 1, 2}, {"{SSHA}e", {"a.read.one-v1-m2-"}, "soon", "apps"}},
                                 {{"one", 12}, {"{SSHA}c", {"a|b.read.one-v12-"}}},
                                 {{"one-v12"}, {"{SSHA}d", {"a.read.one-v12"}}},
                                 {{"two"}, {"{SSHA}b", {"a|b.read-write.two", "b.write.two"}}}},

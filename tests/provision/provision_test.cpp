@@ -115,7 +115,8 @@ TEST_P(EitherBackend, ARuleAboutWhoMayChangeTenantsIsLeftToTheWebhook) {
   EXPECT_THAT(run(servers, declaration(), policy_with("  allowedChangers: [alice]\n")), IsEmpty());
 }
 
-TEST_P(EitherBackend, ATokenWithoutItsSecretIsReportedUntilTheSecretIsCopied) {
+TEST(AdminApi, AMovedTokenIsReportedUntilItsSecretIsCopied) {
+  Servers servers(Backend::admin_api);
   run(servers, declaration());
   const int writes = servers.writes;
   const auto moved =
@@ -171,6 +172,37 @@ TEST(Gateway, AUserNameWorksForAsLongAsTheAccessPolicyCoversIt) {
   servers.forbidden = {token_secret};
   run(servers, declaration("realms: [{tenant: team-b}], scopes: [traces:read]"));
   EXPECT_THAT(servers.value_in(password_file, ".htpasswd"), Not(HasSubstr("team-a")));
+}
+
+TEST(Gateway, ASecretThatWasCopiedToItsNewNamespaceKeepsItsValue) {
+  Servers servers(Backend::gateway);
+  run(servers, declaration());
+  const std::string copy = secret_path("apps", "tempo-token-one");
+  servers.stored[copy] = servers.stored.at(token_secret);
+  EXPECT_THAT(run(servers, declaration("realms: [{tenant: team-a}], scopes: [traces:read]",
+                                       "secretNamespace: apps")),
+              IsEmpty());
+  EXPECT_EQ(servers.stored.at(copy), servers.stored.at(token_secret));
+}
+
+TEST(Gateway, APasswordNeverPassesToAnotherTenantEvenIfItHasNotWorkedYet) {
+  for (const bool has_worked : {true, false}) {
+    Servers servers(Backend::gateway);
+    servers.declare(declaration());
+    World world = servers.world();
+    world.kubernetes = [&](const client::Request& request) {
+      const bool is_cut = !has_worked && servers.stored.contains(token_secret);
+      return is_cut ? client::Response{403} : servers.kubernetes(request);
+    };
+    (void)apply(servers.settings, built_in_policy(), world);
+    const std::string first = servers.value_in(token_secret, "password");
+    ASSERT_NE(first, "");
+    EXPECT_THAT(run(servers, declaration("realms: [{tenant: team-b}], scopes: [traces:read]")),
+                IsEmpty());
+    EXPECT_THAT(servers.value_in(password_file, ".htpasswd"),
+                testing::AllOf(HasSubstr("\nteam-b.read.one:"),
+                               Not(HasSubstr(crypto::salted_sha1(first, "one")))));
+  }
 }
 
 TEST(Gateway, ALostPasswordFileRevivesNoValue) {

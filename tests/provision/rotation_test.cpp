@@ -113,23 +113,72 @@ TEST_F(Rotation, ARevocationEndsBothValuesInOneWrite) {
   EXPECT_FALSE(works(first) || works(held()));
 }
 
-TEST_F(Rotation, ASecondRotationEndsTheFirstValue) {
+const std::string later = "2030-01-03T00:00:00Z";
+
+TEST_F(Rotation, EachOldValueWorksUntilItsOwnTime) {
   run(rotation(2));
   const Login second = held();
-  EXPECT_THAT(run(rotation(3)), IsEmpty());
-  EXPECT_FALSE(works(first));
-  EXPECT_TRUE(works(second) && works(held()));
+  EXPECT_THAT(run(rotation(3, later)), IsEmpty());
   EXPECT_NE(held(), second);
+  EXPECT_TRUE(works(first) && works(second) && works(held()));
+  servers.now += std::chrono::days(1);
+  run(rotation(3, later));
+  EXPECT_FALSE(works(first));
+  EXPECT_TRUE(works(second));
 }
 
-TEST_F(Rotation, ARollbackKeepsOnlyTheNewestValue) {
+TEST_F(Rotation, NoOldValueOutlastsTheNewestTimeEvenAfterARollback) {
+  run(rotation(2, later));
+  const Login second = held();
+  run(rotation(3));
+  servers.now += std::chrono::days(1);
+  const Servers before = servers;
+  for (const std::string& declared : {rotation(3), rotation(2, later), std::string()}) {
+    servers = before;
+    run(declared);
+    EXPECT_FALSE(works(first) || works(second)) << declared;
+    EXPECT_TRUE(works(held()));
+  }
+}
+
+TEST_F(Rotation, ATimeThatIsExtendedIsThePromise) {
+  run(rotation(2));
+  run(rotation(2, later));
+  run(rotation(3, later));
+  servers.now += std::chrono::days(1);
+  run(rotation(3, later));
+  EXPECT_TRUE(works(first));
+}
+
+TEST_F(Rotation, ARollbackKeepsTheNewestValueAndThePromise) {
   run(rotation(3));
   const Login newest = held();
   EXPECT_THAT(run(""), IsEmpty());
   EXPECT_THAT(run(rotation(2)), ElementsAre(HasSubstr("already has generation 3")));
+  EXPECT_TRUE(works(first));
+  servers.now += std::chrono::days(1);
+  run("");
   EXPECT_EQ(held(), newest);
   EXPECT_TRUE(works(newest));
   EXPECT_FALSE(works(first));
+}
+
+TEST_F(Rotation, ANewNamespaceGetsAFurtherValueAndARotationEndsBoth) {
+  const std::string apps = "secretNamespace: apps, ";
+  const std::string path = secret_path("apps", "tempo-token-one");
+  EXPECT_THAT(run(apps), IsEmpty());
+  const Login moved{servers.value_in(path, "username"), servers.value_in(path, "password")};
+  EXPECT_TRUE(works(first) && works(moved));
+  const int writes = servers.writes;
+  EXPECT_THAT(run(""), IsEmpty());
+  EXPECT_EQ(servers.writes, writes);
+  servers.stored.erase(path);
+  EXPECT_THAT(run(apps), ElementsAre(HasSubstr("does not hold it")));
+  run(rotation(2));
+  EXPECT_TRUE(works(first) && works(moved));
+  servers.now += std::chrono::days(1);
+  run(rotation(2));
+  EXPECT_FALSE(works(first) || works(moved));
 }
 
 TEST_F(Rotation, ADeclarationWithAnErrorEndsTheOldValueOnlyAtItsTime) {
