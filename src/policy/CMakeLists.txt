@@ -61,6 +61,7 @@ add_room(policy
     load/policy_tree.cpp
     load/presets.cpp
     tenants/ratchet.cpp
+    tenants/revocation.cpp
     load/rule_conflicts.cpp
     judge/tempo_version.cpp
     judge/tenant_diff.cpp

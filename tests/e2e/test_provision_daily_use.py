@@ -5,8 +5,10 @@ import contextlib
 import pytest
 from harness.gateway import Gateway
 from harness.provisioning import Tenants, running_jobs
+from harness.tools import REPOSITORY
 
 PASSWORDS = "tempo-gateway-htpasswd"
+DEFAULT_POLICY = (REPOSITORY / "src/policy/presets/default.yaml").read_text()
 PAST, FUTURE, LATER = "2020-01-01T00:00:00Z", "2098-01-01T00:00:00Z", "2099-01-01T00:00:00Z"
 
 
@@ -72,3 +74,28 @@ def test_a_new_secret_namespace_gets_a_working_secret_and_the_old_one_works_unti
         assert answers(old, moved, tenants.login("read-shop", apps)) == ["401", "401", "200 shop"]
         upgrade(tenants, shop=rotated(2, PAST))
         assert answers(old, tenants.login("read-shop")) == ["401", "200 shop"]
+
+
+def test_a_tightened_policy_blocks_a_new_tenant_but_no_revocation(cluster, tenants, install):
+    apps = cluster.create_namespace("apps")
+    shop, billing = {"secretNamespace": apps}, {"read": {"status": "inactive"}}
+    upgrade(tenants, shop=shop, billing={})
+    logins = tenants.login("read-billing"), tenants.login("read-shop", apps)
+    install(
+        "enforce",
+        policy=DEFAULT_POLICY.replace(
+            "  format: tenants\n",
+            """  format: tenants
+  tenantIds: {allow: [billing, new]}
+  declared: {requireExpiration: true, secretNamespaces: [elsewhere]}
+""",
+        ),
+    )
+    with searching(tenants) as answers:
+        upgrade(tenants, shop=shop, billing=billing)
+        assert answers(*logins) == ["401", "200 shop"]
+        upgrade(tenants, shop={**shop, "status": "inactive"}, billing=billing)
+        assert answers(*logins) == ["401", "401"]
+    for by_name in ({"billing": billing, "new": {}}, {"billing": {}}):
+        helm, runs = tenants.upgrade(tenantsByName=by_name)
+        assert (helm.returncode, runs) == (1, []) and "the token never expires" in helm.stderr

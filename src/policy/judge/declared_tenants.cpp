@@ -4,10 +4,12 @@
 #include <map>
 #include <optional>
 #include <tuple>
+#include <utility>
 
 #include "policy/judge/comparison_cost.hpp"
 #include "policy/judge/kept_elsewhere.hpp"
 #include "policy/tenants/change_control.hpp"
+#include "policy/tenants/revocation.hpp"
 #include "policy/tenants/tenant_names.hpp"
 
 namespace tempo_admission::policy {
@@ -29,6 +31,13 @@ Texts texts_of(const std::vector<std::string>& keys, Readings& readings) {
 bool same_texts(const Texts& a, const Texts& b) {
   return std::ranges::equal(
       a, b, [](const auto* x, const auto* y) { return x->key == y->key && x->is_same(*y); });
+}
+
+std::vector<tempo::DeclaredTenantsPart> parts_of(const Texts& texts) {
+  std::vector<tempo::DeclaredTenantsPart> parts;
+  for (const auto* text : texts)
+    if (!text->fault) parts.push_back({text->key, text->text()});
+  return parts;
 }
 
 std::vector<std::string> missing_from(std::vector<std::string> names,
@@ -61,10 +70,40 @@ class DeclaredJudge {
 
  private:
   // Another backend has other errors. An object that gains the annotation keeps its backend.
-  [[nodiscard]] bool are_errors_old() const {
+  [[nodiscard]] bool may_errors_be_old() const {
     const auto before = config_map_.readings.before.backend();
-    return is_same_ && config_map_.rule.ratchet &&
+    return config_map_.was_selected && config_map_.rule.ratchet &&
            (before.empty() || before == config_map_.readings.after.backend());
+  }
+
+  [[nodiscard]] bool are_errors_old() const { return is_same_ && may_errors_be_old(); }
+
+  // Null unless the update only takes access away. Both texts are read again for that, so only an
+  // error asks for it.
+  template <class Found>
+  const Revocation* revocation_despite(const Found& finding) {
+    const auto& review = config_map_.review;
+    if (!may_errors_be_old() || severity_of(review.model, finding) != Severity::error)
+      return nullptr;
+    if (!is_compared_) {
+      is_compared_ = true;
+      auto& readings = config_map_.readings;
+      auto limits = review.model.text_limits;
+      limits.effort = &readings.before.effort();
+      if (auto found = Revocation::between(
+              {parts_of(old_texts_), readings.before.declared(config_map_.rule, review.now)},
+              {parts_of(new_texts_), readings.after.declared(config_map_.rule, review.now)},
+              limits))
+        revocation_.emplace(*std::move(found));
+    }
+    return revocation_ ? &*revocation_ : nullptr;
+  }
+
+  template <class Found>
+  bool is_old(const Found& finding) {
+    if (are_errors_old()) return true;
+    const Revocation* const revocation = revocation_despite(finding);
+    return revocation != nullptr && revocation->inherits(finding);
   }
 
   void note_content(const std::string& key, const Diagnostic& what) {
@@ -74,9 +113,10 @@ class DeclaredJudge {
   void judge_content(const tempo::DeclaredTenantsJudgement& judgement) {
     for (const auto* text : new_texts_)
       if (text->fault) note_content(text->key, *text->fault);
-    for (const auto& what : judgement.diagnostics) note_content(judgement.keys[what.part], what);
+    for (const auto& what : judgement.diagnostics)
+      findings_.note_old_if(is_old(what), judgement.keys[what.part], what);
     findings_.note_unlisted(new_texts_.front()->key, judgement, config_map_.readings.after.effort(),
-                            [&](const auto&) { return are_errors_old(); });
+                            [&](const auto& finding) { return is_old(finding); });
     judge_names(judgement);
     // A token under a wrong key is just as readable there, base64 or not.
     const auto& request = config_map_.request;
@@ -94,7 +134,8 @@ class DeclaredJudge {
         !effort.spend(steps_to_compare(judgement), comparing))
       return note_content(key, yaml::too_costly(effort, {}));
     check_names(config_map_.rule, names, [&](const Diagnostic& what) {
-      note_content(key, what);
+      // A revocation has no new name.
+      findings_.note_old_if(are_errors_old() || revocation_despite(what) != nullptr, key, what);
       if (!effort.spend(steps_of(for_finding), "describing what is wrong"))
         note_content(key, yaml::too_costly(effort, {}));
       const bool is_last = findings_.is_full() || effort.is_spent();
@@ -114,9 +155,9 @@ class DeclaredJudge {
       if (is_judged) continue;
       const auto written = value.string_or_empty();
       const auto old = stored.find(key);
-      const bool is_old = old != stored.end() && old->second == written;
+      const bool is_stored = old != stored.end() && old->second == written;
       for (const auto& what : config_map_.readings.after.secrets(key, written, is_base64))
-        findings_.note_old_if(is_old, std::string(key), what);
+        findings_.note_old_if(is_stored, std::string(key), what);
     }
   }
 
@@ -186,6 +227,8 @@ class DeclaredJudge {
   Texts new_texts_;
   Texts old_texts_;
   bool is_same_ = false;
+  bool is_compared_ = false;
+  std::optional<Revocation> revocation_;
 };
 
 }  // namespace

@@ -128,6 +128,71 @@ TEST(DeclaredTenants, RatchetAnUnchangedText) {
                    .allowed);
 }
 
+// Breaks each demand of `tightened`.
+const std::string lax = R"(tenants:
+- {name: shop, secretNamespace: old}
+- {name: billing}
+access_policies:
+- {name: both, realms: [{tenant: shop}, {tenant: billing}], scopes: [traces:read, traces:write]}
+tokens:
+- {name: one, access_policy: both}
+- {name: two, access_policy: both, expiration: "2099-01-01T00:00:00Z"}
+- {name: off, access_policy: both, status: inactive}
+- {name: last, access_policy: both}
+)";
+const std::string tightened =
+    "key: tenants.yaml, tenantIds: {allow: [billing]}, "
+    "declared: {requireExpiration: true, secretNamespaces: [apps]}";
+
+std::string with(std::string text, const std::string& from, const std::string& to) {
+  return text.replace(text.find(from), from.size(), to);
+}
+
+bool allows(const std::string& after, const std::string& before = lax,
+            const std::string& rule = tightened) {
+  return validate(policy_with(rule), update(tenants_map(after), tenants_map(before))).allowed;
+}
+
+const std::string revoked = with(lax, "name: one,", "name: one, status: inactive,");
+
+TEST(DeclaredTenants, OldErrorsDoNotBlockAnUpdateThatOnlyTakesAccessAway) {
+  for (const auto& after :
+       {revoked, with(lax, "name: shop,", "name: shop, status: inactive,"),
+        with(lax, "- {name: one, access_policy: both}\n", ""), with(lax, "{tenant: shop}, ", ""),
+        with(lax, ", traces:write", ""), with(lax, "2099", "2098")})
+    EXPECT_TRUE(allows(after)) << after;
+}
+
+TEST(DeclaredTenants, OldErrorsBlockARevocationThatAlsoAddsSomething) {
+  for (const auto& after :
+       {with(revoked, "name: last", "name: new"), with(revoked, "2099", "2100"),
+        with(revoked, "both, status: inactive", "both"), with(revoked, ": old", ": apps"),
+        with(revoked, "- {name: billing}", "- {name: billing}\n- {name: new}"),
+        with(revoked, ", {tenant: billing}", ""), revoked + "colour: red\n",
+        with(revoked, "- {name: billing}\n", ""), lax + "# no change\n", revoked + "["})
+    EXPECT_FALSE(allows(after)) << after;
+}
+
+TEST(DeclaredTenants, ARevocationInheritsErrorsBehindTheCap) {
+  std::string more;
+  for (int i = 0; i < 300; ++i)
+    more += "- {name: token-" + std::to_string(i) + ", access_policy: both}\n";
+  EXPECT_TRUE(allows(revoked + more, lax + more));
+  EXPECT_FALSE(allows(revoked + more + "- {name: new, access_policy: both}\n", lax + more));
+}
+
+TEST(DeclaredTenants, ARevocationInheritsOnlyTheStoredCredential) {
+  EXPECT_TRUE(allows(revoked + "# " + stray, lax + "# " + stray));
+  EXPECT_FALSE(allows(revoked + "# " + stray + "X", lax + "# " + stray));
+}
+
+TEST(DeclaredTenants, ARevocationObeysTheRulesOnChanges) {
+  EXPECT_FALSE(allows(revoked, lax, tightened + ", allowedChangers: [nobody]"));
+  EXPECT_FALSE(allows(revoked, lax, tightened + ", ratchet: false"));
+  EXPECT_FALSE(allows("tenants: [{name: shop, secretNamespace: old}]", lax,
+                      tightened + ", changes: {removalAnnotation: tempo.io/remove}"));
+}
+
 TEST(DeclaredTenants, GoOnlyWhenAnnounced) {
   const auto policy =
       policy_with("key: tenants.yaml, changes: {removalAnnotation: tempo.io/remove}");

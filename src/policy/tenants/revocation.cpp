@@ -1,0 +1,146 @@
+#include "policy/tenants/revocation.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <tuple>
+
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/base/rfc3339.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/declared_objects.hpp"
+#include "tempo_admission/tempo/findings.hpp"
+#include "tempo_admission/yaml/limits.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+using Objects = tempo::DeclaredObjects;
+
+// Instructions; as many as judging a node takes.
+constexpr std::uint64_t for_node = 2000;
+
+bool ends_no_later(const std::string& time, const std::string& other) {
+  constexpr auto never = std::chrono::sys_seconds::max();
+  return parse_rfc3339(time).value_or(never) <= parse_rfc3339(other).value_or(never);
+}
+
+bool is_within(const Objects::Tenant& tenant, const Objects::Tenant& other) {
+  return tenant.cluster == other.cluster && tenant.secret_namespace == other.secret_namespace;
+}
+
+auto realms_of(const Objects::AccessPolicy& policy) {
+  std::set<std::tuple<std::string, std::string, std::set<std::string>>> realms;
+  for (const auto& realm : policy.realms)
+    realms.emplace(realm.tenant, realm.cluster, realm.selectors);
+  return realms;
+}
+
+bool is_within(const Objects::AccessPolicy& policy, const Objects::AccessPolicy& other) {
+  return std::ranges::includes(other.scopes, policy.scopes) &&
+         std::ranges::includes(realms_of(other), realms_of(policy));
+}
+
+bool is_within(const Objects::Token& token, const Objects::Token& other) {
+  return token.access_policy == other.access_policy &&
+         token.secret_namespace == other.secret_namespace && token.generation == other.generation &&
+         ends_no_later(token.expiration, other.expiration) &&
+         ends_no_later(token.old_value_until, other.old_value_until);
+}
+
+template <class Object>
+bool are_within(const std::map<std::string, Object>& objects,
+                const std::map<std::string, Object>& others) {
+  return std::ranges::all_of(objects, [&](const auto& named) {
+    const auto other = others.find(named.first);
+    return other != others.end() && (other->second.is_active || !named.second.is_active) &&
+           is_within(named.second, other->second);
+  });
+}
+
+bool grants_no_more(const Objects& objects, const Objects& others) {
+  return are_within(objects.tenants, others.tenants) &&
+         are_within(objects.access_policies, others.access_policies) &&
+         are_within(objects.tokens, others.tokens);
+}
+
+// With one realm left, the Secrets of an access policy's tokens go to that tenant's namespace.
+bool moves_a_secret(const Objects& before, const Objects& after) {
+  return std::ranges::any_of(after.tokens, [&](const auto& named) {
+    const Objects::Token& token = named.second;
+    const auto policy = after.access_policies.find(token.access_policy);
+    if (!token.is_active || !token.secret_namespace.empty() ||
+        policy == after.access_policies.end() || policy->second.realms.size() != 1 ||
+        before.access_policies.at(policy->first).realms.size() == 1)
+      return false;
+    const auto tenant = after.tenants.find(policy->second.realms.front().tenant);
+    return tenant != after.tenants.end() && !tenant->second.secret_namespace.empty();
+  });
+}
+
+}  // namespace
+
+std::optional<Revocation> Revocation::between(const JudgedDeclaration& before,
+                                              const JudgedDeclaration& after,
+                                              const yaml::Limits& limits) {
+  const auto nodes = before.judgement.node_count + after.judgement.node_count;
+  if (!before.judgement.is_complete || !after.judgement.is_complete ||
+      !limits.effort->spend(steps_of(nodes * for_node), "comparing the declarations"))
+    return std::nullopt;
+  const Objects stored = tempo::read_written_objects(before.parts, limits);
+  const Objects wanted = tempo::read_written_objects(after.parts, limits);
+  if (limits.effort->is_spent() || !grants_no_more(wanted, stored) ||
+      grants_no_more(stored, wanted))
+    return std::nullopt;
+  Revocation revocation(before, after);
+  if (moves_a_secret(stored, wanted)) revocation.growth_[code::declared_secret_namespace.code] = 1;
+  return revocation;
+}
+
+Revocation::Revocation(const JudgedDeclaration& before, const JudgedDeclaration& after)
+    : before_(before), after_(after) {
+  for (const auto& finding : before.judgement.diagnostics) {
+    --growth_[finding.code];
+    stored_.emplace(finding.code, finding.message);
+  }
+  for (const auto& finding : before.judgement.unlisted) --growth_[finding.code];
+  for (const auto& finding : after.judgement.diagnostics) ++growth_[finding.code];
+  for (const auto& finding : after.judgement.unlisted) ++growth_[finding.code];
+}
+
+bool Revocation::inherits(const Diagnostic& finding) const {
+  if (finding.code == code::declared_secret_in_clear.code) return is_line_stored(finding);
+  return has_not_grown(finding.code) &&
+         (!before_.judgement.unlisted.empty() || stored_.contains({finding.code, finding.message}));
+}
+
+bool Revocation::inherits(const tempo::UnlistedFinding& finding) const {
+  return has_not_grown(finding.code);
+}
+
+bool Revocation::has_not_grown(std::string_view code) const {
+  const auto found = growth_.find(code);
+  return found != growth_.end() && found->second <= 0;
+}
+
+// All credentials have the same message.
+bool Revocation::is_line_stored(const Diagnostic& finding) const {
+  if (finding.part >= after_.parts.size() || !has_not_grown(finding.code)) return false;
+  std::string_view rest = after_.parts[finding.part].text;
+  std::string_view line;
+  for (std::uint32_t number = 0; number < finding.position.line; ++number) line = take_line(rest);
+  return std::ranges::any_of(before_.parts, [&](const auto& part) {
+    for (std::string_view stored = part.text; !stored.empty();)
+      if (take_line(stored) == line) return true;
+    return false;
+  });
+}
+
+}  // namespace tempo_admission::policy
