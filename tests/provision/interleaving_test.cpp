@@ -320,6 +320,13 @@ class History {
     return servers_.value_in(secret_path(namespace_name, "tempo-token-" + token), key);
   }
 
+  // An old value that was promised some time, or one that a move has left behind.
+  bool may_work_beside(int held_generation, const Life& life, const Wish& wish) const {
+    if (!is_gateway() || life.tenant != wish.tenant) return false;
+    if (life.generation >= held_generation) return moves_ && life.generation == held_generation;
+    return wish.has_overlap || life.generation >= wish.generation;
+  }
+
   void expect_as_wished(const std::string& name, const Wish& wish) const {
     if (wish.state == Wish::State::removed && !is_gateway()) return;
     std::map<std::string, std::string> working;
@@ -333,13 +340,9 @@ class History {
     const std::string held = password_of(name, wish.secret_namespace);
     const int generation = lives_.at(held).generation;
     EXPECT_GE(generation, wish.generation);
-    const auto is_old = [&](const auto& each) {
-      const int its = lives_.at(each.first).generation;
-      const bool is_promised = its < generation && (wish.has_overlap || its >= wish.generation);
-      const bool is_left_behind = is_gateway() && moves_ && its == generation && each.first != held;
-      return each.second == wish.tenant && (is_promised || is_left_behind);
-    };
-    std::erase_if(working, is_old);
+    std::erase_if(working, [&](const auto& each) {
+      return each.first != held && may_work_beside(generation, lives_.at(each.first), wish);
+    });
     EXPECT_THAT(working, testing::ElementsAre(testing::Pair(held, wish.tenant)));
     EXPECT_EQ(
         servers_.value_in(secret_path(wish.secret_namespace, "tempo-token-" + name), "username"),
