@@ -182,10 +182,11 @@ void read_storage(const Settings& settings, Keeping& keeping) {
 
 // `auth_enabled` is its old name.
 Setting read_multitenancy(const Settings& settings) {
-  const Setting old = settings.effective("auth_enabled", "auth.enabled");
+  Setting old = settings.effective("auth_enabled", "auth.enabled");
   if (old.is_on()) return old;
   Setting current = settings.effective("multitenancy_enabled", "multitenancy.enabled");
-  return current.is_on() || old.text.empty() ? current : old;
+  if (current.is_on() || old.text.empty()) return current;
+  return old;
 }
 
 }  // namespace
