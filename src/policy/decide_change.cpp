@@ -149,8 +149,8 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   std::vector<Loss> losses = losses_of(policy.model(), occasion, std::move(harms));
   for (Loss& loss : losses) {
     if (loss.text == nullptr) loss.text = change.after.text(loss.file);
-    for (std::string* text : {&loss.finding.what.message, &loss.finding.what.hint})
-      tempo::redact(*text);
+    tempo::redact(loss.finding.what.message);
+    tempo::redact(loss.finding.what.hint);
   }
   return losses;
 }
