@@ -5,7 +5,6 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <chrono>
 #include <cstdlib>
 #include <filesystem>
@@ -19,8 +18,8 @@
 #include "app/child_process.hpp"
 #include "app/output.hpp"
 #include "app/signals.hpp"
-#include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
 
@@ -64,16 +63,6 @@ Result<Kubectl> start_proxy(client::ClusterAccess& access, std::chrono::millisec
   return listening ? Result<Kubectl>(std::move(proxy)) : tl::unexpected(listening.error());
 }
 
-std::string quoted_for_shell(const std::string& word) {
-  const auto is_plain = [](char c) {
-    return is_letter_or_digit(c) || std::string_view("-_./:@").find(c) != std::string_view::npos;
-  };
-  if (std::ranges::all_of(word, is_plain)) return word;
-  std::string text = "'";
-  for (const char c : word) text += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return text + '\'';
-}
-
 // The name of the context that kubectl would use. This asks no server. A context without a server
 // is an error, because the proxy would use localhost:8080.
 Result<std::string> find_context(const client::ClusterAccess& access,
@@ -90,9 +79,10 @@ Result<std::string> find_context(const client::ClusterAccess& access,
 }  // namespace
 
 std::string kubectl_for(const client::ClusterAccess& access) {
+  const auto word = [](const std::string& value) { return quoted_for_shell(value, "-_./:@"); };
   std::string command = "kubectl";
-  if (!access.kubeconfig.empty()) command += " --kubeconfig=" + quoted_for_shell(access.kubeconfig);
-  if (!access.context.empty()) command += " --context=" + quoted_for_shell(access.context);
+  if (!access.kubeconfig.empty()) command += " --kubeconfig=" + word(access.kubeconfig);
+  if (!access.context.empty()) command += " --context=" + word(access.context);
   return command;
 }
 

@@ -16,9 +16,9 @@
 #include "discovery/text/object.hpp"
 #include "discovery/text/repository.hpp"
 #include "discovery/text/trees.hpp"
-#include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/installation.hpp"
@@ -250,12 +250,8 @@ std::vector<Render> with_installations(std::map<RenderKey, Render> renders,
 }  // namespace
 
 std::string shell_word(std::string_view path) {
-  std::string word = path.empty() || path.starts_with('-') ? "./" : "";
-  for (const char c : path) word += c == '\'' ? "'\\''" : std::string(1, c);
-  const auto is_plain = [](char c) {
-    return is_letter_or_digit(c) || std::string_view("/.-_:").find(c) != std::string_view::npos;
-  };
-  return std::ranges::all_of(word, is_plain) ? word : in_quotes(word);
+  const std::string start = path.empty() || path.starts_with('-') ? "./" : "";
+  return quoted_for_shell(start + std::string(path), "/.-_:");
 }
 
 void conclude_with_renders(std::vector<Found> found, const Scopes& scopes,

@@ -8,7 +8,7 @@
 #include "policy/judge/wanted_annotations.hpp"
 #include "policy/lint/annotation_lint.hpp"
 #include "policy/tenants/suppressor.hpp"
-#include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/annotations.hpp"
 
@@ -24,13 +24,7 @@ std::string annotation_path(std::string_view key) {
 }
 
 std::string for_shell(std::string_view word) {
-  const auto is_plain = [](char c) {
-    return is_letter_or_digit(c) || std::string_view("-_./=:,").find(c) != std::string_view::npos;
-  };
-  if (!word.empty() && std::ranges::all_of(word, is_plain)) return std::string(word);
-  std::string text = "'";
-  for (const char c : word) text += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return text + "'";
+  return quoted_for_shell(word, "-_./=:,");
 }
 
 // An annotation that the Service lacks, or whose value is to follow the Service.
