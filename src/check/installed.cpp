@@ -68,7 +68,7 @@ void merge_part(Installed part, Installed& whole) {
 }
 
 std::size_t number_of(const Installed& one, TextFormat format) {
-  return static_cast<std::size_t>(one.setup.text(format) - one.setup.texts.data());
+  return one.setup.number_of(*one.setup.text(format));
 }
 
 void remove_tenants(Installed& one) {

@@ -163,8 +163,7 @@ void place_in_object(ReportedFinding& found, const std::string& file) {
 void place_in_object(CheckResult& result) {
   result.file = stored_file(result.namespace_name, result.kind, result.name);
   result.patch_edits.clear();
-  for (ReportedFinding& found : result.findings) place_in_object(found, result.file);
-  for (SuppressedReport& one : result.suppressed) place_in_object(one.reported, result.file);
+  for_each_finding(result, [&](ReportedFinding& found) { place_in_object(found, result.file); });
 }
 
 }  // namespace

@@ -136,6 +136,12 @@ struct CheckResult {
 // leaves them alone.
 [[nodiscard]] bool has_tempo_verdict(const CheckResult& result);
 
+// Visits the suppressed findings too.
+void for_each_finding(CheckResult& result, const auto& visit) {
+  for (ReportedFinding& found : result.findings) visit(found);
+  for (SuppressedReport& one : result.suppressed) visit(one.reported);
+}
+
 // The file that the finding's positions are in.
 [[nodiscard]] inline const std::string& file_of(const CheckResult& result,
                                                 const ReportedFinding& reported) {

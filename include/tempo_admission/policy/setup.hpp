@@ -3,6 +3,7 @@
 #pragma once
 
 #include <algorithm>
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <vector>
@@ -58,6 +59,11 @@ struct Setup {
   [[nodiscard]] const Text* text(TextFormat format) const {
     const auto found = std::ranges::find(texts, format, &Text::format);
     return found == texts.end() ? nullptr : &*found;
+  }
+
+  // The index in `texts` of one of them.
+  [[nodiscard]] std::size_t number_of(const Text& own) const {
+    return static_cast<std::size_t>(&own - texts.data());
   }
 
   friend bool operator==(const Setup&, const Setup&) = default;

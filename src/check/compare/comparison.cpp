@@ -1,7 +1,6 @@
 #include "tempo_admission/check/comparison.hpp"
 
 #include <algorithm>
-#include <cstddef>
 #include <set>
 #include <string>
 #include <utility>
@@ -64,7 +63,7 @@ ReportedFinding in_its_file(policy::Finding finding, const Installed& one,
                             const policy::Text* text) {
   ReportedFinding found{.finding = std::move(finding)};
   if (text == nullptr) return found;
-  const TextSource& source = one.sources[static_cast<std::size_t>(text - one.setup.texts.data())];
+  const TextSource& source = one.sources[one.setup.number_of(*text)];
   const Position position = found.finding.what.position;
   if (const Place place = source.place_of(*text, position); place.line > 0) {
     found.file = place.file;
@@ -107,7 +106,7 @@ class Comparer {
     for (policy::Loss& loss : decide(policy_, change)) {
       loss.finding.rule = "check";
       loss.finding.key = loss.file == TextFormat::config ? config_key : "overrides.yaml";
-      const auto* text = loss.text ? &one.setup.texts[number_in(after, *loss.text)] : nullptr;
+      const auto* text = loss.text ? &one.setup.texts[after.number_of(*loss.text)] : nullptr;
       ReportedFinding found = in_its_file(std::move(loss.finding), one, text);
       found.tenants = std::move(loss.tenants);
       add_to(result, std::move(found), loss.confirmed_by ? &loss.confirmed_by->reason : nullptr);
@@ -158,10 +157,6 @@ class Comparer {
   }
 
  private:
-  static std::size_t number_in(const policy::Setup& setup, const policy::Text& text) {
-    return static_cast<std::size_t>(&text - setup.texts.data());
-  }
-
   const policy::Policy& policy_;
   const CheckOptions& options_;
   Errors errors_;

@@ -50,8 +50,7 @@ void JoinedFiles::locate(CheckResult& result) const {
     for (auto& edit : found.edits_in_file)
       if (edit) shift(*edit, file.lines_before);
   };
-  for (ReportedFinding& found : result.findings) locate_one(found);
-  for (SuppressedReport& suppressed : result.suppressed) locate_one(suppressed.reported);
+  for_each_finding(result, locate_one);
 }
 
 }  // namespace tempo_admission::check

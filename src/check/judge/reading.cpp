@@ -42,8 +42,7 @@ Result<void> require_rule(const policy::Policy& policy, const CheckOptions& opti
 // No webhook stands between such a file and Tempo, so the mode of a rule says nothing about it.
 void set_mode(std::optional<policy::Mode> ceiling, CheckResult& result) {
   const policy::Mode mode = ceiling.value_or(policy::Mode::enforce);
-  for (ReportedFinding& found : result.findings) found.finding.mode = mode;
-  for (SuppressedReport& one : result.suppressed) one.reported.finding.mode = mode;
+  for_each_finding(result, [mode](ReportedFinding& found) { found.finding.mode = mode; });
   settle(result);
 }
 

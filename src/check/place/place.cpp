@@ -26,11 +26,6 @@
 namespace tempo_admission::check {
 namespace {
 
-void for_each_finding(CheckResult& result, const auto& visit) {
-  for (ReportedFinding& found : result.findings) visit(found);
-  for (SuppressedReport& one : result.suppressed) visit(one.reported);
-}
-
 // A source map keeps only the finding, and not what it was before a gap made it a warning.
 void take_place(ReportedFinding located, ReportedFinding& found) {
   located.may_stop_tempo = found.may_stop_tempo;

@@ -156,8 +156,7 @@ void hide_values(CheckResult& result) {
     found.excerpt = {};
     found.edits_in_file.clear();
   };
-  for (ReportedFinding& found : result.findings) hide(found);
-  for (SuppressedReport& suppressed : result.suppressed) hide(suppressed.reported);
+  for_each_finding(result, hide);
 }
 
 }  // namespace tempo_admission::check

@@ -172,8 +172,7 @@ void trace(const Rendered& texts, const discovery::ReadFile& read, CheckRun& run
   std::map<const RenderedText*, Tracer> tracers;
   for (CheckResult& result : run.report.results) {
     std::vector<ReportedFinding*> all;
-    for (ReportedFinding& found : result.findings) all.push_back(&found);
-    for (SuppressedReport& one : result.suppressed) all.push_back(&one.reported);
+    for_each_finding(result, [&all](ReportedFinding& found) { all.push_back(&found); });
     for (ReportedFinding* found : all) {
       found->finding.what.edits.clear();
       found->edits_in_file.clear();
