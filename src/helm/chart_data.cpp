@@ -16,6 +16,7 @@
 #include <vector>
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/fnv.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/text_search.hpp"
 #include "tempo_admission/helm/texts.hpp"
@@ -101,10 +102,8 @@ SharedRelease with_data(ChartRelease release) {
 
 // FNV-1a of the characters that are not blank.
 std::int64_t digest_of(std::string_view text) {
-  std::uint32_t digest = 2166136261U;
-  for (const char c : text)
-    if (!is_blank_or_break(c)) digest = (digest ^ static_cast<unsigned char>(c)) * 16777619U;
-  return digest;
+  const auto counts = [](char c) { return !is_blank_or_break(c); };
+  return fnv1a<std::uint32_t>(text | std::views::filter(counts));
 }
 
 // The word after `sign` in "tempo >=1.8.0 <2.0.0"; empty if there is none.

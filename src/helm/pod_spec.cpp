@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 #include "helm/value_trees.hpp"
+#include "tempo_admission/base/fnv.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/texts.hpp"
 
@@ -104,10 +105,8 @@ void add_one_variable(const DeclaredVariable& variable, const Environment& data,
 
 }  // namespace
 
-// This is FNV-1a.
 std::string fingerprint_of(std::string_view text) {
-  std::uint64_t hash = 14695981039346656037U;
-  for (const char c : text) hash = (hash ^ static_cast<unsigned char>(c)) * 1099511628211U;
+  const auto hash = fnv1a<std::uint64_t>(text);
   std::string digits;
   for (int shift = 0; shift < 64; shift += 4) digits += "0123456789abcdef"[(hash >> shift) & 15U];
   return digits;

@@ -178,7 +178,7 @@ bool may_lose_traces(const Policy& policy, const Change& change) {
   const Keeping keeps = after.keeping();
   // No Tempo has run with a file that all refuse, so its unknowns say nothing.
   const auto counts = [&](const Harm& harm) {
-    return harm.missing.empty() || (!before.is_refused() && !makes_default_longer(harm));
+    return harm.is_certain() || (!before.is_refused() && !makes_default_longer(harm));
   };
   return std::ranges::any_of(harms_between(kept, keeps), counts);
 }

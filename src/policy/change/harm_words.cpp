@@ -13,6 +13,7 @@
 #include "policy/change/keeping.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/duration_text.hpp"
+#include "tempo_admission/base/fnv.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
@@ -41,11 +42,9 @@ std::string retention_text(const Setting& retention) {
   return in_largest_unit(static_cast<std::uint64_t>(retention.number), units_for_people);
 }
 
-// FNV-1a: the same on every machine, and too short to give the text away.
+// Six digits are too few to give the text away.
 std::string short_digest(std::string_view text) {
-  std::uint32_t hash = 2'166'136'261U;
-  for (const char c : text) hash = (hash ^ static_cast<unsigned char>(c)) * 16'777'619U;
-  return std::to_string(hash % 1'000'000U);
+  return std::to_string(fnv1a<std::uint32_t>(text) % 1'000'000U);
 }
 
 std::string who_loses(std::span<const Harm> harms) {
@@ -69,17 +68,17 @@ std::string what_retention_does(std::span<const Harm> harms) {
   };
   std::string text = who_loses(harms) + ": retention ";
   if (!std::ranges::all_of(harms, is_like_first))
-    return text + (harm.missing.empty() ? "gets shorter; older traces are deleted" : "changes");
+    return text + (harm.is_certain() ? "gets shorter; older traces are deleted" : "changes");
   if (!harm.before->is_known() && !harm.after->is_known()) return text + "changes";
   const std::string after = retention_text(*harm.after);
   text += retention_text(*harm.before).append(arrow) + after;
-  if (!harm.missing.empty()) return text;
+  if (!harm.is_certain()) return text;
   return text + (harm.after->number == 0 ? "; all traces are deleted"
                                          : "; traces older than " + after + " are deleted");
 }
 
 std::string what_storage_does(const Harm& harm) {
-  const bool is_certain = harm.missing.empty();
+  const bool is_certain = harm.is_certain();
   const std::string field(harm.after->field);
   switch (harm.to) {
     case Harm::To::unseen_blocks:
@@ -157,7 +156,7 @@ std::string new_value_of(const Harm& harm) {
 
 Diagnostic describe_harms(std::span<const Harm> harms, std::string_view chart) {
   const Harm& harm = harms.front();
-  const bool is_certain = harm.missing.empty();
+  const bool is_certain = harm.is_certain();
   std::string message =
       harm.to == Harm::To::retention ? what_retention_does(harms) : what_storage_does(harm);
   if (!is_certain) message.append("; traces may be lost: ").append(harm.missing);
@@ -168,7 +167,7 @@ Diagnostic describe_harms(std::span<const Harm> harms, std::string_view chart) {
 }
 
 Diagnostic describe_secret_retention(const Harm& harm) {
-  const bool is_certain = harm.missing.empty();
+  const bool is_certain = harm.is_certain();
   Diagnostic what = diagnostic(
       is_certain ? code::change_loses_traces : code::change_not_known, {},
       is_certain ? "a retention gets shorter; older traces are deleted"

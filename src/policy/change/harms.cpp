@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <span>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -33,6 +34,21 @@ bool are_alike(const Block* before, const Block* after) {
   return before->retention->is_same(*after->retention);
 }
 
+// At least one of the lists has a block.
+std::string_view first_name(std::span<const Block> some, std::span<const Block> others) {
+  if (some.empty()) return others.front().tenant;
+  if (others.empty()) return some.front().tenant;
+  return std::min(some.front().tenant, others.front().tenant);
+}
+
+// Removes the first block if it is this tenant's; null if it is not.
+const Block* take_block_of(std::string_view tenant, std::span<const Block>& blocks) {
+  if (blocks.empty() || blocks.front().tenant != tenant) return nullptr;
+  const Block* first = &blocks.front();
+  blocks = blocks.subspan(1);
+  return first;
+}
+
 class Comparison {
  public:
   Comparison(const Keeping& before, const Keeping& after) : before_(before), after_(after) {}
@@ -62,7 +78,7 @@ class Comparison {
       harms_.push_back(
           {.to = To::bundled_store, .before = &before_.backend, .after = &after_.backend});
     } else if (add_if_changed(To::endpoint, before_.endpoint, after_.endpoint)) {
-      if (harms_.back().missing.empty())
+      if (harms_.back().is_certain())
         harms_.back().missing = "the new endpoint may or may not lead to the same store";
     }
     compare_volumes();
@@ -94,17 +110,15 @@ class Comparison {
     compare_unseen_blocks();
   }
 
-  // Both lists are sorted, so one pass pairs them.
+  // Both lists are sorted, so one pass pairs them: the name that comes first is next, and each
+  // side that has it moves on.
   void compare_named_tenants() {
-    auto old = before_.blocks.begin();
-    auto now = after_.blocks.begin();
-    while (old != before_.blocks.end() || now != after_.blocks.end()) {
-      const bool has_old =
-          old != before_.blocks.end() && (now == after_.blocks.end() || old->tenant <= now->tenant);
-      const bool has_new = now != after_.blocks.end() && (!has_old || old->tenant == now->tenant);
-      const std::string_view name = has_old ? old->tenant : now->tenant;
-      const Block* old_block = has_old ? &*old++ : nullptr;
-      const Block* new_block = has_new ? &*now++ : nullptr;
+    std::span<const Block> old = before_.blocks;
+    std::span<const Block> now = after_.blocks;
+    while (!old.empty() || !now.empty()) {
+      const std::string_view name = first_name(old, now);
+      const Block* old_block = take_block_of(name, old);
+      const Block* new_block = take_block_of(name, now);
       if (name != "*") compare_tenant(name, old_block, new_block);
     }
   }

@@ -34,6 +34,8 @@ struct Harm {
   std::string_view changed_block = {};
   bool loses_block = false;      // the changed block is removed
   Position block_position = {};  // of the block that applies afterwards, if there is one
+
+  [[nodiscard]] bool is_certain() const { return missing.empty(); }
 };
 
 // In the order: storage, then tenants by name, then all other tenants.

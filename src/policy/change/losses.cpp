@@ -33,7 +33,7 @@ constexpr std::size_t max_confirmed_bytes = 3000;
 constexpr std::chrono::days time_to_confirm{7};
 
 std::string_view code_of(const Harm& harm) {
-  return harm.missing.empty() ? code::change_loses_traces.code : code::change_not_known.code;
+  return harm.is_certain() ? code::change_loses_traces.code : code::change_not_known.code;
 }
 
 // "48h" and "2d" are one value.
@@ -110,7 +110,7 @@ struct HarmGroup {
 
 // What is missing is said once, whatever it hides.
 auto cause_of(const Harm& harm) {
-  const bool is_certain = harm.missing.empty();
+  const bool is_certain = harm.is_certain();
   return std::tuple(harm.missing, harm.to == Harm::To::retention, harm.changed_block.empty(),
                     is_certain ? harm.to : Harm::To::storage, is_certain ? harm.before->number : 0,
                     new_value_of(harm));
@@ -178,10 +178,10 @@ Loss loss_of(const HarmGroup& group, const Model& model, const Occasion& occasio
 void drop_repeated_doubts(std::vector<Harm>& harms) {
   std::vector<std::string_view> said;
   for (const Harm& harm : harms)
-    if (harm.to == Harm::To::retention && !harm.missing.empty() && !is_one_of(harm.missing, said))
+    if (harm.to == Harm::To::retention && !harm.is_certain() && !is_one_of(harm.missing, said))
       said.push_back(harm.missing);
   std::erase_if(harms, [&](const Harm& harm) {
-    if (harm.to == Harm::To::retention || harm.missing.empty()) return false;
+    if (harm.to == Harm::To::retention || harm.is_certain()) return false;
     const bool is_said = is_one_of(harm.missing, said);
     said.push_back(harm.missing);
     return is_said;
@@ -203,7 +203,7 @@ std::vector<Loss> losses_of(const Model& model, const Occasion& occasion, std::v
 
 void doubt_all(std::vector<Harm>& harms, std::string_view why) {
   for (Harm& harm : harms)
-    if (harm.missing.empty()) harm.missing = why;
+    if (harm.is_certain()) harm.missing = why;
 }
 
 }  // namespace tempo_admission::policy

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -14,6 +13,7 @@
 #include <vector>
 #include "policy/change/keeping.hpp"
 #include "policy/tenants/tenant_fields.hpp"
+#include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
@@ -81,7 +81,7 @@ std::string first_variable_in(std::string_view text) {
   const auto start = text.find_first_not_of("${(", text.find('$'));
   if (start == text.npos) return "a variable";
   const std::string_view rest = text.substr(start, max_name_bytes);
-  const auto is_in_name = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; };
+  const auto is_in_name = [](char c) { return is_letter_or_digit(c) || c == '_'; };
   const std::string name(rest.begin(), std::ranges::find_if_not(rest, is_in_name));
   return name.empty() ? "a variable" : "the variable " + name;
 }
