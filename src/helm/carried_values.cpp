@@ -29,7 +29,8 @@ namespace {
 using yaml::KeyPath;
 
 constexpr const char* not_plain =
-    "it is packed or folded, an alias repeats it, or its style does not fit the new place";
+    "it is inside a base64, quoted or folded string, an alias repeats it, or its style does not "
+    "fit the new place";
 
 // Each step reads the document again, and each release in a document has its own steps.
 constexpr std::size_t max_steps = 64;
@@ -230,7 +231,7 @@ class Carrier {
     const Value* enabled = find_path(merged_, path_below(row.from, "enabled"));
     if (!obstacle_.empty() || (enabled != nullptr && !is_true(enabled))) return;
     if (!editor_.comment_out(keys_in(row.from), std::string(row.words)))
-      refuse("it has no new place, and cannot become a comment there");
+      refuse("no key replaces it, and it cannot be commented out as it is written");
   }
 
   yaml::MappingEditor& editor_;

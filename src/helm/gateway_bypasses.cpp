@@ -69,10 +69,10 @@ struct Way {
 
 constexpr auto ways = std::to_array<Way>({
     {skips_check, Severity::error,
-     "this line skips the gateway's check of tokens, because it stands before that check",
+     "this line skips the gateway's check of tokens, because it comes before that check",
      "move it to the end of serverSnippet"},
     {names_tenant, Severity::error,
-     "this line gives requests a tenant, whatever their token allows",
+     "this line sets the tenant of a request, even if its token does not allow that tenant",
      "remove it, or write $request_tenants as its value"},
     {needs_no_password, Severity::error,
      "this line lets requests pass the gateway without the password of their token", "remove it"},

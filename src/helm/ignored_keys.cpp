@@ -155,7 +155,7 @@ std::string advice_for(const IgnoredKey& key, const KeyReader& reader) {
   };
   if (const auto same = same_key_elsewhere(key, release)) return ask(*same);
   if (const auto versions = versions_that_read(release, key.parent, key.member->key))
-    return "only versions " + *versions + " read it";
+    return "only chart versions " + *versions + " read it";
   if (auto advice = advice_for_field(key, reader); !advice.empty()) return advice;
   if (const auto beside = nearest_name(key.member->key, release.keys.at(key.parent)))
     return ask(path_below(key.parent, *beside));

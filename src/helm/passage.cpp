@@ -170,7 +170,7 @@ void Passage::compare_keys_of_one_name(const Member& member) {
   if (member.loss == Loss::merged)
     return add(diagnostic(code::values_lost_value, place(member.lost),
                           "Helm drops this '" + member.key + "': the '<<' below replaces it",
-                          "write '<<' before it"));
+                          "move the '<<' line above this key"));
   const std::string which = member.loss == Loss::either ? "Helm keeps one of the two, at random"
                                                         : "Helm drops the one above";
   add(diagnostic(code::values_lost_value, place(member.written),
@@ -187,7 +187,7 @@ void Passage::compare_text(const Value& value, const std::string& field) {
   const bool is_word = std::holds_alternative<bool>(value.scalar);
   const std::string message =
       is_word ? "Helm turns '" + std::string(value.source.text()) + "' into '" + written + "'"
-              : "Helm reads this string as a number, and writes the number";
+              : "Helm turns this unquoted string into a number, which changes its text";
   add(diagnostic(code::values_changed_value, texts_.place(value.source, value.text), message,
                  is_word ? "quote it: " + in_quotes(value.source.text(), '"') : "quote it"));
 }

@@ -227,7 +227,7 @@ class Search {
     if (!context.is_root) return;
     const auto note = [&](const Member& member, const std::string& advice) {
       result_.unread.push_back({context.path + member.key, texts_.place(member),
-                                "nothing says that it is Tempo's; " + advice});
+                                "not known to be for a Tempo chart; " + advice});
     };
     if (context.chart.name.empty()) {
       if (string_of(find_member(values, "config")).find(':') != std::string_view::npos)

@@ -188,9 +188,10 @@ TenantFiles tenant_files(const ReleaseValues& values, Texts& texts, const Settin
   }
   if (!result.configs.empty()) add_stray_keys(values, texts, result.configs.back().back().changes);
   if (values.ignored_document && !result.files.empty())
-    result.files.front().changes.push_back(diagnostic(
-        code::values_second_document, *values.ignored_document,
-        "Helm 3 ignores everything from this '---' on; Helm 4 merges it", "write one document"));
+    result.files.front().changes.push_back(
+        diagnostic(code::values_second_document, *values.ignored_document,
+                   "Helm 3 ignores everything from this '---' on; Helm 4 merges it",
+                   "put all values into one YAML document"));
   add_files_of_tenants_chart(values, settings, texts, result);
   return result;
 }

@@ -143,7 +143,8 @@ Diagnostic at_its_cause(Diagnostic missing, const NginxConfig& config,
   const yaml::Value& values = *installation.values;
   const yaml::Member* cause = config.dropping_file();
   if (cause != nullptr)
-    missing.hint = "keep httpSnippet and serverSnippet in 'file', as the chart's own has them";
+    missing.hint =
+        "include httpSnippet and serverSnippet in 'file', as the chart's default for 'file' does";
   else
     cause = member_at(values, missing.path);
   if (cause == nullptr && !installation.is_complete) missing.severity = Severity::warning;

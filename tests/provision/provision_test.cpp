@@ -103,7 +103,8 @@ TEST_P(EitherBackend, AnErrorMeansNoWriteEvenInAuditMode) {
 TEST_P(EitherBackend, NoPolicyExcusesADanglingReference) {
   EXPECT_THAT(run(servers, declaration("realms: [{tenant: nobody}], scopes: [traces:read]"),
                   policy_with("severity: {declared/unknown-tenant: warning}\n")),
-              ElementsAre(HasSubstr("declared/unknown-tenant, which the policy cannot excuse")));
+              ElementsAre(HasSubstr(
+                  "declared/unknown-tenant, which must be fixed even if the policy accepts it")));
 }
 
 TEST_P(EitherBackend, WhatNoRuleJudgesIsNotProvisioned) {

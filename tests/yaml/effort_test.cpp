@@ -87,7 +87,7 @@ TEST(EffortOfNests, SaysWhatWasBeingDoneAndWhere) {
   const auto generic = read_as_go(text, {.effort = &effort});
   ASSERT_EQ(generic.diagnostics().size(), 1U);
   const auto& fault = generic.diagnostics().front();
-  EXPECT_EQ(fault.message, "too much work for one review: stopped while reading the YAML");
+  EXPECT_EQ(fault.message, "the input is too complex to check: stopped while reading the YAML");
   EXPECT_GT(fault.position.line, 500U);
   EXPECT_FALSE(fault.tempo_rejects);
   EXPECT_NE(fault.hint, "");

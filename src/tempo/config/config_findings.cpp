@@ -52,8 +52,8 @@ void report_unknown_field(const ConfigFault& fault, const ConfigSettings& settin
     if (key != fault.node && position_of(key).line == at.line &&
         is_credential_name(key.as_string()))
       return report.add(code::config_unknown_field, at, Path{.name = key.as_string()}, [] {
-        return Message{"unknown field beside a credential",
-                       "quote the value: in braces, a comma ends it"};
+        return Message{"unknown field beside a credential: it may be a part of that credential",
+                       "quote the credential: inside {...}, a comma ends an unquoted value"};
       });
   }
   const VersionSet having = fault.fields.versions_with(fault.node.as_string());

@@ -191,12 +191,12 @@ std::optional<Message> overrides_words(const ConfigFault& fault, Version version
                    .move = yaml::Move{std::string(fault.path),
                                       std::string(defaults_block) + '.' + std::string(name)}};
   if (const auto* flat = schema.legacy().child(name); flat != nullptr && !flat->path.empty())
-    return Message{
-        quoted_excerpt(name) + " belongs to the old flat format, and the block has the scoped one",
-        move_hint(name, "defaults." + std::string(flat->path))};
+    return Message{quoted_excerpt(name) +
+                       " belongs to the old flat format, but the scoped format is used here",
+                   move_hint(name, "defaults." + std::string(flat->path))};
   if (!looks_like_limits(fault.value)) return std::nullopt;
   return Message{
-      quoted_excerpt(name) + " is a tenant: tempo.yaml has the defaults of all tenants only",
+      quoted_excerpt(name) + " looks like a tenant, but tempo.yaml holds only the default limits",
       std::string(tenants_file)};
 }
 

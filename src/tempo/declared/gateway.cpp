@@ -37,7 +37,9 @@ void check_enforceable(const DeclaredAccessPolicy& policy, DeclaredReport& repor
     bytes += realm.tenant->text.size() + 1;
   }
   if (policy.name && bytes > max_user_tenants_bytes)
-    refuse(*policy.name, "the names of its tenants exceed the 4096 bytes of a user name",
+    refuse(*policy.name,
+           "this access policy has too many tenants: their names form a token's user name, which "
+           "is limited to 4096 bytes",
            "split it into access policies with fewer tenants");
 }
 

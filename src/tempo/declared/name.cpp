@@ -88,10 +88,10 @@ std::optional<NameFault> check_declared_name(NamedThing thing, std::string_view 
                          ": the provisioner's Job would interpret it",
                      naming_hint(name)};
   if (!has_dns_label_form(name))
-    return NameFault{
-        &code::declared_bad_name,
-        subject(thing, name) + " is not valid for all of Tempo, the admin API and Kubernetes",
-        naming_hint(name)};
+    return NameFault{&code::declared_bad_name,
+                     subject(thing, name) +
+                         " is not valid: Tempo, the admin API and Kubernetes must all accept it",
+                     naming_hint(name)};
   if (!is_good(name))
     return NameFault{
         &code::declared_bad_name,

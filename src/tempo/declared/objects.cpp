@@ -85,7 +85,7 @@ Result<DeclaredObjects> read_declared_objects(const std::vector<DeclaredTenantsP
   const auto judgement = judge_declared_tenants(parts, settings);
   const auto refusal = [](std::string_view code, const std::string& more) {
     return failure("the declaration has the error " + std::string(code) +
-                   ", which the policy cannot excuse" + more);
+                   ", which must be fixed even if the policy accepts it" + more);
   };
   for (const auto& finding : judgement.diagnostics)
     if (leaves_meaning_unclear(finding)) return refusal(finding.code, ": " + finding.message);

@@ -12,14 +12,14 @@ namespace {
 Message bad_reference_words(const EnvProblem& problem) {
   constexpr std::string_view consequence = "; Tempo refuses the whole file";
   std::string hint =
-      "a name has letters, digits and '_', as in ${TEAM_A_TOKEN}; write $${ for a ${ that is not a "
-      "reference";
+      "use only letters, digits and '_' in a variable's name, as in ${TEAM_A_TOKEN}; write $${ for "
+      "a literal ${";
   if (problem.is_in_comment) hint += "; comments are expanded, too";
   if (problem.reference == "${")
     return {"'${' must be followed by the name of a variable" + std::string(consequence), hint};
   // What follows the "${" may be a part of a password: no output repeats it.
   const std::string stop = problem.next.empty()
-                               ? " without an end"
+                               ? " that has no closing '}'"
                                : " with " + quoted_excerpt(problem.next) + " in its name";
   return {"'${' starts a reference" + stop + std::string(consequence), hint};
 }

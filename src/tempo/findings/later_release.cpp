@@ -76,8 +76,8 @@ bool may_be_new_field(Objection objection, const TempoProcess& process) {
 }
 
 std::optional<std::string> remark_if_later(const ParsedVersion& release) {
-  const std::string consequence =
-      "; checking as " + exact_name(release.version) + ", and what it may add is only a warning";
+  const std::string consequence = "; checking as " + exact_name(release.version) +
+                                  ", so new fields and values are only warnings";
   if (release.fit == ParsedVersion::Fit::newer) return "newer than any known version" + consequence;
   if (release.later == Later::patch) return "newer than any known patch" + consequence;
   if (release.later == Later::perhaps) return "perhaps newer than any known version" + consequence;

@@ -74,7 +74,7 @@ FindingInfo Report::weighed(const FindingInfo& code) const {
 
 void Report::word_for_later(const FindingInfo& code, Entry& entry) const {
   if (code.code == code::config_newer_field.code || code.code == code::overrides_newer_field.code)
-    entry.what.message += "; this Tempo may have it";
+    entry.what.message += "; it may be new in your Tempo";
   else if (judged_as_ && (may_be_relaxed(code) || is_about_new_name(code.code)))
     entry.what.message += " (in Tempo " + exact_name(*judged_as_) + "; a later one may differ)";
   else

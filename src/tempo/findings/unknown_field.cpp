@@ -35,8 +35,8 @@ std::string place_beside(const UnknownKey& key, std::string_view section) {
 
 std::string hint_without_near_field(const UnknownKey& key) {
   if (key.is_in_tenant() && is_scoped_tenant(key.entry.value))
-    return "there is a level too many: one of " + quoted_excerpt(key.name()) +
-           " and the line above it is the tenant; remove the other line, and indent the "
+    return "the limits are one level too deep: keep either " + quoted_excerpt(key.name()) +
+           " or the key above it as the tenant's name, remove the other line, and indent the "
            "rest one level less";
   std::vector<std::string_view> names;
   for (const auto& child : key.own_section().children)
@@ -119,9 +119,10 @@ Message misplaced_message(const UnknownKey& key, const FieldSpecs& elsewhere) {
                     ", not " + place_of(key.section),
                 ""};
   if (own_name != key.name())
-    words.message = quoted_excerpt(key.name()) + (key.format == Format::legacy
-                                                      ? " is a field of the scoped format"
-                                                      : " is a field of the old flat format");
+    words.message = quoted_excerpt(key.name()) +
+                    (key.format == Format::legacy
+                         ? " is a field of the scoped format, but the old flat one is used here"
+                         : " is a field of the old flat format, but the scoped one is used here");
   if (elsewhere.size() > 1) return words;
   const bool is_same_place = parent_of(name_in(key.format, field)) == key.section.path;
   const bool is_set = is_same_place && key.is_taken(own_name);

@@ -147,8 +147,8 @@ void TenantReader::check_whole(const RawTenant& raw, const Tenant& tenant, const
 void TenantReader::check_reference(GoNode block, const Path& path) {
   report_.add(code::env_whole_tenant, position_of(block), path, [&] {
     return Message{"tenant " + quoted_excerpt(path.text()) +
-                       " is only a reference: if it expands to nothing, running pods crash",
-                   "write the tenant's fields here, and references as their values"};
+                       " is only a ${...} variable: if it expands to nothing, running pods crash",
+                   "write the tenant's fields here, and use variables only for their values"};
   });
 }
 

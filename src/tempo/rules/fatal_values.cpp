@@ -47,8 +47,8 @@ constexpr std::array fatal_values = {
                "write a number such as 100, or remove the line to use Tempo's default"},
     FatalValue{"metrics_generator.forwarder.queue_size",
                [](std::int64_t size) { return size >= affordable_queue; },
-               "makes distributors allocate 8 GiB or more at once for this tenant and end (out of "
-               "memory)",
+               "makes distributors allocate 8 GiB or more at once for this tenant and crash (out "
+               "of memory)",
                "write a number such as 100, or remove the line to use Tempo's default"},
     // modules/distributor/queue/queue.go, StartWorkers(): wg.Add(1) for each worker
     FatalValue{"metrics_generator.forwarder.workers",
@@ -58,7 +58,7 @@ constexpr std::array fatal_values = {
                "write a number such as 2, or remove the line to use Tempo's default"},
     FatalValue{"metrics_generator.forwarder.workers",
                [](std::int64_t workers) { return workers >= affordable_workers; },
-               "makes distributors start goroutines with 8 GiB of stacks or more and end (out of "
+               "makes distributors start goroutines with 8 GiB of stacks or more and crash (out of "
                "memory)",
                "write a number such as 2, or remove the line to use Tempo's default"},
     // tempodb/blockselector, windowForTime(): t.Unix() / int64(window / time.Second)

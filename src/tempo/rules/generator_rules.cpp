@@ -156,7 +156,7 @@ void check_dimension_mappings(const Reading& reading) {
     reading.report.add(
         code::overrides_dimension_mapping, position_of(mapping), reading.path.at(i), [&] {
           return Message{
-              "a mapping without " + std::string(named ? "source_labels" : "a name") +
+              "a dimension mapping without " + std::string(named ? "source_labels" : "a name") +
                   " produces no label",
               "for example {name: endpoint, source_labels: [http.method, http.route], join: /}"};
         });

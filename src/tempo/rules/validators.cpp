@@ -33,7 +33,8 @@ void check_shard_size(const Reading& reading) {
     reading.report.add(
         code::overrides_small_tenant_shard_size, reading.value.position, reading.path, [&] {
           auto warning = words(charts_replication_factor);
-          warning.message += ", the default of the charts: Tempo would refuse the file there";
+          warning.message +=
+              ", the default of the Helm charts: with that factor, Tempo refuses the file";
           return warning;
         });
 }

@@ -67,9 +67,10 @@ Diagnostics indented_literals(const GoNode& root) {
       if (node.kind() != NodeKind::scalar)
         open.emplace_back(node, column);
       else if (is_trouble(literal_trouble(node.text()), is_hint_wrong))
-        faults.push_back(diagnostic(code::yaml_indented_text, node.source().written_at(),
-                                    "go-yaml cannot read back an indented string of several lines",
-                                    "start the string with something other than white space"));
+        faults.push_back(diagnostic(
+            code::yaml_indented_text, node.source().written_at(),
+            "Tempo's YAML library fails on a string of several lines that starts with white space",
+            "start the string with something other than white space"));
     };
     for (std::size_t i = 0; i < collection.size(); ++i) {
       if (!is_list) visit(collection.entry(i).key);

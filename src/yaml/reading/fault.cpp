@@ -132,7 +132,7 @@ Diagnostic too_deep(std::size_t depth, Position position, std::string message) {
 Diagnostic too_costly(const Effort& effort, Position position) {
   return diagnostic(
       code::yaml_too_costly, position,
-      "too much work for one review: stopped while " + std::string(effort.spent_while()),
+      "the input is too complex to check: stopped while " + std::string(effort.spent_while()),
       "write nested [...] and {...} in block style, use fewer aliases and escapes, or "
       "split the file");
 }

@@ -75,7 +75,8 @@ TEST(HelmValues, MayHoldTheTextOfTempoYaml) {
 TEST(HelmValues, HaveHintsAboutTheirOwnKeys) {
   const auto judged = check("tempo: {global_overrides: {ingestion_rate_limit_bytes: 5}}\n");
   EXPECT_EQ(judged.report.results.at(0).findings.at(0).finding.what.hint,
-            "write them below 'tempo.global_overrides.defaults' in the scoped format");
+            "write them below 'tempo.global_overrides.defaults' in the scoped format, in sections "
+            "such as 'ingestion'");
 }
 
 TEST(HelmValues, InASecretAreJudged) {

@@ -169,7 +169,7 @@ def test_plain_sasl_still_needs_its_password(config):
 
 def test_query_shards_count_only_without_blocks_per_shard(config):
     assert said(config(shards(query_shards=20)), "3.1") == [("warning", "config/query-shards", "query_shards")]
-    for blocks_per_shard, effect in {0: "uses for both", 30: "warns of"}.items():
+    for blocks_per_shard, effect in {0: "uses the lower number for both", 30: "logs a warning"}.items():
         [found] = findings(config(shards(concurrent_shards=80, blocks_per_shard=blocks_per_shard)), "3.1")
         assert found["message"].endswith(effect)
 

@@ -68,7 +68,7 @@ TEST(UnknownKey, InTheOverridesMayBeATenant) {
       " | write tenants in the file that overrides.per_tenant_override_config names; with a Helm "
       "chart, in the value per_tenant_overrides\n";
   EXPECT_EQ(words("overrides: {defaults: {}, team-a: {ingestion: {rate_limit_bytes: 5}}}\n"),
-            "'team-a' is a tenant: tempo.yaml has the defaults of all tenants only" + file);
+            "'team-a' looks like a tenant, but tempo.yaml holds only the default limits" + file);
   EXPECT_EQ(
       words("per_tenant_overrides: {team-a: {}}\n"),
       "'per_tenant_overrides' is a value of the Helm charts, not a field of tempo.yaml" + file);
@@ -78,8 +78,8 @@ TEST(UnknownKey, InTheOverridesMayBeALimitInTheWrongPlace) {
   EXPECT_EQ(words("overrides: {defaults: {}, ingestion: {rate_limit_bytes: 5}}\n"),
             "'ingestion' belongs in 'overrides.defaults' | move it into 'defaults'\n");
   EXPECT_EQ(words("overrides: {defaults: {}, max_bytes_per_trace: 5}\n"),
-            "'max_bytes_per_trace' belongs to the old flat format, and the block has the scoped "
-            "one | move it into 'defaults.global'\n");
+            "'max_bytes_per_trace' belongs to the old flat format, but the scoped format is used "
+            "here | move it into 'defaults.global'\n");
 }
 
 TEST(UnknownKey, MayBeALimitOfTenants) {
@@ -109,7 +109,8 @@ TEST(UnknownKey, InTheDefaultsIsExplainedAsInATenant) {
       "'max_bytes_per_trace' belongs in 'global', not in 'ingestion' | move it into 'global'; "
       "tempo-operator's ingestion.maxBytesPerTrace is known to write it here\n");
   EXPECT_EQ(words("overrides: {defaults: {ingestion_rate_limit_bytes: 5}}\n"),
-            "'ingestion_rate_limit_bytes' is a field of the old flat format | move it into "
+            "'ingestion_rate_limit_bytes' is a field of the old flat format, but the scoped one is "
+            "used here | move it into "
             "'ingestion' as 'rate_limit_bytes'\n");
 }
 

@@ -27,8 +27,8 @@ constexpr auto switch_rows = std::to_array<SwitchRow>({
     {"distributor.log_discarded_spans.enabled", &code::config_span_logging,
      "every discarded span is logged"},
     {"query_frontend.mcp_server.enabled", &code::config_mcp_server,
-     "the MCP server is enabled: data of traces may reach a language model",
-     "leave it on only if you mean to"},
+     "the MCP server is enabled: trace data may reach a language model",
+     "turn it off, unless that is intended"},
 });
 
 constexpr std::array<std::string_view, 2> shard_paths = {
@@ -53,11 +53,12 @@ void check_concurrent_shards(const ConfigReading& reading) {
   const auto concurrent = reading.number(shard_paths[0]);
   const auto shards = reading.number(shard_paths[1]);
   if (!concurrent || !shards || *concurrent <= *shards) return;
-  reading.warn(code::config_concurrent_shards, {shard_paths[0], shard_paths[1]},
-               {"'concurrent_shards' (" + std::to_string(*concurrent) +
-                    ") is above 'query_shards' (" + std::to_string(*shards) + "), which Tempo " +
-                    (shards_by_blocks(reading) ? "warns of" : "uses for both"),
-                "write at most " + std::to_string(*shards) + ", or remove the line"});
+  reading.warn(
+      code::config_concurrent_shards, {shard_paths[0], shard_paths[1]},
+      {"'concurrent_shards' (" + std::to_string(*concurrent) + ") is above 'query_shards' (" +
+           std::to_string(*shards) + "): Tempo " +
+           (shards_by_blocks(reading) ? "logs a warning" : "uses the lower number for both"),
+       "write at most " + std::to_string(*shards) + ", or remove the line"});
 }
 
 constexpr std::array<std::string_view, 2> prune_paths = {"backend_scheduler.work.prune_age",
@@ -71,11 +72,11 @@ void check_prune_age(const ConfigReading& reading) {
     return static_cast<std::int64_t>(static_cast<std::uint64_t>(number) * 2);
   };
   if (!age || !poll || *age > wrapped(*poll)) return;
-  reading.warn(
-      code::config_prune_age, {prune_paths[0], prune_paths[1]},
-      {"'backend_scheduler.work.prune_age' (" + duration_text(*age) +
-           ") is not above twice 'storage.trace.blocklist_poll' (" + duration_text(*poll) + ")",
-       "write more than " + duration_text(wrapped(*poll))});
+  reading.warn(code::config_prune_age, {prune_paths[0], prune_paths[1]},
+               {"'backend_scheduler.work.prune_age' (" + duration_text(*age) +
+                    ") is not above twice 'storage.trace.blocklist_poll' (" + duration_text(*poll) +
+                    "): the scheduler may plan work for blocks that are already compacted",
+                "write more than " + duration_text(wrapped(*poll))});
 }
 
 constexpr std::array<std::string_view, 2> version_paths = {"block_builder.block.version",
@@ -84,11 +85,11 @@ constexpr std::array<std::string_view, 2> version_paths = {"block_builder.block.
 void check_block_versions(const ConfigReading& reading) {
   const auto block = reading.text(version_paths[0]);
   if (block == reading.text(version_paths[1])) return;
-  reading.warn(
-      code::config_block_versions, {version_paths[1], version_paths[0]},
-      {"the block builder's WAL has version " + quoted_or_redacted(reading.text(version_paths[1])) +
-           ", its blocks " + quoted_or_redacted(block) + ": Tempo uses the latter for both",
-       "write the same version in block_builder.block and block_builder.wal"});
+  reading.warn(code::config_block_versions, {version_paths[1], version_paths[0]},
+               {"the block builder's WAL has version " +
+                    quoted_or_redacted(reading.text(version_paths[1])) + ", but its blocks have " +
+                    quoted_or_redacted(block) + ": Tempo ignores the WAL's version",
+                "write the same version in block_builder.block and block_builder.wal"});
 }
 
 constexpr std::array<std::string_view, 2> partition_paths = {
@@ -126,7 +127,8 @@ void check_legacy_overrides(const ConfigReading& reading) {
   if (!reading.values().has_legacy_overrides() || reading.has_disabled_overrides()) return;
   reading.warn(code::config_legacy_overrides, {"overrides"},
                Message{"limits in the deprecated flat format",
-                       "write them below 'overrides.defaults' in the scoped format"}
+                       "write them below 'overrides.defaults' in the scoped format, in sections "
+                       "such as 'ingestion'"}
                    .about({"overrides.defaults"}));
 }
 

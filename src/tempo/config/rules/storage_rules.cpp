@@ -38,7 +38,7 @@ void check_metrics_window(const ConfigReading& reading) {
   reading.warn(
       code::config_metrics_window, {after, timeout},
       Message{"metrics queries fail: they ask live-stores for the last " + duration_text(*asked) +
-                  ", which keep " + duration_text(*kept),
+                  ", but live-stores keep only " + duration_text(*kept),
               "set " + in_quotes(timeout) + " to " + duration_text(*asked) + " or more, or " +
                   in_quotes(after) + " to " + duration_text(*kept) + " or less"}
           .about({timeout, after}));
@@ -137,7 +137,7 @@ void check_deprecated(const ConfigReading& reading) {
   if (!reading.text(cache).empty())
     reading.warn(code::config_legacy_cache, {cache},
                  {in_quotes(cache) + " is deprecated and will be removed",
-                  "use the block 'cache' at the top"});
+                  "use the top-level block 'cache'"});
 }
 
 }  // namespace

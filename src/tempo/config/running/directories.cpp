@@ -222,10 +222,11 @@ Message words_about(Obstacle obstacle, const std::string& user, const std::strin
                 ": with most storage drivers, root owns it",
             "set fsGroup: " + user + " in the securityContext of the pod"};
   if (obstacle == Obstacle::volume)
-    return {"user " + user + " cannot write the volume at " + shown(mount) + of +
-                " if it is new: Docker gives it to another user",
-            "let a service that runs as root, and that this one depends on, chown the volume to " +
-                user};
+    return {
+        "user " + user + " cannot write the volume at " + shown(mount) + of +
+            " if it is new: Docker gives it to another user",
+        "add a service that runs as root, list it in depends_on, and have it chown the volume to " +
+            user};
   std::vector<std::string> fields;
   for (const std::string& path : place.paths) fields.push_back(in_quotes(path));
   return {.message = "user " + user + " has no permission to write " + shown(place.directory) +

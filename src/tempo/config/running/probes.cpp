@@ -70,7 +70,8 @@ std::string advice_on(const Probe& probe, const std::string& port, Version versi
            (port == port_of_health_flag ? "" : ", \"-health.url=" + url + '"') + ']';
   if (!image_lacks("wget", version))
     return "write test: [CMD, wget, -q, --spider, \"" + url + "\"]";
-  return "remove it and each service_healthy that needs it; let another service wait for /ready";
+  return "remove the healthcheck and each 'condition: service_healthy' that needs it; poll /ready "
+         "from another service instead";
 }
 
 // What the command needs in vain, as the end of a sentence; empty if nothing is known to be

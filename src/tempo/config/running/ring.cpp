@@ -121,7 +121,7 @@ void check_partitions(const StartReport& report) {
               {used + " live-stores need " + std::to_string(needed) + " block-builders, not " +
                    std::to_string(builders) +
                    (builders < needed ? ": some traces are never stored"
-                                      : ": the others fail in every cycle"),
+                                      : ": the extra block-builders fail in every cycle"),
                "set the block-builder's replicas to " + std::to_string(needed)},
               report);
 }

@@ -27,7 +27,8 @@ struct StorageRow {
 };
 
 constexpr auto storage_rows = std::to_array<StorageRow>({
-    {"", "backend", "write local, s3, gcs or azure, and the block of that name"},
+    {"", "backend",
+     "write local, s3, gcs or azure, and configure that backend in the block of the same name"},
     {"local", "local.path", "write a directory, such as /var/tempo/"},
     {"s3", "s3.bucket", "write the name of the bucket"},
     {"s3", "s3.endpoint", "write a host, such as s3.eu-west-1.amazonaws.com"},
@@ -67,7 +68,7 @@ void check_overrides_storage(const StartReport& report) {
     if (is_missing(row, block, reading))
       report_at(code::config_empty_value, block + std::string(row.field),
                 {"'user_configurable_overrides' has no 'client." + std::string(row.field) +
-                     "': Tempo does not start, and does not take it from 'storage.trace'",
+                     "': Tempo does not start; the value is not inherited from 'storage.trace'",
                  hint_of(row, "overrides")},
                 report);
 }

@@ -40,7 +40,7 @@ struct CheckedClient {
   void check_pair(std::string_view first, std::string_view second) const {
     if (block.fields.given({first, second}) != 1) return;
     refuse(block.fields.text(first).empty() ? second : first,
-           in_quotes(first) + " and " + in_quotes(second) + " need each other",
+           in_quotes(first) + " and " + in_quotes(second) + " must be set together",
            "write both, or remove the line");
   }
 
@@ -101,7 +101,7 @@ void check_plain_sasl(StartReport& report) {
     return;
   report_first_written(
       user, password,
-      {"'sasl_username' and 'sasl_password' need each other: the distributor does not start",
+      {"'sasl_username' and 'sasl_password' must be set together: the distributor does not start",
        "write both, or remove the line"},
       report);
 }

@@ -208,8 +208,8 @@ void report_name(const NameRow& row, std::string_view name, const ConfigValue& v
     return report.add(code::config_unknown_value, row.path, value,
                       {"Tempo " + std::string(to_string(version)) + " has no " + what + ' ' +
                            quoted_or_redacted(name) + consequence,
-                       "remove the line to use the default; Tempo " +
-                           list_of(versions_taking(name)) + " can write it"});
+                       "remove the line to use the default; this value is valid in Tempo " +
+                           list_of(versions_taking(name))});
   const bool is_whole = row.form == Form::required || row.form == Form::optional;
   if (is_whole && !name.empty()) words.fix = nearest_fix(name, candidates);
   report.add_for(row.versions, code::config_unknown_value, row.path, value, words);
@@ -274,7 +274,8 @@ void check_target_flags(StartReport& report) {
   if (unknown.empty()) return;
   reading.report().add(
       code::config_unknown_value, report.place_for("target"), Path{.name = "target"}, [&] {
-        return Message{"unknown -target of a workload, which does not start: " + unknown, hints};
+        return Message{"a workload does not start because its -target is unknown: " + unknown,
+                       hints};
       });
 }
 

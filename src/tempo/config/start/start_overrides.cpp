@@ -36,7 +36,8 @@ void check_start_overrides(StartReport& report) {
   report.add(code::config_legacy_overrides_disabled, block, value,
              Message{"limits in the old flat format: Tempo " +
                          std::string(to_string(reading.version())) + " does not start with them",
-                     scoped.empty() ? "write them below 'overrides.defaults' in the scoped format"
+                     scoped.empty() ? "write them below 'overrides.defaults' in the scoped format, "
+                                      "in sections such as 'ingestion'"
                                     : "write them in the scoped format:\n" + scoped}
                  .about({scoped.empty() ? "overrides.defaults" : ""}));
 }

@@ -34,7 +34,8 @@ void StartReport::add(const FindingInfo& code, std::string_view path, const Conf
   if (std::find(nulls_.begin(), nulls_.end(), null) != nulls_.end()) return;
   nulls_.push_back(null);
   add(code, Path{.name = path}, value.node,
-      {message.message, "remove the key: without a value it clears everything below it"});
+      {message.message,
+       "remove the key: without a value, it erases the defaults of all its fields"});
 }
 
 void StartReport::add(const FindingInfo& code, const Path& path, yaml::GoNode node,

@@ -11,14 +11,16 @@ TEST(ConfigComponentRules, ComparePruneAgeWithTwoPolls) {
   EXPECT_EQ(warned("backend_scheduler: {work: {prune_age: 9m}}\n"),
             "1:39 config/prune-age backend_scheduler.work.prune_age: "
             "'backend_scheduler.work.prune_age' (9m) is not above twice "
-            "'storage.trace.blocklist_poll' (5m); write more than 10m\n");
+            "'storage.trace.blocklist_poll' (5m): the scheduler may plan work for blocks that are "
+            "already compacted; write more than 10m\n");
 }
 
 TEST(ConfigComponentRules, CompareShardsWithTheDefault) {
   EXPECT_EQ(warned("query_frontend: {trace_by_id: {concurrent_shards: 50}}\n"), "");
   EXPECT_EQ(warned("query_frontend: {trace_by_id: {query_shards: 5, concurrent_shards: 6}}\n"),
             "1:68 config/concurrent-shards query_frontend.trace_by_id.concurrent_shards: "
-            "'concurrent_shards' (6) is above 'query_shards' (5), which Tempo uses for both; write "
+            "'concurrent_shards' (6) is above 'query_shards' (5): Tempo uses the lower number for "
+            "both; write "
             "at most 5, or remove the line\n");
 }
 

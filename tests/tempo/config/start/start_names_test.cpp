@@ -85,7 +85,7 @@ std::string warned_of(std::vector<std::string> targets, Version version) {
 TEST(StartNames, OfTheTargetsOfWorkloadsAreModulesToo) {
   EXPECT_EQ(warned_of({"compactor", "ingester"}, Version::v2_10), "");
   EXPECT_EQ(warned_of({"compactor", "backend-worker", "ingestr"}, Version::v3_0),
-            "unknown -target of a workload, which does not start: 'compactor', 'ingestr'; "
+            "a workload does not start because its -target is unknown: 'compactor', 'ingestr'; "
             "'compactor': removed in 3.0; run backend-scheduler and backend-worker instead; "
             "'ingestr': supported values: all, distributor, querier, live-store, "
             "metrics-generator, backend-scheduler, backend-worker, query-frontend, "

@@ -100,9 +100,10 @@ TEST(StartPairs, WantTheWholeLoginOfKafkaInADistributorOfItsOwnSince3) {
   const auto kafka = [](const std::string& fields) {
     return "ingest: {kafka: {topic: traces, " + fields + "}}\n";
   };
-  EXPECT_EQ(missing_for("distributor", kafka("sasl_username: tempo")),
-            "1:48 'sasl_username' and 'sasl_password' need each other: the distributor does not "
-            "start\n");
+  EXPECT_EQ(
+      missing_for("distributor", kafka("sasl_username: tempo")),
+      "1:48 'sasl_username' and 'sasl_password' must be set together: the distributor does not "
+      "start\n");
   EXPECT_EQ(missing_for("distributor", kafka("sasl_username: tempo, sasl_password: a")), "");
   EXPECT_EQ(missing_for("live-store", kafka("sasl_username: tempo")), "");
   EXPECT_EQ(missing_for("distributor", kafka("max_consumer_lag_at_startup: 1s")),
