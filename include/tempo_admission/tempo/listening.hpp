@@ -39,7 +39,9 @@ struct ClientPorts {
                                        std::optional<Version> version);
 
 // `is_on` says whether tempo.yaml sets the field at a path to true. A flag wins over the file.
-[[nodiscard]] bool has_multitenancy(const std::function<bool(std::string_view path)>& is_on,
-                                    std::span<const TempoContainer> containers);
+// True if it is on in any container; otherwise nullopt if a variable among the arguments decides.
+[[nodiscard]] std::optional<bool> has_multitenancy(
+    const std::function<bool(std::string_view path)>& is_on,
+    std::span<const TempoContainer> containers);
 
 }  // namespace tempo_admission::tempo

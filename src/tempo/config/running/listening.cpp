@@ -1,6 +1,7 @@
 #include "tempo_admission/tempo/listening.hpp"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <cstdint>
 #include <functional>
@@ -16,6 +17,30 @@
 
 namespace tempo_admission::tempo {
 namespace {
+
+struct Switch {
+  std::string_view path;
+  std::string_view flag;
+};
+
+// `auth` is the old name of multitenancy, and either turns it on.
+constexpr std::array<Switch, 2> multitenancy_switches = {{
+    {"multitenancy_enabled", "multitenancy.enabled"},
+    {"auth_enabled", "auth.enabled"},
+}};
+
+// The value of a boolean flag, or else that of the file; nullopt if a variable may decide.
+std::optional<bool> switch_in(const TempoContainer& container, std::string_view flag,
+                              bool in_file) {
+  if (!container.may_set(flag)) return in_file;
+  if (container.enables(flag)) return true;
+  const auto has_variable = [&](const std::string& argument) {
+    return argument.starts_with('$') ||
+           (go_flag_name(argument) == flag && argument.find('$') != std::string::npos);
+  };
+  if (std::ranges::any_of(container.arguments, has_variable)) return std::nullopt;
+  return false;
+}
 
 bool any_may_set(std::span<const TempoContainer> containers, std::string_view flag) {
   return std::ranges::any_of(containers,
@@ -54,16 +79,19 @@ ClientPorts client_ports(const WrittenText& written, std::span<const TempoContai
           .otlp_http = otlp_port_of(written, "http", default_otlp_http_port)};
 }
 
-// `auth` is the old name of multitenancy, and either turns it on.
-bool has_multitenancy(const std::function<bool(std::string_view path)>& is_on,
-                      std::span<const TempoContainer> containers) {
-  const auto is_enabled = [&](std::string_view path, std::string_view flag) {
-    if (!any_may_set(containers, flag)) return is_on(path);
-    return std::ranges::any_of(containers,
-                               [&](const TempoContainer& one) { return one.enables(flag); });
-  };
-  return is_enabled("multitenancy_enabled", "multitenancy.enabled") ||
-         is_enabled("auth_enabled", "auth.enabled");
+std::optional<bool> has_multitenancy(const std::function<bool(std::string_view path)>& is_on,
+                                     std::span<const TempoContainer> containers) {
+  std::optional<bool> answer = false;
+  for (const auto& [path, flag] : multitenancy_switches) {
+    const bool in_file = is_on(path);
+    if (containers.empty() && in_file) return true;
+    for (const TempoContainer& container : containers) {
+      const auto value = switch_in(container, flag, in_file);
+      if (value == true) return true;
+      if (!value.has_value()) answer.reset();
+    }
+  }
+  return answer;
 }
 
 }  // namespace tempo_admission::tempo

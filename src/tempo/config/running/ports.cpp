@@ -106,7 +106,7 @@ class PortCheck {
   [[nodiscard]] bool needs_tenant() const {
     const auto is_on = [&](std::string_view path) { return reading_.flag(path); };
     const auto needs = [&](const TempoContainer& container) {
-      return has_multitenancy(is_on, {&container, 1});
+      return has_multitenancy(is_on, {&container, 1}) == true;
     };
     const auto& all = reading_.settings().containers;
     return all.empty() ? needs({}) : std::ranges::any_of(all, [&](const TempoContainer& one) {
