@@ -429,7 +429,7 @@ class LimitResolver {
     auto file = tempo::judge_overrides_of_any(text, {process_}, versions_);
     const bool runs = loads_config && file.tempo_runs != false && file.is_complete;
     if (!runs && !is_unknown_ && open_.empty())
-      result_.notes.insert("Tempo does not run with these files; see check");
+      result_.notes.insert("Tempo does not run with these files; 'tempo-admission check' says why");
     is_unknown_ |= !runs;
     file.hides_tenants |= overrides_.empty() && parts_.empty();
     if (file.hides_tenants) result_.notes.insert("not all of the overrides file is known");

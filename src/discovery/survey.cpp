@@ -94,7 +94,7 @@ void doubt_lone_values(std::span<const Gap> unread, Repository& repository, Inst
   if (user == unread.end()) return;
   lone.gaps.push_back(
       {.place = lone.place,
-       .reason = "no release names this file; it may be used with " + user->place.file,
+       .reason = "no Helm release refers to this file; it may be used with " + user->place.file,
        .lack = user->is_of_unknown_chart ? Lack::patch : Lack::values});
 }
 

@@ -34,7 +34,7 @@ using discovery::Content;
 using discovery::Installation;
 
 constexpr std::string_view config_map_prefix = "ConfigMap/";
-constexpr const char* too_costly = "it is too large or too complex for the budget of a review";
+constexpr const char* too_costly = "it is too large or too complex for the webhook";
 
 // "a" of "ConfigMap/a" and of "ConfigMap/a/KEY"; empty for other sources.
 std::string config_map_in(std::string_view source) {

@@ -52,7 +52,7 @@ policy::Finding* Rollout::add(std::string_view field, Diagnostic what) {
 }
 
 void Rollout::add_too_large(std::string_view field) {
-  Diagnostic what = diagnostic(code::yaml_too_large, {}, "is too large to be judged in a review",
+  Diagnostic what = diagnostic(code::yaml_too_large, {}, "is too large for the webhook to check",
                                "give its manifest to tempo-admission check");
   only_warn(what);
   decision.findings.push_back(finding(field, std::move(what)));

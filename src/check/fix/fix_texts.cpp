@@ -34,10 +34,11 @@ std::string_view why_left(const CheckOptions& options, const Fixed& fixed,
   if (result.kind == "Secret") return "a Secret is never edited";
   if (found.is_fixable()) return why_taken_back(fixed);
   if (found.finding.what.code == code::configmap_defaults_lost.code)
-    return "the tenant is an alias, JSON or escaped, or its value has a form that is not edited";
+    return "--fix cannot edit a tenant written as an alias, as JSON, with escapes or in another "
+           "unusual form";
   return options.input == InputKind::helm_values
              ? "in Helm values, only names and single values are corrected"
-             : "the text is packed, folded or escaped there";
+             : "--fix cannot edit text that is encoded, folded or escaped";
 }
 
 // What is usually fixed, and was not: once for each object and reason.
@@ -50,7 +51,7 @@ void note_what_is_left(const CheckOptions& options, const Fixed& fixed,
     if (!result.patch_edits.empty())
       ++reasons[why_taken_back(fixed)];
     else if (!result.patch.empty())
-      ++reasons["its annotations are secret, have no plain place, or a ServiceMonitor scrapes it"];
+      ++reasons["--fix cannot edit these annotations, or a ServiceMonitor scrapes the Service"];
     for (const auto& [reason, count] : reasons)
       notes.push_back(result.file + ':' + std::to_string(result.line) + ": " +
                       counted(count, "finding") + " left to you: " + std::string(reason));

@@ -211,7 +211,7 @@ Diagnostics check_image(const TenantFile& file, const CheckResult& result) {
     found.push_back(diagnostic(
         code::manifest_version_differs, tempo.tag_position,
         "the image is Tempo " + tag + ", but the chart labels its objects with " + tempo.label,
-        "the webhook goes by the label; set tempoVersion in its rule, or "
+        "the webhook takes the version from the label; set tempoVersion in its policy, or "
         "use the chart for this Tempo"));
   const auto own = tempo::parse_version(deciding_label(file));
   if (tag == "latest" && own && own->version < version_of_latest)

@@ -65,7 +65,7 @@ void demote_for(Gaps gaps, ReportedFinding& found) {
   if (edits.empty())
     what.no_edits_because = std::move(reason);
   else if (std::ranges::any_of(gaps, clashes))
-    what.no_edits_because = "values that are not known may be at the new place";
+    what.no_edits_because = "values that could not be read may already set the new key";
   else
     what.edits = std::move(edits);
 }

@@ -139,7 +139,7 @@ Mismatch check_headless(const Link& link, const Door& door) {
           (use == Use::members ? "pods join one member by chance, and the ring may split"
                                : "queries hang at the frontends that no querier reaches"),
       door.kind == Door::Kind::of_chart
-          ? "remove this setting: the chart's own names a headless Service"
+          ? "remove this setting: the chart's default names a headless Service"
           : "name a Service of the same pods that has clusterIP: None and "
             "publishNotReadyAddresses: true");
 }

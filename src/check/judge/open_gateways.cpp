@@ -75,8 +75,8 @@ void prefer(std::vector<const Installed*>& tempos, const auto& has_trait) {
 
 Diagnostic without_multitenancy(const std::string& missing) {
   const std::string hint =
-      "set 'multitenancy_enabled: true' in tempo.yaml; the value multitenancyEnabled does that "
-      "only in the chart's own";
+      "set 'multitenancy_enabled: true' in tempo.yaml; the Helm value multitenancyEnabled does "
+      "that only in the chart's default tempo.yaml";
   if (missing.empty())
     return diagnostic(code::manifest_open_gateway, {},
                       "every token reads every tenant: the Tempo behind this gateway has no "
@@ -190,7 +190,7 @@ Diagnostics OpenGateways::check_multitenancy(const Tempos& behind) const {
     if (!tenancy.is_on && missing.value_or("").empty()) missing = tenancy.missing;
   }
   if (!missing) return {};
-  return {without_multitenancy(has_any ? "it may lead to several Tempos" : *missing)};
+  return {without_multitenancy(has_any ? "the gateway may lead to several Tempos" : *missing)};
 }
 
 }  // namespace tempo_admission::check

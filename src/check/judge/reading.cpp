@@ -82,11 +82,12 @@ std::string advice_on_webhook(const CheckResult& of_tempo, const CheckResult& of
                               const policy::Finding& refusal) {
   if (refusal.what.code == code::overrides_legacy_format.code &&
       of_webhook.tempo_version == of_tempo.tempo_version)
-    return "it sees enable_legacy_overrides in another ConfigMap only if it may read that; set "
-           "tempo.legacyOverrides: true in its policy";
+    return "the webhook sees enable_legacy_overrides in another ConfigMap only with "
+           "--read-configmaps; set tempo.legacyOverrides: true in its policy";
   if (of_webhook.tempo_version == of_tempo.tempo_version)
-    return "it sees neither image nor flags; set tempoVersion and tempo.expandEnv in its policy";
-  return "it does not see the image; set tempoVersion: \"" + of_tempo.tempo_version +
+    return "the webhook sees neither image nor flags; set tempoVersion and tempo.expandEnv in its "
+           "policy";
+  return "the webhook does not see the image; set tempoVersion: \"" + of_tempo.tempo_version +
          "\" in its rule '" + refusal.rule + "', or use the chart for this Tempo";
 }
 

@@ -53,10 +53,10 @@ void leave_upgraded_alone(const CheckOptions& options, CheckReport& report) {
 Diagnostic unpinned_image(Position position, tempo::Version working) {
   const std::string pulled(to_string(version_of_latest));
   return diagnostic(code::tempo_version_unreadable, position,
-                    "the image is 'latest' or has no tag, and the Tempo of that tag, " + pulled +
-                        ", refuses its settings: it stops at the next pull",
-                    "the quick remedy is to pin the tag, for example to " + exact_name(working) +
-                        "; then see check --upgrade " + pulled);
+                    "the image is 'latest' or has no tag, so the next pull brings Tempo " + pulled +
+                        ", which does not run with these settings",
+                    "pin the tag, for example to " + exact_name(working) +
+                        "; to upgrade later, run check --upgrade " + pulled);
 }
 
 }  // namespace tempo_admission::check

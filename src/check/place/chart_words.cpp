@@ -16,7 +16,7 @@ namespace {
 using helm::TenantFile;
 
 constexpr std::string_view without_key =
-    "; this version of the chart has no key for it, except a whole 'config'";
+    "; this version of the chart has no key for it, so write the whole tempo.yaml in 'config'";
 
 // Whether the path of a finding is one from the top of tempo.yaml, and not a flag or the like.
 bool is_in_config(std::string_view path) {

@@ -111,7 +111,7 @@ std::optional<Gap> leftover_in(const std::string& file, const Repository& reposi
   if (facts.file.empty() || facts.has_commands || !has_values_of_tempo(once.top_of(file)))
     return std::nullopt;
   return Gap{{file},
-             "looks like values for Tempo, but no release of its charts is known to read them",
+             "looks like Helm values for Tempo, but no release that uses them was found",
              Lack::file};
 }
 

@@ -52,8 +52,11 @@ std::optional<std::string> source_of(const Mount& mount, std::string_view path) 
 
 Gap missing_file(const Place& place, const std::string& path, const Mounted& mounted) {
   if (path.empty()) return {place, "its command is not understood", Lack::file};
-  return {place,         "its " + in_quotes(path) + " is not among the files", Lack::file, {}, path,
-          mounted.source};
+  return {.place = place,
+          .reason = "Tempo reads " + in_quotes(path) + ", which is not among the checked files",
+          .lack = Lack::file,
+          .path = path,
+          .source = mounted.source};
 }
 
 // 0 if the target may be another container's.

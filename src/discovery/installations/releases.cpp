@@ -301,7 +301,7 @@ class Resolver {
     found.installation.gaps.push_back(
         {patch.origin.place, base
                                  ? "no kustomization applies this patch; it is judged as if one did"
-                                 : "the release that it changes is not among the files"});
+                                 : "the release that this patch changes is not among the files"});
     if (base == nullptr) return;
     if (!patch.chart.version.empty())
       found.installation.recipe->chart.version = found.installation.release->chart.version =
@@ -393,15 +393,14 @@ class Resolver {
                                (release.subchart.empty() && has_values_for(values, "tempo"))))
       return;
     release.layers.clear();
-    Found found{
-        {.place = {values.file},
-         .tool = Tool::values,
-         .name = std::string(name_of(values.file)),
-         .release = std::move(release),
-         .gaps =
-             {{{values.file},
-               "no release names this file; it is judged for the chart of the values beside it"}}},
-        &unbuilt_};
+    Found found{{.place = {values.file},
+                 .tool = Tool::values,
+                 .name = std::string(name_of(values.file)),
+                 .release = std::move(release),
+                 .gaps = {{{values.file},
+                           "no Helm release refers to this file; it is judged with the chart of "
+                           "the other values in its directory"}}},
+                &unbuilt_};
     add_file(values.file, {}, found_.emplace_back(std::move(found)));
   }
 

@@ -91,7 +91,8 @@ helm::ChartVersion locked_chart(const ReleaseReference& release, Repository& rep
     if (text_at(item, "name") == helm::base_name(chart.name) &&
         kube::allows(*wanted, text_at(item, "version")))
       return {chart.name, text_at(item, "version"), chart.repository};
-  gaps.push_back({{file}, "has no version of the chart that fits; update it"});
+  gaps.push_back(
+      {{file}, "this lock file has no version of the chart in the requested range; update it"});
   return chart;
 }
 

@@ -214,8 +214,9 @@ bool describe_process(Container& container, std::string_view name, std::string i
   if (!has_config_flag(words) && !is_wrapped_tempo) return false;
   std::vector<Gap>& gaps = container.origin.gaps;
   if (std::ranges::any_of(words, hides_flags))
-    gaps.push_back(
-        {reader.place, "a variable in its command may be any flag", Lack::variable, "${"});
+    gaps.push_back({reader.place,
+                    "the container's command has a variable, which may expand to any flag",
+                    Lack::variable, "${"});
   if (const auto at = image.find('$', image.rfind('/') + 1); at != image.npos)
     gaps.push_back(variable_gap(reader.place, image.substr(at)));
   auto tag = tag_of_image(image);

@@ -283,7 +283,7 @@ def test_packed_and_escaped_texts_are_named_and_left(file):
     done = run("check", "--fix", path)
     assert path.read_text() == text
     assert done.returncode == 1
-    assert b"1 finding left to you: the text is packed, folded or escaped there" in done.stderr
+    assert b"1 finding left to you: --fix cannot edit text that is encoded, folded or escaped" in done.stderr
 
 
 def test_secrets_are_never_edited(file):
@@ -544,7 +544,7 @@ def test_a_service_that_a_service_monitor_selects_is_left_alone(file):
         before = [path.read_text() for path in files]
         done = run("check", "--fix", *files)
         assert [path.read_text() for path in files] == before
-        assert "or a ServiceMonitor scrapes it" in done.stderr.decode()
+        assert "or a ServiceMonitor scrapes the Service" in done.stderr.decode()
 
 
 def test_a_tenant_that_prevents_the_scoped_form_is_named(file):

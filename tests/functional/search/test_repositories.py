@@ -151,7 +151,7 @@ CONTAINERS = {
 def test_a_container_is_followed_to_its_configuration(repository, place, files):
     code, report, errors = repository.write(files).check()
     assert (code, [error.split()[0] for error in errors]) == (1, [place])
-    assert [one["reason"] for one in report["notJudged"]] == ["its '/conf/limits.yaml' is not among the files"]
+    assert [one["reason"] for one in report["notJudged"]] == ["Tempo reads '/conf/limits.yaml', which is not among the checked files"]
     assert [one["tempoVersion"] for one in report["installations"]] == ["2.10.1"]
     assert [result["tempoVersionFrom"] for result in report["results"]] == ["image"]
 

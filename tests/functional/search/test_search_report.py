@@ -79,7 +79,7 @@ def test_a_named_file_that_is_no_object_gets_no_words_of_admission(tmp_path):
 def test_a_partial_installation_says_what_is_missing_and_what_to_do(tmp_path):
     report = run(tmp_path, {"compose.yaml": compose(tempo=service())}, ".").stdout
     [section] = sections(report)
-    assert "partial" in section and "'/conf/main.yaml' is not among the files" in section and "--config" in section
+    assert "partial" in section and "'/conf/main.yaml', which is not among the checked files" in section and "--config" in section
     assert report.endswith(", 1 not judged\n")
 
 
@@ -115,7 +115,7 @@ def test_a_template_is_listed_if_it_may_hold_settings(tmp_path, listed, template
 def test_an_image_that_is_not_pinned_gets_a_tag_that_works(tmp_path, make, config, image):
     done = run(tmp_path, make(config, image), ".")
     assert (done.returncode, done.stdout[:16]) == (0, "Tempo latest at ")
-    assert "the Tempo of that tag, 3.0, refuses" in done.stdout
+    assert "the next pull brings Tempo 3.0, which does not run" in done.stdout
     [tag] = re.findall(r"pin the tag, for example to ([\d.]+);", done.stdout)
     pinned = Report(tmp_path, make(config, f"grafana/tempo:{tag}"))
     assert (pinned.code, [result["tempoRuns"] for result in pinned.results]) == (0, [True])

@@ -124,7 +124,7 @@ def test_an_edit_cures_its_finding(tmp_path, chart, keys):
 def test_a_hint_says_that_the_chart_has_no_key():
     [found] = findings_of(OLD_SINGLE, {"tempo": {"metricsGenerator": {"enabled": True}}})
     assert found["code"] == "config/legacy-overrides"
-    assert found["hint"].endswith("has no key for it, except a whole 'config'")
+    assert found["hint"].endswith("has no key for it, so write the whole tempo.yaml in 'config'")
 
 
 def test_hints_quote_the_paths_of_tempo_yaml():
