@@ -23,6 +23,7 @@
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/policy/fetched_object.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/yaml/document.hpp"
 #include "tempo_admission/yaml/limits.hpp"
@@ -58,14 +59,12 @@ bool can_afford(kube::JsonValue config_map, const std::string& manifest, yaml::L
 Result<std::string> read_config_map(const Rollout& rollout, const std::string& name,
                                     const yaml::Limits& limits) {
   constexpr std::size_t max_values = 500;
-  const auto& fetched = rollout.question.fetched.config_maps;
-  const auto found = fetched.find(name);
-  if (found == fetched.end()) return failure("the workload mounts too many ConfigMaps");
-  if (found->second.json.empty()) return failure(found->second.failure);
-  kube::JsonReader reader;
-  const auto json = reader.read({found->second.json});
-  if (!json) return failure("the answer of the API server is not valid JSON");
-  auto manifest = manifest_of(*json,
+  if (!rollout.question.fetched.config_maps.contains(name))
+    return failure("the workload mounts too many ConfigMaps");
+  const policy::FetchedObject stored(rollout.question.fetched, name);
+  if (!stored.object().present()) return failure(stored.failure());
+  const kube::JsonValue json = stored.object().json();
+  auto manifest = manifest_of(json,
                               {.api_version = "v1",
                                .kind = "ConfigMap",
                                .name = name,
@@ -73,7 +72,7 @@ Result<std::string> read_config_map(const Rollout& rollout, const std::string& n
                                .max_values = max_values,
                                .max_bytes = limits.max_bytes},
                               {"data", "binaryData"});
-  if (!manifest || !can_afford(*json, *manifest, limits)) return failure(too_costly);
+  if (!manifest || !can_afford(json, *manifest, limits)) return failure(too_costly);
   return *std::move(manifest);
 }
 

@@ -12,13 +12,13 @@
 
 #include "policy/judge/config_map_text.hpp"
 #include "policy/judge/copies.hpp"
-#include "policy/judge/fetched_object.hpp"
 #include "policy/judge/lost_traces.hpp"
 #include "policy/judge/neighbour.hpp"
 #include "policy/judge/retention.hpp"
 #include "policy/judge/text_kinds.hpp"
 #include "policy/judge/unlabelled.hpp"
 #include "policy/tenants/change_control.hpp"
+#include "tempo_admission/policy/fetched_object.hpp"
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/yaml/limits.hpp"
 

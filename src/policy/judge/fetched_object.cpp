@@ -1,4 +1,4 @@
-#include "policy/judge/fetched_object.hpp"
+#include "tempo_admission/policy/fetched_object.hpp"
 
 #include <string_view>
 

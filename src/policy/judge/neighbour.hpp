@@ -6,13 +6,13 @@
 #include <string>
 
 #include "policy/judge/config_map_text.hpp"
-#include "policy/judge/fetched_object.hpp"
 #include "policy/judge/readings.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
+#include "tempo_admission/policy/fetched_object.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 
 namespace tempo_admission::policy {
