@@ -18,4 +18,8 @@ namespace tempo_admission::tempo {
 [[nodiscard]] FileResult judge_config_of_any(std::string_view text, const ConfigSettings& settings,
                                              const std::vector<Version>& others);
 
+// What judge_config() finds in the flags of `settings.containers`. Tempo reads those before any
+// file, so this needs none, and the findings have no position.
+[[nodiscard]] FileResult judge_flags(const ConfigSettings& settings);
+
 }  // namespace tempo_admission::tempo

@@ -135,19 +135,15 @@ void check_label(Rollout& rollout, const Workload& before, const Workload& after
                          "check its files with: " + scan_for(rollout, after)));
 }
 
-// Tempo reads its flags before any file, so a tempo.yaml that every version loads stands in.
 void check_flags(Rollout& rollout, const Container& container) {
-  constexpr std::string_view any_config =
-      "storage: {trace: {backend: local, local: {path: /var/tempo}}}";
   const auto release = tempo::parse_version(container.reader.tag);
   if (!release || release->fit != tempo::ParsedVersion::Fit::known) return;
   tempo::ConfigSettings settings;
   settings.version = release->version;
   settings.later = release->later;
   settings.containers = {container.reader.process};
-  tempo::FileResult result = tempo::judge_config(any_config, settings);
+  tempo::FileResult result = tempo::judge_flags(settings);
   for (Diagnostic& what : result.diagnostics) {
-    if (what.code != code::manifest_unknown_flag.code) continue;
     what.path.clear();
     only_warn(what);
     rollout.add(pod_field, std::move(what));

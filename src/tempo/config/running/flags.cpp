@@ -9,9 +9,15 @@
 #include "tempo/config/running/running_rule.hpp"
 #include "tempo/config/start/start_rule.hpp"
 #include "tempo/findings/messages.hpp"
+#include "tempo/findings/path.hpp"
 #include "tempo/findings/quoting.hpp"
+#include "tempo/findings/report.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/config.hpp"
+#include "tempo_admission/tempo/findings.hpp"
+#include "tempo_admission/tempo/settings.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::tempo {
 namespace {
@@ -26,7 +32,6 @@ const std::vector<TempoFlag>& tempo_flags() {
   using enum Version;
   static const std::vector<TempoFlag> flags = {
 #include "tempo/config/running/tempo_flags.inc"
-#include "tempo_admission/tempo/version.hpp"
   };
   return flags;
 }
@@ -67,6 +72,29 @@ std::string advice_on(const TempoFlag& flag, Version version) {
                                        : "remove it; most settings exist only in tempo.yaml";
 }
 
+struct FlagError {
+  std::string flag;  // with its dash, and without a value
+  Message message;
+};
+
+// One for each unknown flag, however many containers pass it.
+std::vector<FlagError> flag_errors(const ConfigSettings& settings) {
+  std::map<std::string_view, std::vector<std::string_view>> passed_by;
+  for (const TempoContainer& container : settings.containers)
+    for (const std::string_view name : unknown_flags(container.arguments, settings.version))
+      if (!container.has_own_image) passed_by[name].emplace_back(container.name);
+  std::vector<FlagError> errors;
+  for (const auto& [name, containers] : passed_by) {
+    const auto shown = '-' + std::string(name.substr(0, name.find(' ')));
+    errors.push_back(
+        {shown,
+         {"unknown flag " + quoted_excerpt(shown + (name.find(' ') == name.npos ? "" : " ...")) +
+              " in " + first_and_more(containers) + ": Tempo does not start",
+          advice_on(flag_named(name), settings.version)}});
+  }
+  return errors;
+}
+
 }  // namespace
 
 std::vector<std::string_view> unknown_flags(const std::vector<std::string>& words,
@@ -78,20 +106,19 @@ std::vector<std::string_view> unknown_flags(const std::vector<std::string>& word
 }
 
 void check_flags(const StartReport& report) {
-  const auto& reading = report.reading();
-  std::map<std::string_view, std::vector<std::string_view>> passed_by;
-  for (const TempoContainer& container : reading.settings().containers)
-    for (const std::string_view name : unknown_flags(container.arguments, reading.version()))
-      if (!container.has_own_image) passed_by[name].emplace_back(container.name);
-  for (const auto& [name, containers] : passed_by) {
-    const auto shown = '-' + std::string(name.substr(0, name.find(' ')));
-    report_at(
-        code::manifest_unknown_flag, shown,
-        {"unknown flag " + quoted_excerpt(shown + (name.find(' ') == name.npos ? "" : " ...")) +
-             " in " + first_and_more(containers) + ": Tempo does not start",
-         advice_on(flag_named(name), reading.version())},
-        report);
-  }
+  for (const auto& [flag, message] : flag_errors(report.reading().settings()))
+    report_at(code::manifest_unknown_flag, flag, message, report);
+}
+
+FileResult judge_flags(const ConfigSettings& settings) {
+  Report report(settings.max_diagnostics);
+  report.allow_for_later(settings);
+  for (const FlagError& error : flag_errors(settings))
+    report.add(code::manifest_unknown_flag, {}, Path{.name = error.flag},
+               [&] { return error.message; });
+  FileResult result;
+  report.finish(std::string_view(), result);
+  return result;
 }
 
 }  // namespace tempo_admission::tempo
