@@ -5,6 +5,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -82,6 +83,7 @@ struct Reader {
   std::string tag = {};         // empty unless it is a version
   TempoContainer process = {};  // with the ports that clients are sent to
   std::vector<Mount> mounts = {};
+  std::map<std::string, Place> probe_places = {};  // by Probe::key
 };
 
 // A file, or a key of a ConfigMap or Secret, that an installation reads.

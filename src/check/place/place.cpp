@@ -16,6 +16,7 @@
 #include "check/place/source_map.hpp"
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/result.hpp"
@@ -97,7 +98,7 @@ void add_patch_edits(const Subject& subject, CheckResult& result) {
 }
 
 // The rules know only Tempo's files. A finding about a flag or a probe, which is its path, moves to
-// the first workload or service that has it.
+// the first workload or service that has it: to the line of the probe, if it is one.
 void move_to_container(const View& view, ReportedFinding& found) {
   const Diagnostic& what = found.finding.what;
   const bool is_about_container = what.code == code::manifest_unknown_flag.code ||
@@ -108,11 +109,12 @@ void move_to_container(const View& view, ReportedFinding& found) {
     return !name.empty() && name.substr(0, name.find(' ')) == go_flag_name(what.path);
   };
   for (const discovery::Reader& reader : view.installations.front()->readers) {
-    if (std::ranges::none_of(reader.process.arguments, is_the_flag) &&
-        std::ranges::count(reader.process.probes, what.path, &Probe::key) == 0)
-      continue;
-    found.file = reader.place.file;
-    found.in_file = Position{reader.place.line, 1};
+    const auto probe = reader.probe_places.find(what.path);
+    const bool has_probe = probe != reader.probe_places.end();
+    if (!has_probe && std::ranges::none_of(reader.process.arguments, is_the_flag)) continue;
+    const Place& at = has_probe ? probe->second : reader.place;
+    found.file = at.file;
+    found.in_file = Position{at.line, 1};
     found.excerpt = {};
     return;
   }

@@ -123,7 +123,7 @@ void declare(const Object& object, Documents& documents, Declarations& declared)
                                          .name = object.name,
                                          .gaps = object.origin.gaps,
                                          .build = object.origin.build});
-  append(declared.containers, containers_in(object));
+  append(declared.containers, containers_in(object, documents));
   add_references(object, documents, declared);
 }
 

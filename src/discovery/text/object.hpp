@@ -99,7 +99,8 @@ struct Generated {
 void add_volume(const yaml::Value& source, const yaml::Value& mount, std::vector<Mount>& mounts);
 
 // Anything but an object with pods has none.
-[[nodiscard]] std::vector<Container> containers_in(const Object& object);
+[[nodiscard]] std::vector<Container> containers_in(const Object& object,
+                                                   const Documents& documents);
 [[nodiscard]] Service service_of(const Object& object);
 
 // Sets the image and the command line, of which it reads a shell's. Returns false if the container

@@ -88,6 +88,7 @@ struct ComposeService {
   std::string directory = {};
   std::string user = {};
   std::vector<std::string> health_check = {};  // empty: none
+  Place health_check_place = {};
   std::optional<std::vector<std::string>> entrypoint = {};
   std::optional<std::vector<std::string>> command = {};
   std::map<std::string, Mount> mounts = {};             // by path
@@ -182,7 +183,10 @@ class Project {
     process.has_own_image = process.has_own_image || !service.dockerfile.empty();
     process.has_released_image = process.has_released_image && !process.has_own_image;
     process.user = service.user;
-    if (!service.health_check.empty()) process.probes = {{"healthcheck", service.health_check}};
+    if (!service.health_check.empty()) {
+      process.probes = {{"healthcheck", service.health_check}};
+      container.reader.probe_places.emplace("healthcheck", service.health_check_place);
+    }
     process.environment = std::move(service.environment);
     process.environment.merge(service.of_env_files);
     for (const auto& [path, one] : service.file_systems) process.file_systems.push_back(one);
@@ -246,13 +250,15 @@ class Project {
 
   // `test` is a script, or a list that starts with CMD, CMD-SHELL or NONE. Docker gives a script to
   // /bin/sh.
-  void merge_health_check(const Value& check, ComposeService& service) const {
+  void merge_health_check(const Member& member, ComposeService& service) const {
+    const Value& check = member.value;
     std::vector<std::string> words;
     if (auto script = text_of(check, "test"); !script.empty()) words = {"CMD-SHELL", script};
     for (const Value& item : items_at(check, "test")) words.push_back(text_of(item, ""));
     if (text_of(check, "disable") == "true") words = {"NONE"};
     if (words.empty()) return;
     service.health_check.clear();
+    service.health_check_place = documents_.place(member);
     if (words[0] == "CMD-SHELL") service.health_check = {"/bin/sh", "-c"};
     if (words[0].starts_with("CMD"))
       service.health_check.insert(service.health_check.end(), words.begin() + 1, words.end());
@@ -264,7 +270,7 @@ class Project {
     if (key == "image") service.image = text_of(value, "");
     if (key == "working_dir") service.directory = text_of(value, "");
     if (key == "user") service.user = text_of(value, "");
-    if (key == "healthcheck") merge_health_check(value, service);
+    if (key == "healthcheck") merge_health_check(member, service);
     if (key == "command") service.command = words_of(value);
     if (key == "entrypoint") service.entrypoint = words_of(value);
     if (key == "build") merge_build(value, from, service);

@@ -17,6 +17,7 @@
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/layer.hpp"
@@ -119,9 +120,19 @@ std::vector<std::string> command_of(const Value& container, const Variables& of_
   return words;
 }
 
+// A hook gets the place of `lifecycle`.
+void add_probes(const Value& container, const Documents& documents, Reader& reader) {
+  for (const std::string_view key : helm::probe_keys)
+    helm::add_probe(container, std::string(key), reader.process.probes);
+  for (const Probe& probe : reader.process.probes)
+    for (const Member& member : container.members)
+      if (member.key == probe.key.substr(0, probe.key.find('.')))
+        reader.probe_places[probe.key] = documents.place(member);
+}
+
 // `owner` is the pod, or the template for it.
 std::optional<Container> pod_container(const Object& workload, const Value& owner,
-                                       const Value& written) {
+                                       const Value& written, const Documents& documents) {
   const Variables none;
   const Variables& of_flux = workload.origin.variables ? *workload.origin.variables : none;
   Container container{
@@ -146,8 +157,7 @@ std::optional<Container> pod_container(const Object& workload, const Value& owne
     add_mount(mount, owner, workload, container.reader);
   container.reader.process.user = text_or(written, "securityContext.runAsUser",
                                           text_at(owner, "spec.securityContext.runAsUser"));
-  for (const std::string_view key : helm::probe_keys)
-    helm::add_probe(written, std::string(key), container.reader.process.probes);
+  add_probes(written, documents, container.reader);
   container.variables = helm::declared_variables(
       items_at(written, "envFrom"), items_at(written, "env"),
       [&of_flux](const std::string& text) { return expand(text, of_flux).text; });
@@ -228,7 +238,7 @@ bool describe_process(Container& container, std::string_view name, std::string i
   return true;
 }
 
-std::vector<Container> containers_in(const Object& object) {
+std::vector<Container> containers_in(const Object& object, const Documents& documents) {
   std::vector<Container> found;
   if (!is_object(*object.tree)) return found;
   const Value* owner = find_path(*object.tree, "spec.jobTemplate.spec.template");
@@ -236,7 +246,7 @@ std::vector<Container> containers_in(const Object& object) {
   if (owner == nullptr) owner = object.tree;
   for (const char* list : {"spec.containers", "spec.initContainers"})
     for (const Value& written : items_at(*owner, list))
-      if (auto container = pod_container(object, *owner, written))
+      if (auto container = pod_container(object, *owner, written, documents))
         found.push_back(*std::move(container));
   if (std::ranges::any_of(found, &Container::is_evident))
     std::erase_if(found, [](const Container& sidecar) { return !sidecar.is_evident; });

@@ -176,6 +176,19 @@ def test_the_health_check_of_the_hint_is_clean(tmp_path, tag, test):
     assert codes(tmp_path, project(tag, settings, healthcheck=yaml.safe_load(finding["hint"].removeprefix("write ")))) == []
 
 
+@pytest.mark.parametrize(
+    ("files", "key"),
+    [
+        (project(healthcheck={"test": "wget x"}), "healthcheck"),
+        ({"all.yaml": text(*objects(readinessProbe={"exec": {"command": ["wget"]}}))}, "readinessProbe"),
+        ({"all.yaml": text(*objects(lifecycle={"preStop": {"exec": {"command": ["sleep", "5"]}}}))}, "lifecycle"),
+    ],
+)
+def test_a_health_check_is_reported_at_its_key(tmp_path, files, key):
+    [finding] = [one for one in found(tmp_path, files) if one["code"] == HEALTH]
+    assert key + ":" in (tmp_path / finding["file"]).read_text().splitlines()[finding["fileLine"] - 1]
+
+
 CHOWN = {"own": {"image": "alpine", "command": "chown 10001 /v", "volumes": ["kept:/v"]}}
 BACKUP = {"copy": {"image": "alpine", "volumes": ["kept:/v:ro"]}}
 MOVED = {"live_store": {"wal": {"path": "/srv/l"}, "shutdown_marker_dir": "/srv/m"}, "backend_scheduler": {"local_work_path": "/srv/s"}}
