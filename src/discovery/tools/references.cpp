@@ -180,6 +180,22 @@ class ReferenceReader {
     for (LayerReference& one : release.layers) one.layer.variables = variables_of(one, row.fills);
   }
 
+  // The keys of an ApplicationSet's list element mean what its template makes of them, so those
+  // that are not known share one gap, which lacks as much as the worst of them.
+  void add_gaps_of_keys(const Value& mapping, const ToolRow& row, Origin& origin) const {
+    std::vector<Gap> gaps;
+    note_unknown_keys(mapping, known_keys(row), documents_, gaps);
+    const auto& steps = here_.steps;
+    const bool is_element = object_.kind == "ApplicationSet" && steps.size() > 1 &&
+                            steps[steps.size() - 2].key == "elements";
+    if (!is_element || gaps.empty()) return append(origin.gaps, gaps);
+    origin.gaps.push_back(
+        {documents_.place(mapping),
+         "the ApplicationSet's template is not evaluated for this element, and may change Tempo's "
+         "settings",
+         std::ranges::max_element(gaps, {}, &Gap::lack)->lack});
+  }
+
   void add_release(const Value& mapping, const ToolRow& row) {
     if (text_at(mapping, "installed") == "false") return;
     ReleaseReference release{.tool = row.tool,
@@ -189,7 +205,7 @@ class ReferenceReader {
     release.release_name = text_or(mapping, "helm.releaseName", text_of(mapping, "releaseName"));
     release.target_namespace = text_of(mapping, "targetNamespace") + text_of(mapping, "namespace") +
                                text_of(*object_.tree, "spec.destination.namespace");
-    note_unknown_keys(mapping, known_keys(row), documents_, release.origin.gaps);
+    add_gaps_of_keys(mapping, row, release.origin);
     for (const auto& [path, word] : row.outer)
       if (const Value* outer = find_cell(*object_.tree, path); outer && mentions(*outer, {word}))
         release.origin.gaps.push_back(unfollowed(documents_.place(*outer), path));

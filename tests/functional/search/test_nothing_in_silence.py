@@ -73,6 +73,13 @@ def test_what_is_not_followed_is_listed(tmp_path, file, content):
     assert run(tmp_path, {}, ".").returncode == 0
 
 
+def test_an_element_of_an_application_set_is_listed_once(tmp_path):
+    element = {"chart": "tempo-distributed", "version": "1.61.3", "app": "spans", "team": "a", "wave": "3"}
+    report = Report(tmp_path, {"set.yaml": application_set([element], chart="{{ .chart }}")})
+    assert report.complete == [False]
+    assert ["for this element" in gap["reason"] for gap in report.gaps] == [True]
+
+
 @pytest.mark.parametrize(
     "file, content",
     {
