@@ -80,8 +80,7 @@ class ReadSetup {
     if (whole.size() < 2) return whole.empty() ? parts : whole;
     const auto loaded = std::find_if(whole.rbegin(), whole.rend(), [&](const Text* text) {
       // Tempo 2.8 to 2.10 also load what a chart writes for Tempo 3, which has no compactor.
-      const bool has_compactor = ('\n' + text->bytes).find("\ncompactor:") != std::string::npos;
-      if (version_ < tempo::Version::v3_0 && !has_compactor) return false;
+      if (version_ < tempo::Version::v3_0 && text->made_for >= tempo::Version::v3_0) return false;
       return tempo::judge_config_of_any(text->bytes, {process_}, others_).tempo_accepts != false;
     });
     return {loaded == whole.rend() ? whole.back() : *loaded};

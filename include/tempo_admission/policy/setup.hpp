@@ -12,6 +12,7 @@
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/version.hpp"
 #include "tempo_admission/yaml/text_origin.hpp"
 
 namespace tempo_admission::policy {
@@ -25,6 +26,8 @@ struct Text {
   // Where the user has written its parts; a chart has written what this does not map.
   std::optional<yaml::TextOrigin> origin = yaml::TextOrigin();
   bool is_written = false;  // the user has written all of it, wherever that is
+  // The Tempo that is installed by the release of the chart which writes this text.
+  std::optional<tempo::Version> made_for = {};
 
   friend bool operator==(const Text& a, const Text& b) {
     return a.format == b.format && a.is_secret == b.is_secret && a.is_whole == b.is_whole &&

@@ -1,6 +1,7 @@
 #include "check/resolve/parts.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -22,6 +23,7 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -37,6 +39,13 @@ struct ReadText {
   policy::Setup setup;      // its texts and gaps do not count
   std::string object = {};  // that holds it: "ConfigMap/tempo"
 };
+
+// nullopt if the user has written the file, or if the chart's Tempo is not known.
+std::optional<tempo::Version> tempo_of_form(const TenantFile& file) {
+  const auto of_chart = tempo::parse_version(file.tempo.of_chart);
+  if (file.is_written || !of_chart) return std::nullopt;
+  return of_chart->version;
+}
 
 bool is_read_by(const Installation& installation, const ReadText& text, const std::string& file) {
   using enum discovery::Content;
@@ -177,7 +186,8 @@ class PartCollector {
                            .is_secret = view.is_secret,
                            .is_whole = file.kind != TenantFile::Kind::config_part,
                            .origin = file.origin,
-                           .is_written = file.is_written},
+                           .is_written = file.is_written,
+                           .made_for = tempo_of_form(file)},
                   .source = source_of_made(file),
                   .setup = {.image_tag = label.empty() ? file.tempo.image_tag : label,
                             .likely_expand_env = file.tempo.some_expand_env,

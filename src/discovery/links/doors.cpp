@@ -152,7 +152,7 @@ bool clients_need_tenant(const Process& process) {
     return is_listed(text_at(config, path), "true True yes on");
   };
   const bool is_enterprise = find_member(config, "auth") || find_member(config, "license");
-  return !is_enterprise && tempo::has_multitenancy(is_on, process.containers);
+  return !is_enterprise && tempo::has_multitenancy(is_on, process.containers) == true;
 }
 
 // A `tls` without a certificate may be a variable, or be refused.
