@@ -195,13 +195,19 @@ bool is_mounted(const FileSystem& on) {
 
 Obstacle obstacle_for(std::string_view user, const WrittenDirectory& one, Version version) {
   const FileSystem& on = one.on;
+  // No user can write a read-only file system, which check_read_only() reports.
   if (on.is != FileSystem::Is::writable) return Obstacle::none;
+  // A claim gets its owner from the storage driver, whatever the image is.
   if (on.owner == FileSystem::Owner::root) return Obstacle::claim;
+  // The rest depends on the owners of the image's directories, which are known only for Grafana's.
   if (!one.container->has_released_image) return Obstacle::none;
   const auto open = open_directory_above(one.made, user, version);
+  // Without a mount, the user can write only below a directory that the image opens to that user.
   if (!is_mounted(on)) return open.empty() ? Obstacle::image : Obstacle::none;
+  // A new volume of Docker's copies its owners from the image, so it must contain such a directory.
   if (on.owner == FileSystem::Owner::as_in_image && !open.starts_with(on.path))
     return Obstacle::volume;
+  // A writable volume is still out of reach below Tempo's home, if the user may not enter that.
   const auto home = file_system_of(std::string(home_of_tempo), *one.container);
   const bool is_behind_home = on.path.starts_with(home_of_tempo) && home && !is_mounted(*home);
   return is_behind_home && !may_enter_home(user, version) ? Obstacle::image : Obstacle::none;

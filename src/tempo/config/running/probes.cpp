@@ -37,13 +37,14 @@ bool is_shell(std::string_view program) {
   return is_one_of(program.substr(program.rfind('/') + 1), {"sh", "ash", "bash"});
 }
 
-// The start of a shell's script, if all depends on it; otherwise nothing.
+// The words of the script of `sh -c`. Empty unless the script fails when its first command does.
 std::vector<std::string> first_command_of_script(const std::vector<std::string>& words) {
   if (words.size() < 3 || !is_shell(words[0]) || words[1] != "-c") return {};
   const std::string& script = words[2];
-  if (script.find("||") != script.find("|| exit") ||
-      script.find_first_of(";\n") < script.size() - 1)
-    return {};
+  // After "|| exit" the script still fails if its first command is missing.
+  const bool has_fallback = script.find("||") != script.find("|| exit");
+  const bool has_later_command = script.find_first_of(";\n") < script.size() - 1;
+  if (has_fallback || has_later_command) return {};
   std::istringstream text(script);
   std::vector<std::string> command;
   for (std::string word; text >> word;) command.push_back(word);
