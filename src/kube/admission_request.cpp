@@ -199,6 +199,9 @@ AdmissionRequest decode_request(Expectations& expect, JsonValue value) {
   request.operation = parse_operation(expect.required_text(fields[operation], "request.operation"));
   request.object = decode_object(expect, fields[object], "request.object");
   request.old_object = decode_object(expect, fields[old_object], "request.oldObject");
+  // The API server repeats the object's name in the request; a review written by hand may not.
+  if (request.name.empty())
+    request.name = (request.object.present() ? request.object : request.old_object).name();
   request.dry_run = expect.flag(fields[dry_run], "request.dryRun");
   return request;
 }

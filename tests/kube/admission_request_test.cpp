@@ -68,6 +68,17 @@ TEST_F(GoodReview, TellsWhatIsAskedFor) {
   EXPECT_TRUE(request_.dry_run);
 }
 
+TEST(ReviewWithoutName, HasTheNameOfItsObject) {
+  json review = without("/request/name");
+  review["request"]["object"]["metadata"]["name"] = "new";
+  review["request"]["oldObject"]["metadata"]["name"] = "old";
+  const Parsed updated{review.dump()};
+  EXPECT_EQ(decode_review(*updated).value().name, "new");
+  review["request"]["object"] = nullptr;
+  const Parsed deleted{review.dump()};
+  EXPECT_EQ(decode_review(*deleted).value().name, "old");
+}
+
 TEST_F(GoodReview, TellsWhoAsks) {
   EXPECT_EQ(request_.username, "jane");
   EXPECT_EQ((*request_.groups.begin()).value.string(), "a");

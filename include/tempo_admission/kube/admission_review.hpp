@@ -42,7 +42,7 @@ struct AdmissionRequest {
   std::string_view resource;      // "services"
   std::string_view resource_group;
   std::string_view sub_resource;  // "status", or empty
-  std::string_view name;          // may be empty: generateName
+  std::string_view name;          // the request's, else the object's; may be empty: generateName
   std::string_view namespace_name;
   Operation operation = Operation::create;
   std::string_view username;
