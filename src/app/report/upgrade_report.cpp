@@ -118,6 +118,19 @@ std::string page_of_losses(const CheckReport& report, bool is_markdown) {
                       : (is_markdown ? "## Lost traces\n\n" : "Lost traces:\n\n") + text + '\n';
 }
 
+// A part of the summary. An effect that is not known does not count as a loss.
+std::string counts_of_losses(const CheckReport& report) {
+  std::size_t certain = 0;
+  std::size_t unknown = 0;
+  for (const CheckResult& result : report.results)
+    for (const Item found : losses_in(result))
+      ++(found->finding.what.code == code::change_loses_traces.code ? certain : unknown);
+  std::string text;
+  if (certain > 0) text += ", " + counted(certain, "way") + " to lose traces";
+  if (unknown > 0) text += ", " + counted(unknown, "unknown effect") + " on stored traces";
+  return text;
+}
+
 bool has_verdict(const CheckReport& report) {
   return std::ranges::any_of(report.results, check::has_tempo_verdict);
 }
@@ -128,8 +141,7 @@ std::string summary_of(const CheckReport& report, const std::vector<Part>& parts
   for (const Part& part : parts) all.insert(all.end(), part.breaks.begin(), part.breaks.end());
   const std::size_t breaks = all.size();
   for (const Part& part : parts) all.insert(all.end(), part.changes.begin(), part.changes.end());
-  const std::size_t losses = summarize(report).losses;
-  if (all.empty() && losses == 0)
+  if (all.empty() && summarize(report).losses == 0)
     return has_verdict(report) ? "Nothing that was judged breaks or changes.\n"
                                : "Nothing was judged, so what the upgrade breaks is not known.\n";
   const auto fixed = std::ranges::count(all, FixOutcome::fixed, &ReportedFinding::after_fix);
@@ -140,8 +152,7 @@ std::string summary_of(const CheckReport& report, const std::vector<Part>& parts
   std::string text =
       counted(breaks, "error") + " for Tempo " + to + ", " + counted(all.size() - breaks, "change");
   if (may_break > 0) text += ", of which " + std::to_string(may_break) + " may break it";
-  if (losses > 0) text += ", " + counted(losses, "way") + " to lose traces";
-  text += ".\n";
+  text += counts_of_losses(report) + ".\n";
   if (fixed + comments > 0)
     text += "With --fix --tempo-version " + to + " in place of --upgrade " + to + ", check fixes " +
             (fixed == 0 ? "none" : std::to_string(fixed)) + " of them.\n";

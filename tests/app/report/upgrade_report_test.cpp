@@ -48,6 +48,16 @@ TEST(UpgradeReport, SaysWhatBreaksAndWhatChanges) {
             "With --fix --tempo-version 3.0 in place of --upgrade 3.0, check fixes 1 of them.\n");
 }
 
+TEST(UpgradeReport, DoesNotCountAnUnknownEffectAsALoss) {
+  auto all = report();
+  all.results[0].findings.push_back(finding("may move", false, "change/not-known"));
+  EXPECT_THAT(write_upgrade(all, upgrade, ReportFormat::text),
+              HasSubstr("1 change, 1 unknown effect on stored traces.\n"));
+  all.results[0].findings.push_back(finding("moves", false, "change/loses-traces"));
+  EXPECT_THAT(write_upgrade(all, upgrade, ReportFormat::text),
+              HasSubstr("1 change, 1 way to lose traces, 1 unknown effect on stored traces.\n"));
+}
+
 TEST(UpgradeReport, NamesWhatRunsNow) {
   auto all = report();
   all.results.front().upgraded_from = tempo::Version::v2_9;
