@@ -135,7 +135,8 @@ int show_render(const std::string& place, const check::Plan& plan) {
     print_text(one.text);
     return exit_ok;
   }
-  return report_failure(Error{place + ": nothing was rendered for this place"});
+  return report_failure(Error{place + ": nothing was rendered; give the FILE:LINE of an "
+                                      "installation as 'check --render' lists it"});
 }
 
 // Prints what is found, group by group. URLs are redacted here, whichever message has them.

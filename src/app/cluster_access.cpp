@@ -72,7 +72,8 @@ Result<void> keep_piped_token(std::string& file) {
   const auto token = client::read_token_file(file);
   if (!token) return tl::unexpected(token.error());
   const int copy = ::memfd_create("token", MFD_CLOEXEC);
-  if (::write(copy, token->data(), token->size()) < 0) return failure(file + ": cannot keep it");
+  if (::write(copy, token->data(), token->size()) < 0)
+    return failure(file + ": cannot keep the token in memory");
   file = "/proc/self/fd/" + std::to_string(copy);
   return {};
 }

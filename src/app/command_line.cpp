@@ -110,7 +110,8 @@ GivenSettings given_settings(const CLI::App& sub) {
 void add_settings(CLI::App& sub, CheckCommand& check) {
   add_no_settings(sub, check);
   add_text(sub, "--settings-base", check.settings.base,
-           "Take fail-on and exclude from this older copy as --base does, but compare nothing")
+           "Read fail-on and exclude from the .tempo-admission.yaml in this older copy of the "
+           "repository; unlike --base, do not compare the files")
       ->type_name("DIRECTORY");
   add_setter(sub, "--show-settings", check.shows_settings, true,
              "Print the settings that apply to the FILEs, and stop");
@@ -130,10 +131,9 @@ void add_tempo_flags(CLI::App& sub, CheckCommand& check) {
 }
 
 void add_render(CLI::App& sub, CheckCommand& check) {
-  add_setter(
-      sub, "--render", check.renders, true,
-      "Run Helm, kustomize or Compose for each installation that is partial or whose chart is\n"
-      "not known, and judge the output; the tools may use the network");
+  add_setter(sub, "--render", check.renders, true,
+             "Run Helm, kustomize or Compose where the files alone do not show all of a Tempo's "
+             "settings, and check the output; the tools may use the network");
   NumberFlags{sub, check.adjusted_flags}.duration("--render-timeout", check.render_timeout,
                                                   {std::chrono::seconds(1), std::chrono::hours(1)},
                                                   "Time limit for rendering one installation");
@@ -152,13 +152,13 @@ void add_fix_and_base(CLI::App& sub, CheckCommand& check) {
   add_setter(sub, "--diff", check.fix, FixMode::diff,
              "With --fix: print the changes and write nothing")
       ->needs(fix);
-  add_setter(
-      sub, "--keep-defaults", check.options.tempo.keeps_defaults, true,
-      "With --fix: write the defaults that a tenant loses into its block, which changes its limits")
+  add_setter(sub, "--keep-defaults", check.options.tempo.keeps_defaults, true,
+             "With --fix: copy the defaults of tempo.yaml into each tenant that lacks them, "
+             "because tenants do not inherit defaults; this changes their limits")
       ->needs(fix);
   add_text(sub, "--base", check.base,
-           "An older copy of the files: report the changes that lose traces, and leave out the "
-           "findings that it has too")
+           "Compare with this older copy of the files: report only new findings, and the changes "
+           "that lose traces")
       ->excludes("--fix", "--upgrade", "--endpoints")
       ->type_name("DIRECTORY");
 }
@@ -226,9 +226,9 @@ void add_selector(CLI::App& sub, const std::string& flag, kube::LabelSelector& s
     if (!is_valid) throw CLI::ValidationError(flag, "is not a valid label selector in JSON");
     selector = kube::read_label_selector(json);
   };
-  sub.add_option_function<std::string>(
-         flag, store,
-         "The selector of your webhook; Tempo's files outside it are reported as unguarded")
+  sub.add_option_function<std::string>(flag, store,
+                                       "The label selector of your webhook; Tempo's files that it "
+                                       "does not match get the warning scan/unguarded")
       ->envname(environment_twin(flag))
       ->type_name("JSON");
 }
@@ -266,7 +266,8 @@ void add_scan(CLI::App& sub, std::optional<Command>& chosen) {
   add_color(sub, scan.colour);
   begin_group(sub, "In the background");
   numbers.duration("--every", scan.every, {milliseconds(0), week},
-                   "Keep scanning with this pause, serve gauges and write Events; 0: report once");
+                   "Scan again after each such pause, serve the results as metrics and write "
+                   "Events; 0: scan once");
   numbers.duration("--event-renewal", scan.event_renewal, {milliseconds(10), week},
                    "Write a Warning Event again after this time, because Events expire");
   add_optional(sub, "--health-listen", "ADDRESS:PORT", scan.health_listen,
@@ -312,10 +313,12 @@ void add_check(CLI::App& sub, std::optional<Command>& chosen) {
   add_tempo_flags(sub, *check);
   add_chart(sub, check->options.chart);
   add_phase(sub, check->options.phase,
-            "Run only this phase; default: mutate, then validate the result");
+            "Act only as the mutating or the validating webhook; default: mutate, then validate "
+            "the result");
   add_now(sub, check->now);
   add_setter(sub, "--all-configmaps", check->policy.judges_all_config_maps, true,
-             "Judge each ConfigMap that has the key of a rule, whatever its labels");
+             "Check every ConfigMap with a key that the policy names, such as overrides.yaml, even "
+             "without Tempo's labels");
   begin_group(sub, "Other tasks");
   add_text(sub, "--explain", check->explain,
            "Print what a finding means, with examples, and stop; all: the list of all codes")
@@ -351,7 +354,8 @@ void add_tenants(CLI::App& sub, std::optional<Command>& chosen) {
              "Run Helm, kustomize or Compose where the files alone do not say enough");
   add_text(sub, "--tenant", tenants.tenant, "Print every field of this tenant")->type_name("NAME");
   auto* base = add_text(sub, "--base", tenants.base,
-                        "An older copy of the files: print the changes since, lost traces first");
+                        "Print what has changed since this older copy of the files; changes that "
+                        "lose traces come first");
   base->check(CLI::ExistingDirectory.description(""))->type_name("DIRECTORY");
   // It has no variable, because one that is set for check must not fail this command.
   add_fail_on(sub, tenants.fail_on)
@@ -379,7 +383,7 @@ void add_review(CLI::App& sub, std::optional<Command>& chosen) {
   sub.add_option("FILE", review.file, "The AdmissionReview; - is standard input")
       ->capture_default_str()
       ->type_name("");
-  add_phase(sub, review.phase, "Phase to answer for")->required();
+  add_phase(sub, review.phase, "Answer as the mutating or the validating webhook")->required();
   add_now(sub, review.now);
   add_policy_flags(sub, review.policy);
 }
@@ -413,7 +417,8 @@ void add_policy(CLI::App& sub, std::optional<Command>& chosen) {
            "Directory of the files that fromFile names in the policy")
       ->type_name("DIR");
   add_text(checking, "--webhooks", validate.webhooks,
-           "Webhook configurations; also report what they would never send")
+           "Your webhook configurations; also report objects that the policy covers and the API "
+           "server would not send")
       ->type_name("FILE");
   checking.add_flag("--print", validate.prints, "Print the policy, merged with what it extends")
       ->envname(environment_twin("--print"))

@@ -102,8 +102,9 @@ void add_tempo_version(CLI::App& app, PolicyChoice& choice) {
     choice.tempo_version = *version;
     choice.tempo_version_text = text;
   };
-  add_parsed(app, "--tempo-version", "VERSION", parse,
-             "Tempo version to check files for, regardless of rule, label and default");
+  add_parsed(
+      app, "--tempo-version", "VERSION", parse,
+      "Tempo version to check files for; it overrides the policy, the image and the version label");
 }
 
 }  // namespace
@@ -209,8 +210,9 @@ CLI::Option* add_now(CLI::App& app, GivenTime& now) {
       throw CLI::ValidationError("--now", "'" + text + "' is not a valid time; write it like " +
                                               "YYYY-MM-DD or YYYY-MM-DDThh:mm:ssZ");
   };
-  return add_parsed(app, "--now", "TIME", parse,
-                    "The time by which tokens and suppressions count as expired; default: now");
+  return add_parsed(
+      app, "--now", "TIME", parse,
+      "Check the expiry of tokens and suppressions as if it were this time; default: now");
 }
 
 std::string is_not_negative(const std::string& text) {
@@ -239,9 +241,9 @@ CLI::Option* add_fail_on(CLI::App& app, FailOn& fail_on) {
   return app
       .add_option_function<std::vector<std::string>>(
           "--fail-on", store,
-          "What gives exit code 1; a list with commas, such as warning,not-judged. An error fails "
-          "under every word but never; not-judged: anything that is listed as not judged; loss: a "
-          "change that loses traces, or may (needs --base or --upgrade)")
+          "What gives exit code 1; a list with commas, such as warning,not-judged. Errors always "
+          "do, except with 'never'. not-judged: a file or object that could not be checked; loss: "
+          "a change that loses traces, or may (needs --base or --upgrade)")
       ->allow_extra_args(false)
       ->delimiter(',')
       ->check(CLI::IsMember(known).description(""))
@@ -261,7 +263,8 @@ void add_policy_flags(CLI::App& app, PolicyChoice& choice) {
        {"audit", policy::Mode::audit},
        {"off", policy::Mode::off}},
       [&choice](policy::Mode mode) { choice.ceiling = mode; },
-      "Most severe mode that any rule may use");
+      "Lower the policy's rules to at most this mode: enforce refuses and patches, warn only "
+      "warns, audit only logs");
   add_tempo_version(app, choice);
   add_text(app, "--values-dir", choice.values_dir,
            "Directory of the files that fromFile names in the policy; not for Helm values")

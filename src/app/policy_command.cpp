@@ -22,7 +22,8 @@ std::string without_rollouts(const policy::Policy& policy,
     if (!webhook.group.empty() && !registered.names.contains(webhook.name))
       missing.push_back(webhook.name);
   return missing.empty() ? ""
-                         : ", except what these missing webhooks would: " + joined(missing, ", ");
+                         : ", except the objects of these webhooks, which are missing: " +
+                               joined(missing, ", ");
 }
 
 int print_unsent(const policy::Policy& policy, const std::string& file,

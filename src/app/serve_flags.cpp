@@ -96,7 +96,8 @@ void add_lifecycle_flags(CLI::App& sub, ServeCommand& serve) {
       "How often to check the policy, values and certificate for changes, in addition to "
       "watching them");
   add_text(sub, "--webhooks", serve.webhooks,
-           "A copy of the registered webhook configurations; a policy that needs more is logged")
+           "A copy of the registered webhook configurations; log a warning if the policy covers "
+           "objects that they do not send")
       ->type_name("FILE");
   add_text(sub, "--log-file", serve.log_file, "File to write the log to instead of standard error")
       ->type_name("FILE");
@@ -109,11 +110,12 @@ void add_lifecycle_flags(CLI::App& sub, ServeCommand& serve) {
 void add_config_map_flags(CLI::App& sub, ServeCommand& serve) {
   add_switch(
       sub, "--read-configmaps", [&serve] { serve.reads_config_maps = true; },
-      "Get the ConfigMaps that a workload mounts, and a ConfigMap's neighbour, from the API "
-      "server; in a pod, with its service account");
+      "Read ConfigMaps from the API server, to check a workload with those that it mounts, and "
+      "tempo.yaml together with its overrides; in a pod, this uses its service account");
   NumberFlags{sub, serve.adjusted_flags}.duration(
       "--configmap-timeout", serve.config_map_timeout, {10ms, 15s},
-      "Time limit for the reads of one review; at most half of the review's own");
+      "Time limit for reading the ConfigMaps of one request; never more than half of the API "
+      "server's timeout");
   add_api_server_flags(sub, serve.cluster);
 }
 

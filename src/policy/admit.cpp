@@ -35,7 +35,7 @@ Admission refuse(std::uint16_t status, std::string why) {
 }
 
 Admission give_up() {
-  return refuse(504, "the time of the request is over");
+  return refuse(504, "the request timed out");
 }
 
 // The log needs the complete decision afterwards, so the response borrows its members by move and

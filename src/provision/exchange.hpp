@@ -25,7 +25,7 @@ namespace tempo_admission::provision {
                                      unsigned status) {
   const std::string message = server + " answered " + client::status_text(status);
   if (status == 409 || status == 412)
-    return {subject, message, "something else changes it or has its name; run again",
+    return {subject, message, "another client changed it, or created one with this name; run again",
             Retry::until_deadline};
   if (status >= 500 || status == 408 || status == 429)
     return {subject, message, "it may not be ready; read its log, or raise --timeout",

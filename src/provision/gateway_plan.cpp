@@ -271,7 +271,8 @@ class GatewayPlanner {
         while (login.users.size() > most) login.users.erase(login.users.begin());
       file = with_passwords(file_, wanted_, grants_);
       if (most == max_user_names)
-        changes_.push_back({"update", file.subject(), "old user names are dropped: it is full"});
+        changes_.push_back({"update", file.subject(),
+                            "old user names are dropped, because the password file is full"});
     }
     return file;
   }

@@ -153,7 +153,7 @@ class Run {
     auto stored = policy::read_stored_declaration(policy_, object, world_.now());
     version_ = config_map.version;
     refusal_ = stored.objects ? "" : stored.objects.error().message;
-    if (settings_.only_revokes) refusal_ = "no policy judges it";
+    if (settings_.only_revokes) refusal_ = "the policy could not be loaded";
     is_only_forbidden_ = stored.is_only_forbidden && !settings_.only_revokes;
     valueless_ = config_map.valueless;
     declared_ = std::move(stored.objects ? *stored.objects : stored.written);

@@ -6,7 +6,7 @@
 {{- include "tempo-admission.checkOwnWebhooks" . }}
 {{- toYaml .Values.webhooks }}
 {{- else }}
-{{- fail "webhooks is for a policy of your own: set policy.inline or policy.existingConfigMap too, or leave it out" }}
+{{- fail "the value 'webhooks' needs a policy of your own: set policy.inline or policy.existingConfigMap too, or remove 'webhooks'" }}
 {{- end }}
 {{- end }}
 
@@ -19,7 +19,7 @@ them into files/webhooks.yaml, with stand-ins for the Service's name and namespa
 {{- if $policy.error }}
 {{- fail (printf "policy.inline is not a valid policy: %s" $policy.error) }}
 {{- else if or .Values.policy.existingConfigMap (not $policy.extends) }}
-{{- fail (printf "a policy of your own needs the webhooks that send what it judges: %s" (include "tempo-admission.printWebhooks" .)) }}
+{{- fail (printf "a policy of your own needs the value 'webhooks', which tells the API server what to send: %s" (include "tempo-admission.printWebhooks" .)) }}
 {{- end }}
 {{- $ofPreset := (.Files.Get "files/policy.yaml" | fromYaml).recognize.charts }}
 {{- $charts := $policy.recognize.charts }}
@@ -118,7 +118,7 @@ run `tempo-admission policy webhooks --policy policy.yaml --namespace {{ include
 {{- $closes = or $closes (eq .failurePolicy "Fail") }}
 {{- $service := .clientConfig.service }}
 {{- if or (ne $service.name $name) (ne $service.namespace $namespace) }}
-{{- fail (printf "webhooks are those of the Service %s/%s, not of %s/%s: %s" $service.namespace $service.name $namespace $name $advice) }}
+{{- fail (printf "the value 'webhooks' was made for the Service %s/%s, not for %s/%s: %s" $service.namespace $service.name $namespace $name $advice) }}
 {{- end }}
 {{- end }}
 {{- if and (eq .Values.failurePolicy "Fail") (not $closes) }}

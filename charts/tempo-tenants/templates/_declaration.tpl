@@ -42,7 +42,7 @@ src/helm/tenants_chart.cpp does the same for `check`.
 {{- include "tempo-tenants.checkPolicies" $declared }}
 {{- include "tempo-tenants.checkTokens" $declared }}
 {{- if contains "{{" (include "tempo-tenants.declaration" .) }}
-{{- fail "the declaration has an unrendered template; write the value" }}
+{{- fail "the values contain an unrendered template; replace it with its value" }}
 {{- end }}
 {{- if eq .Values.backend "gateway" }}
 {{- include "tempo-tenants.checkValueless" (list . "tenantsByName" "{}") }}

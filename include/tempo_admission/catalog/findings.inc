@@ -122,7 +122,7 @@ FINDING(overrides_filter_policy, "overrides/filter-policy", warning,
 FINDING(overrides_filter_regex, "overrides/filter-regex", warning,
         "a filter's regular expression that does not compile")
 FINDING(overrides_filter_intrinsic, "overrides/filter-intrinsic", warning,
-        "a filter on an attribute that is called like an intrinsic of spans")
+        "a filter on an attribute that has the name of a span's intrinsic field")
 FINDING(overrides_literal_credential, "overrides/literal-credential", warning,
         "a plaintext credential in remote-write headers")
 FINDING(overrides_unexpanded_env, "overrides/unexpanded-env", warning,
@@ -160,7 +160,7 @@ FINDING(config_legacy_overrides_disabled, "config/legacy-overrides-disabled", fa
         "overrides in the flat format, with which Tempo 3.0 does not start",
         .cause = Cause::forbidden)
 FINDING(config_endpoint, "config/endpoint", fatal_start,
-        "an S3 endpoint that is a URL, or has a path")
+        "an S3 endpoint or a listen address in a form that Tempo cannot use")
 FINDING(config_newer_field, "config/newer-field", warning,
         "a field that no version known here has, and this Tempo is newer than those")
 FINDING(config_older_field, "config/older-field", warning,
@@ -239,7 +239,7 @@ FINDING(config_redis_mode, "config/redis-mode", warning,
 FINDING(config_kafka_partitions, "config/kafka-partitions", warning,
         "live-stores, block-builders and Kafka's partitions whose numbers do not fit together")
 FINDING(config_unkept_path, "config/unkept-path", warning,
-        "a directory with traces that is beside the container's volume")
+        "a directory with traces that is not on the container's volume")
 FINDING(config_unwritable_path, "config/unwritable-path", warning,
         "a directory that Tempo's user may be unable to write")
 
@@ -266,12 +266,12 @@ FINDING(declared_unknown_tenant, "declared/unknown-tenant", error,
 FINDING(declared_unknown_policy, "declared/unknown-policy", error,
         "a token refers to an access policy that is not declared")
 FINDING(declared_wildcard_realm, "declared/wildcard-realm", error,
-        "an access policy covers all tenants without being listed for it")
+        "an access policy covers all tenants, and the webhook's policy does not allow that")
 FINDING(declared_bad_label_policy, "declared/bad-label-policy", error,
         "a label policy is not a valid selector")
 FINDING(declared_unknown_scope, "declared/unknown-scope", error, "an unknown scope")
 FINDING(declared_admin_scope, "declared/admin-scope", error,
-        "an access policy has the scope `admin` without being listed for it")
+        "an access policy has the scope `admin`, and the webhook's policy does not allow that")
 FINDING(declared_duplicate_scope, "declared/duplicate-scope", warning, "a scope is listed twice")
 FINDING(declared_unenforceable, "declared/unenforceable", error,
         "a declaration that the gateway cannot enforce")
@@ -353,14 +353,14 @@ FINDING(configmap_overrides_not_read, "configmap/overrides-not-read", warning,
 FINDING(configmap_missing_forwarder, "configmap/missing-forwarder", warning,
         "a tenant's forwarder that `distributor.forwarders` in tempo.yaml does not have")
 FINDING(configmap_defaults_lost, "configmap/defaults-lost", warning,
-        "a tenant without what the defaults in tempo.yaml set")
+        "a tenant that lacks limits which the defaults set: tenants do not inherit defaults")
 FINDING(configmap_plaintext_credential, "configmap/plaintext-credential", warning,
         "a plaintext credential in tempo.yaml, readable by anyone who can read ConfigMaps")
 FINDING(configmap_leaves_rule, "configmap/leaves-rule", error,
-        "an update takes a file or its tenants out of a rule and keeps them in the ConfigMap",
+        "an update after which the policy no longer checks a file or tenants that it keeps",
         .cause = Cause::caller)
 FINDING(configmap_bad_copy, "configmap/bad-copy", error,
-        "a ConfigMap that is marked as a copy and cannot be one, or a change of that mark",
+        "a ConfigMap that is wrongly annotated as a preflight copy, or a change of that annotation",
         .cause = Cause::caller)
 FINDING(configmap_not_read, "configmap/not-read", warning,
         "a stored ConfigMap that the review needs could not be read")
@@ -475,7 +475,7 @@ FINDING(manifest_would_not_start, "manifest/would-not-start", error,
 FINDING(change_loses_traces, "change/loses-traces", warning,
         "a change after which stored traces are deleted, or cannot be read")
 FINDING(change_not_known, "change/not-known", warning,
-        "a change to what keeps traces, whose effect is not known")
+        "a change to retention, storage or multitenancy that may lose traces")
 
 FINDING(scan_missing_file, "scan/missing-file", error,
         "a file that Tempo needs is not in the ConfigMap that it mounts")

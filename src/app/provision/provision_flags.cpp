@@ -43,13 +43,15 @@ void add_provision(CLI::App& sub, std::optional<Command>& chosen) {
       ->envname(environment_twin("--namespace"))
       ->required()
       ->type_name("NAME");
-  add_text(sub, "--config-map", command->settings.config_map, "The ConfigMap with the declaration")
+  add_text(sub, "--config-map", command->settings.config_map,
+           "The ConfigMap that declares the tenants, access policies and tokens")
       ->required()
       ->type_name("NAME");
   add_parsed(
       sub, "--declaration", "FILE",
       [command](const std::string& file) { command->declaration = file; },
-      "Plan for this declaration or output of helm template instead; - is standard input");
+      "Print the plan for this file (tenants.yaml, or the output of helm template) instead of the "
+      "stored ConfigMap; - is standard input");
   add_text(sub, "--policy", command->policy.source, "Policy that the declaration must meet")
       ->capture_default_str()
       ->type_name("FILE|preset:NAME");

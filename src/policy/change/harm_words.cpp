@@ -53,7 +53,7 @@ std::string short_digest(std::string_view text) {
 std::string who_loses(std::span<const Harm> harms) {
   constexpr std::size_t max_named = 3;
   if (harms.front().of == Harm::Of::blocks_without_retention)
-    return "tenants whose block sets no retention";
+    return "tenants whose overrides set no retention";
   const auto named =
       static_cast<std::size_t>(std::ranges::count(harms, Harm::Of::tenant, &Harm::of));
   std::vector<std::string_view> names;
@@ -87,8 +87,9 @@ std::string what_storage_does(const Harm& harm) {
     case Harm::To::unseen_blocks:
       return "the tenants' overrides may change";
     case Harm::To::volume:
-      return is_certain ? "the volume that holds the traces is dropped; they go with the pod"
-                        : "the volume that holds the traces changes";
+      return is_certain
+                 ? "the volume that holds the traces is dropped; they are deleted with the pod"
+                 : "the volume that holds the traces changes";
     case Harm::To::bundled_store:
       return "the bundled MinIO is dropped; its volume is deleted with all stored traces";
     case Harm::To::multitenancy:
@@ -111,10 +112,11 @@ std::string how_to_keep_retention(const Harm& harm, std::string_view chart) {
   const auto value = in_largest_unit(static_cast<std::uint64_t>(harm.before->number), units_for_go);
   const std::string entry = "compaction.block_retention: " + value;
   // A block with nothing else would have no rate limit, and Tempo would refuse all spans.
-  if (harm.loses_block) return "to keep them, keep the block, with its limits and " + entry;
+  if (harm.loses_block)
+    return "to keep them, keep the tenant's overrides, with its limits and " + entry;
   if (!harm.changed_block.empty())
     return "to keep them, set " + entry +
-           (harm.changed_block == "*" ? " in the block of '*'" : " in the tenant's overrides");
+           (harm.changed_block == "*" ? " in the overrides of '*'" : " in the tenant's overrides");
   if (!harm.after->flag.empty())
     return "to keep them, set the flag -" + std::string(harm.after->flag) + " to " + value;
   const auto key = std::ranges::find_if(retention_keys, [&](const RetentionKey& row) {

@@ -133,7 +133,7 @@ std::string why_more_blocks(const Settings& settings, const ReadTenants& file,
   const std::string& doubt = settings.doubt_about(path.field);
   if (settings.has_config() && !doubt.empty()) return doubt;
   if (file.tenants == nullptr) return "the tenants' overrides are in another file or object";
-  if (file.tenants->hides_tenants) return "a variable provides tenants";
+  if (file.tenants->hides_tenants) return "some tenants come from an environment variable";
   const bool has_other_name = settings.has_config() && !file.key.empty() &&
                               path.text.substr(path.text.rfind('/') + 1) != file.key;
   return has_other_name ? "tempo.yaml names another overrides file" : "";

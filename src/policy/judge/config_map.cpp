@@ -136,7 +136,8 @@ void judge_new_owner(ConfigMapUnderRule& config_map) {
   ConfigMapUnderRule deleted{config_map.review, config_map.rule, request, config_map.readings};
   deleted.was_selected = true;
   kind_of(deleted.rule.format).judge(deleted);
-  add_unless_known(deleted.findings, "a new ownerReference can delete it: ", config_map.decision);
+  add_unless_known(deleted.findings, "a new ownerReference lets Kubernetes delete this ConfigMap: ",
+                   config_map.decision);
 }
 
 // An immutable ConfigMap can never be changed again, so only allowed changers may make it
@@ -146,7 +147,7 @@ void judge_freeze(ConfigMapUnderRule& config_map) {
                           config_map.request.namespace_name);
   findings.note_all(config_map.rule.keys.front(),
                     check_changer(config_map.rule, config_map.request));
-  add_unless_known(findings, "immutable: true ends all changes: ", config_map.decision);
+  add_unless_known(findings, "immutable: true blocks all later changes: ", config_map.decision);
 }
 
 bool keeps_its_files(const ConfigMapUnderRule& config_map) {

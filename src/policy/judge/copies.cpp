@@ -47,8 +47,8 @@ void say_only_the_code(std::string_view original, Finding& finding) {
   std::string path = what.position.known() ? what.path : "";
   forget_values(what);
   what.path = std::move(path);
-  what.hint = "for the stored values, give the update of '" + std::string(original) +
-              "' to kubectl apply --dry-run=server";
+  what.hint = "to see the values, apply the change to '" + std::string(original) +
+              "' with kubectl apply --dry-run=server";
   finding.omitted.reset();
 }
 
@@ -79,22 +79,24 @@ std::optional<Diagnostic> check_copy_mark(const Review& review) {
   const std::string annotation = std::string("the annotation ") + copy_annotation;
   if (request.operation == kube::Operation::create)
     return diagnostic(code::configmap_bad_copy, {},
-                      "a copy must have the name of its original followed by " +
-                          std::string(copy_ending) + ", and no rule of its own",
+                      "a preflight copy must have the name of its original followed by " +
+                          std::string(copy_ending) +
+                          ", and no policy rule may select it by that name",
                       "rename the ConfigMap, or remove " + annotation);
   if (mark.empty() && original_of(review, request.old_object).empty()) return std::nullopt;
-  return diagnostic(code::configmap_bad_copy, {}, "an update must not change " + annotation,
-                    "leave it as it is; a ConfigMap is a copy only if it was created as one");
+  return diagnostic(
+      code::configmap_bad_copy, {}, "an update must not change " + annotation,
+      "leave it as it is; a ConfigMap is a preflight copy only if it was created as one");
 }
 
 Diagnostic original_not_read(const Review& review, const std::string& why) {
   return diagnostic(
       code::configmap_not_read, {},
-      "this copy was not compared with '" +
+      "this preflight copy was not compared with '" +
           std::string(original_of(review, review.request.object)) + "': " + why,
       review.fetched.is_allowed
-          ? "a loss is seen only when that ConfigMap is updated"
-          : "to see a loss in time, set readConfigMaps.enabled in the webhook's chart");
+          ? "lost traces are reported only when that ConfigMap is updated"
+          : "to catch lost traces early, set readConfigMaps.enabled in the webhook's chart");
 }
 
 void forget_original(std::string_view original, const Decision& creation, Decision& update) {

@@ -28,7 +28,8 @@ std::int64_t nanoseconds_of(const tempo::FieldValue& bound) {
 }
 
 std::string how_long(const Setting& retention) {
-  if (retention.layer != nullptr && retention.layer->is_secret) return "as long as a Secret says";
+  if (retention.layer != nullptr && retention.layer->is_secret)
+    return "for a time that is set in a Secret";
   if (retention.number == for_ever) return "for ever";
   return "for " + in_largest_unit(static_cast<std::uint64_t>(retention.number), units_for_people);
 }
@@ -111,7 +112,7 @@ class RetentionCheck {
     const Setting& of_process = keeping_.of_process;
     if (&of_process == &fallback_ || keeping_.is_stopped.is_on()) return;
     if (auto what =
-            fault_of(limit_, of_process, "a tenant whose block sets no retention would keep")) {
+            fault_of(limit_, of_process, "a tenant whose overrides set no retention would keep")) {
       what->severity = Severity::warning;
       report_({*std::move(what), all_unlisted,
                stored_ != nullptr && stored_->of_process.is_same(of_process)});

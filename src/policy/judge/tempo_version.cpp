@@ -36,8 +36,8 @@ Diagnostic unreadable_label(std::string_view value, const ChosenVersion& chosen)
 Diagnostic not_allowed(const TempoSettings& settings, std::string_view value,
                        const ChosenVersion& chosen) {
   return diagnostic(code::tempo_version_not_allowed, {},
-                    label_text(value) + ", which does not run here (" + joined(settings.releases) +
-                        "): " + judged_as(chosen),
+                    label_text(value) + ", which is not in the policy's tempo.versions (" +
+                        joined(settings.releases) + "): " + judged_as(chosen),
                     "write the version of the Tempo that reads this ConfigMap");
 }
 
@@ -62,8 +62,8 @@ Diagnostic unknown_chart(std::string_view label) {
   return diagnostic(code::tempo_version_newer, {},
                     "the chart is newer than any known one, and runs Tempo " +
                         std::string(label.substr(0, max_label)) +
-                        ": what a later Tempo may add is only a warning",
-                    "for a full verdict, pass --render, which asks the real chart");
+                        ": fields that a later Tempo may have added are only warnings",
+                    "for a full verdict, pass --render, which runs Helm on the real chart");
 }
 
 // The newer of two that are equally near, whose rules are stricter.

@@ -55,7 +55,7 @@ std::string obstacle(const Review& review, const TextRule& rule) {
     case Mismatch::skipped:
       break;
   }
-  return "skips it for its labels (skipWhenLabel)";
+  return "skips it because of one of its labels (skipWhenLabel)";
 }
 
 }  // namespace

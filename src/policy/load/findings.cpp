@@ -78,7 +78,8 @@ Suppression read_suppression(const Location& location) {
   if (const auto p = section.find("newValue"); p && !is_loss)
     p->bad_value("is only for change/loses-traces and change/not-known", "remove it");
   if (const auto p = section.find("path"); p && is_loss)
-    p->bad_value("is not for a loss of traces", "confirm one loss with newValue");
+    p->bad_value("cannot be used with change/loses-traces or change/not-known",
+                 "remove it, and set newValue as the finding's hint shows");
   if (const auto p = section.require("reason")) {
     one.reason = read_string(*p).value_or("");
     if (one.reason.empty()) p->bad_value("must say why");

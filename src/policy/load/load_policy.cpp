@@ -146,12 +146,11 @@ void warn_of_unread_retention(const Section& file, const Model& model) {
        {std::pair(TextFormat::overrides, "tenants"), std::pair(TextFormat::config, "configs")})
     if (std::ranges::count(model.texts, format, &TextRule::format) == 0)
       file.find("retention")
-          ->warning(
-              code::policy_limit_lapses,
-              std::string(
-                  "the limits on the retention miss a file, because there is no rule under ") +
-                  section,
-              "add one, or write extends: default");
+          ->warning(code::policy_limit_lapses,
+                    std::string("'retention' is not checked in all of Tempo's files, because there "
+                                "is no rule under ") +
+                        section,
+                    "add one, or write extends: default");
 }
 
 Diagnostics in_file_order(Diagnostics all, const Diagnostics& more = {}) {

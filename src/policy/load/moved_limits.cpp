@@ -64,7 +64,7 @@ VersionSet warn_of_earlier_places(const Location& location, const Limit& limit,
     if (std::ranges::count(rule.limits, place, &Limit::path) == 0)
       warn_of_lapse(location, limit, with_place & wanted,
                     "where the setting is " + in_quotes(place),
-                    "limit that path instead, which also holds in later versions");
+                    "put the limit on that path instead; it then applies to later versions too");
   }
   return earlier;
 }

@@ -185,7 +185,7 @@ Diagnostics check_hidden_changes(const ChangeRules& rules, const std::vector<Ten
       faults.push_back(tenant_fault(
           info,
           path + " may change: tenant '" + stored.name + "' depends on the environment (${...})",
-          stored.name + "." + path, {}, "write the tenant's name and fields themselves"));
+          stored.name + "." + path, {}, "write the tenant's name and fields without ${...}"));
     };
     if (!rules.immutable.empty()) add(code::tenants_immutable_field, rules.immutable.front());
     const TenantFields fields(stored);
@@ -293,7 +293,7 @@ Diagnostics check_leaving(const TextRule& rule, const WayOfLeaving& way,
   if (may_leave(rule, tenants, request, announced)) return {};
   const auto& annotation = rule.changes.removal_annotation;
   const auto way_out = tenants && !annotation.empty()
-                           ? "name every tenant that leaves in the annotation " + annotation
+                           ? "list all of these tenants in the annotation " + annotation
                            : way.allowed_by;
   return {caller_fault(code::configmap_leaves_rule, way.message,
                        way.hint + (way_out.empty() ? "" : ", or " + way_out))};

@@ -299,8 +299,8 @@ def test_the_rules_on_changes_apply_as_in_the_webhook(tmp_path, policy, form, af
     ("before", "after", "advice"),
     [
         (PLAIN, Tempo(flag="120h"), "set the flag -compactor.compaction.compaction.block-retention to 1440h"),
-        (OWN, PLAIN, "keep the block, with its limits and compaction.block_retention: 2400h"),
-        (PLAIN, Tempo(tenants={"*": kept("120h")}), "set compaction.block_retention: 1440h in the block of '*'"),
+        (OWN, PLAIN, "keep the tenant's overrides, with its limits and compaction.block_retention: 2400h"),
+        (PLAIN, Tempo(tenants={"*": kept("120h")}), "set compaction.block_retention: 1440h in the overrides of '*'"),
     ],
     ids=["a flag wins over the file", "a block without limits takes no spans", "the wildcard"],
 )

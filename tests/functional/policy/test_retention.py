@@ -91,7 +91,7 @@ def test_what_one_config_map_does_not_show_is_not_refused(policy):
     tempo = CASES["a block inherits the process, not the defaults"][0]
     assert created(config_map_of(tempo, "overrides.yaml"), policy(RANGE))["allowed"]
     response = created(config_map_of(tempo, "tempo.yaml"), policy(RANGE))
-    assert response["allowed"] and any("whose block sets no retention" in warning for warning in response["warnings"])
+    assert response["allowed"] and any("whose overrides set no retention" in warning for warning in response["warnings"])
 
 
 def test_a_retention_that_stays_does_not_block_an_update(policy):

@@ -153,7 +153,7 @@ def test_a_registration_from_before_workloads_were_sent_is_enough(serve, tmp_pat
     assert not any(w["name"].startswith(("workloads", "operator")) for c in configurations for w in c["webhooks"])
     registered = write(tmp_path / "registered.yaml", configurations)
     done = run("policy", "validate", "--webhooks", registered, "preset:default")
-    assert done.returncode == 0 and b"missing webhooks would: workloads.tempo-admission.io, " in done.stdout
+    assert done.returncode == 0 and b"which are missing: workloads.tempo-admission.io, " in done.stdout
     server = serve("--webhooks", registered, "--own-namespace", "tempo-admission")
     assert server.get("/readyz").status == 200 and server.metric(RULES) == 0
 
