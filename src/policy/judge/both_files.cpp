@@ -11,6 +11,7 @@
 #include <limits>
 #include "policy/judge/comparison_cost.hpp"
 #include "policy/tenants/tenant_fields.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/listening.hpp"
@@ -81,20 +82,21 @@ bool is_on(const ReadConfig& config, std::string_view path) {
 
 void check_multitenancy(const BothFiles& files, Diagnostics& found) {
   const auto is_on_in_file = [&](std::string_view path) { return is_on(files.config, path); };
-  // A variable among the arguments may or may not be the flag, so either place is enough.
-  if (tempo::has_multitenancy(is_on_in_file, {}) ||
-      tempo::has_multitenancy(is_on_in_file, files.containers))
-    return;
+  if (tempo::has_multitenancy(is_on_in_file, files.containers) != false) return;
   const auto first = std::ranges::find_if(files.tenants, [](const tempo::Tenant& tenant) {
     return tenant.name != only_tenant && tenant.name != wildcard_tenant;
   });
   if (first == files.tenants.end()) return;
+  const bool has_flag = std::ranges::any_of(files.containers, [](const TempoContainer& one) {
+    return one.may_set("multitenancy.enabled");
+  });
+  const std::string turn_on =
+      has_flag ? "set the flag -multitenancy.enabled=true" : "set 'multitenancy_enabled' to true";
   found.push_back(warning_of(code::configmap_single_tenant,
-                             "multitenancy is off in tempo.yaml: every span belongs to the tenant "
-                             "'single-tenant', and this one is never used",
-                             &*first,
-                             "set 'multitenancy_enabled' to true, or name it single-tenant"));
-  found.back().hint_paths = {"multitenancy_enabled"};
+                             "this tenant is never used, because multitenancy is off: every span "
+                             "belongs to the tenant 'single-tenant'",
+                             &*first, turn_on + ", or name it single-tenant"));
+  if (!has_flag) found.back().hint_paths = {"multitenancy_enabled"};
 }
 
 // The last part of a path; "" of a value that only the environment knows.

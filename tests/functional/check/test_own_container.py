@@ -21,14 +21,14 @@ def findings(*arguments, stdin="", cwd=None):
     return [found for result in json.loads(done.stdout)["results"] for found in result["findings"]]
 
 
-def kubernetes(config=None, tag="3.0.3", args=(), mounts=(), options=(), **container):
-    """`mounts` are paths of a writable volume, or whole mounts."""
+def kubernetes(config=None, tag="3.0.3", args=(), mounts=(), options=(), files=(), **container):
+    """`mounts` are paths of a writable volume, or whole mounts. `files` are further keys of the ConfigMap."""
     text = json.dumps({**STORAGE, **OPEN, **(config or {})}, indent=1)
     mounts = [{"name": "data", "mountPath": one} if isinstance(one, str) else one for one in mounts]
     tempo = {"name": "tempo", "image": f"grafana/tempo:{tag}", "args": ["-config.file=/conf/tempo.yaml", *args],
              "volumeMounts": [{"name": "conf", "mountPath": "/conf"}, *mounts], **container}
     pod = {"containers": [tempo], "volumes": [{"name": "conf", "configMap": {"name": "traces"}}], "securityContext": {"fsGroup": 10001}}
-    objects = [{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "traces"}, "data": {"tempo.yaml": text}},
+    objects = [{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "traces"}, "data": {"tempo.yaml": text, **dict(files)}},
                {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "all"},
                 "spec": {"template": {"spec": pod}, "volumeClaimTemplates": [{"metadata": {"name": "data"}}]}}]
     return findings(*options, "-", stdin="\n---\n".join(map(json.dumps, objects)))
@@ -230,6 +230,21 @@ def test_udp_carries_no_tenant(config, args, count):
     protocols = dict.fromkeys(["thrift_compact", "thrift_binary", "thrift_http"])
     found = kubernetes({"distributor": {"receivers": {"jaeger": {"protocols": protocols}}}, **config}, args=args)
     assert of("config/udp-without-tenant", found) == ["warning"] * count
+
+
+@pytest.mark.parametrize(("is_on", "args", "advice"), [
+    (False, [], ["set 'multitenancy_enabled' to true"]),
+    (False, ["-multitenancy.enabled"], []),
+    (True, ["-multitenancy.enabled=false"], ["set the flag -multitenancy.enabled=true"]),
+    (True, ["$(MORE)"], []),
+    (False, ["$(MORE)"], []),
+    (False, ["-multitenancy.enabled=$(TENANTS)"], []),
+])
+def test_tenants_are_unused_only_if_multitenancy_is_known_to_be_off(is_on, args, advice):
+    config = {"multitenancy_enabled": is_on, "overrides": {"per_tenant_override_config": "/conf/overrides.yaml"}}
+    tenants = {"overrides": {"shop": {"ingestion": {"rate_limit_bytes": 1, "burst_size_bytes": 1}}}}
+    found = kubernetes(config, args=args, files={"overrides.yaml": json.dumps(tenants)})
+    assert [hint.split(",")[0] for hint in of("configmap/single-tenant", found, "hint")] == advice
 
 
 @pytest.mark.parametrize("port", [[], [55678]])
