@@ -157,8 +157,7 @@ void add_fix_and_base(CLI::App& sub, CheckCommand& check) {
              "because tenants do not inherit defaults; this changes their limits")
       ->needs(fix);
   add_text(sub, "--base", check.base,
-           "Compare with this older copy of the files: report only new findings, and the changes "
-           "that lose traces")
+           "Report only what is new since this older copy of the files, and lost traces")
       ->excludes("--fix", "--upgrade", "--endpoints")
       ->type_name("DIRECTORY");
 }
@@ -266,8 +265,7 @@ void add_scan(CLI::App& sub, std::optional<Command>& chosen) {
   add_color(sub, scan.colour);
   begin_group(sub, "In the background");
   numbers.duration("--every", scan.every, {milliseconds(0), week},
-                   "Scan again after each such pause, serve the results as metrics and write "
-                   "Events; 0: scan once");
+                   "Pause between scans, which serve metrics and write Events; 0: scan once");
   numbers.duration("--event-renewal", scan.event_renewal, {milliseconds(10), week},
                    "Write a Warning Event again after this time, because Events expire");
   add_optional(sub, "--health-listen", "ADDRESS:PORT", scan.health_listen,
@@ -313,12 +311,10 @@ void add_check(CLI::App& sub, std::optional<Command>& chosen) {
   add_tempo_flags(sub, *check);
   add_chart(sub, check->options.chart);
   add_phase(sub, check->options.phase,
-            "Act only as the mutating or the validating webhook; default: mutate, then validate "
-            "the result");
+            "Act only as the mutating or the validating webhook; default: both, in that order");
   add_now(sub, check->now);
   add_setter(sub, "--all-configmaps", check->policy.judges_all_config_maps, true,
-             "Check every ConfigMap with a key that the policy names, such as overrides.yaml, even "
-             "without Tempo's labels");
+             "Check each ConfigMap with a key such as overrides.yaml, whatever its labels");
   begin_group(sub, "Other tasks");
   add_text(sub, "--explain", check->explain,
            "Print what a finding means, with examples, and stop; all: the list of all codes")
@@ -354,8 +350,7 @@ void add_tenants(CLI::App& sub, std::optional<Command>& chosen) {
              "Run Helm, kustomize or Compose where the files alone do not say enough");
   add_text(sub, "--tenant", tenants.tenant, "Print every field of this tenant")->type_name("NAME");
   auto* base = add_text(sub, "--base", tenants.base,
-                        "Print what has changed since this older copy of the files; changes that "
-                        "lose traces come first");
+                        "Print the changes since this older copy of the files, lost traces first");
   base->check(CLI::ExistingDirectory.description(""))->type_name("DIRECTORY");
   // It has no variable, because one that is set for check must not fail this command.
   add_fail_on(sub, tenants.fail_on)
@@ -417,8 +412,7 @@ void add_policy(CLI::App& sub, std::optional<Command>& chosen) {
            "Directory of the files that fromFile names in the policy")
       ->type_name("DIR");
   add_text(checking, "--webhooks", validate.webhooks,
-           "Your webhook configurations; also report objects that the policy covers and the API "
-           "server would not send")
+           "Your webhook configurations; also report what the policy covers and they miss")
       ->type_name("FILE");
   checking.add_flag("--print", validate.prints, "Print the policy, merged with what it extends")
       ->envname(environment_twin("--print"))

@@ -97,7 +97,7 @@ def test_a_policy_of_ones_own_is_refused_with_the_command_that_it_needs(own_poli
 
 
 @pytest.mark.parametrize("flags,value,why", [
-    (["--namespace", "elsewhere"], "failurePolicy=Ignore", "Service elsewhere/tempo-admission, not of tempo-admission/"),
+    (["--namespace", "elsewhere"], "failurePolicy=Ignore", "Service elsewhere/tempo-admission, not for tempo-admission/"),
     (["--fail-open"], "failurePolicy=Fail", "none of these webhooks can fail closed"),
 ], ids=lambda value: value if isinstance(value, str) else None)
 def test_webhooks_that_were_printed_for_something_else_are_refused(tmp_path, flags, value, why):
