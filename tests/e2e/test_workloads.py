@@ -1,63 +1,22 @@
 """A webhook that reads ConfigMaps keeps Tempo's workloads on an image that starts, and never closes the way on or back."""
 
-import json
 import secrets
-import subprocess
 
 import pytest
-import yaml
 from harness.installation import NAME
 from harness.processes import wait_until
 from harness.release import Release
-from harness.tools import E2E, tool
+from harness.rollouts import FLAT, NEW, OLD, READING_WEBHOOK, REFUSED, TEMPO_2, TEMPO_3, WORKLOADS, Tempo
 
-CHART = E2E / "rollout_chart"
-OLD, NEW = "2.10.8", "3.0.3"
-REFUSED = "manifest/would-not-start"
-WORKLOADS = "deployments,statefulsets"
-FLAT = "overrides:\n  marker-tenant: {ingestion_rate_limit_bytes: 7654321, ingestion_burst_size_bytes: 7654321}\n"
-SCOPED = "overrides:\n  marker-tenant: {ingestion: {rate_limit_bytes: 7654321, burst_size_bytes: 7654321}}\n"
-# Neither version of Tempo starts with the files of the other.
-TEMPO_2 = {"version": OLD, "config": "ingester: {max_block_duration: 17m}", "overrides": FLAT}
-TEMPO_3 = {"version": NEW, "config": "backend_worker: {compaction: {block_retention: 336h}}",
-           "overrides": SCOPED}
 HELMS = ["helm", "helm4"]
 
 
 @pytest.fixture(scope="module")
 def webhook(cluster, folder):
-    # The long times keep a busy machine from turning a refusal into a warning.
-    release = Release(cluster, folder / f"workloads-{secrets.token_hex(2)}", "--set",
-                      "mode=enforce,readConfigMaps.enabled=true,timeoutSeconds=30,extraArgs={--configmap-timeout=15s}")
+    release = Release(cluster, folder / f"workloads-{secrets.token_hex(2)}", *READING_WEBHOOK)
     release.start()
     yield release
     release.stop()
-
-
-class Tempo:
-    """A release of the stand-in chart, in a namespace of its own."""
-
-    def __init__(self, cluster, folder):
-        self.cluster, self.namespace, self._values = cluster, cluster.create_namespace("tempo"), folder / "values.yaml"
-
-    def helm(self, program, verb, *arguments, values=None):
-        if values is not None:
-            self._values.write_text(yaml.safe_dump(values))
-            arguments = (CHART, "--values", self._values, *arguments)
-        return subprocess.run([tool(program), verb, "t", *arguments, "--namespace", self.namespace], text=True,
-                              capture_output=True, env=self.cluster.environment(), timeout=120, check=False)
-
-    def kubectl(self, *arguments, **options):
-        return self.cluster.kubectl("--namespace", self.namespace, *arguments, **options)
-
-    def apply(self, values, *flags, first="ConfigMap"):
-        objects = [obj for obj in yaml.safe_load_all(self.helm("helm", "template", values=values).stdout) if obj]
-        objects.sort(key=lambda obj: (obj["kind"] == "ConfigMap") != (first == "ConfigMap"))
-        return self.kubectl("apply", "-f", "-", *flags, stdin=yaml.safe_dump_all(objects), check=False)
-
-    def tags(self):
-        items = json.loads(self.kubectl("get", WORKLOADS, "--output", "json").stdout)["items"]
-        return {item["spec"]["template"]["spec"]["containers"][0]["image"].split(":")[1] for item in items}
 
 
 @pytest.fixture

@@ -58,6 +58,12 @@ class Cluster(ControlPlane):
         done = self._command([tool("flux"), self.kubeconfig, *arguments], True, manifests)
         return json.loads(done.stdout)
 
+    def refusal_of_flux(self, manifests):
+        """What Flux says of manifests that it cannot apply."""
+        done = self._command([tool("flux"), self.kubeconfig], False, manifests)
+        assert done.returncode != 0, done.stdout
+        return done.stderr
+
     def create_namespace(self, prefix, labels=None):
         """Returns once the controllers have put into it what every namespace has."""
         name = super().create_namespace(prefix, labels)
