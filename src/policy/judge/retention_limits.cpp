@@ -88,7 +88,7 @@ class RetentionCheck {
     const bool are_blocks_known = keeping_.more_blocks.is_known();
     if (!is_for_others() || fallback_.field.empty()) return;
     if (!limit_.tenants.empty() && !(are_blocks_known && keeping_.blocks.empty())) return;
-    if (auto what = fault_of(limit_, fallback_, "tenants without overrides keep")) {
+    if (auto what = fault_of(limit_, fallback_, who_keeps_fallback())) {
       if (!are_blocks_known)
         add_advice(*what,
                    "change it here, even if the overrides give every tenant another retention");
@@ -107,6 +107,13 @@ class RetentionCheck {
   }
 
  private:
+  // It names no tenant, because the overrides may be in a Secret or another ConfigMap.
+  [[nodiscard]] std::string who_keeps_fallback() const {
+    if (&fallback_ == &keeping_.is_stopped) return "all tenants keep";
+    return &fallback_ == &keeping_.of_process ? "tenants without a retention of their own keep"
+                                              : "tenants without overrides keep";
+  }
+
   // The defaults hide it, but not from a block in the overrides, which are not at hand.
   void warn_of_process() const {
     const Setting& of_process = keeping_.of_process;
