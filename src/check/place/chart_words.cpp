@@ -104,6 +104,16 @@ void word_for_limits(ReportedFinding& found) {
   found.edits_in_file.clear();
 }
 
+// An entry of tenantsByName is judged as the item of `tenants` that the chart makes of it.
+void word_for_declaration(ReportedFinding& found) {
+  Diagnostic& what = found.finding.what;
+  if (what.code == code::declared_unknown_field.code && what.path.starts_with("tenants[") &&
+      what.hint.starts_with("supported fields"))
+    what.hint +=
+        "; in tenantsByName also expiration, limits, and write and read, which take a token's "
+        "fields, such as rotation";
+}
+
 // The resource has other names for limits, and people write those; `extraConfig` has Tempo's own.
 void word_for_operator(ReportedFinding& found, TenantFile::Kind kind) {
   auto& what = found.finding.what;

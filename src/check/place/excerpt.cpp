@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 
+#include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
@@ -27,6 +28,11 @@ bool is_reference_without_value(std::string_view value) {
          std::ranges::count(value, '/') < 2;
 }
 
+bool is_public(std::string_view value) {
+  return tempo::is_plain_value(value) || parse_rfc3339(value) || tempo::is_tempo_word(value) ||
+         is_reference_without_value(value);
+}
+
 // The field has decided whether the message repeats the value.
 bool is_repeated(std::string_view value, std::string_view message) {
   return message.find("'" + std::string(value) + "'") != std::string_view::npos;
@@ -44,9 +50,8 @@ std::string without_values(std::string_view line, std::string_view message) {
     // The path of a URL that is a credential has digits or capitals.
     const bool is_directory = line.substr(0, token.begin + 1).ends_with("path: /") &&
                               text.find_first_not_of("abcdefghijklmnopqrstuvwxyz/-_.") == text.npos;
-    const bool is_public = is_directory || tempo::is_plain_value(value) ||
-                           tempo::is_tempo_word(value) || is_reference_without_value(value);
-    const bool is_shown = token.is_key || is_mark(text) || is_public || is_repeated(value, message);
+    const bool is_shown = token.is_key || is_mark(text) || is_directory || is_public(value) ||
+                          is_repeated(value, message);
     if (is_shown && !token.is_continued) continue;
     shown += line.substr(copied, token.begin - copied);
     copied = token.end;

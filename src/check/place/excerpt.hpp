@@ -19,9 +19,9 @@ class Excerpts {
   explicit Excerpts(const LineIndex& lines, std::uint32_t first_line = 1)
       : lines_(lines), first_line_(first_line) {}
 
-  // The line with its keys, plain values (tempo::is_plain_value()) and what the message repeats;
-  // "<redacted>" or asterisks in place of the rest. Empty if the line or the finding may be about a
-  // credential: reports end up in CI logs.
+  // The line with its keys, plain values (tempo::is_plain_value()), timestamps and what the message
+  // repeats; "<redacted>" or asterisks in place of the rest. Empty if the line or the finding may
+  // be about a credential: reports end up in CI logs.
   [[nodiscard]] Excerpt of(std::uint32_t line, const policy::Finding& finding);
 
  private:

@@ -73,6 +73,8 @@ class AnswerPlacer {
   void reword(ReportedFinding& found) const {
     const auto& configs = view_.made->configs;
     if (!subject_.made.back().config_map.empty()) word_for_limits(found);
+    if (subject_.made.back().kind == helm::TenantFile::Kind::declared_tenants)
+      word_for_declaration(found);
     if (view_.installations.empty()) return word_for_operator(found, subject_.made.back().kind);
     const bool has_keys = configs.size() == 1 && configs.front().back().key_of;
     if (form_ == nullptr && has_keys) name_keys(found.finding.what, configs.front().back());

@@ -149,3 +149,16 @@ def test_a_declaration_that_cannot_be_planned_is_refused_before_any_request(tmp_
     done = run("provision", "--backend=admin-api", "--namespace=tracing", "--config-map=tenants",
                "--declaration", write(tmp_path, "a.yaml", text), *flags)
     assert (done.returncode, error in done.stderr.decode()) == (2, True), done.stderr
+
+
+def test_a_misplaced_rotation_is_shown_with_its_time_and_the_keys_of_the_short_form(tmp_path):
+    line = 'tenantsByName: {shop: {rotation: {generation: 2, oldValueUntil: "2099-01-01T00:00:00Z"}}}\n'
+    report = run("check", write(tmp_path, "values.yaml", line)).stdout.decode()
+    assert line in report
+    assert "in tenantsByName also expiration, limits, and write and read" in report
+
+
+def test_an_excerpt_shows_no_other_string_and_no_time_that_is_a_password(tmp_path):
+    for entry in ('{typo: "2099-01-01T00:00:00Z-more"}', '{typo: 1, password: "2099-01-01T00:00:00Z"}'):
+        report = run("check", write(tmp_path, "values.yaml", f"tenantsByName: {{shop: {entry}}}\n")).stdout.decode()
+        assert "'typo'" in report and "2099" not in report
