@@ -120,6 +120,8 @@ struct CheckResult {
   bool is_unguarded = false;  // of a stored object: no rule applies to an edit of it, or of a file
   bool is_upgraded = false;   // it runs the Tempo that an upgrade leads to, or a newer one
   std::string installation = {};  // the place of the nearest one that it belongs to; may be empty
+  // `tempo_version` with its patch, if a flag or the policy has decided it; otherwise empty.
+  std::string judged_as = {};
 };
 
 // True if --fix tries the finding's edits. Whoever reads a Secret by accident should not find it

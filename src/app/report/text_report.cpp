@@ -195,10 +195,11 @@ std::string tempo_verdict(const CheckResult& result) {
   if (!result.tempo_accepts) return open_verdict(result);
   if (!result.loaded_by.empty() && result.loaded_by != tempo::VersionSet::all())
     return loaders_of(result) + (result.tempo_runs == false ? ", but none runs with it" : "");
-  const std::string tempo = result.tempo_version_from == policy::VersionSource::unknown
-                                ? "every known Tempo"
-                                : "Tempo " + result.tempo_version + " (" +
-                                      std::string(to_string(result.tempo_version_from)) + ")";
+  const std::string& version = result.judged_as.empty() ? result.tempo_version : result.judged_as;
+  const std::string tempo =
+      result.tempo_version_from == policy::VersionSource::unknown
+          ? "every known Tempo"
+          : "Tempo " + version + " (" + std::string(to_string(result.tempo_version_from)) + ")";
   if (!*result.tempo_accepts) return tempo + " rejects it";
   if (result.tempo_runs != false) return tempo + " loads it";
   const bool starts = std::ranges::none_of(result.findings, [](const ReportedFinding& found) {
@@ -356,9 +357,7 @@ class SearchWriter : public ReportWriter {
   // A finding that several installations share is printed once, and counts for each.
   void add_result(const CheckResult& result) {
     Section& own = sections_[result.installation];
-    if (result.tempo_version_from == policy::VersionSource::flag ||
-        result.tempo_version_from == policy::VersionSource::rule)
-      own.judged_as = result.tempo_version;
+    if (!result.judged_as.empty()) own.judged_as = result.judged_as;
     TerminalText text(colour_);
     if (!result.patch_edits.empty()) {
       ++own.findings;

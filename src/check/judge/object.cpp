@@ -27,6 +27,7 @@
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/json_patch.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
@@ -80,6 +81,9 @@ void describe_verdict(CheckResult& result, const policy::Decision& decision) {
   result.loaded_by = decision.loaded_by;
   result.tempo_version = to_string(*decision.tempo_version);
   result.tempo_version_from = decision.tempo_version_from;
+  const bool is_fixed = result.tempo_version_from == policy::VersionSource::flag ||
+                        result.tempo_version_from == policy::VersionSource::rule;
+  result.judged_as = is_fixed ? tempo::exact_name(*decision.tempo_version) : "";
 }
 
 // Borrows from the finding. The position is first because it is the quickest to compare.

@@ -133,6 +133,7 @@ CheckResult as_one_result(std::vector<PlacedView> views) {
     if (all.tempo_accepts != false && all.tempo_runs != false) {
       all.tempo_version = one.tempo_version;
       all.tempo_version_from = one.tempo_version_from;
+      all.judged_as = one.judged_as;
     }
     all.allowed = all.allowed && one.allowed;
     all.is_partial = all.is_partial || one.is_partial;

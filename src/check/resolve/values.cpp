@@ -34,6 +34,8 @@
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/tenant_files.hpp"
 #include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/policy/assumptions.hpp"
+#include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/field.hpp"
@@ -127,6 +129,7 @@ class ValuesResolver {
   void add_not_judged(const helm::UnreadValue& value, const View& view);
   void add_notes(const helm::TenantFiles& made);
   void note_unread_chart(const View& view, const helm::TenantFiles& made);
+  void note_assumed_tempo(const helm::TenantFiles& made);
   [[nodiscard]] bool is_chart_guessed(const Installation& installation,
                                       const helm::TenantFiles& made) const;
   void list(const View& view, const helm::TenantFiles& made);
@@ -228,6 +231,7 @@ void ValuesResolver::add_release(MadeRelease release) {
   add_views(view, made);
   add_notes(made);
   note_unread_chart(view, made);
+  note_assumed_tempo(made);
   list(view, made);
 }
 
@@ -305,6 +309,25 @@ void ValuesResolver::note_unread_chart(const View& view, const helm::TenantFiles
       (open == std::string::npos ? "the chart " : "charts after ") + config.chart.substr(0, open);
   say_once("the templates of " + name +
                " are not known here, so new keys are not checked; --render uses the real chart",
+           known_.notes);
+}
+
+// A tag that is not a version counts as the chart's Tempo, unless the user has named another.
+void ValuesResolver::note_assumed_tempo(const helm::TenantFiles& made) {
+  if (made.configs.empty()) return;
+  const helm::TenantFile& config = made.configs.back().back();
+  const auto image = std::ranges::find_if(config.tempo.images, [](const helm::Image& one) {
+    return one.position.known() && !tempo::parse_version(one.tag);
+  });
+  if (config.chart.empty() || image == config.tempo.images.end()) return;
+  const auto is_named = [](const policy::ChosenVersion& chosen) {
+    return chosen.from == policy::VersionSource::flag || chosen.from == policy::VersionSource::rule;
+  };
+  if (std::ranges::all_of(policy::config_versions(policy_, {}, options_.tempo), is_named)) return;
+  say_once(source_.place_of(image->position.line).text() +
+               ": the image's tag is not a version, so the chart's Tempo " + config.tempo.of_chart +
+               " is assumed; name the version with tempo.version in the policy, or with "
+               "--tempo-version",
            known_.notes);
 }
 

@@ -10,7 +10,7 @@ void ConfigMapUnderRule::choose_versions() {
   new_version = choose_version(facts, rule, is_selected ? request.object : request.old_object);
   const bool has_stored = was_selected || (is_unlabelled && request.old_object.present());
   stored_version = has_stored ? choose_version(facts, rule, request.old_object) : new_version;
-  decision.tempo_version = minor_of(new_version.version);
+  decision.tempo_version = new_version.version;
   decision.tempo_version_from = new_version.from;
   if (new_version.is_foreign) findings.withhold_edits();
   const auto& doubt = new_version.doubt;

@@ -70,6 +70,25 @@ def test_the_heading_says_when_a_flag_decides_the_version(tmp_path):
     assert report.startswith("Tempo 2.9.0 at compose.yaml:2 (Compose), judged as 3.0: does not start\n")
 
 
+def test_the_heading_has_the_patch_that_the_policy_names(tmp_path, policy):
+    named = ["--policy", policy("extends: default\ntempo: {version: 2.9.1}\n")]
+    assert ", judged as 2.9.1: " in run(tmp_path, composed(CONFIG, "grafana/tempo:2.10.7"), ".", *named).stdout
+    assert "Tempo 2.9.1 (" in run(tmp_path, {}, "main.yaml", *named).stdout
+
+
+@pytest.mark.parametrize("component", ["tempo", "querier"])
+def test_a_tag_that_is_no_version_is_an_assumption_until_one_is_named(tmp_path, policy, component):
+    def is_assumed(tag, *flags, comment=""):
+        release = comment + text(flux(values={component: {"image": {"tag": tag}}}))
+        return "the chart's Tempo 2.9.0 is assumed" in run(tmp_path, {"r.yaml": release}, ".", *flags).stderr
+
+    assert is_assumed("prod-17")
+    assert not is_assumed("2.9.1-patched")
+    assert not is_assumed("prod-17", "--tempo-version", "2.9")
+    assert not is_assumed("prod-17", "--policy", policy("extends: default\ntempo: {version: 2.9.1}\n"))
+    assert not is_assumed("prod-17", comment="# tempo-admission/tempo-version: 2.9.1\n")
+
+
 def test_a_named_file_that_is_no_object_gets_no_words_of_admission(tmp_path):
     report = run(tmp_path, {"tempo.yaml": TYPO}, "tempo.yaml").stdout
     assert report.endswith("\n1 file: 1 error, 0 warnings\n")

@@ -390,7 +390,7 @@ TEST(ValidateConfigMap, BecomesImmutableOnlyThroughTheAllowedChangers) {
 
 TEST(ValidateConfigMap, SaysForWhichTempoItWasRead) {
   const auto decision = validate(default_policy(), create(overrides_map(bad, "2.10.5")));
-  EXPECT_EQ(decision.tempo_version, tempo::Version::v2_10);
+  EXPECT_EQ(decision.tempo_version, tempo::Version::v2_10_5);
   EXPECT_EQ(decision.tempo_version_from, VersionSource::label);
   EXPECT_EQ(audit_value(decision, "tempo-version"), "2.10 (label)");
 }

@@ -90,7 +90,7 @@ TEST(VersionsUnderRule, OfADeletionAreThoseOfTheStoredObject) {
       policy_text("mode: enforce\ntenants:\n- name: r\n  selector: {}\n  key: overrides.yaml\n"
                   "  format: overrides\n  deleteProtection: true\n"));
   const auto decision = validate(policy, removal(overrides_map(good, "2.10.1")));
-  EXPECT_EQ(decision.tempo_version, tempo::Version::v2_10);
+  EXPECT_EQ(decision.tempo_version, tempo::Version::v2_10_1);
   EXPECT_EQ(decision.tempo_version_from, VersionSource::label);
 }
 

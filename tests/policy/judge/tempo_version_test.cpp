@@ -32,7 +32,8 @@ TEST_P(Choice, IsTheFirstThatIsSaid) {
   auto object = overrides_map("overrides: {}\n", std::string(c.label));
   if (c.label.empty()) object["metadata"]["labels"].erase("app.kubernetes.io/version");
   const auto decision = validate(policy_of(policy_text(text), options), create(object));
-  EXPECT_EQ(decision.tempo_version, c.version);
+  ASSERT_TRUE(decision.tempo_version.has_value());
+  EXPECT_EQ(minor_of(*decision.tempo_version), c.version);
   EXPECT_EQ(to_string(decision.tempo_version_from), c.from);
   EXPECT_EQ(decision.findings.empty() ? "" : decision.findings.front().what.code, c.doubt);
 }
