@@ -4,8 +4,10 @@ add_room(app
   SOURCES
     files/file_search.cpp
     files/input_groups.cpp
+    files/missing_bases.cpp
     files/progress.cpp
     files/replace_file.cpp
+    files/repository_root.cpp
     input_file.cpp
     report/old_findings.cpp
     report/report.cpp

@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -179,7 +180,12 @@ Plan Planner::plan(std::vector<std::string_view> files, const discovery::ReadFil
     if (!one.release) list_installation(one, one.gaps, namespace_name_, plan.report);
   plan.wanted = std::move(survey.wanted);
   plan.surroundings = std::move(survey.surroundings);
-  for (const Gap& gap : survey.unread)
+  list_unread(survey.unread, plan);
+  return plan;
+}
+
+void Planner::list_unread(std::span<const Gap> files, Plan& plan) const {
+  for (const Gap& gap : files)
     plan.report.not_judged.push_back({.file = gap.place.file,
                                       .line = gap.place.line,
                                       .kind = "File",
@@ -188,7 +194,6 @@ Plan Planner::plan(std::vector<std::string_view> files, const discovery::ReadFil
                                       .key = {},
                                       .reason = gap.reason,
                                       .written = Written::file});
-  return plan;
 }
 
 }  // namespace tempo_admission::check

@@ -10,6 +10,8 @@
 #include <vector>
 
 #include <set>
+#include <span>
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/rendered.hpp"
 #include "tempo_admission/check/result.hpp"
@@ -72,6 +74,8 @@ class Planner {
   // `run`, what a tool renders takes the place of each installation that is partial.
   [[nodiscard]] Plan plan(std::vector<std::string_view> files, const discovery::ReadFile& read,
                           const RunRenders& run = {}) const;
+  // Lists these files as not judged, as plan() does with those that it finds.
+  void list_unread(std::span<const Gap> files, Plan& plan) const;
 
  private:
   std::string namespace_name_;

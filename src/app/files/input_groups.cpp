@@ -11,6 +11,7 @@
 
 #include <iterator>
 #include "app/files/file_search.hpp"
+#include "app/files/missing_bases.hpp"
 #include "app/files/ordered_work.hpp"
 #include "app/files/renderer.hpp"
 #include "tempo_admission/base/blanks.hpp"
@@ -156,6 +157,14 @@ std::vector<std::string_view> names_of(const FoundFiles& found) {
   return names;
 }
 
+void plan_with_renders(const CheckCommand& command, const FoundFiles& found,
+                       const check::Planner& planner, Inputs& inputs) {
+  inputs.plan = planner.plan(names_of(found), reader_of(inputs),
+                             [&command](auto renders) { return run_renders(command, renders); });
+  for (auto& [name, one] : inputs.plan.rendered)
+    if (one.render.command.empty()) one.render.command = command_to_show(command, one.render);
+}
+
 void plan_by_content(const CheckCommand& command, FoundFiles& found, std::size_t threads,
                      Inputs& inputs) {
   constexpr int max_hidden_rounds = 8;  // of hidden files that lead to further ones
@@ -174,11 +183,8 @@ void plan_by_content(const CheckCommand& command, FoundFiles& found, std::size_t
     inputs.plan = planner.plan(names_of(found), reader_of(inputs));
     if (!add_hidden_files(command, found, planner, inputs)) break;
   }
-  if (!command.renders) return;
-  inputs.plan = planner.plan(names_of(found), reader_of(inputs),
-                             [&command](auto renders) { return run_renders(command, renders); });
-  for (auto& [name, one] : inputs.plan.rendered)
-    if (one.render.command.empty()) one.render.command = command_to_show(command, one.render);
+  if (command.renders) plan_with_renders(command, found, planner, inputs);
+  planner.list_unread(missing_bases(command, found), inputs.plan);
 }
 
 // Those that no group has, and that the report does not name.

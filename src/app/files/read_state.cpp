@@ -34,6 +34,14 @@ check::CheckRun resolve_group(const policy::Policy& policy, const check::CheckOp
   return run;
 }
 
+void note_unjudged(const check::CheckReport& report, ReadState& read) {
+  for (const check::NotJudgedObject& one : report.not_judged) {
+    if (!one.installation.empty()) continue;
+    read.warnings.push_back(one.file + ": " + one.reason);
+    read.state.unjudged.insert(one.file);
+  }
+}
+
 }  // namespace
 
 ReadState read_state(const policy::Policy& policy, const check::CheckOptions& options,
@@ -42,8 +50,7 @@ ReadState read_state(const policy::Policy& policy, const check::CheckOptions& op
   std::vector<check::Installed> parts;
   for (const discovery::Installation& one : inputs.plan.installations)
     if (!one.is_rendered) parts.push_back({one});
-  for (const check::NotJudgedObject& one : inputs.plan.report.not_judged)
-    if (one.installation.empty()) read.state.unjudged.insert(one.file);
+  note_unjudged(inputs.plan.report, read);
   const auto& groups = inputs.plan.groups;
   auto group = groups.begin();
   const auto take = [&](check::CheckRun run) {
@@ -51,11 +58,7 @@ ReadState read_state(const policy::Policy& policy, const check::CheckOptions& op
     if (!run.failures.empty()) read.state.unjudged.insert(files.begin(), files.end());
     std::ranges::move(run.failures, std::back_inserter(read.failures));
     std::ranges::move(run.parts, std::back_inserter(parts));
-    for (const check::NotJudgedObject& one : run.report.not_judged) {
-      if (!one.installation.empty()) continue;
-      read.warnings.push_back(one.file + ": " + one.reason);
-      read.state.unjudged.insert(one.file);
-    }
+    note_unjudged(run.report, read);
   };
   work_in_order(
       groups.size(), threads,

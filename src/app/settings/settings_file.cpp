@@ -8,6 +8,7 @@
 #include <system_error>
 #include <utility>
 
+#include "app/files/repository_root.hpp"
 #include "app/input_file.hpp"
 #include "app/policy_source.hpp"
 #include "app/settings/settings.hpp"
@@ -23,10 +24,6 @@ namespace fs = std::filesystem;
 bool has_entry(const fs::path& directory, const fs::path& name) {
   std::error_code ignored;
   return fs::exists(fs::symlink_status(directory / name, ignored));
-}
-
-bool is_within(const fs::path& path, const fs::path& directory) {
-  return std::ranges::mismatch(directory, path).in1 == directory.end();
 }
 
 // Without a slash at its end, so that parent_path() is the directory above.
@@ -48,14 +45,6 @@ fs::path directory_of_path(const std::string& path) {
   if (fs::is_directory(path, ignored)) return absolute_directory(path);
   const auto wildcard = fs::exists(path, ignored) ? std::string::npos : path.find_first_of("*?[");
   return absolute_directory(fs::path(path.substr(0, wildcard)).parent_path());
-}
-
-// .git is not part of the repository's files, and may hold the token of a CI job.
-bool is_file_of_repository(const fs::path& file, const fs::path& root) {
-  std::error_code error;
-  const fs::path real = fs::canonical(file, error);
-  return !error && is_within(real, root) && fs::is_regular_file(real, error) &&
-         std::ranges::count(real.lexically_relative(root), fs::path(".git")) == 0;
 }
 
 // A missing file gets the same answer as one outside, so no answer tells what the machine has.
@@ -86,8 +75,7 @@ fs::path top_of_paths(std::span<const std::string> paths) {
 
 SettingsRange range_from(const fs::path& top) {
   const fs::path start = without_links(top);
-  const auto git = find_upwards({start, start.root_path()}, ".git");
-  return {start, git ? git->parent_path() : start};
+  return {start, git_root_of(start).value_or(start)};
 }
 
 SettingsRange range_in_base(const fs::path& top, const fs::path& base, const fs::path& name) {

@@ -11,6 +11,7 @@
 #include "discovery/text/trees.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/kustomization.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
 
 namespace tempo_admission::discovery {
@@ -104,7 +105,7 @@ bool may_have_commands(std::string_view file) {
 }
 
 bool is_kustomization(std::string_view file) {
-  return is_one_of(name_of(file), {"kustomization.yaml", "kustomization.yml", "Kustomization"});
+  return is_one_of(name_of(file), kustomization_names);
 }
 
 }  // namespace tempo_admission::discovery

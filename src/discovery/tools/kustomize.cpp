@@ -23,6 +23,7 @@
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/kustomization.hpp"
 #include "tempo_admission/discovery/layer.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
@@ -61,6 +62,34 @@ bool is_relevant(const FileFacts& facts) {
   return !declared.releases.empty() || !declared.containers.empty() || !declared.resources.empty();
 }
 
+// Null unless all its keys are words, as a no-break space is not.
+const Value* kustomization_at(const std::string& file, Documents& documents) {
+  const Value* tree = documents.find({file});
+  const auto is_word = [](const Member& member) {
+    return std::ranges::all_of(member.key, is_in_path);
+  };
+  const Value* resources = tree ? find_member(*tree, "resources") : nullptr;
+  const bool is_valid = tree && tree->kind == NodeKind::mapping &&
+                        std::ranges::all_of(tree->members, is_word) &&
+                        !(resources && !text_at(*resources, "").empty());
+  return is_valid ? tree : nullptr;
+}
+
+// Of a file that is not a valid kustomization, every word may be a resource.
+std::vector<std::string> paths_in(const std::string& file, Words lists, Documents& documents) {
+  std::vector<std::string> paths;
+  if (const Value* tree = kustomization_at(file, documents)) {
+    for (const auto list : lists)
+      for (const Value& item : items_at(*tree, list)) paths.push_back(text_at(item, ""));
+    return paths;
+  }
+  std::string text(documents.text(file).value_or(""));
+  std::ranges::replace_if(text, [](char c) { return !is_in_path(c); }, ' ');
+  for (const auto word : split(text, ' '))
+    if (!word.empty()) paths.emplace_back(word);
+  return paths;
+}
+
 class Builder {
  public:
   explicit Builder(Repository& repository)
@@ -79,8 +108,9 @@ class Builder {
 
  private:
   [[nodiscard]] std::string kustomization_in(std::string_view directory) const {
-    return repository_.first_of(directory,
-                                {"kustomization.yaml", "kustomization.yml", "Kustomization"});
+    for (const std::string_view name : kustomization_names)
+      if (auto file = repository_.names.from(directory, name); !file.empty()) return file;
+    return {};
   }
 
   [[nodiscard]] std::string resolve(std::string_view directory, const std::string& path) const {
@@ -88,35 +118,6 @@ class Builder {
     return file.empty() && !path.starts_with('/')
                ? kustomization_in(std::string(directory) + path + '/')
                : file;
-  }
-
-  // Of a file that is not a valid kustomization, every word may be a resource.
-  static std::vector<std::string> paths_in(const std::string& file, Words lists,
-                                           Documents& documents) {
-    std::vector<std::string> paths;
-    if (const Value* tree = kustomization_at(file, documents)) {
-      for (const auto list : lists)
-        for (const Value& item : items_at(*tree, list)) paths.push_back(text_at(item, ""));
-      return paths;
-    }
-    std::string text(documents.text(file).value_or(""));
-    std::ranges::replace_if(text, [](char c) { return !is_in_path(c); }, ' ');
-    for (const auto word : split(text, ' '))
-      if (!word.empty()) paths.emplace_back(word);
-    return paths;
-  }
-
-  // Null unless all its keys are words, as a no-break space is not.
-  static const Value* kustomization_at(const std::string& file, Documents& documents) {
-    const Value* tree = documents.find({file});
-    const auto is_word = [](const Member& member) {
-      return std::ranges::all_of(member.key, is_in_path);
-    };
-    const Value* resources = tree ? find_member(*tree, "resources") : nullptr;
-    const bool is_valid = tree && tree->kind == NodeKind::mapping &&
-                          std::ranges::all_of(tree->members, is_word) &&
-                          !(resources && !text_at(*resources, "").empty());
-    return is_valid ? tree : nullptr;
   }
 
   // The root of the repository is not known: it is the outermost directory from which the path
@@ -163,7 +164,7 @@ class Builder {
   // Few kustomizations lead to Tempo, so each is forgotten again here.
   void add_edges_of_kustomization(const std::string& file) {
     Documents once = documents_.without_files();
-    for (const std::string& path : paths_in(file, {"resources", "bases", "components"}, once)) {
+    for (const std::string& path : included_paths(file, once)) {
       const auto included = resolve(directory_of(file), path);
       const bool gives_objects =
           is_kustomization(included) || !repository_.facts_of(included).file.empty();
@@ -374,6 +375,10 @@ class Builder {
 };
 
 }  // namespace
+
+std::vector<std::string> included_paths(const std::string& kustomization, Documents& documents) {
+  return paths_in(kustomization, {"resources", "bases", "components"}, documents);
+}
 
 Builds run_kustomize(Repository& repository) {
   return Builder(repository).run();
