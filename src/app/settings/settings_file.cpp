@@ -1,6 +1,5 @@
 #include "app/settings/settings_file.hpp"
 
-#include <algorithm>
 #include <filesystem>
 #include <optional>
 #include <span>
