@@ -81,22 +81,26 @@ class ReadSetup {
     const auto loaded = std::find_if(whole.rbegin(), whole.rend(), [&](const Text* text) {
       // Tempo 2.8 to 2.10 also load what a chart writes for Tempo 3, which has no compactor.
       if (version_ < tempo::Version::v3_0 && text->made_for >= tempo::Version::v3_0) return false;
-      return tempo::judge_config_of_any(text->bytes, {process_}, others_).tempo_accepts != false;
+      return !refuses(*text, others_);
     });
     return {loaded == whole.rend() ? whole.back() : *loaded};
+  }
+
+  // Nobody reads the findings here, and wording them is most of the work.
+  [[nodiscard]] bool refuses(const Text& text, const std::vector<tempo::Version>& others) const {
+    tempo::ConfigSettings settings{process_};
+    settings.max_diagnostics = 0;
+    return tempo::judge_config_of_any(text.bytes, settings, others).tempo_accepts == false;
   }
 
   void read_config(const Text& text, Is is) {
     const tempo::ConfigSettings settings{process_};
     std::vector<tempo::Version> others = others_;
-    const auto refuses = [&] {
-      return tempo::judge_config_of_any(text.bytes, settings, others).tempo_accepts == false;
-    };
-    bool is_refused = refuses();
+    bool is_refused = refuses(text, others);
     if (is_refused && is == Is::running) {
       others.assign(tempo::known_versions.begin(), tempo::known_versions.end());
       std::erase_if(others, [&](tempo::Version one) { return one >= minor_of(settings.version); });
-      is_refused = refuses();
+      is_refused = refuses(text, others);
     }
     has_refused_config_ |= is_refused;
     const tempo::ConfigContents& contents =

@@ -182,12 +182,13 @@ void report_enterprise(GoNode key, const ConfigSettings& settings, FileResult& j
   report.finish("", judgement);
 }
 
-// Parses once, for any number of versions. Borrows the text.
+// Parses once, for any number of versions. Borrows the text. With `max_diagnostics` at 0, only the
+// first reason for each verdict is worded.
 class ParsedConfig {
  public:
   ParsedConfig(std::string_view text, const ConfigSettings& settings)
       : text_(text),
-        report_(settings.max_diagnostics),
+        report_(settings.max_diagnostics, settings.max_diagnostics == 0 ? 0 : Report::max_errors),
         expanded_(text, settings, report_),
         document_(yaml::read_as_go_v2(expanded_.text(), settings.yaml)),
         leaving_(expanded_.mark_references(document_)) {

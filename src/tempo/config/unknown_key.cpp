@@ -258,14 +258,18 @@ std::vector<std::string_view> names_of(const ConfigFault& fault, Version version
 }
 
 // The nearest name that takes the value, else the nearest.
-std::optional<std::string_view> nearest_field(const ConfigFault& fault, Version version) {
+std::optional<std::string_view> nearest_field(const ConfigFault& fault, Version version,
+                                              Search search) {
+  const auto name = fault.node.as_string();
+  auto names = names_of(fault, version);
+  if (search == Search::quick)
+    std::erase_if(names, [&](std::string_view known) { return !is_one_slip(name, known); });
+  const auto nearest = nearest_name(name, names);
+  if (search == Search::quick || (nearest && is_one_slip(name, *nearest))) return nearest;
   std::vector<std::string_view> fitting;
   for (auto* row = fault.fields.first(); row != nullptr; row = fault.fields.next(*row))
     if (row->known_to(version) && !row->name.starts_with('<') && takes(*row, fault.value))
       fitting.push_back(row->name);
-  const auto name = fault.node.as_string();
-  const auto nearest = nearest_name(name, names_of(fault, version));
-  if (nearest && is_one_slip(name, *nearest)) return nearest;
   const auto nearest_fitting = nearest_name(name, fitting);
   return nearest_fitting ? nearest_fitting : nearest;
 }
@@ -317,7 +321,7 @@ Message unknown_key_words(const ConfigFault& fault, Version version, Search sear
   // Both places have a section metrics_generator, so that a name near this one says little.
   add_place_of_limit(limits.find(without_items(fault.path)), version, words);
   if (!words.hint.empty()) return words;
-  if (const auto nearest = nearest_field(fault, version)) {
+  if (const auto nearest = nearest_field(fault, version, search)) {
     add_nearest_field(fault, *nearest, words);
     return words;
   }
