@@ -3,6 +3,7 @@ add_room(check
     admission/manifest.cpp
     admission/mounted_files.cpp
     admission/operator_resource.cpp
+    admission/reading_cost.cpp
     admission/rollout.cpp
     admission/workload.cpp
     admit.cpp

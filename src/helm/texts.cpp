@@ -8,6 +8,7 @@
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/yaml/limits.hpp"
 #include "tempo_admission/yaml/node_count.hpp"
 
 namespace tempo_admission::helm {
@@ -19,7 +20,8 @@ using yaml::Value;
 using Values = std::vector<Value>;
 
 // Dumps of a cluster can be handed in, too.
-constexpr yaml::Limits file_limits{256U << 20, 16'000'000, 10'000};
+constexpr std::size_t max_file_bytes = 256U << 20;
+constexpr std::size_t max_file_nodes = 16'000'000;
 constexpr int max_depth = 4;  // of strings in strings
 
 bool has_text(const Value& value, std::string_view key) {
@@ -151,10 +153,11 @@ Value merge(Values layers) {
   return base;
 }
 
-Texts::Text::Text(std::string_view content, Source written)
+Texts::Text::Text(std::string_view content, Source written, Effort* effort)
     : lines(content),
       source(std::move(written)),
-      document(yaml::read_as_go_v2(content, file_limits)) {}
+      document(yaml::read_as_go_v2(
+          content, {.max_bytes = max_file_bytes, .max_nodes = max_file_nodes, .effort = effort})) {}
 
 Result<Values, Diagnostic> Texts::read(std::string_view text, const yaml::TextOrigin& origin) {
   return read_documents(text, {.origin = origin});
@@ -185,7 +188,7 @@ Value Texts::read_made(std::string text, Position start) {
 }
 
 Result<Values, Diagnostic> Texts::read_documents(std::string_view content, const Source& source) {
-  if (auto refusal = yaml::refusal_by_count(content, file_limits.max_nodes))
+  if (auto refusal = yaml::refusal_by_count(content, max_file_nodes))
     return tl::unexpected(*std::move(refusal));
   Documents documents;
   std::uint32_t lines = 0;  // before the document
@@ -211,12 +214,18 @@ Result<Values, Diagnostic> Texts::read_documents(std::string_view content, const
 }
 
 Result<Value, Diagnostic> Texts::read_document(std::string_view content, Source source) {
+  constexpr std::uint64_t for_document = 10'000;  // instructions, even for an empty one
+  constexpr std::uint64_t for_byte = 20;          // to index and split its lines
+  if (effort_ != nullptr &&
+      !effort_->spend(steps_of(for_document + for_byte * content.size()), "reading YAML"))
+    return tl::unexpected(yaml::too_costly(*effort_, {}));
   const auto number = static_cast<std::uint32_t>(texts_.size());
-  const auto& document = texts_.emplace_back(content, std::move(source)).document;
+  const auto& document = texts_.emplace_back(content, std::move(source), effort_).document;
   if (document.outcome() != yaml::GoOutcome::accepted)
     return tl::unexpected(document.diagnostics().front());
   const yaml::Node root = document.document().root();  // an empty document has none
-  return root ? yaml::to_value(root, {}, number) : Value{.members = {}, .text = number};
+  return root ? yaml::to_value(root, {.effort = effort_}, number)
+              : Value{.members = {}, .text = number};
 }
 
 std::optional<Position> Texts::ignored_document(const Value& values) const {

@@ -62,6 +62,17 @@ TEST(ToJson, StopsAtTheValuesThatAliasesMultiply) {
   EXPECT_EQ(converted.error().message, "more than 10 values, with aliases expanded");
 }
 
+TEST(ToJson, StopsAtTheTextThatAliasesMultiply) {
+  const std::string start = "a: &a " + std::string(400'000, 'x') + "\n";
+  const yaml::ConversionLimits limits{.max_text_bytes = 1U << 20};
+  EXPECT_TRUE(convert(start + "b: [*a]", limits).has_value());
+  for (const char* more : {"b: [*a, *a]", "b: [{*a : 1}, {*a : 2}]"}) {
+    const auto converted = convert(start + more, limits);
+    ASSERT_FALSE(converted.has_value());
+    EXPECT_EQ(converted.error().message, "more than 1 MiB of text, with aliases expanded");
+  }
+}
+
 TEST(ToJson, StopsAtMergesThatAliasesMultiply) {
   std::string bomb = "a0: &a0 {}\n";
   for (int level = 1; level < 30; ++level) {

@@ -47,6 +47,8 @@ struct CheckOptions {
   // place, and no edit writes such a value.
   std::map<std::string, std::string> file_of_value = {};
   bool wants_parts = false;  // the run also has the parts of its installations
+  // The webhook asks, so no file gets more findings or more steps than the policy's limits allow.
+  bool is_review = false;
 
   // Whether the user has said where objects without a namespace go.
   [[nodiscard]] bool names_namespace() const { return namespace_name != "default"; }

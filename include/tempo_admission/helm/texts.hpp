@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/helm/text_search.hpp"
@@ -57,6 +58,10 @@ enum class Packing : std::uint8_t { none, base64 };
 // Owns the documents that the values refer to.
 class Texts {
  public:
+  Texts() = default;
+  // Charges all reading to `effort`, which must outlive this. Once it is spent, no text is valid.
+  explicit Texts(Effort& effort) : effort_(&effort) {}
+
   // Reads the objects of a text, and last its other documents, merged into one mapping as Helm 4
   // does. Without an object the last one is there even if it is null. The error's position is in
   // the text itself, which must outlive this.
@@ -102,7 +107,7 @@ class Texts {
   };
   // One document of a text.
   struct Text {
-    Text(std::string_view content, Source written);
+    Text(std::string_view content, Source written, Effort* effort);
     LineIndex lines;
     Source source;
     yaml::GoDocument document;
@@ -111,6 +116,7 @@ class Texts {
                                                               const Source& source);
   Result<yaml::Value, Diagnostic> read_document(std::string_view content, Source source);
 
+  Effort* effort_ = nullptr;
   std::deque<Text> texts_;            // never moved
   std::deque<std::string> unpacked_;  // never moved
   std::map<std::uint32_t, Position> ignored_;

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/yaml/document.hpp"
 #include "tempo_admission/yaml/scalar.hpp"
@@ -51,6 +52,8 @@ struct Member {
 struct ConversionLimits {
   std::size_t max_depth = 100;
   std::size_t max_values = 1'000'000;
+  std::size_t max_text_bytes = 256U << 20;  // of all keys and scalars
+  Effort* effort = nullptr;                 // is charged for the result; not owned
 };
 
 // Error: the position of what JSON cannot represent, or the limit exceeded. It has no code: that

@@ -7,6 +7,8 @@
 #include <string>
 #include <string_view>
 
+#include "check/admission/reading_cost.hpp"
+#include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 
@@ -66,7 +68,8 @@ class Copier {
 }  // namespace
 
 std::optional<std::string> manifest_of(JsonValue object, const ManifestForm& form,
-                                       std::initializer_list<std::string_view> paths) {
+                                       std::initializer_list<std::string_view> paths,
+                                       Effort& effort) {
   constexpr std::size_t max_name_bytes = 253;
   Json manifest = {{"apiVersion", form.api_version},
                    {"kind", form.kind},
@@ -78,7 +81,9 @@ std::optional<std::string> manifest_of(JsonValue object, const ManifestForm& for
   for (const std::string_view path : paths) copier.copy(object, path, manifest);
   if (copier.is_full()) return std::nullopt;
   // In ASCII, because the engine reads it as YAML, which has line ends that JSON does not have.
-  return manifest.dump(-1, ' ', true, Json::error_handler_t::replace);
+  std::string text = manifest.dump(-1, ' ', true, Json::error_handler_t::replace);
+  if (!pay_for_reading(text, effort)) return std::nullopt;
+  return text;
 }
 
 bool are_equal(JsonValue a, JsonValue b) {

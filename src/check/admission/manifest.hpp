@@ -1,5 +1,5 @@
 // An object of a review as a manifest that the engine reads. The engine does not charge for reading
-// manifests, so their size is bounded here.
+// manifests, so their size and their cost are bounded here.
 #pragma once
 
 #include <cstddef>
@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 
+#include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 
 namespace tempo_admission::check {
@@ -22,10 +23,11 @@ struct ManifestForm {
 };
 
 // Has the object's labels and the fields at `paths`, such as "spec.template.spec". nullopt if that
-// is more than the form allows.
+// is more than the form allows, or if reading it takes more than `effort` has left.
 [[nodiscard]] std::optional<std::string> manifest_of(kube::JsonValue object,
                                                      const ManifestForm& form,
-                                                     std::initializer_list<std::string_view> paths);
+                                                     std::initializer_list<std::string_view> paths,
+                                                     Effort& effort);
 
 // The same values in the same order, as the API server writes them for one content.
 [[nodiscard]] bool are_equal(kube::JsonValue a, kube::JsonValue b);

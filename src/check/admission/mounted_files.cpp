@@ -22,11 +22,8 @@
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/installation.hpp"
-#include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/policy/fetched_object.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
-#include "tempo_admission/yaml/document.hpp"
-#include "tempo_admission/yaml/limits.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -44,35 +41,23 @@ std::string config_map_in(std::string_view source) {
   return std::string(source.substr(0, source.find('/')));
 }
 
-// The engine parses each value a few times without a budget, so one parse is paid for beforehand.
-bool can_afford(kube::JsonValue config_map, const std::string& manifest, yaml::Limits limits) {
-  constexpr std::size_t bytes_for_step = 2;
-  if (!limits.effort->spend(manifest.size() / bytes_for_step, "reading a ConfigMap")) return false;
-  limits.max_nodes = yaml::Limits().max_nodes;
-  limits.max_depth = yaml::Limits().max_depth;
-  for (const auto& [key, value] : config_map["data"])
-    (void)yaml::read_all(value.string_or_empty(), limits);
-  return !limits.effort->is_spent();
-}
-
 // The error completes "could not be read: ".
 Result<std::string> read_config_map(const Rollout& rollout, const std::string& name,
-                                    const yaml::Limits& limits) {
+                                    std::size_t max_bytes, Effort& effort) {
   constexpr std::size_t max_values = 500;
   if (!rollout.question.fetched.config_maps.contains(name))
     return failure("the workload mounts too many ConfigMaps");
   const policy::FetchedObject stored(rollout.question.fetched, name);
   if (!stored.object().present()) return failure(stored.failure());
-  const kube::JsonValue json = stored.object().json();
-  auto manifest = manifest_of(json,
+  auto manifest = manifest_of(stored.object().json(),
                               {.api_version = "v1",
                                .kind = "ConfigMap",
                                .name = name,
                                .namespace_name = rollout.request.namespace_name,
                                .max_values = max_values,
-                               .max_bytes = limits.max_bytes},
-                              {"data", "binaryData"});
-  if (!manifest || !can_afford(json, *manifest, limits)) return failure(too_costly);
+                               .max_bytes = max_bytes},
+                              {"data", "binaryData"}, effort);
+  if (!manifest) return failure(too_costly);
   return *std::move(manifest);
 }
 
@@ -141,12 +126,11 @@ MountedVerdict judge_mounted_files(const Rollout& rollout, const Workload& workl
   auto [limits, steps] = policy::budget_of(rollout.policy);
   steps /= 2 * std::max<std::uint64_t>(workload.containers.size(), 1);
   Effort for_reading(steps / 4);
-  limits.effort = &for_reading;
 
   Manifests manifests{{"review/workload", workload.manifest}};
   std::map<std::string, std::string> unread;
   for (const std::string& name : workload.config_maps()) {
-    if (auto manifest = read_config_map(rollout, name, limits))
+    if (auto manifest = read_config_map(rollout, name, limits.max_bytes, for_reading))
       manifests.emplace("review/configmap:" + name, *std::move(manifest));
     else
       unread.emplace(name, manifest.error().message);

@@ -1,6 +1,7 @@
 // TempoStack and TempoMonolithic: the findings of `check`, and on an update those of `check
 // --base`.
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <set>
 #include <string>
@@ -13,6 +14,7 @@
 #include "check/admission/rollout.hpp"
 #include "check/input/cluster_texts.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/check/check.hpp"
 #include "tempo_admission/check/comparison.hpp"
 #include "tempo_admission/check/installed.hpp"
@@ -30,12 +32,14 @@ namespace {
 constexpr std::string_view resource_field = "spec";
 constexpr std::size_t max_resource_values = 10'000;
 constexpr std::size_t max_resource_bytes = 256U << 10;
+constexpr std::uint64_t max_resource_steps = 1'000'000;
 
 // nullopt if the object is too large.
 std::optional<CheckRun> check_resource(const Rollout& rollout, const policy::Policy& policy,
                                        const kube::Object& object) {
+  Effort effort(max_resource_steps);
   auto manifest = manifest_of(object.json(), rollout.form(max_resource_values, max_resource_bytes),
-                              {resource_field});
+                              {resource_field}, effort);
   if (!manifest) return std::nullopt;
   CheckOptions options = rollout.options();
   options.wants_parts = true;

@@ -20,7 +20,8 @@ namespace tempo_admission::check {
 CheckOptions Rollout::options() const {
   return {.phase = question.phase,
           .now = question.now.value_or(std::chrono::sys_seconds::max()),
-          .namespace_name = std::string(request.namespace_name)};
+          .namespace_name = std::string(request.namespace_name),
+          .is_review = true};
 }
 
 ManifestForm Rollout::form(std::size_t max_values, std::size_t max_bytes) const {

@@ -1,6 +1,7 @@
 // Deployments, StatefulSets and DaemonSets: what is judged, and when a refusal would not help.
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <set>
 #include <string>
@@ -13,6 +14,7 @@
 #include "check/admission/mounted_files.hpp"
 #include "check/admission/rollout.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/discovery/examine.hpp"
@@ -35,6 +37,7 @@ using discovery::Container;
 constexpr std::string_view pod_field = "spec.template";
 constexpr std::size_t max_pod_values = 4000;
 constexpr std::size_t max_pod_bytes = 64U << 10;
+constexpr std::uint64_t max_pod_steps = 400'000;
 constexpr std::size_t max_containers = 4;
 constexpr std::size_t max_reasons = 5;
 
@@ -45,8 +48,9 @@ kube::JsonValue pod_of(const kube::Object& workload) {
 // nullopt if it is too large. An object that is not present has no containers.
 std::optional<Workload> read_workload(const Rollout& rollout, const kube::Object& object) {
   if (!object.present()) return Workload();
+  Effort effort(max_pod_steps);
   auto manifest = manifest_of(object.json(), rollout.form(max_pod_values, max_pod_bytes),
-                              {"spec.template.spec", "spec.volumeClaimTemplates"});
+                              {"spec.template.spec", "spec.volumeClaimTemplates"}, effort);
   if (!manifest) return std::nullopt;
   auto facts = discovery::examine(
       {.file = "workload", .path = {}, .text = *manifest, .chosen = discovery::Chosen::by_name});

@@ -207,7 +207,8 @@ Result<Answer> Asker::about_file(const Reading& reading, std::string_view text,
   if (!request) return tl::unexpected(request.error());
   policy::Terms terms = options_.tempo;
   // The caller selects among the findings of a tempo.yaml, so it needs them all.
-  if (std::get<LooseFile>(subject.asked).format == policy::TextFormat::config)
+  if (std::get<LooseFile>(subject.asked).format == policy::TextFormat::config &&
+      !options_.is_review)
     terms.max_findings = tempo::no_findings_cap;
   std::optional<Answer> answer;
   ask(reading, {.request = *request, .setup = setup, .terms = terms}, answer);

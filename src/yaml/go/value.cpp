@@ -7,6 +7,7 @@
 #include <utility>
 #include <variant>
 
+#include "tempo_admission/yaml/limits.hpp"
 #include "yaml/go/resolve.hpp"
 
 namespace tempo_admission::yaml {
@@ -72,6 +73,7 @@ class Converter {
   Done merge(Filled& filled, const Node& merged, std::size_t depth);
   Done set(Filled& filled, const Entry& entry, std::size_t depth, bool merges);
   Done count(const Node& node, std::size_t depth);
+  Done charge(const Node& node);
   [[nodiscard]] Value value_of(const Node& node) const {
     return {.kind = node.kind(), .members = {}, .source = node, .text = text_};
   }
@@ -79,6 +81,7 @@ class Converter {
   ConversionLimits limits_;
   std::uint32_t text_;
   std::size_t values_ = 0;
+  std::size_t text_bytes_ = 0;
 };
 
 std::size_t Converter::Filled::place_of(const std::string& key) {
@@ -101,8 +104,25 @@ Converter::Done Converter::count(const Node& node, std::size_t depth) {
   return {};
 }
 
+// Each alias makes a copy of its node, with its text.
+Converter::Done Converter::charge(const Node& node) {
+  // These two bound the memory of the result, which runs out before the time does.
+  constexpr std::uint64_t steps_for_node = 5;
+  constexpr std::size_t bytes_for_step = 16;
+  const std::size_t bytes = node.text().size();
+  text_bytes_ += bytes;
+  if (text_bytes_ > limits_.max_text_bytes)
+    return fault(node, "more than " + std::to_string(limits_.max_text_bytes >> 20) +
+                           " MiB of text, with aliases expanded");
+  if (limits_.effort != nullptr &&
+      !limits_.effort->spend(steps_for_node + bytes / bytes_for_step, "expanding aliases"))
+    return tl::unexpected(too_costly(*limits_.effort, node.written_at()));
+  return {};
+}
+
 Result<Value, Diagnostic> Converter::convert(const Node& node, std::size_t depth) {
   if (auto counted = count(node, depth); !counted) return tl::unexpected(counted.error());
+  if (auto counted = charge(node); !counted) return tl::unexpected(counted.error());
   if (node.kind() == NodeKind::scalar) return convert_scalar(node);
   Filled filled(value_of(node));
   auto done = node.kind() == NodeKind::sequence ? add_items(filled.value, node, depth)
@@ -135,6 +155,7 @@ Converter::Done Converter::fill(Filled& filled, const Node& mapping, std::size_t
   for (std::size_t index = 0; index < mapping.size(); ++index) {
     const Entry entry = mapping.entry(index);
     if (auto counted = count(entry.value, 0); !counted) return counted;
+    if (auto counted = charge(entry.key); !counted) return counted;
     auto done = is_merge_key(entry.key) ? merge(filled, entry.value, depth)
                                         : set(filled, entry, depth, merges);
     if (!done) return done;
@@ -151,6 +172,7 @@ Converter::Done Converter::merge(Filled& filled, const Node& merged, std::size_t
   for (std::size_t index = merged.size(); index-- > 0;) {
     const Node one = merged.item(index);
     if (one.kind() != NodeKind::mapping) return fault(one, "'<<' must be a list of mappings");
+    if (auto counted = charge(one); !counted) return counted;
     if (auto done = fill(filled, one, depth + 1, true); !done) return done;
   }
   return {};

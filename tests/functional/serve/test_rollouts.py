@@ -116,6 +116,23 @@ def test_a_workload_beyond_the_bounds_says_that_it_is_not_judged():
     assert warnings(changed(large, HARMLESS["scaling"]), large) == []
 
 
+TOWER = "---\nexporters:\n  otlp: &f0 x\n" + "".join(f"  f{n + 1}: &f{n + 1} [{f'*f{n},' * 9}]\n" for n in range(5))
+MULTIPLIED = {
+    "values": TOWER * 20,
+    "text": f"exporters: {{otlp: &a {'x' * 20_000}, b: [{'*a,' * 5000}]}}",
+    "inner string": json.dumps({"exporters": TOWER * 20}).replace("*", "\\x2a"),
+}
+
+
+@pytest.mark.parametrize("text", MULTIPLIED.values(), ids=MULTIPLIED)
+def test_aliases_in_a_string_count_towards_the_bounds(text):
+    """The engine looks for clients of Tempo in any string that may hold YAML."""
+    with_variable = changed(workload(), lambda o: pod_of(o)["containers"][0].update(env=[{"name": "A", "value": text}]))
+    for new, old in ((with_variable, workload()), (changed(resource(), lambda o: o["spec"].update(serviceAccount=text)), resource())):
+        (warning,) = warnings(new, old)
+        assert warning.endswith("[yaml/too-large]")
+
+
 @pytest.mark.parametrize("spec", [None, 1, [], {"template": "x"}, {"template": {"spec": {"containers": [1, None, {}]}}}])
 def test_a_malformed_object_passes(spec):
     assert warnings({**workload(), "spec": spec}, workload()) == []

@@ -1,0 +1,15 @@
+// The engine reads manifests without a budget, and it may read any string in one as YAML. So a
+// review pays for the most that it could read before it hands a manifest over.
+#pragma once
+
+#include <string_view>
+
+#include "tempo_admission/base/effort.hpp"
+
+namespace tempo_admission::check {
+
+// Reads the manifest and the YAML in its strings once, with aliases expanded. False if that takes
+// more than `effort` has left.
+[[nodiscard]] bool pay_for_reading(std::string_view manifest, Effort& effort);
+
+}  // namespace tempo_admission::check
