@@ -24,4 +24,13 @@ policy::Policy default_policy() {
   return policy::load_policy(policy::preset("default").value()).value().policy;
 }
 
+policy::Fetched fetch_beside(const Input& review, const std::vector<std::string>& wanted) {
+  policy::Fetched fetched{.is_allowed = true};
+  for (const std::string& name : wanted) {
+    const Input stored(std::filesystem::path(review.path()).replace_filename(name + ".json"));
+    fetched.config_maps[name].json = stored.bytes();
+  }
+  return fetched;
+}
+
 }  // namespace tempo_admission::bench

@@ -3,8 +3,10 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/policy/fetched.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::bench {
@@ -29,5 +31,9 @@ class Input {
 };
 
 [[nodiscard]] policy::Policy default_policy();
+
+// Stands in for the API server: each wanted ConfigMap is in NAME.json beside the review.
+[[nodiscard]] policy::Fetched fetch_beside(const Input& review,
+                                           const std::vector<std::string>& wanted);
 
 }  // namespace tempo_admission::bench

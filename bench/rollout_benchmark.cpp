@@ -4,9 +4,7 @@
 //   rollout_benchmark REVIEW.json... [options of Google Benchmark]
 #include <benchmark/benchmark.h>
 
-#include <filesystem>
 #include <optional>
-#include <string>
 
 #include "benchmarks.hpp"
 #include "input.hpp"
@@ -36,11 +34,7 @@ void measure_alone(benchmark::State& state, const Input& review) {
 void measure_reading(benchmark::State& state, const Input& review) {
   check::Admitter admitter;
   const policy::Fetched none_yet{.is_allowed = true};
-  policy::Fetched fetched = none_yet;
-  for (const std::string& name : admit(admitter, review, none_yet).wanted) {
-    const Input stored(std::filesystem::path(review.path()).replace_filename(name + ".json"));
-    fetched.config_maps[name].json = stored.bytes();
-  }
+  const auto fetched = bench::fetch_beside(review, admit(admitter, review, none_yet).wanted);
   for (auto _ : state) {
     auto admission = admit(admitter, review, none_yet);
     if (!admission.wanted.empty()) admission = admit(admitter, review, fetched);

@@ -1,6 +1,7 @@
 // The pure path and nothing else, as often as asked for: what valgrind looks at.
 //   pure_path admit REVIEW.json COUNT            decode, decide, encode under the built-in policy
 //   pure_path answer REVIEW.json COUNT [POLICY]  the same, and a denial counts as success
+//   pure_path reading REVIEW.json COUNT POLICY   the same, with the ConfigMaps beside the review
 //   pure_path judge OVERRIDES.yaml COUNT         an overrides file alone
 //   pure_path config TEMPO.yaml COUNT            a tempo.yaml alone
 //   pure_path libyaml FILE.yaml COUNT            libyaml's events of it, and nothing of ours
@@ -62,20 +63,38 @@ bool answer(const policy::Policy& policy, const bench::Input& review, int count)
   return answered;
 }
 
+// Both calls, as a server that reads ConfigMaps makes them.
+bool answer_reading(const policy::Policy& policy, const bench::Input& review, int count) {
+  check::Admitter admitter;
+  const auto admit_with = [&](const std::vector<std::string>& wanted) {
+    return admitter.admit(policy, kube::Phase::validate, review.json(), nullptr, std::nullopt,
+                          bench::fetch_beside(review, wanted));
+  };
+  bool answered = true;
+  for (int i = 0; i < count; ++i) {
+    auto admission = admit_with({});
+    if (!admission.wanted.empty()) admission = admit_with(admission.wanted);
+    answered &= admission.http_status == 200;
+  }
+  return answered;
+}
+
 bool run(std::string_view what, const bench::Input& input, int count, const char* policy_file) {
   if (what == "judge") return judge(input, count);
   if (what == "config") return config(input, count);
   if (what == "libyaml") return libyaml(input, count);
   if (what == "admit") return admit(input, count);
-  return answer(policy_file ? policy_of(policy_file) : bench::default_policy(), input, count);
+  const auto policy = policy_file ? policy_of(policy_file) : bench::default_policy();
+  return what == "reading" ? answer_reading(policy, input, count) : answer(policy, input, count);
 }
 
 }  // namespace
 
 int main(int argc, char** argv) {
   if (argc != 4 && argc != 5)
-    return std::fputs("usage: pure_path admit|answer|judge|config|libyaml FILE COUNT [POLICY]\n",
-                      stderr),
+    return std::fputs(
+               "usage: pure_path admit|answer|reading|judge|config|libyaml FILE COUNT [POLICY]\n",
+               stderr),
            EXIT_FAILURE;
   const bench::Input input(argv[2]);
   const int count = std::atoi(argv[3]);

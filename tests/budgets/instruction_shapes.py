@@ -13,6 +13,7 @@ import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 import counting  # noqa: E402
+import rollout_shapes  # noqa: E402
 import shapes  # noqa: E402
 
 MOST = 3_200_000_000
@@ -87,6 +88,8 @@ def largest(name):
 
 
 def measure(pure_path, name, base):
+    if name in rollout_shapes.REVIEWS:
+        return measure_reading(pure_path, name, base)
     if name in shapes.OBJECTS:
         return measure_object(pure_path, name, base)
     key, policy, shape = text_of(name)
@@ -108,6 +111,21 @@ def measure_object(pure_path, name, base):
     return report(name, costs, [], [len(json.dumps(body)) for body in bodies])
 
 
+def measure_reading(pure_path, name, base):
+    """The reviews of a server that reads ConfigMaps."""
+    shape = rollout_shapes.REVIEWS[name]
+    costs = []
+    for update in map(shape.at, shape.sizes):
+        with tempfile.TemporaryDirectory() as directory:
+            folder = pathlib.Path(directory)
+            for stored in update.stored:
+                (folder / f"{stored['metadata']['name']}.json").write_text(json.dumps(stored))
+            (folder / "review.json").write_text(json.dumps(update.review()))
+            (folder / "policy.yaml").write_text(shape.policy)
+            costs.append(counting.instructions(pure_path, "reading", folder / "review.json", 1, folder / "policy.yaml") - base)
+    return report(name, costs, [], shape.sizes)
+
+
 def report(name, costs, update, sizes):
     growth = [b / a / (y / x) for a, b, x, y in zip(costs, costs[1:], sizes, sizes[1:])]
     faults = [f"{name}: {cost:,} instructions" for cost in (*costs, *update) if cost > MOST]
@@ -120,7 +138,7 @@ def report(name, costs, update, sizes):
 
 def main():
     pure_path, *part = sys.argv[1:]
-    names = [name for name in all_names() if not part or part[0] in name]
+    names = [name for name in (*all_names(), *rollout_shapes.REVIEWS) if not part or part[0] in name]
     base = instructions(pure_path, review(""))
     print(f"{'millions of instructions':42} {'x':>8} {'4x':>8} {'16x':>8} {'update':>8}  growth")
     with concurrent.futures.ThreadPoolExecutor(2) as pool:
