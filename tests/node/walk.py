@@ -8,6 +8,26 @@ from pathlib import Path
 
 BLOCK = re.compile(r"^```(sh)?\n(.*?)^```$", re.DOTALL | re.MULTILINE)
 PATIENCE_SECONDS = 600
+# Tempo 3.0 has no `ingester`. Without replicas, the node needs no image of Tempo.
+UPGRADED_TEMPO = """\
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: old-config}
+data: {tempo.yaml: "{ingester: {max_block_duration: 9m}, storage: {trace: {backend: local, local: {path: /var/tempo}}}}"}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: upgraded, labels: {app.kubernetes.io/name: tempo}}
+spec:
+  replicas: 0
+  selector: {matchLabels: {app: upgraded}}
+  template:
+    metadata: {labels: {app: upgraded}}
+    spec:
+      containers:
+        - {name: tempo, image: "grafana/tempo:3.0.3", args: [-config.file=/conf/tempo.yaml], volumeMounts: [{name: conf, mountPath: /conf}]}
+      volumes: [{name: conf, configMap: {name: old-config}}]
+"""
 
 
 def sections(page):
@@ -59,6 +79,7 @@ def follow(section):
         printed = typed(block) + Path("tempo-runtime.yaml").read_text()
         if "rollout status" in block:
             settled_pods()
+            check_tokens()
 
 
 def check_scan():
@@ -79,23 +100,42 @@ def check_reload():
     assert {pod["metadata"]["uid"] for pod in objects("pods")} == before
 
 
+def check_rollout():
+    """An emulated processor may miss the deadline for reading a ConfigMap, so the workload is created until it is refused."""
+    Path("upgraded.yaml").write_text(UPGRADED_TEMPO)
+    create = "kubectl -n tempo delete deployment upgraded --ignore-not-found; kubectl -n tempo apply -f upgraded.yaml\n"
+    wait_until(lambda: re.search(r"is invalid: .*manifest/would-not-start", typed(create)),
+               "the webhook has read a ConfigMap with its service account, and refused the workload")
+
+
 def check_provisioning():
     install, secrets = (block for _, block in BLOCK.findall(sections("docs/provisioning.md")["Walk-through with the gateway"])[:2])
     assert secrets in typed(install)
+
+
+def processes():
+    return [Path("/proc", pid) for pid in run("busybox pidof tempo-admission").split()]
+
+
+def check_tokens():
+    """A process has a token of its service account only if it reads from the API server."""
+    assert processes()
+    for process in processes():
+        command = (process / "cmdline").read_bytes()
+        reads = b"scan" in command or b"--read-configmaps" in command
+        assert ("serviceaccount" in (process / "mounts").read_text()) == reads, command
 
 
 def check_restrictions():
     """No container was restarted, and each process is as restricted as the chart says."""
     containers = [one for pod in objects("pods") for one in pod["status"]["containerStatuses"]]
     assert [one["restartCount"] for one in containers] == [0, 0, 0]
-    processes = [Path("/proc", pid) for pid in run("busybox pidof tempo-admission").split()]
-    assert len(processes) == len(containers)
-    for process in processes:
+    assert len(processes()) == len(containers)
+    for process in processes():
         for line in ("Uid:\t65532", "CapEff:\t0000000000000000", "NoNewPrivs:\t1", "Seccomp:\t2"):
             assert line in (process / "status").read_text(), line
         assert re.search(r"(?m)^\S+ / \S+ ro,", (process / "mounts").read_text())
-    tokens = [process for process in processes if "serviceaccount" in (process / "mounts").read_text()]
-    assert [b"scan" in (process / "cmdline").read_bytes() for process in tokens] == [True]
+    check_tokens()
 
 
 def main():
@@ -104,6 +144,7 @@ def main():
         follow(step)
     check_scan()
     check_reload()
+    check_rollout()
     check_provisioning()
     check_restrictions()
     follow(clean_up)
