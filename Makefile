@@ -10,7 +10,7 @@ SANITIZED := $(filter asan fuzz tsan,$(PRESET))
 configure = out=$$(cmake --preset $(1) 2>&1) || { echo "$$out"; exit 1; }
 
 .DEFAULT_GOAL := help
-.PHONY: help run build test install cost e2e chart gitops node suites bench docs lint tidy format asan tsan fuzz soak image package arm64 reproducible sbom clean
+.PHONY: help run build test install cost e2e chart gitops node suites bench docs lint tidy format asan tsan fuzz soak image package release arm64 reproducible sbom clean
 
 help: ## This list
 	@awk -F ':.*## ' '/^[a-z0-9]+:.*## /{printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -130,6 +130,11 @@ package: ## A tarball with its libraries beside it, and a .deb, in build/package
 	@scripts/package.sh $(BUILD)/tempo-admission build/package
 	@python3 tests/package/package_test.py build/package
 	@PRESET=$(PRESET) python3 tests/package/installed_test.py build/package
+
+release: image package sbom ## A release's steps against a registry on loopback; installs from what they made (needs root)
+	@scripts/setup.sh e2e release
+	@tests/e2e/tools.sh
+	@TEMPO_ADMISSION_BINARY=$(abspath $(BUILD))/tempo-admission /usr/bin/python3 -m pytest tests/release
 
 arm64: ## The same packages for arm64: cross-compiled, tested under qemu-user (needs root)
 	@scripts/setup.sh build package arm64

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs what the project needs on Debian or Ubuntu and lists it; prints nothing if everything is installed.
-# Usage: scripts/setup.sh GROUP...     groups: build run test lint suites e2e chart image node roots package arm64 bench reproducible
+# Usage: scripts/setup.sh GROUP...     groups: build run test lint suites e2e chart image node roots package release arm64 bench reproducible
 # With SKIP_PACKAGES=1 it leaves the system's packages to you.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -23,6 +23,7 @@ declare -rA packages_of=(
     [node]="qemu-system-x86 e2fsprogs"
     [roots]="mmdebstrap debian-archive-keyring util-linux"
     [package]="patchelf dpkg-dev binutils python3 openssl"
+    [release]="docker-registry python3-jsonschema"
     [arm64]="g++-aarch64-linux-gnu mmdebstrap qemu-user-static"
     [bench]="libbenchmark-dev wrk nghttp2-client valgrind python3 openssl time"
     [reproducible]="faketime binutils"
