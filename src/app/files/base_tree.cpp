@@ -22,6 +22,13 @@ fs::path working_directory() {
   return fs::current_path(ignored);
 }
 
+// True if the base lacks the file's directory, and has a file of that name at its top.
+bool is_copy_of_its_directory(const fs::path& base, const fs::path& file) {
+  std::error_code ignored;
+  return !fs::exists(base / file.parent_path(), ignored) &&
+         fs::is_regular_file(base / file.filename(), ignored);
+}
+
 }  // namespace
 
 BaseTree::BaseTree(const CheckCommand& command)
@@ -36,14 +43,19 @@ Result<BaseTree> BaseTree::open(CheckCommand& command) {
   BaseTree tree(command);
   std::error_code ignored;
   for (std::string& file : tree.in_base_.files) {
-    const std::string given = std::exchange(file, fs::proximate(file, ignored));
+    fs::path given = std::exchange(file, fs::proximate(file, ignored));
     const bool is_outside = given == "-" || (file + '/').starts_with("../");
     const bool is_only_directory = command.files.size() == 1 && fs::is_directory(given, ignored);
-    if (is_only_directory && (is_outside || !fs::exists(tree.base_ / file, ignored)))
+    if (is_only_directory && (is_outside || !fs::exists(tree.base_ / file, ignored))) {
       tree.today_ = tree.here_ / std::exchange(file, ".");
-    else if (is_outside)
-      return failure("--base: name one directory, or paths below the current one, not " + given);
-    if (file != given) tree.prefix_ = (fs::path(given) / "").lexically_normal();
+    } else if (is_outside) {
+      return failure("--base: name one directory, or paths below the current one, not " +
+                     given.string());
+    } else if (command.files.size() == 1 && is_copy_of_its_directory(tree.base_, file)) {
+      tree.today_ = (tree.here_ / std::exchange(file, given.filename())).parent_path();
+      given.remove_filename();
+    }
+    if (file != given.string()) tree.prefix_ = (given / "").lexically_normal();
   }
   tree.exclude_base(command);
   return tree;

@@ -12,8 +12,9 @@ namespace tempo_admission::app {
 
 class BaseTree {
  public:
-  // The base stands for the current directory, or else for the only one that is named. Adds the
-  // base to what the command excludes, so that it is not searched as a part of today's files.
+  // The base stands for the current directory, or else for the only one that is named, or for
+  // that of the only file. Adds the base to what the command excludes, so that it is not searched
+  // as a part of today's files.
   [[nodiscard]] static Result<BaseTree> open(CheckCommand& command);
   // The same for a base that stands for the command's first path, whatever that is.
   [[nodiscard]] static BaseTree for_first_path(CheckCommand& command);

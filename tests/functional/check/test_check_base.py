@@ -58,6 +58,12 @@ def test_the_base_stands_for_the_current_directory_or_the_only_named_one(check, 
         assert counts(run("check", name, "--base", "main", "--format", "json", cwd=tmp_path)) == (0, 0, 1), name
 
 
+def test_the_base_may_stand_for_the_directory_of_the_only_file(check, tmp_path):
+    check({"overrides.yaml": tenants("a")}, {"overrides.yaml": tenants("a")})
+    for name in ("new/overrides.yaml", "./new/overrides.yaml", tmp_path / "new/overrides.yaml"):
+        assert counts(run("check", name, "--base", "main", "--format", "json", cwd=tmp_path)) == (0, 0, 1), name
+
+
 def test_a_base_inside_the_tree_is_not_checked(check, tmp_path):
     check({}, {**ONE, "old/a/overrides.yaml": tenants("a")})
     assert counts(run("check", ".", "--base", "old", "--format", "json", cwd=tmp_path / "new")) == (0, 0, 1)
