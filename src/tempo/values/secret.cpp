@@ -243,6 +243,10 @@ std::optional<std::size_t> find_url_password(std::string_view text) {
       const auto last = text.substr(at, end - at).rfind('@');
       at_sign = last == text.npos ? 0 : at + last;
     }
+    if (at_sign < at) {  // no URL in the rest of this word has a user
+      at = end;
+      continue;
+    }
     const auto colon = text.find(':', at);
     if (colon == text.npos) return std::nullopt;
     if (colon + 1 < at_sign && !is_placeholder(text.substr(colon + 1))) return colon + 1;
