@@ -94,12 +94,14 @@ void take_findings(CheckReport report, const std::set<Wording>& old, Rollout& ro
 
 // The operator writes finalizers and annotations, and must never be held up.
 void judge_operator_resource(Rollout& rollout) {
-  constexpr std::size_t judgements = 4;  // of two files, in two states
+  // Two states are judged, each for every Tempo that the operator may run, and each judgement has a
+  // budget of its own.
+  constexpr std::size_t shares = 12;
   const kube::Object& now = rollout.request.object;
   const kube::Object& old = rollout.request.old_object;
   if (old.present() && are_equal(old.json()[resource_field], now.json()[resource_field])) return;
   const policy::Policy policy =
-      policy::with_steps(rollout.policy, policy::budget_of(rollout.policy).steps / judgements);
+      policy::with_steps(rollout.policy, policy::budget_of(rollout.policy).steps / shares);
   auto after = check_resource(rollout, policy, now);
   auto before = old.present() ? check_resource(rollout, policy, old) : CheckRun();
   if (!after || !before) rollout.add_too_large(resource_field);
