@@ -114,11 +114,13 @@ log_buildah_in() {
     buildah login --username "${ACTOR:?}" --password-stdin "$REGISTRY" <<<"$TOKEN" >&2
 }
 
+# Names the storage driver as scripts/image.sh does. Without a storage.conf, buildah ignores the variable and picks a driver,
+# and a flag would then open another, empty store.
 push_image() {
     local digest_file=$1/image-$2.digest
     set_names
     log_buildah_in
-    buildah --storage-driver vfs --root "$PWD/build/image/storage" --runroot "$PWD/build/image/run" push \
+    STORAGE_DRIVER=vfs buildah --root "$PWD/build/image/storage" --runroot "$PWD/build/image/run" push \
         --signature-policy build/image/policy.json --digestfile "$digest_file" \
         "tempo-admission:$version" "docker://$image:$version-$2" >&2
     printf 'name=%s\ndigest=%s\n' "$image" "$(<"$digest_file")"
