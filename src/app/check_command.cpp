@@ -312,7 +312,7 @@ void remember_findings(const CheckCommand& command, const policy::Policy& policy
   for (const check::Group& group : inputs.plan.groups) {
     CheckRun judged = judge(command, policy, inputs, group, git);
     frontages.merge(judged.frontages);
-    old.add(std::move(judged.report));
+    old.add(judged.report);
   }
   old.add(judge_links(command, policy, inputs, links_of(inputs.plan, frontages)));
   old.add(known_in(inputs.plan));
