@@ -12,6 +12,7 @@
 #include "tempo_admission/base/go_duration.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/yaml/text_origin.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 
 namespace tempo_admission::helm {
@@ -83,9 +84,11 @@ TenantFile file_of(const Value& content, TenantFile::Kind kind, const Value& obj
   file.namespace_name = text_at(object, "metadata.namespace");
   if (object.source) file.position = texts.place(object.source, object.text);
   file.text = written.text;
-  file.origin.emplace();
+  yaml::TextOrigin origin;
   for (const auto& [position, source, text] : written.starts)
-    if (source) file.origin->spots[position] = texts.place(source, object.text);
+    if (source) origin.spots[position] = texts.place(source, object.text);
+  // Without spots, an origin would say that the text stands in the file as it is.
+  if (!origin.spots.empty()) file.origin = std::move(origin);
   return file;
 }
 
