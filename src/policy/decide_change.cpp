@@ -157,7 +157,7 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   const Setting unread{.missing = std::string(new_file_is_refused)};
   if (change.hides_errors && harms.empty() && after.is_broken() && !before.is_broken())
     harms.push_back(unknown_harm(Harm::To::unseen_blocks, unread));
-  const Occasion occasion{change.namespace_name, change.chart, change.now, has_secret(change)};
+  const Occasion occasion{change.namespace_name, change.writer, change.now, has_secret(change)};
   std::vector<Loss> losses = losses_of(policy.model(), occasion, std::move(harms));
   for (Loss& loss : losses) {
     if (loss.text == nullptr) loss.text = change.after.text(loss.file);

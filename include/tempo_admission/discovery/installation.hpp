@@ -138,8 +138,9 @@ struct BuildRecipe {
 struct Installation {
   Place place;
   Tool tool = Tool::manifests;
-  std::string name = {};          // of the release or workload
-  helm::ChartVersion chart = {};  // as far as it is known
+  std::string name = {};           // of the release or workload
+  helm::ChartVersion chart = {};   // as far as it is known
+  std::string resource_kind = {};  // for tempo-operator: TempoStack or TempoMonolithic
   // The tag of the readers' image, or what a comment says; empty: the chart decides, or nobody.
   std::string tempo_version = {};
   std::optional<Release> release = {};  // then the chart makes readers and files

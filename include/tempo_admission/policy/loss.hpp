@@ -22,7 +22,8 @@ struct Change {
   const Setup& before;
   const Setup& after;
   std::string_view namespace_name = {};  // empty: not known
-  std::string_view chart = {};           // the name of the one that makes the files; may be empty
+  // What makes the files: a chart's name, or the kind of tempo-operator's resource; may be empty.
+  std::string_view writer = {};
   std::optional<std::chrono::sys_seconds> now = {};
   // The files are those of today, read by a later Tempo: what it refuses will be taken out.
   bool is_upgrade = false;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 #include "check/compare/change_rules.hpp"
@@ -61,6 +62,11 @@ bool is_made_of_values(const Installed& one) {
   return one.installation.release && !one.installation.is_rendered;
 }
 
+std::string_view writer_of(const discovery::Installation& installation) {
+  if (!installation.resource_kind.empty()) return installation.resource_kind;
+  return helm::base_name(installation.chart.name);
+}
+
 bool has_secret(const Installed& one) {
   return std::ranges::any_of(one.setup.texts, &policy::Text::is_secret);
 }
@@ -105,7 +111,7 @@ class Comparer {
     const policy::Change change{.before = before,
                                 .after = after,
                                 .namespace_name = space,
-                                .chart = helm::base_name(one.installation.chart.name),
+                                .writer = writer_of(one.installation),
                                 .now = options_.now,
                                 .is_upgrade = options_.tempo.upgraded_from.has_value(),
                                 .changes_namespace = changes_namespace(pair),

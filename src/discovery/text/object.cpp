@@ -121,6 +121,7 @@ void declare(const Object& object, Documents& documents, Declarations& declared)
     return declared.resources.push_back({.place = object.origin.place,
                                          .tool = Tool::tempo_operator,
                                          .name = object.name,
+                                         .resource_kind = object.kind,
                                          .gaps = object.origin.gaps,
                                          .build = object.origin.build});
   append(declared.containers, containers_in(object, documents));

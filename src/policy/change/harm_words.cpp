@@ -23,11 +23,13 @@ namespace {
 
 constexpr std::string_view arrow = " \u2192 ";
 
-// Where Tempo's charts read the retention of the process. Source: their values.yaml.
+// Where the writers of tempo.yaml read the retention of the process. Sources: the values.yaml of
+// Tempo's charts, and api/tempo/v1alpha1 of tempo-operator.
 struct RetentionKey {
-  std::string_view chart;
+  std::string_view writer;
   std::string_view field;
   std::string_view key;
+  std::string_view holder = "the chart's values";
 };
 constexpr auto retention_keys = std::to_array<RetentionKey>({
     {"tempo", "compactor.compaction.block_retention", "tempo.retention"},
@@ -37,6 +39,10 @@ constexpr auto retention_keys = std::to_array<RetentionKey>({
      "compactor.config.compaction.block_retention"},
     {"tempo-distributed", "backend_worker.compaction.block_retention",
      "backendWorker.config.compaction.block_retention"},
+    {"TempoStack", "compactor.compaction.block_retention", "spec.retention.global.traces",
+     "the resource"},
+    {"TempoMonolithic", "compactor.compaction.block_retention",
+     "spec.extraConfig.tempo.compactor.compaction.block_retention", "the resource"},
 });
 
 std::string retention_text(const Setting& retention) {
@@ -105,7 +111,13 @@ std::string what_storage_does(const Harm& harm) {
   }
 }
 
-std::string how_to_keep_retention(const Harm& harm, std::string_view chart) {
+bool has_place_in_users_file(const Setting& setting) {
+  if (setting.layer == nullptr || !setting.layer->origin || !setting.position.known()) return false;
+  const auto place = setting.layer->origin->in_file(setting.position);
+  return place && place->known();
+}
+
+std::string how_to_keep_retention(const Harm& harm, std::string_view writer) {
   if (!harm.before->is_known()) return "check that the retention does not get shorter";
   if (harm.before->number == for_ever)
     return "to keep them, leave compaction disabled, or set a retention that covers them all";
@@ -119,19 +131,23 @@ std::string how_to_keep_retention(const Harm& harm, std::string_view chart) {
            (harm.changed_block == "*" ? " in the overrides of '*'" : " in the tenant's overrides");
   if (!harm.after->flag.empty())
     return "to keep them, set the flag -" + std::string(harm.after->flag) + " to " + value;
+  // A writer has several keys for one field, and the one in use may win over the usual one.
+  if (!writer.empty() && has_place_in_users_file(*harm.after))
+    return "to keep them, change this retention to " + value;
   const auto key = std::ranges::find_if(retention_keys, [&](const RetentionKey& row) {
-    return row.chart == chart && row.field == harm.after->field;
+    return row.writer == writer && row.field == harm.after->field;
   });
   if (key != retention_keys.end())
-    return "to keep them, set " + std::string(key->key) + ": " + value + " in the chart's values";
+    return "to keep them, set " + std::string(key->key) + ": " + value + " in " +
+           std::string(key->holder);
   const std::string field(harm.after->field.empty() ? "the retention" : harm.after->field);
   return "to keep them, set " + field + " to " + value;
 }
 
-std::string how_to_keep(const Harm& harm, std::string_view chart) {
+std::string how_to_keep(const Harm& harm, std::string_view writer) {
   switch (harm.to) {
     case Harm::To::retention:
-      return how_to_keep_retention(harm, chart);
+      return how_to_keep_retention(harm, writer);
     case Harm::To::unseen_blocks:
       return "check that no tenant gets a shorter retention";
     case Harm::To::volume:
@@ -179,14 +195,14 @@ std::string new_value_of(const Harm& harm) {
   return "storage-" + short_digest(std::string(after.field) + after.text);
 }
 
-Diagnostic describe_harms(std::span<const Harm> harms, std::string_view chart) {
+Diagnostic describe_harms(std::span<const Harm> harms, std::string_view writer) {
   const Harm& harm = harms.front();
   const bool is_certain = harm.is_certain();
   std::string message =
       harm.to == Harm::To::retention ? what_retention_does(harms) : what_storage_does(harm);
   if (!is_certain) message.append("; traces may be lost: ").append(harm.missing);
   Diagnostic what = diagnostic(is_certain ? code::change_loses_traces : code::change_not_known, {},
-                               std::move(message), how_to_keep(harm, chart));
+                               std::move(message), how_to_keep(harm, writer));
   what.from_policy = true;
   return what;
 }

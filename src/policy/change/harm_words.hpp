@@ -13,9 +13,9 @@ namespace tempo_admission::policy {
 // address of a store is only named by a digest, because no output repeats the strings of a file.
 [[nodiscard]] std::string new_value_of(const Harm& harm);
 
-// One finding for harms that differ only in their tenants; there must be one at least. `chart` is
-// the name of the chart that writes the files, or empty.
-[[nodiscard]] Diagnostic describe_harms(std::span<const Harm> harms, std::string_view chart);
+// One finding for harms that differ only in their tenants; there must be one at least. `writer` is
+// that of the Change.
+[[nodiscard]] Diagnostic describe_harms(std::span<const Harm> harms, std::string_view writer);
 
 // The same for harms of which something is hidden. It shows only the rest.
 [[nodiscard]] Diagnostic describe_hidden_harms(std::span<const Harm> harms);

@@ -162,10 +162,10 @@ void locate_loss(const Harm& harm, Loss& loss) {
       is_in_block && harm.after->position.known() ? harm.after->position : harm.block_position;
 }
 
-Diagnostic describe_group(const HarmGroup& group, const Model& model, std::string_view chart) {
+Diagnostic describe_group(const HarmGroup& group, const Model& model, std::string_view writer) {
   Diagnostic what = std::ranges::any_of(group.harms, hides_something)
                         ? describe_hidden_harms(group.harms)
-                        : describe_harms(group.harms, chart);
+                        : describe_harms(group.harms, writer);
   what.severity = severity_of(model, what);
   // Without the neighbour the effect would not be known, so only that weight can refuse it.
   if (std::ranges::all_of(group.harms, &Harm::rests_on_neighbour) &&
@@ -181,7 +181,7 @@ Loss loss_of(const HarmGroup& group, const Model& model, const Occasion& occasio
                         .mode = model.loss_mode,
                         .key = {},
                         .what = is_secret ? describe_secret_retention(first)
-                                          : describe_group(group, model, occasion.chart)},
+                                          : describe_group(group, model, occasion.writer)},
             .confirmed_by = group.confirmed_by};
   Diagnostic& what = loss.finding.what;
   if (is_secret) what.severity = severity_of(model, what);

@@ -14,7 +14,7 @@ namespace tempo_admission::policy {
 // Where and when a change is made.
 struct Occasion {
   std::string_view namespace_name;  // empty: not known, so a confirmation for any one counts
-  std::string_view chart;           // the name of the one that writes the files; may be empty
+  std::string_view writer;          // as in a Change
   std::optional<std::chrono::sys_seconds> now;
   bool has_secret = false;  // the settings may come from one, so no tenant or duration is shown
 };

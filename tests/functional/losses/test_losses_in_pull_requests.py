@@ -307,3 +307,50 @@ def test_the_rules_on_changes_apply_as_in_the_webhook(tmp_path, policy, form, af
 def test_the_hint_names_what_keeps_the_traces(tmp_path, before, after, advice):
     [found] = [one for one in PullRequest(tmp_path, compose_project(before), compose_project(after)).findings() if one["code"] == LOSS]
     assert advice in found["hint"]
+
+
+def retention_in_config(value):
+    return {"compactor": {"compaction": kept(value)}}
+
+
+def values_with(values):
+    return {"release.yaml": flux("2.26.2", values=values)}
+
+
+def resource(kind, **spec):
+    return {"resource.yaml": an_object("tempo.grafana.com/v1alpha1", kind, namespace="observe", spec=spec)}
+
+
+# Each makes the files from a retention. The second item is the key that a hint names once that is gone.
+WAYS_TO_SET_A_RETENTION = {
+    "the chart's key": (
+        lambda value: values_with({"compactor": {"config": {"compaction": kept(value)}}} if value else {}),
+        "compactor.config.compaction.block_retention",
+    ),
+    "structuredConfig": (
+        lambda value: values_with({"tempo": {"structuredConfig": retention_in_config(value)}} if value else {}),
+        "compactor.config.compaction.block_retention",
+    ),
+    "a TempoStack": (
+        lambda value: resource("TempoStack", retention={"global": {"traces": value}} if value else {}),
+        "spec.retention.global.traces",
+    ),
+    "a TempoMonolithic": (
+        lambda value: resource("TempoMonolithic", extraConfig={"tempo": retention_in_config(value)} if value else {}),
+        "spec.extraConfig.tempo.compactor.compaction.block_retention",
+    ),
+}
+
+
+@pytest.mark.parametrize("files_with", [way for way, _ in WAYS_TO_SET_A_RETENTION.values()], ids=WAYS_TO_SET_A_RETENTION)
+def test_a_written_retention_is_corrected_where_it_stands(tmp_path, files_with):
+    [found] = [one for one in PullRequest(tmp_path, files_with("1440h"), files_with("120h")).findings() if one["code"] == LOSS]
+    [written] = (tmp_path / "head").iterdir()
+    assert "120h" in written.read_text().splitlines()[found["fileLine"] - 1]
+    assert found["hint"].startswith("to keep them, change this retention to 1440h;")
+
+
+@pytest.mark.parametrize(("files_with", "key"), WAYS_TO_SET_A_RETENTION.values(), ids=WAYS_TO_SET_A_RETENTION)
+def test_the_hint_for_a_removed_retention_names_a_key_of_the_users_file(tmp_path, files_with, key):
+    [found] = [one for one in PullRequest(tmp_path, files_with("1440h"), files_with(None)).findings() if one["code"] == LOSS]
+    assert found["hint"].startswith(f"to keep them, set {key}: 1440h in the ") and found["fileLine"] is None
