@@ -460,8 +460,9 @@ void add_tokens(const Installed& found, std::vector<InstalledTenants>& all) {
     const auto& access = declared.access_policies[token.access_policy];
     nlohmann::json facts = {{"name", name}, {"scopes", access.scopes}};
     if (!token.expiration.empty()) facts["expiration"] = token.expiration;
+    if (!token.is_active || !access.is_active) continue;
     for (const auto& realm : access.realms)
-      if (token.is_active && access.is_active &&
+      if (declared.tenants[realm.tenant].is_active &&
           std::ranges::count(tokens[realm.tenant], facts) == 0)
         tokens[realm.tenant].push_back(facts);
   }

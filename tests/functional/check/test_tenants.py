@@ -212,6 +212,15 @@ def test_declared_tenants_have_their_tokens(tmp_path):
     assert re.search(r"shop .* not declared\n +new .* 30d .* agent \(traces:write; expires 2030-01-01T00:00:00Z\)\n", text), text
 
 
+def test_an_inactive_tenant_has_no_token(tmp_path):
+    declaration = {"tenants": [{"name": "old", "status": "inactive"}, {"name": "new"}],
+                   "access_policies": [{"name": "read", "realms": [{"tenant": "old"}, {"tenant": "new"}], "scopes": ["traces:read"]}],
+                   "tokens": [{"name": "grafana", "access_policy": "read"}]}
+    declared = manifest("ConfigMap", "tenants", {"tempo-admission.io/tenants": "true"}, data={"tenants.yaml": yaml.safe_dump(declaration)})
+    text = output(tmp_path, {**COMPOSED, "declared.yaml": yaml.safe_dump(declared)})
+    assert re.findall(r"^ *(\w+) .* grafana \(", text, re.MULTILINE) == ["new"], text
+
+
 def test_a_change_lists_a_shorter_retention_first(tmp_path):
     files = {**COMPOSED, "tempo.yaml": "multitenancy_enabled: true\n" + CONFIG}
     write(tmp_path / "main", {**files, "overrides.yaml": "overrides: {}\n"})
