@@ -75,9 +75,7 @@ class LimitChanges {
     if (before == nullptr) return add_whole(*after, "the installation is new");
     if (after == nullptr)
       return add_whole(*before, "the installation is gone", command_.base + '/');
-    for (const InstalledTenants* one : {before, after})
-      for (const std::string& note : one->notes)
-        print_warnings({one->installation.place.text() + ": " + note});
+    print_notes_of(*before, *after);
     if (is_known(*before) != is_known(*after))
       return add_whole(*after, is_known(*after) ? "the limits of the base are not known"
                                                 : "the limits are not known");
@@ -95,6 +93,15 @@ class LimitChanges {
   }
 
  private:
+  // What both states lack is said once.
+  void print_notes_of(const InstalledTenants& before, const InstalledTenants& after) const {
+    for (const std::string& note : before.notes)
+      if (!after.notes.contains(note))
+        print_warnings({command_.base + '/' + before.installation.place.text() + ": " + note});
+    for (const std::string& note : after.notes)
+      print_warnings({after.installation.place.text() + ": " + note});
+  }
+
   void add_whole(const InstalledTenants& one, const char* message,
                  const std::string& directory = {}) {
     const auto place = directory + one.installation.place.text();
