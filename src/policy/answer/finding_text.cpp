@@ -89,7 +89,8 @@ std::string describe(const Finding& finding, std::size_t max_bytes) {
 }
 
 std::string describe_without_path(const Finding& finding, std::size_t max_bytes) {
-  return described(followed_by_colon(place(finding)), finding, max_bytes);
+  const std::string where = place(finding);
+  return described(where == finding.key ? "" : followed_by_colon(where), finding, max_bytes);
 }
 
 }  // namespace tempo_admission::policy

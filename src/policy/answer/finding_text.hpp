@@ -12,7 +12,7 @@ namespace tempo_admission::policy {
 // at most max_bytes.
 [[nodiscard]] std::string describe(const Finding& finding, std::size_t max_bytes);
 
-// The same without the path, if the reader already sees it.
+// The same for a reader who already sees the key and the path.
 [[nodiscard]] std::string describe_without_path(const Finding& finding, std::size_t max_bytes);
 
 // "overrides.yaml:4:7 team-a.ingestion.rate_limit_byte: "; for a Service the name of its rule.

@@ -177,3 +177,9 @@ def test_the_metrics_count_them_as_kinds_and_rules_of_their_own(cluster):
     assert metric("tempo_admission_requests_total", kind="operator", outcome="allowed") == 1
     assert metric("tempo_admission_rule_decisions_total", rule="workloads", outcome="denied") == 1
     assert metric("tempo_admission_tempo_verdicts_total") == 0
+
+
+def test_a_cause_does_not_repeat_its_field(cluster):
+    cluster.store(config=TYPO)
+    [cause] = cluster.ask(NEW, None)["status"]["details"]["causes"]
+    assert cause["field"] == "spec.template" and cause["message"].startswith("Tempo 3.0.3 would not start")
