@@ -113,11 +113,13 @@ std::optional<kube::Status> denial_of(const Decision& decision,
   status.code = code_of(denying, request);
   status.reason = kube::status_reason(status.code);
   status.message = without_deleting_phrases(message_of(denying, decision, request));
-  for (std::size_t i = 0; i < std::min(denying.size(), max_causes); ++i)
+  for (std::size_t i = 0; i < std::min(denying.size(), max_causes); ++i) {
+    const std::string field = field_of(*denying[i], request);
     status.causes.push_back(
         {cause_reasons.at(static_cast<std::size_t>(denying[i]->what.cause)),
-         without_deleting_phrases(describe_without_path(*denying[i], max_line_bytes)),
-         without_deleting_phrases(field_of(*denying[i], request))});
+         without_deleting_phrases(describe_after_field(field, *denying[i], max_line_bytes)),
+         without_deleting_phrases(field)});
+  }
   status.kind = one_line(request.kind.kind, max_field_bytes);
   status.name = without_deleting_phrases(one_line(name_of(request), max_field_bytes));
   return status;

@@ -88,9 +88,10 @@ std::string describe(const Finding& finding, std::size_t max_bytes) {
   return described(location(finding), finding, max_bytes);
 }
 
-std::string describe_without_path(const Finding& finding, std::size_t max_bytes) {
+std::string describe_after_field(std::string_view field, const Finding& finding,
+                                 std::size_t max_bytes) {
   const std::string where = place(finding);
-  return described(where == finding.key ? "" : followed_by_colon(where), finding, max_bytes);
+  return described(where == field ? "" : followed_by_colon(where), finding, max_bytes);
 }
 
 }  // namespace tempo_admission::policy

@@ -12,8 +12,10 @@ namespace tempo_admission::policy {
 // at most max_bytes.
 [[nodiscard]] std::string describe(const Finding& finding, std::size_t max_bytes);
 
-// The same for a reader who already sees the key and the path.
-[[nodiscard]] std::string describe_without_path(const Finding& finding, std::size_t max_bytes);
+// The same for a reader who already sees `field`: without the path, and without a place that only
+// repeats that field.
+[[nodiscard]] std::string describe_after_field(std::string_view field, const Finding& finding,
+                                               std::size_t max_bytes);
 
 // "overrides.yaml:4:7 team-a.ingestion.rate_limit_byte: "; for a Service the name of its rule.
 [[nodiscard]] std::string location(const Finding& finding);

@@ -49,8 +49,9 @@ TEST(Describe, RefersToCheckForAHintOfSeveralLines) {
       describe(block, 200).ends_with("wrong; write (printed by tempo-admission check) [a/b]"));
 }
 
-TEST(DescribeWithoutPath, LeavesThePathOut) {
-  EXPECT_EQ(describe_without_path(finding(), 200), "overrides.yaml:4:7: wrong; fix it [a/b]");
+TEST(DescribeAfterField, LeavesThePathOut) {
+  EXPECT_EQ(describe_after_field("data[overrides.yaml]", finding(), 200),
+            "overrides.yaml:4:7: wrong; fix it [a/b]");
 }
 
 TEST(OneLine, TurnsLineEndsIntoSpaces) {
