@@ -216,10 +216,10 @@ std::optional<std::string> path_of_tenants(std::string_view config, bool expands
 }
 
 Place TextSource::place_of(const policy::Text& text, Position position) const {
-  const auto at = text.origin && position.known() ? text.origin->in_file(position) : std::nullopt;
-  if (!at || !at->known() || files.empty()) return {{}, 0};
-  const auto& [lines_before, file] = *std::prev(files.lower_bound(at->line));
-  return {file, at->line - lines_before};
+  const Position at = text.in_users_file(position);
+  if (!at.known() || files.empty()) return {{}, 0};
+  const auto& [lines_before, file] = *std::prev(files.lower_bound(at.line));
+  return {file, at.line - lines_before};
 }
 
 void Installed::add(policy::Text text, TextSource source) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/text_format.hpp"
@@ -28,6 +29,12 @@ struct Text {
   bool is_written = false;  // the user has written all of it, wherever that is
   // The Tempo that is installed by the release of the chart which writes this text.
   std::optional<tempo::Version> made_for = {};
+
+  // Where the user has written what stands at this position; unknown if the user has not.
+  [[nodiscard]] Position in_users_file(Position position) const {
+    if (!origin || !position.known()) return {};
+    return origin->in_file(position).value_or(Position());
+  }
 
   friend bool operator==(const Text& a, const Text& b) {
     return a.format == b.format && a.is_secret == b.is_secret && a.is_whole == b.is_whole &&

@@ -80,7 +80,7 @@ ReportedFinding in_its_file(policy::Finding finding, const Installed& one,
   const Position position = found.finding.what.position;
   if (const Place place = source.place_of(*text, position); place.line > 0) {
     found.file = place.file;
-    found.in_file = Position{place.line, text->origin->in_file(position)->column};
+    found.in_file = Position{place.line, text->in_users_file(position).column};
   } else {
     found.finding.what.position = {};  // a line of what a chart renders helps nobody
   }

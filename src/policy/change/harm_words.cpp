@@ -112,9 +112,7 @@ std::string what_storage_does(const Harm& harm) {
 }
 
 bool has_place_in_users_file(const Setting& setting) {
-  if (setting.layer == nullptr || !setting.layer->origin || !setting.position.known()) return false;
-  const auto place = setting.layer->origin->in_file(setting.position);
-  return place && place->known();
+  return setting.layer != nullptr && setting.layer->in_users_file(setting.position).known();
 }
 
 std::string how_to_keep_retention(const Harm& harm, std::string_view writer) {
@@ -131,7 +129,8 @@ std::string how_to_keep_retention(const Harm& harm, std::string_view writer) {
            (harm.changed_block == "*" ? " in the overrides of '*'" : " in the tenant's overrides");
   if (!harm.after->flag.empty())
     return "to keep them, set the flag -" + std::string(harm.after->flag) + " to " + value;
-  // A writer has several keys for one field, and the one in use may win over the usual one.
+  // The user may have set it with a key that wins over the one in retention_keys, as
+  // tempo.structuredConfig does. Naming the latter would then keep nothing.
   if (!writer.empty() && has_place_in_users_file(*harm.after))
     return "to keep them, change this retention to " + value;
   const auto key = std::ranges::find_if(retention_keys, [&](const RetentionKey& row) {

@@ -66,9 +66,7 @@ bool may_decide(const Gap& gap, std::string_view field) {
 
 bool is_users(const ConfigLayer& layer, Position position) {
   if (layer.text == nullptr) return true;
-  const auto& origin = layer.text->origin;
-  const auto in_file = origin ? origin->in_file(position) : std::nullopt;
-  return layer.text->is_written || (in_file && in_file->known());
+  return layer.text->is_written || layer.text->in_users_file(position).known();
 }
 
 bool is_around(const tempo::Field& block, std::string_view field) {
