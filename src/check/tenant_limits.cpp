@@ -458,9 +458,9 @@ void add_tokens(const Installed& found, std::vector<InstalledTenants>& all) {
     tokens.try_emplace(name, nlohmann::json::array());
   for (const auto& [name, token] : declared.tokens) {
     const auto& access = declared.access_policies[token.access_policy];
+    if (!token.is_active || !access.is_active) continue;
     nlohmann::json facts = {{"name", name}, {"scopes", access.scopes}};
     if (!token.expiration.empty()) facts["expiration"] = token.expiration;
-    if (!token.is_active || !access.is_active) continue;
     for (const auto& realm : access.realms)
       if (declared.tenants[realm.tenant].is_active &&
           std::ranges::count(tokens[realm.tenant], facts) == 0)
