@@ -122,6 +122,8 @@ struct CheckResult {
   std::string installation = {};  // the place of the nearest one that it belongs to; may be empty
   // `tempo_version` with its patch, if a flag or the policy has decided it; otherwise empty.
   std::string judged_as = {};
+  // The file that a chart or the operator makes of this part of a file; otherwise empty.
+  std::string becomes = {};
 };
 
 // True if --fix tries the finding's edits. Whoever reads a Secret by accident should not find it

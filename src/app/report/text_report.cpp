@@ -164,6 +164,10 @@ void put_counts(TerminalText& text, const std::string& subject, const Summary& s
   text.end_line();
 }
 
+bool only_some_load(const CheckResult& result) {
+  return !result.loaded_by.empty() && result.loaded_by != tempo::VersionSet::all();
+}
+
 // "Tempo 2.8 to 3.0 load it".
 std::string loaders_of(const CheckResult& result) {
   const auto list = list_of(result.loaded_by);
@@ -185,15 +189,14 @@ std::string open_verdict(const CheckResult& result) {
            ", and its fields are not known here";
   if (has(code::overrides_newer_field, code::config_newer_field, code::config_leaving_field))
     return "no verdict: this Tempo may have fields that are not known here";
-  if (result.tempo_version_from != policy::VersionSource::unknown)
-    return "no verdict on the whole file";
-  const std::string verdict = "not every version of Tempo loads it";
-  return result.loaded_by.empty() ? verdict : verdict + "; " + loaders_of(result);
+  if (result.tempo_version_from == policy::VersionSource::unknown && only_some_load(result))
+    return "not every version of Tempo loads it; " + loaders_of(result);
+  return "no verdict on the whole file";
 }
 
 std::string tempo_verdict(const CheckResult& result) {
   if (!result.tempo_accepts) return open_verdict(result);
-  if (!result.loaded_by.empty() && result.loaded_by != tempo::VersionSet::all())
+  if (only_some_load(result))
     return loaders_of(result) + (result.tempo_runs == false ? ", but none runs with it" : "");
   const std::string& version = result.judged_as.empty() ? result.tempo_version : result.judged_as;
   const std::string tempo =
@@ -220,9 +223,18 @@ void put_answer(TerminalText& text, const CheckResult& result) {
   if (!result.tempo_version.empty()) text.put(", ");
 }
 
+// One resource can give Tempo two files, so the title says which one the verdict is about.
+void put_title(TerminalText& text, const CheckResult& result) {
+  text.put(title_of(result), Style::bold);
+  const bool has_verdict = !result.tempo_version.empty();
+  if (has_verdict && !result.becomes.empty() && result.becomes != result.name)
+    text.put(" (" + result.becomes + ')');
+  text.put("  ");
+}
+
 void put_result(TerminalText& text, const CheckResult& result) {
   const bool is_object = result.written == Written::object;
-  text.put(title_of(result), Style::bold).put("  ");
+  put_title(text, result);
   if (result.written != Written::file) text.put(place_of(result), Style::dim).put("  ");
   if (result.is_preview)
     text.put(result.allowed ? "would pass with these changes" : "fails even with these changes",

@@ -131,6 +131,7 @@ Result<Answer> ReadingJudge::by_rules(const Reading& reading, const LooseFile& f
   auto answer = is_charts ? judge_chart_config(policy_, options_, reading, asker_)
                           : asker_.about_file(reading, file.text, reading.setup);
   if (!answer) return failure("the webhook cannot process it: " + answer.error().message);
+  if (!reading.subject->made.empty()) answer->result.becomes = file.key;
   if (!is_charts) forget_variables(*answer, reading.setup.gaps);
   if (is_config) set_mode(options_.ceiling, answer->result);
   soften(answer->result, reading.setup.gaps);
