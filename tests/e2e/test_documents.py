@@ -23,6 +23,7 @@ TYPED = {"1. An image", "2. Install in audit mode", "3. Read the findings", "4. 
          "A policy of your own"}
 TYPED_IN_GITOPS = {"A refused helm upgrade", "A stuck helm uninstall"}  # with both Helms
 TYPED_IN_PROVISIONING = {"A release of tempo-tenants is locked"}
+TYPED_IN_DOCUMENTED_VALUES = {"In some namespaces only", "Who changed a limit", "Alerts and dashboard"}
 AGAIN = f"kubectl apply -k {FOLDER}"
 
 
@@ -52,7 +53,12 @@ def test_kustomize_works_as_written_from_the_first_command_to_the_last(cluster, 
 
 def test_every_section_with_commands_is_typed_in_here():
     found = {heading for page in (INSTALL, OPERATE, CHART_PAGE) for heading, text in page.items() if shell_blocks(text)}
-    assert found == TYPED | TYPED_IN_GITOPS | TYPED_IN_PROVISIONING
+    assert found == TYPED | TYPED_IN_GITOPS | TYPED_IN_PROVISIONING | TYPED_IN_DOCUMENTED_VALUES
+
+
+def test_no_command_escapes_the_tests_in_a_block_without_a_language():
+    assert not [heading for page in (INSTALL, OPERATE, CHART_PAGE) for heading, text in page.items()
+                if re.search(r"(?m)^```\n(helm|kubectl|tempo-admission) ", text)]
 
 
 def install_to_look_first(cluster, reader, installation):
@@ -173,7 +179,7 @@ def rotate_the_ca_in_the_order_of_the_table(cluster, reader, installation):
 
 
 def change_the_policy(cluster, reader, installation):
-    own, change = shell_blocks(OPERATE["Changing the policy"])
+    _, own, change = shell_blocks(OPERATE["Changing the policy"])
     reader.type(own)
     reader.edit(f"{FOLDER}/policy.yaml", "\nmode: enforce\n",
                 "\nmode: enforce\nservices: [{name: component-metrics, annotations: {prometheus.io/path: /other}}]\n")

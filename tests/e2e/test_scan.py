@@ -8,19 +8,13 @@ import pytest
 from harness import volumes
 from harness.documented import Reader, sections, shell_blocks
 from harness.installation import NAME
-from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, SERVES_METRICS, service, tempo_labels, tenants
+from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, SERVES_METRICS, monitoring_kind, service, tempo_labels, tenants
 from harness.processes import wait_until
 from harness.release import Release
 from harness.scanner import Scanner, access_flags, scan
 
 SCANNER = f"{NAME}-scan"
-MONITORS = {
-    "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
-    "metadata": {"name": "servicemonitors.monitoring.coreos.com"},
-    "spec": {"group": "monitoring.coreos.com", "scope": "Namespaced",
-             "names": {"kind": "ServiceMonitor", "plural": "servicemonitors"},
-             "versions": [{"name": "v1", "served": True, "storage": True, "schema": {
-                 "openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}}]}}
+MONITORS = monitoring_kind("ServiceMonitor")
 
 
 @pytest.fixture(scope="module")

@@ -30,7 +30,9 @@ GOSSIP_RING = {
 class Installation:
     """One overlay on one cluster. Only the Service's port number differs from the manifests: 443 needs root."""
 
+    name = NAME
     namespace = NAMESPACE
+    guarded_namespace = "default"  # The webhooks select it, so a probe there shows whether they are called.
 
     def __init__(self, cluster, folder, overlay="enforce", policy=None, replicas=2, extra_arguments=()):
         self.cluster = cluster
@@ -53,7 +55,7 @@ class Installation:
 
     def run_pods(self):
         """What a cluster does once the overlay is applied; returns when the API server calls the replicas."""
-        service = self.cluster.api.get("Service", self.namespace, NAME).body
+        service = self.cluster.api.get("Service", self.namespace, self.name).body
         self._balancer = Balancer(service["spec"]["clusterIP"], self.port)
         for _ in range(self._wanted_replicas):
             self.add_replica()
@@ -65,7 +67,7 @@ class Installation:
         self.cluster.kubectl("apply", "-k", str(kustomization))
 
     def add_replica(self):
-        deployment = self.cluster.api.get("Deployment", self.namespace, NAME).body
+        deployment = self.cluster.api.get("Deployment", self.namespace, self.name).body
         folder = self.folder / f"pod-{next(self._numbers)}"
         access = self._access_of(deployment["spec"]["template"]["spec"], folder)
         replica = Replica(folder, deployment, self._object, [*access, *self._extra_arguments])
@@ -102,9 +104,9 @@ class Installation:
 
     def use_policy(self, text):
         """A policy in the ConfigMap; returns when every replica uses it."""
-        if self._object("ConfigMap", f"{NAME}-policy")["data"]["policy.yaml"] == text:
+        if self._object("ConfigMap", f"{self.name}-policy")["data"]["policy.yaml"] == text:
             return
-        answer = self.cluster.api.merge("ConfigMap", self.namespace, f"{NAME}-policy", {"data": {"policy.yaml": text}})
+        answer = self.cluster.api.merge("ConfigMap", self.namespace, f"{self.name}-policy", {"data": {"policy.yaml": text}})
         assert answer.ok, answer.message
         self.sync_and_wait("policy")
 
@@ -118,7 +120,7 @@ class Installation:
     @contextlib.contextmanager
     def edited_webhooks(self, edit, kinds=CONFIGURATIONS):
         """Calls edit(webhook) on each webhook of the configurations, and puts them back as they were."""
-        before = {kind: self.cluster.api.get(kind, None, NAME).body["webhooks"] for kind in kinds}
+        before = {kind: self.cluster.api.get(kind, None, self.name).body["webhooks"] for kind in kinds}
         edited = copy.deepcopy(before)
         for webhooks in edited.values():
             for webhook in webhooks:
@@ -137,7 +139,7 @@ class Installation:
 
     def use_webhooks(self, configurations):
         """Gives the installed configurations the webhooks of these, with the installation's address and CA."""
-        client = {kind: self.cluster.api.get(kind, None, NAME).body["webhooks"][0]["clientConfig"]
+        client = {kind: self.cluster.api.get(kind, None, self.name).body["webhooks"][0]["clientConfig"]
                   for kind in CONFIGURATIONS}
         self._store_webhooks({
             configuration["kind"]: [{**webhook, "clientConfig": client[configuration["kind"]]}
@@ -146,7 +148,7 @@ class Installation:
 
     def _store_webhooks(self, webhooks_of_kind):
         for kind, webhooks in webhooks_of_kind.items():
-            configuration = self.cluster.api.get(kind, None, NAME).body
+            configuration = self.cluster.api.get(kind, None, self.name).body
             answer = self.cluster.api.replace({**configuration, "webhooks": webhooks})
             assert answer.ok, answer.message
 
@@ -159,7 +161,7 @@ class Installation:
     def remove(self):
         """As docs/troubleshooting.md says: the configurations first, then nobody asks for an answer."""
         for kind in CONFIGURATIONS:
-            self.cluster.api.delete(kind, None, NAME)
+            self.cluster.api.delete(kind, None, self.name)
         wait_until(self._no_longer_called, "the API server to call no webhook", timeout=15)
 
     def stop(self):
@@ -177,7 +179,7 @@ class Installation:
         return access_flags(self.cluster, folder / "token", token)
 
     def _probe(self):
-        service = {**GOSSIP_RING, "metadata": {**GOSSIP_RING["metadata"], "namespace": "default"}}
+        service = {**GOSSIP_RING, "metadata": {**GOSSIP_RING["metadata"], "namespace": self.guarded_namespace}}
         return self.cluster.api.create(service, dry_run=True)
 
     def _calls(self):
@@ -205,7 +207,7 @@ class Installation:
         }
         if self._policy is not None:
             (folder / "policy.yaml").write_text(self._policy)
-            kustomization["configMapGenerator"] = [{"name": f"{NAME}-policy", "namespace": NAMESPACE,
+            kustomization["configMapGenerator"] = [{"name": f"{self.name}-policy", "namespace": NAMESPACE,
                                                     "behavior": "merge", "files": ["policy.yaml"]}]
         (folder / "kustomization.yaml").write_text(yaml.safe_dump(kustomization))
         return folder
@@ -219,4 +221,4 @@ class Installation:
 
     def _port_patch(self, kind, paths):
         operations = [{"op": "replace", "path": path, "value": self.port} for path in paths]
-        return {"target": {"kind": kind, "name": NAME}, "patch": json.dumps(operations)}
+        return {"target": {"kind": kind, "name": self.name}, "patch": json.dumps(operations)}

@@ -47,3 +47,13 @@ def tenants(namespace, overrides, name=None, labels=None):
             "metadata": {"name": name or unique("tenants"), "namespace": namespace,
                          "labels": tempo_labels() if labels is None else labels},
             "data": {"overrides.yaml": overrides}}
+
+
+def monitoring_kind(kind):
+    """The definition of a kind of the Prometheus Operator, which takes any fields."""
+    plural = f"{kind.lower()}s"
+    return {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
+            "metadata": {"name": f"{plural}.monitoring.coreos.com"},
+            "spec": {"group": "monitoring.coreos.com", "scope": "Namespaced", "names": {"kind": kind, "plural": plural},
+                     "versions": [{"name": "v1", "served": True, "storage": True, "schema": {
+                         "openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}}]}}

@@ -1,0 +1,132 @@
+"""The changes to an enforcing release that docs/install.md and docs/operations.md show, typed in as they are."""
+
+import json
+import re
+import secrets
+
+import pytest
+from harness.documented import Reader, sections, shell_blocks
+from harness.installation import NAME, NAMESPACE, Installation
+from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, monitoring_kind, tenants
+from harness.policy_check import checking_policies
+from harness.processes import wait_until
+from harness.release import INSTALLED
+
+INSTALL, OPERATE = sections("install.md"), sections("operations.md")
+NAMED_FILE = re.compile(r"^```yaml\n# (\S+)\n(.*?)^```$", re.DOTALL | re.MULTILINE)
+POLICY = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: default\nretention: [{max: 30d}]\n"
+
+
+class Staging(Installation):
+    name = namespace = "tempo-admission-staging"
+    guarded_namespace = "tempo-staging"
+
+
+@pytest.fixture
+def installation(cluster, folder):
+    cluster.kubectl("delete", INSTALLED, "--all", "--namespace", NAMESPACE)  # Other tests leave theirs.
+    installation = Installation(cluster, folder / f"documented-{secrets.token_hex(2)}")
+    yield installation
+    uninstall(installation)
+
+
+@pytest.fixture
+def staging(cluster, folder, installation):
+    staging = Staging(cluster, folder / "documented-staging")
+    staging.port = installation.port  # Both releases come from the reader's copy of the chart.
+    yield staging
+    uninstall(staging)
+
+
+@pytest.fixture
+def reader(cluster, installation):
+    """Has followed the numbered steps of docs/install.md until the webhook enforces."""
+    reader = Reader(cluster, installation.folder / "reader", installation.port)
+    reader.type(shell_blocks(INSTALL["2. Install in audit mode"])[0])
+    installation.run_pods()
+    follow(INSTALL["4. Enforce"], reader, installation)
+    return reader
+
+
+@pytest.fixture(scope="module")
+def prometheus_operator(cluster):
+    """The operator's two kinds, without their schemas or a controller."""
+    kinds = "\n".join(json.dumps(monitoring_kind(kind)) for kind in ("ServiceMonitor", "PrometheusRule"))
+    cluster.kubectl("create", "-f", "-", stdin=kinds)
+    wait_until(lambda: cluster.kubectl("get", "servicemonitors,prometheusrules", check=False).returncode == 0,
+               "the API server to serve the operator's kinds")
+    yield
+    cluster.kubectl("delete", "-f", "-", stdin=kinds)
+
+
+def uninstall(installation):
+    installation.stop()
+    installation.cluster.helm("uninstall", installation.name, "--namespace", installation.namespace, "--ignore-not-found")
+
+
+def follow(section, reader, installation):
+    """Saves the section's files, types its first commands, and replaces the pods."""
+    for name, text in NAMED_FILE.findall(section):
+        (reader.folder / name).write_text(text)
+    with checking_policies(installation.cluster, NAMESPACE, reader.folder / "hook"):
+        reader.type(shell_blocks(section)[0])
+    installation.roll_out()
+
+
+def test_two_releases_refuse_in_one_namespace_and_warn_in_another(cluster, reader, installation, staging):
+    for namespace in ("tempo-prod", "tempo-staging"):
+        cluster.kubectl("create", "namespace", namespace)
+    with checking_policies(cluster, staging.namespace, reader.folder / "staging-hook"):
+        follow(INSTALL["In some namespaces only"], reader, installation)
+    staging.run_pods()
+
+    def write_bad_tenants(namespace):
+        return cluster.api.create(tenants(namespace, BAD_OVERRIDES), dry_run=True)
+
+    assert write_bad_tenants("tempo-prod").code == 422
+    warned, unguarded = write_bad_tenants("tempo-staging"), write_bad_tenants("default")
+    assert warned.ok and any("rate_limit_byte" in warning for warning in warned.warnings)
+    assert unguarded.ok and not unguarded.warnings
+
+
+def test_a_policy_file_takes_effect_and_losses_stay_refused(cluster, reader, installation):
+    (reader.folder / "policy.yaml").write_text(POLICY)
+    follow(OPERATE["Changing the policy"], reader, installation)
+    namespace = cluster.create_namespace("policy-file")
+
+    def keeping(retention):
+        return tenants(namespace, f"{GOOD_OVERRIDES}    compaction: {{block_retention: {retention}}}\n", "runtime")
+
+    assert cluster.api.create(keeping("30d")).ok
+    longer, shorter = cluster.api.replace(keeping("90d")), cluster.api.replace(keeping("7d"))
+    assert not longer.ok and "tenants/above-maximum" in longer.message
+    assert not shorter.ok and "change/loses-traces" in shorter.message
+
+
+def test_the_log_says_who_changed_a_limit(cluster, reader, installation):
+    namespace = cluster.create_namespace("changed")
+    assert cluster.api.create(tenants(namespace, GOOD_OVERRIDES, "runtime")).ok
+    assert cluster.api.replace(tenants(namespace, GOOD_OVERRIDES.replace("1000000", "1500000"), "runtime")).ok
+    command, = shell_blocks(OPERATE["Who changed a limit"])
+    _, search = command.strip().split(" | ")  # Only a kubelet could answer the first half.
+
+    def lines_about_the_change():
+        (reader.folder / "log").write_text("".join(replica.process.output() for replica in installation.replicas))
+        return [line for line in reader.type(f"{search} < log", exit_codes=(0, 1)).splitlines() if '"1500000"' in line]
+
+    record = json.loads(wait_until(lines_about_the_change, "the change to be logged")[0])
+    assert record["user"] == cluster.kubectl("auth", "whoami", "--output=jsonpath={.status.userInfo.username}").stdout
+    assert [(change["old"], change["new"]) for change in record["tenantChanges"]] == [("1000000", "1500000")]
+
+
+def test_one_service_monitor_covers_the_webhook_and_the_scanner(cluster, prometheus_operator, reader, installation):
+    follow(OPERATE["Alerts and dashboard"], reader, installation)
+
+    def selected(kind, selector):
+        return json.loads(cluster.kubectl("get", kind, "--namespace", NAMESPACE, "--selector", selector, "--output=json").stdout)["items"]
+
+    monitor, = selected("servicemonitors", "release=kube-prometheus-stack")
+    labels = ",".join(f"{key}={value}" for key, value in monitor["spec"]["selector"]["matchLabels"].items())
+    assert {service["metadata"]["name"] for service in selected("services", labels)} == {NAME, f"{NAME}-scan"}
+    assert selected("prometheusrules", "release=kube-prometheus-stack")
+    assert selected("configmaps", "grafana_dashboard=1")
