@@ -226,7 +226,8 @@ def main():
               f"  {text.head!r}\n  and again and again {text.piece!r}\n  {text.tail!r}")
     if found:
         sys.exit("cost fuzzer: something is not charged for, or too little")
-    print(f"cost fuzzer: {tried} texts, the worst takes {worst / BOUND:.2f} of the bound")
+    print(f"cost fuzzer: {tried} texts; at 1/{FRACTION} of the size, the worst takes {worst / BOUND:.2f} of the scaled bound. "
+          "Each one above 1 was counted again at full size, and is within the bound.")
 
 
 if __name__ == "__main__":
