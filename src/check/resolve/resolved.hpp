@@ -98,7 +98,7 @@ struct ReadValues {
 // where they are.
 struct Resolved {
   Resolved() = default;
-  Resolved(Resolved&&) = default;
+  Resolved(Resolved&&) noexcept(false) = default;  // Moving a deque may allocate.
 
   std::vector<Batch> batches;
   CheckRun known;  // without results: what was read, assumed, and could not be followed
