@@ -45,14 +45,13 @@ constexpr const char* check_examples =
     "  tempo-admission check . --upgrade 3.0               # what an upgrade breaks\n"
     "  tempo-admission check . --fix --diff                # what --fix would change\n\n";
 
-// A subcommand completes on its own (parse_complete_callback): environment variables of other
-// commands are ignored. The command lives as long as `sub`.
+// The command lives as long as `sub`.
 template <class T>
 T& command_of(
     CLI::App& sub, std::optional<Command>& chosen,
     const std::function<void(T&)>& finish = [](T&) {}) {
   const auto command = std::make_shared<T>();
-  sub.parse_complete_callback([command, &chosen, finish] {
+  when_parsed(sub, [command, &chosen, finish] {
     finish(*command);
     chosen = *command;
   });
@@ -284,7 +283,7 @@ void add_check(CLI::App& sub, std::optional<Command>& chosen) {
          "Manifests, tempo.yaml, overrides or Helm values, known by their content; - is standard\n"
          "input; directories are searched for Tempo's files; a pattern may have **")
       ->type_name("");
-  sub.parse_complete_callback([check, &sub, &chosen] {
+  when_parsed(sub, [check, &sub, &chosen] {
     check->settings.given = given_settings(sub);
     if (check->files.empty() && check->explain.empty()) throw CLI::RequiredError("FILE");
     if (check->lists_endpoints) require_format_of_page("--endpoints", check->format);

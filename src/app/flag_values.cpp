@@ -107,6 +107,16 @@ void add_tempo_version(CLI::App& app, PolicyChoice& choice) {
       "Tempo version to check files for; it overrides the policy, the image and the version label");
 }
 
+// CLI11 2.4 silently drops a variable whose whole text fails its flag's check, even a valid list
+// (App::_process_env). This reads such a variable as its flag, which throws if it is bad.
+void read_dropped_twins(CLI::App& command) {
+  for (CLI::Option* option : command.get_options()) {
+    if (option->count() > 0 || option->get_envname().empty()) continue;
+    const char* text = std::getenv(option->get_envname().c_str());
+    if (text != nullptr && *text != '\0') option->add_result(text)->run_callback();
+  }
+}
+
 }  // namespace
 
 std::string environment_twin(const std::string& flag) {
@@ -115,6 +125,13 @@ std::string environment_twin(const std::string& flag) {
     name += c == '-' ? '_' : static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
   }
   return name;
+}
+
+void when_parsed(CLI::App& command, std::function<void()> finish) {
+  command.parse_complete_callback([&command, finish = std::move(finish)] {
+    read_dropped_twins(command);
+    finish();
+  });
 }
 
 CLI::Option* add_text(CLI::App& app, const std::string& flag, std::string& value,

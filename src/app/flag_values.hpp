@@ -25,6 +25,10 @@ namespace tempo_admission::app {
 // The environment variable of a flag: --tls-cert is TEMPO_ADMISSION_TLS_CERT.
 [[nodiscard]] std::string environment_twin(const std::string& flag);
 
+// Calls `finish` once the command's flags and their variables are read. A bad variable is refused
+// as its flag is, and the variables of other commands are ignored.
+void when_parsed(CLI::App& command, std::function<void()> finish);
+
 CLI::Option* add_text(CLI::App& app, const std::string& flag, std::string& value,
                       const std::string& help);
 

@@ -37,7 +37,7 @@ void add_backend_flags(CLI::App& sub, ProvisionCommand& command) {
 void add_provision(CLI::App& sub, std::optional<Command>& chosen) {
   const auto command = std::make_shared<ProvisionCommand>();
   command->policy.values = ValueFiles::left_out;
-  sub.parse_complete_callback([command, &chosen] { chosen = *command; });
+  when_parsed(sub, [command, &chosen] { chosen = *command; });
   begin_group(sub, "What to read");
   sub.add_option("-n,--namespace", command->settings.namespace_name, "Namespace of the ConfigMap")
       ->envname(environment_twin("--namespace"))

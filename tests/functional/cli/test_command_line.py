@@ -76,6 +76,14 @@ def test_the_environment_says_it_too_and_the_flag_wins(tmp_path):
     assert version("--tempo-version", "2.10") == "2.10"
 
 
+@pytest.mark.parametrize("command, flag", [
+    ("check", "mode"), ("check", "format"), ("check", "fail-on"), ("check", "upgrade"), ("tenants", "base")])
+def test_a_bad_twin_is_refused_as_its_flag_is(tmp_path, command, flag):
+    by_flag = run(command, tmp_path, f"--{flag}=nonsense")
+    by_twin = run(command, tmp_path, env={"TEMPO_ADMISSION_" + flag.upper().replace("-", "_"): "nonsense"})
+    assert (by_twin.returncode, by_twin.stderr) == (2, by_flag.stderr)
+
+
 def test_a_bad_twin_of_another_command_does_no_harm():
     assert run("version", env={"TEMPO_ADMISSION_FORMAT": "xml", "TEMPO_ADMISSION_DRAIN_DELAY": "soon"}).returncode == 0
 
