@@ -5,8 +5,9 @@ import pytest
 import yaml
 
 from harness.control_plane import ControlPlane
-from harness.installation import Installation
+from harness.installation import NAMESPACE, Installation
 from harness.processes import wait_until
+from harness.release import INSTALLED
 from harness.session import end_politely, folder_of
 from harness.tools import CACHE, make_certs
 
@@ -73,3 +74,12 @@ def install(cluster, folder):
 
     yield start
     stop()
+
+
+@pytest.fixture
+def documented_installation(cluster, folder):
+    """Does what the cluster would, once a page's command has installed the program."""
+    cluster.kubectl("delete", INSTALLED, "--all", "--namespace", NAMESPACE)  # Other tests leave theirs.
+    installation = Installation(cluster, folder / f"documented-{secrets.token_hex(2)}")
+    yield installation
+    installation.stop()

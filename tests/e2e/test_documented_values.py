@@ -2,7 +2,6 @@
 
 import json
 import re
-import secrets
 
 import pytest
 from harness.documented import Reader, sections, shell_blocks
@@ -10,7 +9,6 @@ from harness.installation import NAME, NAMESPACE, Installation
 from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, monitoring_kind, tenants
 from harness.policy_check import checking_policies
 from harness.processes import wait_until
-from harness.release import INSTALLED
 
 INSTALL, OPERATE = sections("install.md"), sections("operations.md")
 NAMED_FILE = re.compile(r"^```yaml\n# (\S+)\n(.*?)^```$", re.DOTALL | re.MULTILINE)
@@ -23,11 +21,9 @@ class Staging(Installation):
 
 
 @pytest.fixture
-def installation(cluster, folder):
-    cluster.kubectl("delete", INSTALLED, "--all", "--namespace", NAMESPACE)  # Other tests leave theirs.
-    installation = Installation(cluster, folder / f"documented-{secrets.token_hex(2)}")
-    yield installation
-    uninstall(installation)
+def installation(documented_installation):
+    yield documented_installation
+    uninstall(documented_installation)
 
 
 @pytest.fixture
@@ -36,6 +32,7 @@ def staging(cluster, folder, installation):
     staging.port = installation.port  # Both releases come from the reader's copy of the chart.
     yield staging
     uninstall(staging)
+    staging.stop()
 
 
 @pytest.fixture
@@ -60,7 +57,7 @@ def prometheus_operator(cluster):
 
 
 def uninstall(installation):
-    installation.stop()
+    installation.remove()
     installation.cluster.helm("uninstall", installation.name, "--namespace", installation.namespace, "--ignore-not-found")
 
 

@@ -1,14 +1,13 @@
 """docs/install.md, docs/operations.md and the chart's page, typed in as they are: two stories, each in its order."""
 
 import re
-import secrets
 import shutil
 
 import pytest
 
 from harness import charts
 from harness.documented import Reader, sections, shell_blocks
-from harness.installation import CONFIGURATIONS, NAME, NAMESPACE, Installation
+from harness.installation import CONFIGURATIONS, NAME, NAMESPACE
 from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, SERVES_METRICS, service, tenants
 from harness.policy_check import checking_policies
 from harness.processes import wait_until
@@ -28,13 +27,10 @@ AGAIN = f"kubectl apply -k {FOLDER}"
 
 
 @pytest.fixture
-def installation(cluster, folder):
+def installation(cluster, documented_installation):
     """What the cluster does once a command has installed the program."""
     cluster.api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "tempo"}})
-    cluster.kubectl("delete", INSTALLED, "--all", "--namespace", NAMESPACE)  # other tests leave theirs
-    installation = Installation(cluster, folder / f"documented-{secrets.token_hex(2)}")
-    yield installation
-    installation.stop()
+    return documented_installation
 
 
 def test_helm_works_as_written_from_the_first_command_to_the_last(cluster, folder, installation):

@@ -2,29 +2,24 @@
 
 import contextlib
 import re
-import secrets
 
 import pytest
 
 from harness.documented import Reader, sections
-from harness.installation import NAMESPACE, Installation
+from harness.installation import NAMESPACE
 from harness.policy_check import checking_policies
 from harness.processes import wait_until
-from harness.release import INSTALLED
 
 BLOCK = re.compile(r"^```(sh)?\n(.*?)^```$", re.DOTALL | re.MULTILINE)
 
 
 @pytest.fixture
-def installation(cluster, folder):
+def installation(cluster, documented_installation):
     """What the cluster does once a command has installed the program."""
-    cluster.kubectl("delete", INSTALLED, "--all", "--namespace", NAMESPACE)  # other tests leave theirs
     if cluster.api.get("Namespace", None, "tempo").ok:  # so do they with a namespace that the page creates
         cluster.kubectl("delete", "namespace", "tempo", "--wait=false")
         cluster.finalize_namespace("tempo")
-    installation = Installation(cluster, folder / f"tutorial-{secrets.token_hex(2)}")
-    yield installation
-    installation.stop()
+    return documented_installation
 
 
 def after(command, installation):
