@@ -155,6 +155,11 @@ class LayerReader {
          .only_value = within_subchart(value_set_by(parameter), release_.subchart)});
   }
 
+  void add_unread_text(Place place, std::string reason) {
+    add_gap(std::move(place), std::move(reason));
+    merged_.gaps.back().is_unread_text = true;
+  }
+
   void add_layer(const Layer& layer) {
     const std::string& file = layer.address.file;
     const bool is_file = !layer.address.document && layer.address.steps.empty();
@@ -163,10 +168,10 @@ class LayerReader {
       return add_text(layer, layer.text.value_or(std::string(documents_.text(file).value_or(""))),
                       documents_.position(file, std::max(layer.line, 1U)));
     if (is_file && is_unread_template(layer))
-      return add_gap({file}, "is a template; render it first");
+      return add_unread_text({file}, "is a template; render it first");
     if (const Documents::Parsed& parsed = documents_.parsed(file); !parsed) {
       if (documents_.text(file)) merged_.failures.push_back(describe(file, parsed.error()));
-      return add_gap({file}, "its values cannot be read");
+      return add_unread_text({file}, "its values cannot be read");
     }
     if (const Value* value = documents_.find(layer.address)) add_value(layer, *value);
   }
@@ -212,7 +217,8 @@ class LayerReader {
       return;
     const bool is_template =
         has_template(text) || (layer.variables && !expand(text, *layer.variables).unknown.empty());
-    add_gap(place, is_template ? "is a template; render it first" : "its values cannot be read");
+    add_unread_text(place,
+                    is_template ? "is a template; render it first" : "its values cannot be read");
     if (is_template) return;
     const Place at = documents_.place(why.position);
     why.position.line = at.line;
@@ -225,7 +231,7 @@ class LayerReader {
     if (layer.parameter.empty()) {
       const Value value = texts_.read_made(text, start);
       if (value.kind != NodeKind::mapping)
-        add_gap(documents_.place(start), "its values cannot be read");
+        add_unread_text(documents_.place(start), "its values cannot be read");
       return add_mapping(layer, value, false);
     }
     const auto value = filled(text, layer);

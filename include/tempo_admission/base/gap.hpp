@@ -40,6 +40,7 @@ struct Gap {
   std::optional<Renderer> closed_by = {};  // the real program knows what is missing here
   bool is_of_unknown_chart = false;        // the file is for a chart whose templates are not known
   std::string only_value = {};  // the path in the values, if only that one value is not known
+  bool is_unread_text = false;  // the file at `place` has settings that were not read at all
 
   friend bool operator==(const Gap&, const Gap&) = default;
 };

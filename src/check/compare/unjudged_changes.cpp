@@ -47,6 +47,8 @@ std::map<std::string, std::string> unjudged_files(const State& state) {
   for (const std::string& file : state.unjudged) files.emplace(state.name_of(file), file);
   for (const Installed& one : state.installed.tempos) {
     if (one.setup.gaps.empty()) continue;
+    for (const Gap& gap : one.setup.gaps)
+      if (gap.is_unread_text) files.emplace(state.name_of(gap.place.file), gap.place.file);
     for (const std::string& file : files_behind(one)) {
       const std::string name = state.name_of(file);
       if (is_unread(one) || is_encrypted(state.read(name).value_or(""))) files.emplace(name, file);

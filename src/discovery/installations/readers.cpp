@@ -235,11 +235,14 @@ class ReaderSurvey {
     const Place place = mounted.file.empty() ? mounted.entry->place : Place{mounted.file};
     if (mounted.store != nullptr) add_gaps_of_store(mounted, place, installation);
     used_.insert(mounted.file);
-    if (repository_.facts_of(mounted.file).content == Content::unrendered)
-      installation.gaps.push_back({place, "is a template; render it first", Lack::file});
-    else if (file.file.empty())
+    const auto add_unread_text = [&](const char* reason) {
       installation.gaps.push_back(
-          {place, "its text is in a kustomization; check what kustomize build prints", Lack::file});
+          {.place = place, .reason = reason, .lack = Lack::file, .is_unread_text = true});
+    };
+    if (repository_.facts_of(mounted.file).content == Content::unrendered)
+      add_unread_text("is a template; render it first");
+    else if (file.file.empty())
+      add_unread_text("its text is in a kustomization; check what kustomize build prints");
     else
       installation.files.push_back(std::move(file));
   }
