@@ -45,15 +45,15 @@ CheckResult result_for(const Installed& one, const CheckOptions& options) {
   return result;
 }
 
-// Objects without a namespace are read as if they were in "default", so that name says nothing.
-std::string named_namespace(const Installed& one) {
+// Helm renders a release without a namespace into "default", so that name excludes no confirmation.
+std::string namespace_for_confirmations(const Installed& one) {
   const std::string space = one.namespace_name();
   return space == "default" ? "" : space;
 }
 
 bool changes_namespace(const Pairing& pair) {
-  const std::string before = named_namespace(*pair.before);
-  const std::string after = named_namespace(*pair.after);
+  const std::string before = pair.before->namespace_name();
+  const std::string after = pair.after->namespace_name();
   return !before.empty() && !after.empty() && before != after;
 }
 
@@ -106,7 +106,7 @@ class Comparer {
   void add_losses(const Pairing& pair, const policy::Setup& before, CheckResult& result) const {
     const Installed& one = *pair.after;
     const policy::Setup after = settled_setup(policy_, options_.tempo, one);
-    std::string space = named_namespace(one);
+    std::string space = namespace_for_confirmations(one);
     if (space.empty() && options_.names_namespace()) space = options_.namespace_name;
     const policy::Change change{.before = before,
                                 .after = after,

@@ -2,7 +2,7 @@
 
 import pytest
 from changed_installations import NOT_KNOWN, PullRequest, Tempo, codes, compose_project
-from repositories import helmfile
+from repositories import flux, helmfile
 
 
 def templated_values(retention, replicas):
@@ -19,3 +19,12 @@ def templated_tenants(retention, replicas):
 def test_a_retention_in_a_template_of_an_installation_is_compared(tmp_path, files):
     assert codes(PullRequest(tmp_path / "cut", files("960h", 1), files("96h", 1)).said()) == [NOT_KNOWN]
     assert PullRequest(tmp_path / "harmless", files("960h", 1), files("960h", 2)).said() == []
+
+
+@pytest.mark.parametrize(("before", "after", "expected"), [
+    ("default", "observe", [NOT_KNOWN]), ("observe", "default", [NOT_KNOWN]), ("default", "default", []), ("", "observe", [])])
+def test_a_claim_stays_behind_in_the_namespace_default_too(tmp_path, before, after, expected):
+    def release(namespace):
+        return {"release.yaml": flux("2.2.4", chart="tempo", namespace=namespace, values={"persistence": {"enabled": True}})}
+
+    assert codes(PullRequest(tmp_path, release(before), release(after)).said()) == expected
