@@ -57,7 +57,7 @@ class TenantFindings {
   void withhold_edits() { withholds_edits_ = true; }
   // True if no further error would be kept: the verdict is known, and looking for more of them only
   // costs time.
-  [[nodiscard]] bool is_full() const { return kept_[1] >= max_findings; }
+  [[nodiscard]] bool is_full() const { return kept_[1] >= cap_; }
   // Says that the budget ended in keys that are not the rule's: that search has its own verdict.
   void excuse_spent_effort() { covers_spent_effort_ = true; }
   // True after that, or if yaml/too-costly was noted, whether or not it was kept.

@@ -98,3 +98,21 @@ def test_every_format_passes_and_counts(check):
 def test_what_cannot_be_compared_is_an_error(tmp_path, arguments, message):
     done = run("check", *arguments, cwd=tmp_path)
     assert done.returncode == 2 and message in done.stderr.decode() and done.stdout == b""
+
+
+def rates(**by_tenant):
+    blocks = [f"  {name}: {{ingestion: {{rate_limit_bytes: {rate}, burst_size_bytes: 900}}}}\n" for name, rate in by_tenant.items()]
+    return {"overrides.yaml": "overrides:\n" + "".join(blocks)}
+
+
+@pytest.fixture
+def limited(policy):
+    rule = "{name: overrides, limits: [{path: ingestion.rate_limit_bytes, max: 500}]}"
+    return [".", "--format", "json", "--policy", policy(f"extends: default\ntenants: [{rule}]\n")]
+
+
+@pytest.mark.parametrize("old", [3, 250])
+def test_the_cap_on_a_policys_errors_decides_nothing(check, limited, old):
+    above = dict.fromkeys(MANY[:old], 600)
+    assert counts(check(rates(**above), rates(**above, last=600), *limited)) == (1, 1, old)
+    assert counts(check(rates(**above), rates(**above | {"t0": 400}), *limited)) == (0, 0, old - 1)
