@@ -89,6 +89,7 @@ bool is_plain(const yaml::Node& node) {
 }  // namespace
 
 void Passage::add(Diagnostic change) {
+  change.tenant_name = tenant_;
   if (known_.emplace(change.position, change.code).second) changes_.push_back(std::move(change));
 }
 
@@ -102,6 +103,20 @@ bool Passage::pass(Value& value, const std::string& field, int depth) {
   pass_number(value);
   compare_text(value, field);
   return true;
+}
+
+bool Passage::pass_tenants(Value& tenants) {
+  if (tenants.kind != NodeKind::mapping) return pass(tenants, "");
+  bool can_be_written = true;
+  for (Member& tenant : tenants.members) can_be_written &= pass_limits(tenant, tenant.key);
+  return can_be_written;
+}
+
+bool Passage::pass_limits(Member& limits, const std::string& tenant) {
+  tenant_ = tenant;
+  const bool can_be_written = pass_member(limits, "", 0);
+  tenant_.clear();
+  return can_be_written;
 }
 
 bool Passage::pass_member(Member& member, const std::string& field, int depth) {

@@ -24,6 +24,10 @@ class Passage {
   // `field`: the path below the tenant; the mapping of tenants has none.
   [[nodiscard]] bool pass(yaml::Value& value, const std::string& field, int depth = 0);
 
+  // The same for a mapping of tenants. Each change names its tenant.
+  [[nodiscard]] bool pass_tenants(yaml::Value& tenants);
+  // The same for the limits of one tenant; an empty name stands for limits that several share.
+  [[nodiscard]] bool pass_limits(yaml::Member& limits, const std::string& tenant);
   // What was changed, each place once.
   [[nodiscard]] Diagnostics take_changes() { return std::move(changes_); }
 
@@ -39,6 +43,7 @@ class Passage {
 
   const Texts& texts_;
   bool (*takes_text_)(std::string_view);
+  std::string tenant_;  // whose limits are being passed
   Diagnostics changes_;
   std::set<std::tuple<Position, std::string>> known_;  // by code: aliases lead here again
 };

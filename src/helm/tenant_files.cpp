@@ -109,7 +109,7 @@ class Renderer {
     const bool has_tenants = found.row->meaning == Meaning::tenants;
     Passage passage(texts_, has_tenants ? settings_.takes_text : nullptr);
     yaml::WrittenValue written;
-    if (passage.pass(value, "")) written = yaml::write_as_go(value);
+    if (passage.pass_tenants(value)) written = yaml::write_as_go(value);
     file.changes = passage.take_changes();
     if (has_tenants && is_text(&value))
       file.changes.push_back(diagnostic(code::values_one_string, file.position,

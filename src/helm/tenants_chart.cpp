@@ -223,9 +223,9 @@ class LimitsRenderer {
   }
 
   // The limits as the template gets them. Helm may have changed their key, too.
-  Member passed(const Member& limits) {
+  Member passed(const Member& limits, const std::string& tenant = {}) {
     Value holder{.kind = NodeKind::mapping, .members = {limits}};
-    if (!passage_.pass(holder, "")) can_be_written_ = false;
+    if (!passage_.pass_limits(holder.members.front(), tenant)) can_be_written_ = false;
     drop_nulls(holder);
     return std::move(holder.members.front());
   }
@@ -236,7 +236,7 @@ class LimitsRenderer {
   }
 
   void add_own(const std::string& tenant, const Member& limits) {
-    lay_over(own_[tenant], passed(limits));
+    lay_over(own_[tenant], passed(limits, tenant));
   }
 
   void write(const Value& file) {

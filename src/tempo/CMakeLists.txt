@@ -48,6 +48,7 @@ add_room(tempo
     declared/label_matchers.cpp
     declared/name.cpp
     declared/objects.cpp
+    declared/owners.cpp
     declared/reader.cpp
     declared/report.cpp
     declared/rules.cpp

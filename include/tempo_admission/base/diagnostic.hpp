@@ -71,6 +71,8 @@ struct Diagnostic {
   std::string no_edits_because = {};
   // An index into the tenants of the file. The path cannot tell, because a name may imitate a path.
   std::uint32_t tenant = no_tenant;
+  // The tenant by name, for suppressions; empty if the finding concerns none, or several.
+  std::string tenant_name = {};
   std::uint32_t part = 0;  // the index of the text, if several texts are checked as one file
   // The fields of tempo.yaml that the hint quotes with their whole paths. Where the user writes
   // something else than that file, such as Helm values, each is replaced by its name there.

@@ -35,9 +35,8 @@ struct Concern {
   std::string_view namespace_name = {};
 };
 
-// Borrows from its arguments. `tenant` is empty if the finding concerns none.
-[[nodiscard]] Concern concern_of(const Diagnostic& finding, std::string_view tenant,
-                                 std::string_view namespace_name);
+// Borrows from its arguments.
+[[nodiscard]] Concern concern_of(const Diagnostic& finding, std::string_view namespace_name);
 
 // Gives the finding the policy's severity, and returns the suppression that turns it off, or null.
 // What stops Tempo stays an error.

@@ -43,8 +43,8 @@ policy::Finding Rollout::finding(std::string_view field, Diagnostic what) const 
 }
 
 policy::Finding* Rollout::add(std::string_view field, Diagnostic what) {
-  const policy::Suppression* const suppression = policy::weigh(
-      policy, what, policy::concern_of(what, {}, request.namespace_name), options().now);
+  const policy::Suppression* const suppression =
+      policy::weigh(policy, what, policy::concern_of(what, request.namespace_name), options().now);
   if (suppression == nullptr)
     return &decision.findings.emplace_back(finding(field, std::move(what)));
   decision.suppressed.push_back({finding(field, std::move(what)), suppression->reason});

@@ -99,7 +99,7 @@ Judged judge(const policy::Policy& policy, const CheckOptions& options, const Re
   note_double_scrapes(judged.run.endpoints, results_of(judged.verdicts), scales);
   for (const TenantTwice& twice : tenants_twice(policy, resolved.batches))
     for (CheckResult* result : results_of({&judged.verdicts[twice.batch], 1}))
-      scales.add({twice.finding}, *result, twice.tenant);
+      scales.add({twice.finding}, *result);
   return judged;
 }
 

@@ -91,6 +91,18 @@ std::string advice_on_webhook(const CheckResult& of_tempo, const CheckResult& of
          "\" in its rule '" + refusal.rule + "', or use the chart for this Tempo";
 }
 
+Diagnostic as_refusal_of_webhook(const CheckResult& of_tempo, const CheckResult& of_webhook,
+                                 const policy::Finding& refusal) {
+  const Diagnostic& cause = refusal.what;
+  Diagnostic what = diagnostic(code::manifest_webhook_refuses, cause.position,
+                               "the webhook would refuse this: " + cause.message,
+                               advice_on_webhook(of_tempo, of_webhook, refusal), cause.path);
+  what.tenant_name = cause.tenant_name;
+  // Nobody knows whether this Tempo loads the file, so the webhook may be right.
+  if (has_newer_field(of_tempo)) what.severity = Severity::warning;
+  return what;
+}
+
 }  // namespace
 
 Result<std::optional<Answer>> ReadingJudge::judge(const Reading& reading, const View& view) {
@@ -155,17 +167,13 @@ void ReadingJudge::add_refusal_of_webhook(Answer& answer) {
   const Gaps gaps = options_.tempo.is_stored ? Gaps() : Gaps(reading.setup.gaps);
   forget_variables(seen, gaps);
   soften(seen.result, gaps);
-  const auto refusal =
-      std::ranges::find_if(seen.result.findings, policy::denies, &ReportedFinding::finding);
-  if (refusal == seen.result.findings.end()) return;
-  Diagnostic& what = refusal->finding.what;
-  what = diagnostic(code::manifest_webhook_refuses, what.position,
-                    "the webhook would refuse this: " + what.message,
-                    advice_on_webhook(result, seen.result, refusal->finding), what.path);
-  // Nobody knows whether this Tempo loads the file, so the webhook may be right.
-  if (has_newer_field(result)) what.severity = Severity::warning;
-  answer.texts.merge(seen.texts);
-  scales_.add(std::move(*refusal), result);
+  // The first refusal that is not suppressed stands for the rest.
+  for (ReportedFinding& refusal : seen.result.findings) {
+    if (!policy::denies(refusal.finding)) continue;
+    refusal.finding.what = as_refusal_of_webhook(result, seen.result, refusal.finding);
+    answer.texts.merge(seen.texts);
+    if (scales_.add(std::move(refusal), result)) return;
+  }
 }
 
 // Only a gateway in a ConfigMap can be without an answer so far.

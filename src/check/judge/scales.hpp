@@ -18,9 +18,8 @@ class Scales {
       : policy_(std::move(policy)), now_(now) {}
 
   // Adds the finding with the policy's severity. Returns false if it is suppressed instead.
-  // `tenant` is empty if the finding concerns none.
-  bool add(ReportedFinding found, CheckResult& result, std::string_view tenant = {}) const {
-    const auto concern = policy::concern_of(found.finding.what, tenant, result.namespace_name);
+  bool add(ReportedFinding found, CheckResult& result) const {
+    const auto concern = policy::concern_of(found.finding.what, result.namespace_name);
     if (const auto* suppression = policy::weigh(policy_, found.finding.what, concern, now_)) {
       result.suppressed.push_back({std::move(found), suppression->reason});
       ++result.suppressed_count;

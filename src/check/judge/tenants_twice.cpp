@@ -18,13 +18,16 @@ namespace {
 
 policy::Finding tenant_twice(const tempo::Tenant& tenant, const std::string& key,
                              const std::string& other) {
-  return {.rule = "check",
-          .mode = policy::Mode::warn,
-          .key = key,
-          .what = diagnostic(code::manifest_tenant_twice, tenant.position,
-                             "tenant '" + tenant.name + "' is also in the ConfigMap '" + other +
-                                 "' of this release: Tempo reads one of them",
-                             "remove it from the one that Tempo does not mount", tenant.name)};
+  policy::Finding finding{
+      .rule = "check",
+      .mode = policy::Mode::warn,
+      .key = key,
+      .what = diagnostic(code::manifest_tenant_twice, tenant.position,
+                         "tenant '" + tenant.name + "' is also in the ConfigMap '" + other +
+                             "' of this release: Tempo reads one of them",
+                         "remove it from the one that Tempo does not mount", tenant.name)};
+  finding.what.tenant_name = tenant.name;
+  return finding;
 }
 
 }  // namespace
@@ -42,8 +45,7 @@ std::vector<TenantTwice> tenants_twice(const policy::Policy& policy,
         const bool are_deployed_together = discovery::are_on_one_path(
             batches[first.batch].source->file, batches[file.batch].source->file);
         if (first.config_map != file.config_map && are_deployed_together)
-          found.push_back(
-              {file.batch, tenant.name, tenant_twice(tenant, file.key, first.config_map)});
+          found.push_back({file.batch, tenant_twice(tenant, file.key, first.config_map)});
       }
     }
   }

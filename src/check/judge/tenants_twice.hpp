@@ -12,7 +12,6 @@ namespace tempo_admission::check {
 
 struct TenantTwice {
   std::size_t batch = 0;  // of the later ConfigMap, by its number
-  std::string tenant;
   policy::Finding finding;
 };
 

@@ -9,7 +9,7 @@
 #include <utility>
 
 #include <limits>
-#include "policy/judge/comparison_cost.hpp"
+#include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -26,6 +26,7 @@ constexpr std::string_view only_tenant = "single-tenant";
 constexpr std::string_view wildcard_tenant = "*";
 
 constexpr std::uint64_t for_compared_name = 50;  // instructions
+constexpr std::uint64_t findings_of_tenant = 3;  // at most
 constexpr std::uint64_t config_searches = 4;     // passes over what tempo.yaml sets
 
 // Not lost: Tempo takes them from the defaults all the same (getOverridesForUser and its callers in
@@ -60,8 +61,11 @@ bool is_zero(const tempo::FieldValue& value) {
 
 Diagnostic warning_of(const FindingInfo& info, std::string message, const tempo::Tenant* tenant,
                       std::string hint) {
-  return diagnostic(info, tenant == nullptr ? Position{} : tenant->position, std::move(message),
-                    std::move(hint), tenant == nullptr ? "" : tenant->name);
+  Diagnostic what = diagnostic(info, {}, std::move(message), std::move(hint));
+  if (tenant == nullptr) return what;
+  what.position = tenant->position;
+  what.path = what.tenant_name = tenant->name;
+  return what;
 }
 
 // True if a reference may bring the field: one in place of a key or of a block around it.
@@ -83,20 +87,24 @@ bool is_on(const ReadConfig& config, std::string_view path) {
 void check_multitenancy(const BothFiles& files, Diagnostics& found) {
   const auto is_on_in_file = [&](std::string_view path) { return is_on(files.config, path); };
   if (tempo::has_multitenancy(is_on_in_file, files.containers) != false) return;
-  const auto first = std::ranges::find_if(files.tenants, [](const tempo::Tenant& tenant) {
-    return tenant.name != only_tenant && tenant.name != wildcard_tenant;
-  });
-  if (first == files.tenants.end()) return;
   const bool has_flag = std::ranges::any_of(files.containers, [](const TempoContainer& one) {
     return one.may_set("multitenancy.enabled");
   });
   const std::string turn_on =
       has_flag ? "set the flag -multitenancy.enabled=true" : "set 'multitenancy_enabled' to true";
-  found.push_back(warning_of(code::configmap_single_tenant,
-                             "this tenant is never used, because multitenancy is off: every span "
-                             "belongs to the tenant 'single-tenant'",
-                             &*first, turn_on + ", or name it single-tenant"));
-  if (!has_flag) found.back().hint_paths = {"multitenancy_enabled"};
+  // The cause is one, so the first tenant that is not suppressed stands for the rest.
+  std::optional<Diagnostic> what;
+  for (const tempo::Tenant& tenant : files.tenants) {
+    if (tenant.name == only_tenant || tenant.name == wildcard_tenant) continue;
+    what = warning_of(code::configmap_single_tenant,
+                      "this tenant is never used, because multitenancy is off: every span "
+                      "belongs to the tenant 'single-tenant'",
+                      &tenant, turn_on + ", or name it single-tenant");
+    if (!files.findings.suppresses(*what)) break;
+  }
+  if (!what) return;
+  if (!has_flag) what->hint_paths = {"multitenancy_enabled"};
+  found.push_back(*std::move(what));
 }
 
 // The last part of a path; "" of a value that only the environment knows.
@@ -281,8 +289,10 @@ std::uint64_t steps_for(const BothFiles& files, std::size_t defaults_set) {
   const auto& config = files.config.as_tenant;
   std::uint64_t instructions =
       (config.fields.size() + config.placeholders.size()) * config_searches * for_compared_name;
+  const std::uint64_t for_suppressions = findings_of_tenant * files.findings.cost_of_suppressions();
   for (const auto& tenant : files.tenants)
-    instructions += for_tenant + defaults_set * for_field + for_forwarders(files, tenant) +
+    instructions += for_tenant + for_suppressions + defaults_set * for_field +
+                    for_forwarders(files, tenant) +
                     tenant.fields.size() * (defaults_set + 1) * for_compared_name;
   return steps_of(instructions);
 }
@@ -324,7 +334,8 @@ Diagnostics check_against_setup(const ConfigMapUnderRule& config_map, std::strin
   ReadConfig config{{}, config_contents(text->bytes, settings, version.others)};
   config.as_tenant.fields = std::move(config.contents.fields);
   config.as_tenant.placeholders = std::move(config.contents.placeholders);
-  const BothFiles files{.config = config,
+  const BothFiles files{.findings = config_map.findings,
+                        .config = config,
                         .tenants = tenants,
                         .key = key,
                         .containers = review.setup.containers,

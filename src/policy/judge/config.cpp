@@ -4,8 +4,8 @@
 #include <utility>
 #include <vector>
 
-#include "policy/judge/comparison_cost.hpp"
 #include "policy/judge/config_map_text.hpp"
+#include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/field_limits.hpp"
 #include "policy/tenants/tenant_changes.hpp"
 #include "policy/tenants/tenant_fields.hpp"

@@ -25,7 +25,7 @@ void ConfigMapUnderRule::note_lowered() {
 }
 
 void ConfigMapUnderRule::judge_diff(FileDiff& diff) {
-  check_changes(rule, diff, request, announced(), findings);
+  check_changes(rule, diff, request, announced(), findings, readings.after.effort());
   std::ranges::move(diff.changes, std::back_inserter(decision.changes));
 }
 

@@ -6,9 +6,9 @@
 #include <tuple>
 #include <utility>
 
-#include "policy/judge/comparison_cost.hpp"
 #include "policy/judge/kept_elsewhere.hpp"
 #include "policy/tenants/change_control.hpp"
+#include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/revocation.hpp"
 #include "policy/tenants/tenant_names.hpp"
 
@@ -115,8 +115,13 @@ class DeclaredJudge {
       if (text->fault) note_content(text->key, *text->fault);
     for (const auto& what : judgement.diagnostics)
       findings_.note_old_if(is_old(what), judgement.keys[what.part], what);
-    findings_.note_unlisted(new_texts_.front()->key, judgement, config_map_.readings.after.effort(),
-                            [&](const auto& finding) { return is_old(finding); });
+    findings_.note_unlisted(
+        new_texts_.front()->key, judgement, config_map_.readings.after.effort(),
+        [&](const auto& finding) { return is_old(finding); },
+        [&](std::uint32_t index) {
+          return index == no_tenant ? std::string_view()
+                                    : std::string_view(judgement.tenants[index]);
+        });
     judge_names(judgement);
     // A token under a wrong key is just as readable there, base64 or not.
     const auto& request = config_map_.request;

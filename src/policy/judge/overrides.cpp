@@ -5,12 +5,12 @@
 #include <string_view>
 #include <utility>
 
-#include "policy/judge/comparison_cost.hpp"
 #include "policy/judge/config_beside.hpp"
 #include "policy/judge/kept_elsewhere.hpp"
 #include "policy/judge/legacy_setting.hpp"
 #include "policy/judge/tenant_diff.hpp"
 #include "policy/tenants/change_control.hpp"
+#include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/field_limits.hpp"
 #include "policy/tenants/ratchet.hpp"
 #include "policy/tenants/tenant_names.hpp"
@@ -147,23 +147,22 @@ class OverridesJudge {
             effort.spend(steps_to_compare(judgement, rule.changes), comparing));
   }
 
-  void note_with_way_out(bool is_old, const std::string& key, const Diagnostic& what,
-                         std::string_view tenant) {
-    const auto advised = with_way_out(config_map_, what);
-    findings_.note_old_if(is_old, key, advised ? *advised : what, tenant);
-  }
-
   void note_content(const ConfigMapText& text, const tempo::OverridesJudgement& judgement,
                     const Ratchet& ratchet) {
     const auto note = [&](const Diagnostic& what, const tempo::Tenant* tenant) {
-      const auto name = tenant ? std::string_view(tenant->name) : std::string_view();
-      note_with_way_out(ratchet.is_old(what, tenant), text.key, what, name);
+      Diagnostic advised = with_way_out(config_map_, what).value_or(what);
+      if (tenant) advised.tenant_name = tenant->name;
+      findings_.note_old_if(ratchet.is_old(what, tenant), text.key, std::move(advised));
     };
     findings_.reserve(judgement.diagnostics.size());
     for (const auto& what : judgement.diagnostics) note(what, judgement.tenant_of(what.tenant));
     findings_.note_unlisted(
         text.key, judgement, after_.effort(),
-        [&](const auto& finding) { return ratchet.is_old(finding); }, judgement.tenants);
+        [&](const auto& finding) { return ratchet.is_old(finding); },
+        [&](std::uint32_t index) {
+          const tempo::Tenant* tenant = judgement.tenant_of(index);
+          return tenant ? std::string_view(tenant->name) : std::string_view();
+        });
     if (!is_readable(judgement)) return;
     if (judgement.hides_tenants)
       for (const auto& what : check_hidden_tenants(config_map_.rule)) note(what, nullptr);

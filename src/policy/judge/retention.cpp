@@ -11,7 +11,6 @@
 #include "policy/change/keeping.hpp"
 #include "policy/change/read_keeping.hpp"
 #include "policy/change/settings.hpp"
-#include "policy/judge/comparison_cost.hpp"
 #include "policy/judge/config_map_text.hpp"
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/readings.hpp"
@@ -19,6 +18,7 @@
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
+#include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/suppressor.hpp"
 #include "policy/tenants/tenant_findings.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
@@ -183,12 +183,13 @@ class RetentionJudge {
   // Warnings must not crowd out an error, so only errors end the search.
   bool note(RetentionFinding found) {
     Diagnostic& what = found.what;
+    what.tenant_name = found.tenant;
     if (what.severity == Severity::error) what.severity = severity_of(judged_.model, what);
     if (found.is_old) mark_as_old(what);
     const bool is_error = what.severity == Severity::error;
     Finding finding{
         .rule = judged_.rule.name, .mode = limit_.mode, .key = key_, .what = std::move(what)};
-    if (suppressor_.takes(finding, found.tenant, retention_path)) return true;
+    if (suppressor_.takes(finding, retention_path)) return true;
     if ((is_error ? errors_ : warnings_)++ < cap_)
       judged_.decision.findings.push_back(std::move(finding));
     return errors_ < cap_;

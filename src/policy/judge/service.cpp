@@ -323,7 +323,7 @@ class ServiceJudge {
                     .what = std::move(what),
                     .missing = std::move(missing),
                     .step = advice.step};
-    if (!suppressor_.takes(finding, {})) decision_.findings.push_back(std::move(finding));
+    if (!suppressor_.takes(finding)) decision_.findings.push_back(std::move(finding));
   }
 
   const Review& review_;

@@ -9,12 +9,12 @@
 #include <utility>
 #include <vector>
 
-#include "policy/judge/comparison_cost.hpp"
 #include "policy/judge/config_map_text.hpp"
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/readings.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
+#include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/tenant_changes.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/tempo/overrides.hpp"

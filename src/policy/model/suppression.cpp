@@ -37,8 +37,8 @@ bool Suppression::has_expired(std::optional<std::chrono::sys_seconds> now) const
   return until && (!now || *now >= *until + std::chrono::days(1));
 }
 
-Concern concern_of(const Diagnostic& finding, std::string_view tenant,
-                   std::string_view namespace_name) {
+Concern concern_of(const Diagnostic& finding, std::string_view namespace_name) {
+  const std::string_view tenant = finding.tenant_name;
   std::string_view path = finding.path;
   if (!tenant.empty() && path.starts_with(tenant))
     path.remove_prefix(std::min(tenant.size() + 1, path.size()));

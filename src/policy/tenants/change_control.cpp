@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <utility>
 
 #include "policy/model/limit_value.hpp"
+#include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/field_limits.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -25,16 +27,40 @@ std::string name_list(const std::vector<std::string>& names) {
   return list;
 }
 
-// At most one more than is kept.
-std::vector<std::string> not_announced(const ChangeRules& rules,
-                                       const std::vector<std::string>& removed,
-                                       AnnouncedRemovals& announced) {
+bool are_announced(const ChangeRules& rules, const std::vector<std::string>& removed,
+                   AnnouncedRemovals& announced) {
   const auto& names = announced.in(rules.removal_annotation);
-  std::vector<std::string> missing;
-  for (const auto& tenant : removed)
-    if (missing.size() <= max_findings && !names.contains(tenant)) missing.push_back(tenant);
-  return missing;
+  return std::ranges::all_of(removed, [&](const auto& tenant) { return names.contains(tenant); });
 }
+
+// Notes findings about single tenants, of each code one more than is kept. Suppressed ones cost
+// effort instead, because they must not use up the place of another tenant's error.
+class ChangeFindings {
+ public:
+  ChangeFindings(const std::string& key, TenantFindings& findings, Effort& effort)
+      : key_(key), findings_(findings), effort_(effort) {}
+
+  [[nodiscard]] bool wants(const FindingInfo& info) {
+    return !is_over_budget_ && noted_[info.code] <= max_findings;
+  }
+
+  void note(const std::string& tenant, Diagnostic what) {
+    what.tenant_name = tenant;
+    if (findings_.suppresses(what))
+      is_over_budget_ = !effort_.spend(steps_of(for_finding + 2 * findings_.cost_of_suppressions()),
+                                       "leaving findings out");
+    else if (++noted_[find_finding(what.code)->code] > max_findings)
+      findings_.leave_rest();
+    findings_.note(key_, std::move(what));
+  }
+
+ private:
+  const std::string& key_;
+  TenantFindings& findings_;
+  Effort& effort_;
+  std::map<std::string_view, std::size_t> noted_;  // by code
+  bool is_over_budget_ = false;
+};
 
 // The fields of a tenant before and after.
 struct FieldsPair {
@@ -144,48 +170,42 @@ bool may_leave(const TextRule& rule, const std::optional<std::vector<std::string
   if (!rule.allowed_changers.empty() && is_allowed_changer(rule, request)) return true;
   const auto& annotation = rule.changes.removal_annotation;
   return !annotation.empty() && tenants && request.object.annotations().contains(annotation) &&
-         not_announced(rule.changes, *tenants, announced).empty();
+         are_announced(rule.changes, *tenants, announced);
 }
 
-// Returns one more finding of each code than is kept, and no more; so do the next two.
-Diagnostics check_field_changes(const TextRule& rule, const std::vector<TenantPair>& pairs) {
-  if (!protects_fields(rule)) return {};
-  Diagnostics faults;
-  std::size_t immutable = 0;
-  std::size_t too_large = 0;
+void check_field_changes(const TextRule& rule, const std::vector<TenantPair>& pairs,
+                         ChangeFindings& found) {
+  if (!protects_fields(rule)) return;
   for (const auto& tenants : pairs) {
     if (!tenants.before || !tenants.after) continue;
     const FieldsPair pair(tenants);
     for (const auto& path : rule.changes.immutable)
-      if (immutable <= max_findings && differ(pair, path)) {
-        ++immutable;
-        faults.push_back(
-            change_fault(code::tenants_immutable_field, pair, path, "must not change"));
-      }
+      if (differ(pair, path) && found.wants(code::tenants_immutable_field))
+        found.note(pair.tenant.name,
+                   change_fault(code::tenants_immutable_field, pair, path, "must not change"));
     for (const auto& most : rule.changes.maximum)
-      if (too_large <= max_findings && is_meant(most, pair.tenant) &&
-          changes_too_much(most, pair)) {
-        ++too_large;
-        faults.push_back(
+      if (is_meant(most, pair.tenant) && changes_too_much(most, pair) &&
+          found.wants(code::tenants_change_too_large))
+        found.note(
+            pair.tenant.name,
             change_fault(code::tenants_change_too_large, pair, most.path,
                          "may change by at most " + std::to_string(most.percent) + " % at a time"));
-      }
   }
-  return faults;
 }
 
 // A tenant that is no longer visible may come from the environment, with other values.
-Diagnostics check_hidden_changes(const ChangeRules& rules, const std::vector<TenantPair>& pairs) {
-  Diagnostics faults;
+void check_hidden_changes(const ChangeRules& rules, const std::vector<TenantPair>& pairs,
+                          ChangeFindings& found) {
   for (const auto& pair : pairs) {
-    if (faults.size() > 2 * max_findings) break;
     if (!pair.before || pair.after) continue;
     const tempo::Tenant& stored = *pair.before;
     const auto add = [&](const FindingInfo& info, const std::string& path) {
-      faults.push_back(tenant_fault(
-          info,
-          path + " may change: tenant '" + stored.name + "' depends on the environment (${...})",
-          stored.name + "." + path, {}, "write the tenant's name and fields without ${...}"));
+      if (!found.wants(info)) return;
+      found.note(stored.name, tenant_fault(info,
+                                           path + " may change: tenant '" + stored.name +
+                                               "' depends on the environment (${...})",
+                                           stored.name + "." + path, {},
+                                           "write the tenant's name and fields without ${...}"));
     };
     if (!rules.immutable.empty()) add(code::tenants_immutable_field, rules.immutable.front());
     const TenantFields fields(stored);
@@ -194,27 +214,28 @@ Diagnostics check_hidden_changes(const ChangeRules& rules, const std::vector<Ten
     });
     if (bounded != rules.maximum.end()) add(code::tenants_change_too_large, bounded->path);
   }
-  return faults;
 }
 
-Diagnostics check_removals(const ChangeRules& rules, const std::vector<std::string>& removed,
-                           AnnouncedRemovals& announced) {
-  if (rules.removal_annotation.empty()) return {};
-  Diagnostics faults;
-  for (const auto& tenant : not_announced(rules, removed, announced))
-    faults.push_back(tenant_fault(code::tenants_removed, "tenant '" + tenant + "' would be removed",
-                                  tenant, {},
-                                  "to allow it, annotate the ConfigMap first with " +
-                                      rules.removal_annotation + ": " + as_announced(tenant)));
-  return faults;
+void check_removals(const ChangeRules& rules, const std::vector<std::string>& removed,
+                    AnnouncedRemovals& announced, ChangeFindings& found) {
+  if (rules.removal_annotation.empty()) return;
+  const auto& names = announced.in(rules.removal_annotation);
+  for (const auto& tenant : removed) {
+    if (!found.wants(code::tenants_removed)) return;
+    if (names.contains(tenant)) continue;
+    found.note(tenant, tenant_fault(code::tenants_removed,
+                                    "tenant '" + tenant + "' would be removed", tenant, {},
+                                    "to allow it, annotate the ConfigMap first with " +
+                                        rules.removal_annotation + ": " + as_announced(tenant)));
+  }
 }
 
 // For a request after which none of the stored tenants remains.
 Diagnostics check_deletion(const TextRule& rule, const std::vector<std::string>& tenants,
                            const kube::AdmissionRequest& request, AnnouncedRemovals& announced) {
   if (!rule.delete_protection || tenants.empty() || is_being_taken_down(request)) return {};
-  const bool is_announced = !rule.changes.removal_annotation.empty() &&
-                            not_announced(rule.changes, tenants, announced).empty();
+  const bool is_announced =
+      !rule.changes.removal_annotation.empty() && are_announced(rule.changes, tenants, announced);
   if (is_announced) return {};
   return {caller_fault(
       code::tenants_delete_protected,
@@ -266,19 +287,20 @@ Diagnostics check_changer(const TextRule& rule, const kube::AdmissionRequest& re
 
 void check_changes(const TextRule& rule, const FileDiff& diff,
                    const kube::AdmissionRequest& request, AnnouncedRemovals& announced,
-                   TenantFindings& findings) {
+                   TenantFindings& findings, Effort& effort) {
   const auto note = [&](Diagnostics faults) { findings.note_all(diff.key, std::move(faults)); };
   if (diff.needs_changer) note(check_changer(rule, request));
   if (diff.unread == FileDiff::Unread::removed) note(check_unread_removal(rule, request));
   if (diff.unread == FileDiff::Unread::replaced)
     findings.note_always(diff.key, check_unread_change(rule, request));
-  note(check_field_changes(rule, diff.pairs));
-  if (diff.hides_tenants) note(check_hidden_changes(rule.changes, diff.pairs));
-  note(check_field_changes(rule, diff.moved));
+  ChangeFindings of_tenants(diff.key, findings, effort);
+  check_field_changes(rule, diff.pairs, of_tenants);
+  if (diff.hides_tenants) check_hidden_changes(rule.changes, diff.pairs, of_tenants);
+  check_field_changes(rule, diff.moved, of_tenants);
   if (diff.removed.empty()) return;
   if (diff.removes_all) note(check_deletion(rule, diff.removed, request, announced));
   if (request.operation == kube::Operation::update)
-    note(check_removals(rule.changes, diff.removed, announced));
+    check_removals(rule.changes, diff.removed, announced, of_tenants);
 }
 
 WayOfLeaving by_labels(const TextRule& rule) {

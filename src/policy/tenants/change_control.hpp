@@ -23,7 +23,7 @@ namespace tempo_admission::policy {
 // Notes everything in the diff that the rule does not allow.
 void check_changes(const TextRule& rule, const FileDiff& diff,
                    const kube::AdmissionRequest& request, AnnouncedRemovals& announced,
-                   TenantFindings& findings);
+                   TenantFindings& findings, Effort& effort);
 
 // How an update takes tenants out of a rule while the ConfigMap keeps them.
 struct WayOfLeaving {

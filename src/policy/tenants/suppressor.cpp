@@ -10,14 +10,14 @@ constexpr std::size_t max_suppressed = 100;
 
 }  // namespace
 
-bool Suppressor::takes(const Finding& finding, std::string_view tenant) {
+bool Suppressor::takes(const Finding& finding) {
   return !model_.suppressions.empty() &&
-         takes(finding, tenant, concern_of(finding.what, tenant, namespace_name_).path);
+         takes(finding, concern_of(finding.what, namespace_name_).path);
 }
 
-bool Suppressor::takes(const Finding& finding, std::string_view tenant, std::string_view limit) {
+bool Suppressor::takes(const Finding& finding, std::string_view limit) {
   if (finding.what.stops_tempo()) return false;
-  const Concern concern{tenant, limit, namespace_name_};
+  const Concern concern{finding.what.tenant_name, limit, namespace_name_};
   const auto* why = find_suppression(model_.suppressions, finding.what.code, concern, now_);
   if (why == nullptr) return false;
   ++count_;

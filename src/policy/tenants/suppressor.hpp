@@ -20,14 +20,18 @@ class Suppressor {
              std::string_view namespace_name = {})
       : model_(model), now_(now), namespace_name_(namespace_name) {}
 
-  // Takes the finding if it is turned off; never one that stops Tempo. `tenant` is empty if the
-  // finding concerns none.
-  [[nodiscard]] bool takes(const Finding& finding, std::string_view tenant);
+  // Takes the finding if it is turned off; never one that stops Tempo.
+  [[nodiscard]] bool takes(const Finding& finding);
   // The same for the finding of a limit that goes by another path than the field at fault.
-  [[nodiscard]] bool takes(const Finding& finding, std::string_view tenant, std::string_view limit);
+  [[nodiscard]] bool takes(const Finding& finding, std::string_view limit);
   // The same for a finding without a description, which is only counted.
   [[nodiscard]] bool takes(const tempo::UnlistedFinding& finding, std::string_view tenant);
 
+  // Whether takes() would take the finding.
+  [[nodiscard]] bool suppresses(const Diagnostic& what) const {
+    return find_suppression(model_.suppressions, what.code, concern_of(what, namespace_name_),
+                            now_) != nullptr;
+  }
   // Adds what was taken to the decision; call it once.
   void hand_over(Decision& decision);
 

@@ -43,9 +43,9 @@ std::size_t drop_over_cap(std::vector<Finding>& findings, std::size_t cap) {
 
 }  // namespace
 
-void TenantFindings::note(const std::string& key, Diagnostic what, std::string_view tenant) {
+void TenantFindings::note(const std::string& key, Diagnostic what) {
   what.severity = severity_of(model_, what);
-  keep(key, std::move(what), tenant);
+  keep(key, std::move(what));
 }
 
 void TenantFindings::note_all(const std::string& key, Diagnostics faults) {
@@ -57,27 +57,25 @@ void TenantFindings::note_always(const std::string& key, Diagnostics faults) {
   for (auto& what : faults) {
     what.severity = severity_of(model_, what);
     Finding finding{.rule = rule_.name, .mode = rule_.mode, .key = key, .what = std::move(what)};
-    if (!suppressor_.takes(finding, {})) always_.push_back(std::move(finding));
+    if (!suppressor_.takes(finding)) always_.push_back(std::move(finding));
   }
 }
 
-void TenantFindings::note_old(const std::string& key, Diagnostic what, std::string_view tenant) {
+void TenantFindings::note_old(const std::string& key, Diagnostic what) {
   mark_as_old(what);
-  keep(key, std::move(what), tenant);
+  keep(key, std::move(what));
 }
 
-void TenantFindings::note_unlisted(const std::string& key, const tempo::FileResult& result,
-                                   Effort& effort,
-                                   const std::function<bool(const tempo::UnlistedFinding&)>& is_old,
-                                   std::span<const tempo::Tenant> tenants) {
+void TenantFindings::note_unlisted(
+    const std::string& key, const tempo::FileResult& result, Effort& effort,
+    const std::function<bool(const tempo::UnlistedFinding&)>& is_old,
+    const std::function<std::string_view(std::uint32_t)>& tenant_name) {
   const bool is_affordable = effort.spend(
       steps_of(result.unlisted.size() * cost_of(model_.suppressions)), "leaving findings out");
   std::size_t suppressed = 0;
   std::size_t errors = 0;
   for (const auto& finding : result.unlisted) {
-    const auto tenant = finding.tenant < tenants.size()
-                            ? std::string_view(tenants[finding.tenant].name)
-                            : std::string_view();
+    const auto tenant = tenant_name ? tenant_name(finding.tenant) : std::string_view();
     const std::size_t count = finding.is_repeat ? 0 : 1;
     if (is_affordable && suppressor_.takes(finding, tenant)) {
       suppressed += count;
@@ -103,8 +101,8 @@ void TenantFindings::note_repeat(const std::string& key, const tempo::UnlistedFi
         .message = "this tenant shares a finding that is suppressed only for another",
         .path = std::string(tenant),
         .position = finding.position,
-        .hint = "fix the value that the alias refers to, or add this tenant to the suppression"},
-       tenant);
+        .hint = "fix the value that the alias refers to, or add this tenant to the suppression",
+        .tenant_name = std::string(tenant)});
 }
 
 void TenantFindings::note_unlisted_error(const std::string& key, std::string_view code,
@@ -121,11 +119,11 @@ void TenantFindings::note_unlisted_error(const std::string& key, std::string_vie
                .hint = "fix the other findings first, or look up the code"}};
 }
 
-void TenantFindings::keep(const std::string& key, Diagnostic&& what, std::string_view tenant) {
+void TenantFindings::keep(const std::string& key, Diagnostic&& what) {
   if (what.code == code::yaml_too_costly.code) covers_spent_effort_ = true;
   if (withholds_edits_) tempo::withhold_edits(what);
   Finding finding{.rule = rule_.name, .mode = rule_.mode, .key = key, .what = std::move(what)};
-  if (suppressor_.takes(finding, tenant)) {
+  if (suppressor_.takes(finding)) {
     suppressed_.emplace(finding.what.position, std::move(finding.what.code));
     return;
   }

@@ -40,18 +40,16 @@ class TenantFindings {
 
   // Makes room for so many findings in all.
   void reserve(std::size_t count) { findings_.reserve(count); }
-  // `tenant` is the one that the finding concerns; empty: none, or it is not known.
-  void note(const std::string& key, Diagnostic what, std::string_view tenant = {});
+  void note(const std::string& key, Diagnostic what);
   void note_all(const std::string& key, Diagnostics faults);
   // What must not be crowded out by other findings, whatever its severity; a few for each key.
   void note_always(const std::string& key, Diagnostics faults);
   // A finding that existed before this change: reported as a warning.
-  void note_old(const std::string& key, Diagnostic what, std::string_view tenant = {});
+  void note_old(const std::string& key, Diagnostic what);
   // note_old() if the finding is old, else note().
-  void note_old_if(bool is_old, const std::string& key, const Diagnostic& what,
-                   std::string_view tenant = {}) {
-    if (is_old) return note_old(key, what, tenant);
-    note(key, what, tenant);
+  void note_old_if(bool is_old, const std::string& key, Diagnostic what) {
+    if (is_old) return note_old(key, std::move(what));
+    note(key, std::move(what));
   }
   // Says that the file is for a Tempo that is not known here: further findings have no edits.
   void withhold_edits() { withholds_edits_ = true; }
@@ -65,11 +63,17 @@ class TenantFindings {
   // Says that not all findings were looked for.
   void leave_rest() { is_cut_ = true; }
   // The cap limits descriptions, not the verdict: counts the findings of a file that are beyond it,
-  // and records an error if one of them is a new error. `tenants` are those of the file.
+  // and records an error if one of them is a new error. `tenant_name` looks up a tenant of the
+  // file.
   void note_unlisted(const std::string& key, const tempo::FileResult& result, Effort& effort,
                      const std::function<bool(const tempo::UnlistedFinding&)>& is_old,
-                     std::span<const tempo::Tenant> tenants = {});
+                     const std::function<std::string_view(std::uint32_t)>& tenant_name = {});
 
+  [[nodiscard]] bool suppresses(const Diagnostic& what) const {
+    return suppressor_.suppresses(what);
+  }
+  // Instructions that it takes at most to look for the suppression of one finding.
+  [[nodiscard]] std::uint64_t cost_of_suppressions() const { return cost_of(model_.suppressions); }
   // Findings that the policy has turned off are not kept.
   [[nodiscard]] Suppressor& suppressor() { return suppressor_; }
 
@@ -88,7 +92,7 @@ class TenantFindings {
   void note_repeat(const std::string& key, const tempo::UnlistedFinding& finding,
                    std::string_view tenant);
   void end_list();
-  void keep(const std::string& key, Diagnostic&& what, std::string_view tenant = {});
+  void keep(const std::string& key, Diagnostic&& what);
 
   const Model& model_;
   const TextRule& rule_;

@@ -43,6 +43,7 @@ void check_name(const TenantNameRules& rules, const TenantName& tenant, Diagnost
   const auto note = [&](const FindingInfo& info, const std::string& what) {
     out.push_back(
         tenant_fault(info, "the tenant name " + what, std::string(name), tenant.position));
+    out.back().tenant_name = name;
   };
   if (!fits_charset(rules.charset, name))
     note(code::tenants_name_charset,

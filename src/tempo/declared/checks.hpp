@@ -92,6 +92,9 @@ struct NameFault {
 void check_declared(const Declaration& declaration, const DeclaredTenantsSettings& settings,
                     DeclaredReport& report);
 
+// A tenant owns its entry, each access policy whose realms are all its own, and their tokens.
+[[nodiscard]] ItemOwners owners_in(const Declaration& declaration);
+
 // Reports what the gateway cannot enforce.
 void check_for_gateway(const Declaration& declaration, DeclaredReport& report);
 

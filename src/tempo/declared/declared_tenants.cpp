@@ -85,11 +85,11 @@ DeclaredTenantsJudgement judge_declared_tenants(const std::vector<DeclaredTenant
   if (!parts.empty() && documents.size() == parts.size())
     check_backend(declaration, settings.backend, report);
 
-  report.finish(judgement);
-  judgement.declares_nothing = declaration.tenants.empty() && declaration.access_policies.empty() &&
-                               declaration.tokens.empty() && judgement.diagnostics.empty();
   for (const auto& tenant : declaration.tenants)
     if (tenant.name) judgement.tenants.emplace_back(tenant.name->text);
+  report.finish(judgement, owners_in(declaration));
+  judgement.declares_nothing = declaration.tenants.empty() && declaration.access_policies.empty() &&
+                               declaration.tokens.empty() && judgement.diagnostics.empty();
   return judgement;
 }
 

@@ -14,11 +14,16 @@ constexpr std::string_view unspoken = "error in a value that looks like a creden
 
 void DeclaredReport::add(const FindingInfo& code, const Location& location, std::string message,
                          std::string hint, std::optional<yaml::ScalarFix> fix) {
-  if (!admits(code)) return;
-  if (looks_like_secret(message)) message = unspoken;
-  report_.set_part(location.part);
-  report_.keep(code, location.position, location.path,
-               {std::move(message), std::move(hint), std::move(fix)});
+  if (DeclaredItem item = item_at(location); items_.empty() || items_.back() != item)
+    items_.push_back(std::move(item));
+  report_.set_tenant(static_cast<std::uint32_t>(items_.size() - 1));
+  if (admits(code)) {
+    if (looks_like_secret(message)) message = unspoken;
+    report_.set_part(location.part);
+    report_.keep(code, location.position, location.path,
+                 {std::move(message), std::move(hint), std::move(fix)});
+  }
+  report_.set_tenant(no_tenant);
 }
 
 void DeclaredReport::add(std::size_t part, Diagnostic diagnostic) {
@@ -35,13 +40,22 @@ std::string DeclaredReport::describe(const Location& location) const {
          ")";
 }
 
-void DeclaredReport::finish(DeclaredTenantsJudgement& judgement) {
+void DeclaredReport::finish(DeclaredTenantsJudgement& judgement, const ItemOwners& owners) {
   std::vector<std::string_view> texts;
   for (const auto& [key, text] : parts_) {
     judgement.keys.push_back(key);
     texts.push_back(text);
   }
   report_.finish(texts, judgement);
+  const auto owner_of = [&](std::uint32_t item) {
+    const auto owner = item < items_.size() ? owners.find(items_[item]) : owners.end();
+    return owner == owners.end() ? no_tenant : owner->second;
+  };
+  for (auto& what : judgement.diagnostics) {
+    what.tenant = owner_of(what.tenant);
+    if (what.tenant != no_tenant) what.tenant_name = judgement.tenants[what.tenant];
+  }
+  for (auto& finding : judgement.unlisted) finding.tenant = owner_of(finding.tenant);
   // An unlisted finding does not say in which part its position is.
   for (auto& finding : judgement.unlisted) finding.position = {};
 }

@@ -2,9 +2,12 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "tempo/findings/quoting.hpp"
@@ -21,6 +24,17 @@ struct Location {
   std::string path;
   Position position;
 };
+
+// An item of one of the declaration's lists: its part, and its path, such as "tokens[2]".
+using DeclaredItem = std::pair<std::size_t, std::string>;
+
+// The path is empty for a location outside of all items.
+[[nodiscard]] inline DeclaredItem item_at(const Location& location) {
+  return {location.part, location.path.substr(0, location.path.find(']') + 1)};
+}
+
+// For each item that belongs to exactly one tenant, an index into the judgement's tenants.
+using ItemOwners = std::map<DeclaredItem, std::uint32_t>;
 
 // Not thread-safe: one report per judgement.
 class DeclaredReport {
@@ -42,12 +56,14 @@ class DeclaredReport {
   // count within the part, wherever the report is shown.
   [[nodiscard]] std::string describe(const Location& location) const;
 
-  // Moves the findings to `judgement`; call it once.
-  void finish(DeclaredTenantsJudgement& judgement);
+  // Moves the findings to `judgement`, which has its tenants already; call it once.
+  void finish(DeclaredTenantsJudgement& judgement, const ItemOwners& owners = {});
 
  private:
   const std::vector<DeclaredTenantsPart>& parts_;
   Report report_;
+  // Until finish(), the tenant of a finding is an index into these.
+  std::vector<DeclaredItem> items_;
 };
 
 }  // namespace tempo_admission::tempo

@@ -12,18 +12,19 @@ Model model_without(std::string code) {
   return model;
 }
 
-Finding found(std::string code) {
+Finding found(std::string code, std::string tenant) {
   Finding finding;
   finding.what.code = std::move(code);
+  finding.what.tenant_name = std::move(tenant);
   return finding;
 }
 
 TEST(Suppressor, TakesWhatThePolicyHasTurnedOff) {
   const auto model = model_without("a/b");
   Suppressor suppressor(model, std::nullopt);
-  EXPECT_TRUE(suppressor.takes(found("a/b"), "team-a"));
-  EXPECT_FALSE(suppressor.takes(found("a/b"), "team-b"));
-  EXPECT_FALSE(suppressor.takes(found("a/c"), "team-a"));
+  EXPECT_TRUE(suppressor.takes(found("a/b", "team-a")));
+  EXPECT_FALSE(suppressor.takes(found("a/b", "team-b")));
+  EXPECT_FALSE(suppressor.takes(found("a/c", "team-a")));
   Decision decision;
   suppressor.hand_over(decision);
   ASSERT_EQ(decision.suppressed.size(), 1U);
@@ -34,15 +35,15 @@ TEST(Suppressor, TakesWhatThePolicyHasTurnedOff) {
 TEST(Suppressor, NeverTakesWhatStopsTempo) {
   const auto model = model_without("a/b");
   Suppressor suppressor(model, std::nullopt);
-  auto refused = found("a/b");
+  auto refused = found("a/b", "team-a");
   refused.what.tempo_rejects = true;
-  EXPECT_FALSE(suppressor.takes(refused, "team-a"));
+  EXPECT_FALSE(suppressor.takes(refused));
 }
 
 TEST(Suppressor, CountsMoreThanItKeeps) {
   const auto model = model_without("a/b");
   Suppressor suppressor(model, std::nullopt);
-  for (int i = 0; i < 101; ++i) EXPECT_TRUE(suppressor.takes(found("a/b"), "team-a"));
+  for (int i = 0; i < 101; ++i) EXPECT_TRUE(suppressor.takes(found("a/b", "team-a")));
   Decision decision;
   suppressor.hand_over(decision);
   EXPECT_EQ(decision.suppressed.size(), 100U);
