@@ -38,6 +38,7 @@ add_room(check
     judge/judge.cpp
     judge/neighbours.cpp
     judge/object.cpp
+    judge/offending_values.cpp
     judge/open_gateways.cpp
     judge/reading.cpp
     judge/scraped_twice.cpp

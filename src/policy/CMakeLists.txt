@@ -22,6 +22,7 @@ add_room(policy
     change/settings.cpp
     decide.cpp
     decide_change.cpp
+    finding_identity.cpp
     rollouts.cpp
     stored_declaration.cpp
     answer/denial.cpp

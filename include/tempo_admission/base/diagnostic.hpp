@@ -73,6 +73,9 @@ struct Diagnostic {
   std::uint32_t tenant = no_tenant;
   // The tenant by name, for suppressions; empty if the finding concerns none, or several.
   std::string tenant_name = {};
+  // What is at fault, to tell an old finding from a new one. It may be a credential, so it is
+  // compared and never shown. A rule sets it unless it is the scalar at `position`.
+  std::string offending_value = {};
   std::uint32_t part = 0;  // the index of the text, if several texts are checked as one file
   // The fields of tempo.yaml that the hint quotes with their whole paths. Where the user writes
   // something else than that file, such as Helm values, each is replaced by its name there.

@@ -1,7 +1,6 @@
 #include "app/report/old_findings.hpp"
 
 #include <algorithm>
-#include <array>
 #include <initializer_list>
 #include <set>
 #include <string>
@@ -14,26 +13,23 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/comparison.hpp"
 #include "tempo_admission/check/result.hpp"
+#include "tempo_admission/policy/finding_identity.hpp"
 
 namespace tempo_admission::app {
 namespace {
-
-// The numbers after these words change when lines move, or when an unrelated part grows.
-constexpr auto words_before_moving_numbers =
-    std::to_array<std::string_view>({"line ", "takes ", "ml:", "["});
-
-std::string without_moving_numbers(std::string_view text) {
-  std::string kept;
-  const auto ends_kept = [&kept](std::string_view word) { return kept.ends_with(word); };
-  for (const char c : text)
-    if (!is_digit(c) || std::ranges::none_of(words_before_moving_numbers, ends_kept)) kept += c;
-  return kept;
-}
 
 void remove_all(std::string_view part, std::string& text) {
   if (part.empty()) return;
   for (auto at = text.find(part); at != text.npos; at = text.find(part, at))
     text.erase(at, part.size());
+}
+
+// What was not judged has no code, and its reason may name a line or a version.
+std::string identity_of_gap(const NotJudgedObject& gap, std::string_view prefix_of_files) {
+  std::string reason = gap.reason;
+  remove_all(prefix_of_files, reason);
+  std::erase_if(reason, is_digit);
+  return gap.name + '\0' + gap.key + '\0' + reason;
 }
 
 // The places of the installations that have the finding; one empty place if it belongs to none.
@@ -48,7 +44,7 @@ std::vector<std::string> installations_with(const CheckResult& result,
 // A file that only one tree has may have been renamed, so all such files count as one.
 std::string OldFindings::name_of(const std::string& file, Side side,
                                  std::initializer_list<std::string_view> words) const {
-  std::string name = without_moving_numbers(joined(words));
+  std::string name = joined(words);
   remove_all(tree_.prefix(), name);
   const std::string path = tree_.name_of(file, side);
   const bool is_in_both = tree_.has(path, side == Side::base ? Side::today : Side::base);
@@ -58,9 +54,10 @@ std::string OldFindings::name_of(const std::string& file, Side side,
 std::string OldFindings::name_of(const CheckResult& result, const ReportedFinding& found,
                                  Side side) const {
   const Diagnostic& what = found.finding.what;
-  return name_of(file_of(result, found), side,
-                 {result.kind, result.namespace_name, result.name, found.finding.key, what.code,
-                  what.path, what.message, what.severity == Severity::error ? "!" : ""});
+  return name_of(
+      file_of(result, found), side,
+      {result.kind, result.namespace_name, result.name, found.finding.key,
+       policy::identity_across_states(what), what.severity == Severity::error ? "!" : ""});
 }
 
 void OldFindings::add(const CheckReport& of_base) {
@@ -69,7 +66,7 @@ void OldFindings::add(const CheckReport& of_base) {
       for (std::string& place : installations_with(result, found))
         had_[name_of(result, found, Side::base)].insert(std::move(place));
   for (const NotJudgedObject& gap : of_base.not_judged)
-    had_[name_of(gap.file, Side::base, {gap.name, gap.key, gap.reason})].insert("");
+    had_[name_of(gap.file, Side::base, {identity_of_gap(gap, tree_.prefix())})].insert("");
 }
 
 void OldFindings::follow(const std::vector<check::Pairing>& pairs) {
@@ -116,7 +113,7 @@ void OldFindings::leave_out(CheckReport& report) {
   }
   if (gaps_ == Gaps::kept) return;
   count_ += std::erase_if(report.not_judged, [this](const NotJudgedObject& gap) {
-    return take(name_of(gap.file, Side::today, {gap.name, gap.key, gap.reason}), "");
+    return take(name_of(gap.file, Side::today, {identity_of_gap(gap, tree_.prefix())}), "");
   });
 }
 

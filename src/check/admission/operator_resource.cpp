@@ -6,7 +6,6 @@
 #include <set>
 #include <string>
 #include <string_view>
-#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -22,6 +21,7 @@
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/finding_identity.hpp"
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
@@ -57,24 +57,19 @@ CheckReport changes_between(const Rollout& rollout, const policy::Policy& policy
   return compare(policy, options, old, now, pair_installations(old, now), errors);
 }
 
-using Wording = std::tuple<std::string, std::string, std::string>;
-
-Wording wording_of(const Diagnostic& what) {
-  return {what.code, what.path, what.message};
-}
-
-std::set<Wording> findings_in(const CheckReport& report) {
-  std::set<Wording> all;
+std::set<std::string> findings_in(const CheckReport& report) {
+  std::set<std::string> all;
   for (const CheckResult& result : report.results)
-    for (const ReportedFinding& found : result.findings) all.insert(wording_of(found.finding.what));
+    for (const ReportedFinding& found : result.findings)
+      all.insert(policy::identity_across_states(found.finding.what));
   return all;
 }
 
 // The engine has weighed these. A loss keeps its own mode, and an error that the stored resource
 // has too is only a warning, so that it never blocks another change.
-void take_findings(CheckReport report, const std::set<Wording>& old, Rollout& rollout) {
+void take_findings(CheckReport report, const std::set<std::string>& old, Rollout& rollout) {
   const auto in_review = [&](policy::Finding found) {
-    if (old.contains(wording_of(found.what))) only_warn(found.what);
+    if (old.contains(policy::identity_across_states(found.what))) only_warn(found.what);
     policy::Finding own = rollout.finding(resource_field, std::move(found.what));
     if (policy::is_about_loss(own.what)) own.mode = found.mode;
     own.confirmation = std::move(found.confirmation);
@@ -107,7 +102,7 @@ void judge_operator_resource(Rollout& rollout) {
   if (!after || !before) rollout.add_too_large(resource_field);
   if (!after) return;
   take_findings(std::exchange(after->report, {}),
-                before ? findings_in(before->report) : std::set<Wording>(), rollout);
+                before ? findings_in(before->report) : std::set<std::string>(), rollout);
   if (before && old.present())
     take_findings(changes_between(rollout, policy, *std::move(before), *std::move(after)), {},
                   rollout);

@@ -181,6 +181,8 @@ void judge_links(std::span<const Link> links, const std::string& namespace_name,
     for (Diagnostic& what : mismatches_of(link)) {
       if (!said.emplace(file, position, subject_of(what)).second) continue;
       what.position = position;
+      what.offending_value =
+          link.mention.name + ':' + std::to_string(link.mention.port) + link.mention.path;
       scales.add({.finding = {"check", policy::Mode::warn, {}, std::move(what)},
                   .in_file = position,
                   .installations = {link.doors.front().place.text()}},

@@ -30,6 +30,7 @@
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/finding_identity.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/text_format.hpp"
@@ -86,28 +87,24 @@ void describe_verdict(CheckResult& result, const policy::Decision& decision) {
   result.judged_as = is_fixed ? tempo::exact_name(*decision.tempo_version) : "";
 }
 
-// Borrows from the finding. The position is first because it is the quickest to compare.
-auto identity_of(const policy::Finding& finding) {
-  return std::tie(finding.what.position, finding.what.path, finding.what.code, finding.what.message,
-                  finding.key, finding.rule);
-}
-
 // What both phases find about a Service is reported once.
 void add_findings(CheckResult& result, policy::Decision decision) {
   // `known` borrows from these, so they must not move.
   result.findings.reserve(result.findings.size() + decision.findings.size());
-  std::set<decltype(identity_of({}))> known;
-  for (const ReportedFinding& found : result.findings) known.insert(identity_of(found.finding));
+  std::set<decltype(policy::identity_in_text({}))> known;
+  for (const ReportedFinding& found : result.findings)
+    known.insert(policy::identity_in_text(found.finding));
   for (policy::Finding& finding : decision.findings) {
     // Most come in the order of the text, and need no search.
-    const bool is_behind_all = known.empty() || *known.rbegin() < identity_of(finding);
-    if (!is_behind_all && known.contains(identity_of(finding))) continue;
+    const bool is_behind_all = known.empty() || *known.rbegin() < policy::identity_in_text(finding);
+    if (!is_behind_all && known.contains(policy::identity_in_text(finding))) continue;
     result.findings.push_back({std::move(finding)});
-    known.insert(known.end(), identity_of(result.findings.back().finding));
+    known.insert(known.end(), policy::identity_in_text(result.findings.back().finding));
   }
   for (policy::SuppressedFinding& one : decision.suppressed) {
     const auto is_same = [&](const SuppressedReport& other) {
-      return identity_of(other.reported.finding) == identity_of(one.finding);
+      return policy::identity_in_text(other.reported.finding) ==
+             policy::identity_in_text(one.finding);
     };
     if (std::ranges::none_of(result.suppressed, is_same))
       result.suppressed.push_back({{std::move(one.finding)}, one.reason});

@@ -10,6 +10,7 @@
 #include "check/judge/chart_config.hpp"
 #include "check/judge/gaps.hpp"
 #include "check/judge/judged.hpp"
+#include "check/judge/offending_values.hpp"
 #include "check/judge/open_gateways.hpp"
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
@@ -114,6 +115,7 @@ Result<std::optional<Answer>> ReadingJudge::judge(const Reading& reading, const 
   if (!answer && !subject.refusals.empty()) answer = asker_.without_rules(reading);
   if (answer) add_findings_of_subject(*answer);
   add_findings_of_gateway(gateways_.check(subject, view), reading, answer);
+  if (answer) note_offending_values(*answer);
   const bool is_clean =
       answer && answer->result.findings.empty() && answer->result.suppressed.empty();
   if (is_clean && !subject.is_listed_if_clean) answer.reset();

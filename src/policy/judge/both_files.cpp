@@ -177,6 +177,7 @@ void check_forwarders(const BothFiles& files, const tempo::Tenant& tenant, Diagn
                            "add it to 'distributor.forwarders', or remove it here");
     what.hint_paths = {"distributor.forwarders"};
     what.path += ".forwarders";
+    what.offending_value = name;
     what.position = field->value.position;
     return found.push_back(std::move(what));
   }
@@ -260,6 +261,7 @@ void check_defaults(const BothFiles& files, const std::vector<std::string_view>&
                                  "; this tenant gets none: tenants do not inherit defaults",
                              &tenant,
                              "repeat them in the tenant, or run check --fix --keep-defaults"));
+  found.back().offending_value = listed(lost, files.max_named);
   for (const auto& [path, written] : files.config.contents.defaults) {
     const auto& [flat_name, text] = written;
     const auto [section, at] = key_around(tenant, path);

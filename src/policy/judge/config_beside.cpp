@@ -14,6 +14,7 @@
 #include "policy/tenants/change_control.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/policy/finding_identity.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -59,12 +60,6 @@ const ReadConfig* loaded_config(const Texts& texts, Readings& readings,
     if (!text->fault && readings.config(*text, version).tempo_accepts != false)
       return &readings.config_contents(*text, version);
   return nullptr;
-}
-
-// What makes a finding the same one in another file; borrows from it.
-auto identity_of(const Diagnostic& what) {
-  return std::tuple<std::string_view, std::string_view, std::string_view>(what.code, what.path,
-                                                                          what.message);
 }
 
 // What a tempo.yaml says about the file that Tempo reads its tenants from.
@@ -190,10 +185,10 @@ bool enables_legacy(const ConfigMapUnderRule& config_map, Readings& readings,
 }
 
 void mark_old(const Diagnostics& old, bool is_unchanged, std::vector<FindingBeside>& findings) {
-  std::set<decltype(identity_of(old.front()))> known;
-  for (const auto& what : old) known.insert(identity_of(what));
+  std::set<std::string> known;
+  for (const auto& what : old) known.insert(identity_across_states(what));
   for (auto& finding : findings)
-    finding.was_there = is_unchanged || known.contains(identity_of(finding.what));
+    finding.was_there = is_unchanged || known.contains(identity_across_states(finding.what));
 }
 
 }  // namespace

@@ -16,6 +16,7 @@
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/finding_identity.hpp"
 #include "tempo_admission/policy/loss.hpp"
 
 namespace tempo_admission::policy {
@@ -33,12 +34,6 @@ bool has_own_rule(const Review& review, std::string_view name, std::string_view 
   return std::ranges::any_of(review.rules, [&](const TextRule& rule) {
     return matches_any(rule.filter.names, name) && !matches_any(rule.filter.names, original);
   });
-}
-
-// Borrows from the finding. The hint is left out, because the ratchet adds to it.
-auto quoted_by(const Finding& finding) {
-  const Diagnostic& what = finding.what;
-  return std::tie(what.position, what.code, what.path, what.message, finding.key);
 }
 
 // A position is always in the new file, so the path of a finding that has one is the copy's.
@@ -100,18 +95,19 @@ Diagnostic original_not_read(const Review& review, const std::string& why) {
 }
 
 void forget_original(std::string_view original, const Decision& creation, Decision& update) {
-  std::set<decltype(quoted_by({}))> own;
-  for (const Finding& finding : creation.findings) own.insert(quoted_by(finding));
-  for (const SuppressedFinding& one : creation.suppressed) own.insert(quoted_by(one.finding));
+  std::set<decltype(identity_in_text({}))> own;
+  for (const Finding& finding : creation.findings) own.insert(identity_in_text(finding));
+  for (const SuppressedFinding& one : creation.suppressed)
+    own.insert(identity_in_text(one.finding));
   // The rule about losses knows what it must not show.
   const auto forget = [&](Finding& finding) {
-    if (!is_about_loss(finding.what) && !own.contains(quoted_by(finding)))
+    if (!is_about_loss(finding.what) && !own.contains(identity_in_text(finding)))
       say_only_the_code(original, finding);
   };
   for (Finding& finding : update.findings) forget(finding);
   for (SuppressedFinding& one : update.suppressed) forget(one.finding);
   const auto repeats = std::ranges::unique(update.findings, [](const auto& a, const auto& b) {
-    return quoted_by(a) == quoted_by(b) && a.rule == b.rule && a.what.severity == b.what.severity &&
+    return identity_in_text(a) == identity_in_text(b) && a.what.severity == b.what.severity &&
            a.what.hint == b.what.hint;
   });
   update.findings.erase(repeats.begin(), repeats.end());

@@ -54,8 +54,10 @@ bool is_from_variable(const Setting& retention) {
 std::optional<Diagnostic> fault_of(const Limit& limit, const Setting& retention,
                                    const std::string& who_keeps) {
   const auto fault = [&](const FindingInfo& info, const std::string& rest) {
-    return tenant_fault(info, who_keeps + " traces " + rest, std::string(retention.field),
-                        retention.position, limit.reason);
+    Diagnostic what = tenant_fault(info, who_keeps + " traces " + rest,
+                                   std::string(retention.field), retention.position, limit.reason);
+    what.offending_value = std::to_string(retention.number);
+    return what;
   };
   if (is_from_variable(retention) && !limit.placeholders_allowed)
     return fault(code::tenants_placeholder,

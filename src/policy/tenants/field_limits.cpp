@@ -234,8 +234,13 @@ class LimitCheck {
 
   void note(const std::string& path, Position position, const FindingInfo& info,
             const std::string& what) {
-    goes_on_ = goes_on_ && report_(tenant_fault(info, path + " " + what, tenant_.name + "." + path,
-                                                position, limit_.reason));
+    constexpr std::size_t max_compared_bytes = 1024;
+    if (!goes_on_) return;
+    Diagnostic fault =
+        tenant_fault(info, path + " " + what, tenant_.name + "." + path, position, limit_.reason);
+    if (const auto* field = fields_.find(path); field != nullptr && !field->value.secret)
+      fault.offending_value = field->value.text.substr(0, max_compared_bytes);
+    goes_on_ = report_(fault);
   }
 
   const Limit& limit_;

@@ -103,6 +103,7 @@ void check_names(const TextRule& rule, const std::vector<TenantName>& tenants,
                                  std::to_string(tenants.size()) + " tenants; at most " +
                                      std::to_string(*rule.max_tenants) + " are allowed",
                                  {}, first_over.position));
+    found.back().offending_value = std::to_string(tenants.size());
   }
   pass(no_tenant);
 }

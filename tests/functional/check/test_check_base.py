@@ -5,6 +5,7 @@ from xml.etree import ElementTree
 
 import pytest
 from program import run
+from repositories import flux, text
 
 RATES = "ingestion: {rate_limit_bytes: 1000000, burst_size_bytes: 1000000}"
 TEMPLATE = "overrides:\n{{- range .Values.tenants }}\n  {{ . }}:\n    ingestion: {rate_limit_bytes: 1}\n{{- end }}\n"
@@ -116,3 +117,20 @@ def test_the_cap_on_a_policys_errors_decides_nothing(check, limited, old):
     above = dict.fromkeys(MANY[:old], 600)
     assert counts(check(rates(**above), rates(**above, last=600), *limited)) == (1, 1, old)
     assert counts(check(rates(**above), rates(**above | {"t0": 400}), *limited)) == (0, 0, old - 1)
+
+
+def test_a_finding_stays_old_when_only_its_wording_changes(check):
+    def release(version, **querier):
+        return {"release.yaml": text(flux(version, values={"querier": querier}))}
+
+    def ignored(before, after):
+        results = json.loads(check(before, after, ".", "--format", "json").stdout)["results"]
+        return [found["path"] for result in results for found in result["findings"] if found["code"] == "values/ignored-key"]
+
+    assert ignored(release("1.61.2", replica=2), release("1.61.3", replica=2)) == []
+    assert ignored(release("1.61.2", replica=2), release("1.61.3", resource=2)) == ["spec.values.querier.resource"]
+
+
+@pytest.mark.parametrize(("before", "after", "new"), [(600, 700, 1), (600, "0x258", 0), ("fast", "slow", 1), ("fast", "'fast'", 0)])
+def test_another_wrong_value_is_a_new_finding(check, limited, before, after, new):
+    assert counts(check(rates(a=before), rates(a=after), *limited)) == (new, new, 1 - new)

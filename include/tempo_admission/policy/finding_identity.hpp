@@ -1,0 +1,22 @@
+// When two findings are the same: within one text, and before and after a change.
+#pragma once
+
+#include <string>
+#include <tuple>
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/policy/decision.hpp"
+
+namespace tempo_admission::policy {
+
+// Equal if a second pass over the same text has repeated the finding. Borrows from the finding. The
+// position is first because it is the quickest to compare.
+[[nodiscard]] inline auto identity_in_text(const Finding& finding) {
+  const Diagnostic& what = finding.what;
+  return std::tie(what.position, what.path, what.code, what.message, finding.key, finding.rule);
+}
+
+// Equal if the same value of the same field has the same problem in two states of a file. It leaves
+// out the wording, the position and the indexes of lists, which change with unrelated edits.
+[[nodiscard]] std::string identity_across_states(const Diagnostic& what);
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,46 @@
+#include "check/judge/offending_values.hpp"
+
+#include <cstddef>
+#include <map>
+#include <string>
+#include <string_view>
+#include "check/judge/judged.hpp"
+#include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/check/result.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+// The plain or quoted scalar with which the line starts. It is empty for a key, which the path of
+// the finding names. Lines are searched instead of a tree, because the text may be invalid.
+std::string_view leading_scalar(std::string_view line) {
+  constexpr std::size_t max_bytes = 256;
+  line = line.substr(0, max_bytes);
+  const bool is_quoted = line.starts_with('"') || line.starts_with('\'');
+  if (is_quoted) {
+    const std::string_view inside = line.substr(1, line.find(line.front(), 1) - 1);
+    const std::size_t behind = inside.size() + 2;
+    return behind < line.size() && line[behind] == ':' ? std::string_view() : inside;
+  }
+  line = line.substr(0, line.find(" #"));
+  line = without_blanks_around(line.substr(0, line.find_first_of(",]}")));
+  const bool is_key = line.ends_with(':') || line.find(": ") != line.npos;
+  return is_key ? std::string_view() : line;
+}
+
+}  // namespace
+
+void note_offending_values(Answer& answer) {
+  std::map<std::string, LineIndex> texts;  // by key
+  for (ReportedFinding& found : answer.result.findings) {
+    const std::string& key = found.finding.key;
+    Diagnostic& what = found.finding.what;
+    if (key.empty() || !what.position.known() || !what.offending_value.empty()) continue;
+    const LineIndex& lines = texts.try_emplace(key, answer.texts[key]).first->second;
+    what.offending_value = leading_scalar(lines.rest_of_line(what.position));
+  }
+}
+
+}  // namespace tempo_admission::check
