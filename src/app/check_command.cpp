@@ -341,10 +341,10 @@ int run_with_base(CheckCommand command, const policy::Policy& policy) {
   tree->attach(before, BaseTree::Side::base);
   tree->attach(after, BaseTree::Side::today);
   const auto pairs = check::pair_installations(before, after);
-  old.follow(pairs);
-  return judge_all(
-      command, policy, inputs,
-      check::compare(policy, command.options, before, after, pairs, check::Errors::reported), &old);
+  auto comparison =
+      check::compare(policy, command.options, before, after, pairs, check::Errors::reported);
+  old.follow(pairs, std::move(comparison.refusals));
+  return judge_all(command, policy, inputs, std::move(comparison.report), &old);
 }
 
 }  // namespace

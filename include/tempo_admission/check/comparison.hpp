@@ -3,9 +3,11 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 #include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/check/options.hpp"
@@ -37,11 +39,20 @@ struct Pairing {
 // Whether the caller also reports the errors of the new files.
 enum class Errors : bool { reported, hidden };
 
+// By code and tenant, the places of the installations whose update the webhook refuses for such an
+// error. An error that the base had too still blocks the update of its own tenant.
+using WebhookRefusals = std::map<std::pair<std::string, std::string>, std::set<std::string>>;
+
+struct Comparison {
+  CheckReport report;
+  WebhookRefusals refusals;
+};
+
 // Reports lost traces, and what the policy's rules about changes refuse. There is one result for
 // each installation that has a finding.
-[[nodiscard]] CheckReport compare(const policy::Policy& policy, const CheckOptions& options,
-                                  const State& before, const State& after,
-                                  const std::vector<Pairing>& pairs, Errors errors);
+[[nodiscard]] Comparison compare(const policy::Policy& policy, const CheckOptions& options,
+                                 const State& before, const State& after,
+                                 const std::vector<Pairing>& pairs, Errors errors);
 
 // Reports the traces that the upgrade of the options loses. `after` was resolved with these
 // options, and `before` without an upgrade.

@@ -18,6 +18,9 @@
 namespace tempo_admission::app {
 namespace {
 
+constexpr std::string_view old_but_blocking =
+    "the base has this error too, but the webhook refuses this change until it is fixed";
+
 void remove_all(std::string_view part, std::string& text) {
   if (part.empty()) return;
   for (auto at = text.find(part); at != text.npos; at = text.find(part, at))
@@ -69,7 +72,9 @@ void OldFindings::add(const CheckReport& of_base) {
     had_[name_of(gap.file, Side::base, {identity_of_gap(gap, tree_.prefix())})].insert("");
 }
 
-void OldFindings::follow(const std::vector<check::Pairing>& pairs) {
+void OldFindings::follow(const std::vector<check::Pairing>& pairs,
+                         check::WebhookRefusals refusals) {
+  refusals_ = std::move(refusals);
   for (const auto& [before, after] : pairs) {
     if (after == nullptr) continue;
     std::string& earlier = earlier_place_[after->installation.place.text()];
@@ -94,11 +99,28 @@ bool OldFindings::take(const std::string& name, const std::string& installation)
   return true;
 }
 
+// A finding that belongs to no installation of today's may block the update of any.
+bool OldFindings::blocks_update(const Diagnostic& what, const std::string& installation) const {
+  const auto refused = refusals_.find({what.code, what.tenant_name});
+  if (refused == refusals_.end() || what.severity != Severity::error) return false;
+  return refused->second.contains(installation) || !earlier_place_.contains(installation);
+}
+
 // Leaves the finding the installations for which it is new.
 bool OldFindings::is_old(const CheckResult& result, ReportedFinding& found) {
   const std::string name = name_of(result, found, Side::today);
   std::vector<std::string> places = installations_with(result, found);
-  std::erase_if(places, [&](const std::string& place) { return take(name, place); });
+  Diagnostic& what = found.finding.what;
+  bool is_old_and_blocks = false;
+  std::erase_if(places, [&](const std::string& place) {
+    if (!take(name, place)) return false;
+    const bool blocks = blocks_update(what, place);
+    is_old_and_blocks |= blocks;
+    return !blocks;
+  });
+  // The note comes first, because a hint may end in YAML to paste.
+  if (is_old_and_blocks)
+    what.hint.insert(0, std::string(old_but_blocking) + (what.hint.empty() ? "" : "; "));
   if (!found.installations.empty()) found.installations = places;
   return places.empty();
 }

@@ -10,6 +10,7 @@
 #include <vector>
 #include "app/files/base_tree.hpp"
 #include "app/report/report.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/check/comparison.hpp"
 
 namespace tempo_admission::app {
@@ -23,8 +24,9 @@ class OldFindings {
   OldFindings(const BaseTree& tree, Gaps gaps) : tree_(tree), gaps_(gaps) {}
 
   void add(const CheckReport& of_base);
-  // Says which installation of the base each of today's is. Call it after the last add().
-  void follow(const std::vector<check::Pairing>& pairs);
+  // Says which installation of the base each of today's is, and which errors are reported however
+  // old they are. Call it after the last add().
+  void follow(const std::vector<check::Pairing>& pairs, check::WebhookRefusals refusals);
 
   // Each old finding excuses one that is equal, in the same installation. A result that had only
   // such findings goes with them.
@@ -40,6 +42,7 @@ class OldFindings {
   [[nodiscard]] std::string name_of(const CheckResult& result, const ReportedFinding& found,
                                     Side side) const;
   [[nodiscard]] bool take(const std::string& name, const std::string& installation);
+  [[nodiscard]] bool blocks_update(const Diagnostic& what, const std::string& installation) const;
   [[nodiscard]] bool is_old(const CheckResult& result, ReportedFinding& found);
 
   const BaseTree& tree_;
@@ -49,6 +52,7 @@ class OldFindings {
   // By the place of one of today's installations, that of the base; "" if it is new.
   std::map<std::string, std::string> earlier_place_;
   std::set<std::string> paired_;  // places in the base
+  check::WebhookRefusals refusals_;
   std::size_t count_ = 0;
 };
 

@@ -190,7 +190,7 @@ int print_changes(const policy::Policy& policy, const check::State& before,
                   const check::State& after, const TenantsCommand& command) {
   const auto pairs = check::pair_installations(before, after);
   CheckReport report =
-      check::compare(policy, command.options, before, after, pairs, check::Errors::hidden);
+      check::compare(policy, command.options, before, after, pairs, check::Errors::hidden).report;
   keep_losses(command, report);
   redact_urls(report);
 

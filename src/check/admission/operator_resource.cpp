@@ -54,7 +54,7 @@ CheckReport changes_between(const Rollout& rollout, const policy::Policy& policy
   // An error that is only a warning stops nothing, so it must not hide a loss.
   const Errors errors =
       rollout.rule.mode == policy::Mode::enforce ? Errors::reported : Errors::hidden;
-  return compare(policy, options, old, now, pair_installations(old, now), errors);
+  return compare(policy, options, old, now, pair_installations(old, now), errors).report;
 }
 
 std::set<std::string> findings_in(const CheckReport& report) {

@@ -23,19 +23,6 @@
 namespace tempo_admission::check {
 namespace {
 
-constexpr std::array codes_of_changes = {
-    code::configmap_leaves_rule.code,    code::tenants_change_too_large.code,
-    code::tenants_delete_protected.code, code::tenants_immutable_field.code,
-    code::tenants_not_compared.code,     code::tenants_removed.code};
-
-// Null if no ConfigMap holds such a text, or stands for it.
-const TextSource* holder_in(const Installed* one, policy::TextFormat format) {
-  for (std::size_t i = 0; one != nullptr && i < one->sources.size(); ++i)
-    if (one->setup.texts[i].format == format && !one->sources[i].object.empty())
-      return &one->sources[i];
-  return nullptr;
-}
-
 // A chart still writes the ConfigMap when its last tenant goes.
 std::string without_tenants(const TextSource& source, const policy::Text& text) {
   auto object = nlohmann::json::parse(source.object, nullptr, false);
@@ -54,6 +41,13 @@ std::optional<std::string> object_after(const TextSource& stored, const Installe
 }
 
 }  // namespace
+
+const TextSource* holder_in(const Installed* one, policy::TextFormat format) {
+  for (std::size_t i = 0; one != nullptr && i < one->sources.size(); ++i)
+    if (one->setup.texts[i].format == format && !one->sources[i].object.empty())
+      return &one->sources[i];
+  return nullptr;
+}
 
 policy::Decision decide_update(const policy::Policy& policy, const CheckOptions& options,
                                const Installed& before, const Installed* after,
@@ -75,17 +69,11 @@ policy::Decision decide_update(const policy::Policy& policy, const CheckOptions&
   request.name = request.old_object.name();
   request.namespace_name = space.empty() ? request.old_object.namespace_name() : space;
   const policy::Setup setup{.image_tag = (after != nullptr ? *after : before).setup.image_tag};
-  policy::Decision decision = decide(policy, {.request = request,
-                                              .now = options.now,
-                                              .setup = setup,
-                                              .holder = stored->holder,
-                                              .terms = options.tempo});
-  const auto is_other = [](const policy::Finding& one) {
-    return std::ranges::count(codes_of_changes, one.what.code) == 0;
-  };
-  std::erase_if(decision.findings, is_other);
-  std::erase_if(decision.suppressed, [&](const auto& one) { return is_other(one.finding); });
-  return decision;
+  return decide(policy, {.request = request,
+                         .now = options.now,
+                         .setup = setup,
+                         .holder = stored->holder,
+                         .terms = options.tempo});
 }
 
 }  // namespace tempo_admission::check

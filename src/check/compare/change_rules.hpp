@@ -1,4 +1,4 @@
-// Asks decide() about the update that a change will be, for the policy's rules about changes.
+// Asks the policy about the update that the webhook would get for a changed file.
 #pragma once
 
 #include "tempo_admission/check/installed.hpp"
@@ -9,8 +9,11 @@
 
 namespace tempo_admission::check {
 
-// What only an update or a deletion shows: the rest is found in the new files alone. `after` is
-// null if the installation is gone. Positions are in its text of this format.
+// Null if no ConfigMap holds such a text or stands for it, or if `one` is null.
+[[nodiscard]] const TextSource* holder_in(const Installed* one, policy::TextFormat format);
+
+// The decision is empty if the file does not change, or is not known. Without `after`, the
+// ConfigMap is deleted.
 [[nodiscard]] policy::Decision decide_update(const policy::Policy& policy,
                                              const CheckOptions& options, const Installed& before,
                                              const Installed* after, policy::TextFormat format);

@@ -1,6 +1,7 @@
 #include "tempo_admission/check/comparison.hpp"
 
 #include <algorithm>
+#include <array>
 #include <set>
 #include <string>
 #include <string_view>
@@ -12,6 +13,7 @@
 #include "check/resolve/loose_file.hpp"
 #include "check/resolve/settled.hpp"
 #include "tempo_admission/base/position.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/result.hpp"
@@ -30,6 +32,11 @@ namespace tempo_admission::check {
 namespace {
 
 using policy::TextFormat;
+
+constexpr std::array codes_of_changes = {
+    code::configmap_leaves_rule.code,    code::tenants_change_too_large.code,
+    code::tenants_delete_protected.code, code::tenants_immutable_field.code,
+    code::tenants_not_compared.code,     code::tenants_removed.code};
 
 CheckResult result_for(const Installed& one, const CheckOptions& options) {
   const discovery::Installation& found = one.installation;
@@ -126,17 +133,32 @@ class Comparer {
     }
   }
 
-  void add_refused_changes(const Pairing& pair, TextFormat format, CheckResult& result) const {
+  // Reports what the rules about changes find in the update of one file.
+  void add_refused_changes(const Pairing& pair, TextFormat format, CheckResult& result) {
     policy::Decision decision = decide_update(policy_, options_, *pair.before, pair.after, format);
+    note_refusals(pair, format, decision);
     const Installed& one = pair.after != nullptr ? *pair.after : *pair.before;
     const policy::Text* text = pair.after != nullptr ? one.setup.text(format) : nullptr;
     const auto add = [&](policy::Finding& finding, const std::string* suppressed_for) {
+      if (std::ranges::count(codes_of_changes, finding.what.code) == 0) return;
       if (has_secret(one)) policy::forget_values(finding.what);
       add_to(result, in_its_file(std::move(finding), one, text), suppressed_for);
     };
     for (policy::Finding& finding : decision.findings) add(finding, nullptr);
     for (policy::SuppressedFinding& off : decision.suppressed) add(off.finding, &off.reason);
   }
+
+  // No webhook sees a file that is in no ConfigMap.
+  void note_refusals(const Pairing& pair, TextFormat format, const policy::Decision& update) {
+    const TextSource* source = holder_in(pair.after, format);
+    if (source == nullptr || source->holder.is == policy::Holder::Is::file) return;
+    for (const policy::Finding& finding : update.findings)
+      if (denies(finding))
+        refusals_[{finding.what.code, finding.what.tenant_name}].insert(
+            pair.after->installation.place.text());
+  }
+
+  [[nodiscard]] WebhookRefusals take_refusals() { return std::move(refusals_); }
 
   void add_unknown(std::string message, std::string hint, CheckResult& result) const {
     const auto loss = policy::unknown_change(policy_, result.namespace_name, options_.now,
@@ -158,7 +180,7 @@ class Comparer {
                 result);
   }
 
-  [[nodiscard]] CheckResult of_pair(const Pairing& pair) const {
+  [[nodiscard]] CheckResult of_pair(const Pairing& pair) {
     CheckResult result = result_for(pair.after != nullptr ? *pair.after : *pair.before, options_);
     if (pair.after == nullptr)
       add_unknown(
@@ -169,6 +191,8 @@ class Comparer {
     if (pair.after != nullptr && is_made_of_values(*pair.after))
       add_unread_chart(pair.before->installation.chart, pair.after->installation.chart, result);
     add_refused_changes(pair, TextFormat::overrides, result);
+    note_refusals(pair, TextFormat::config,
+                  decide_update(policy_, options_, *pair.before, pair.after, TextFormat::config));
     return result;
   }
 
@@ -188,6 +212,7 @@ class Comparer {
   const policy::Policy& policy_;
   const CheckOptions& options_;
   Errors errors_;
+  WebhookRefusals refusals_;
 };
 
 bool keep_if_found(CheckResult result, CheckReport& report) {
@@ -198,9 +223,9 @@ bool keep_if_found(CheckResult result, CheckReport& report) {
 
 }  // namespace
 
-CheckReport compare(const policy::Policy& policy, const CheckOptions& options, const State& before,
-                    const State& after, const std::vector<Pairing>& pairs, Errors errors) {
-  const Comparer comparer(policy, options, errors);
+Comparison compare(const policy::Policy& policy, const CheckOptions& options, const State& before,
+                   const State& after, const std::vector<Pairing>& pairs, Errors errors) {
+  Comparer comparer(policy, options, errors);
   CheckReport report;
   std::set<std::string> reported;  // files
   for (const Pairing& pair : pairs)
@@ -219,7 +244,7 @@ CheckReport compare(const policy::Policy& policy, const CheckOptions& options, c
     comparer.add_refused_changes(pair, TextFormat::declared_tenants, result);
     keep_if_found(std::move(result), report);
   }
-  return report;
+  return {std::move(report), comparer.take_refusals()};
 }
 
 CheckReport compare_upgrade(const policy::Policy& policy, const CheckOptions& options,

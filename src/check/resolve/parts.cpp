@@ -91,10 +91,9 @@ class PartCollector {
     add_read(read, {{source.file}}, view);
   }
 
-  // The rules about changes are for tenants alone.
   static void add_stand_in(const Reading& reading, TextSource& source) {
     const auto* file = std::get_if<LooseFile>(&reading.subject->asked);
-    if (file == nullptr || file->format == TextFormat::config) return;
+    if (file == nullptr) return;
     source.object = stand_in_for(*reading.subject, file->text).object;
     source.holder = reading.holder;
   }
