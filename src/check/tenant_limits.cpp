@@ -15,6 +15,7 @@
 #include <utility>
 #include <variant>
 #include <vector>
+#include "check/resolve/settled.hpp"
 #include "tempo_admission/base/duration_text.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/go_duration.hpp"
@@ -325,7 +326,7 @@ class LimitResolver {
         result_{one.installation} {
     for (const Gap& gap : one.setup.gaps) add_gap(gap);
     is_unknown_ |= overrides_.size() > 1;
-    const auto chosen = policy::config_versions(policy, one.setup, terms).front();
+    const auto chosen = settled_setup(policy, terms, one).version.value();
     versions_ = chosen.others;
     versions_.push_back(chosen.version);
     process_.is_newer = chosen.is_newer;

@@ -27,6 +27,7 @@ add_room(helm
     tenants_gateway.cpp
     gateway_bypasses.cpp
     nginx_config.cpp
+    object_metadata.cpp
     texts.cpp
     value_trees.cpp
   PUBLIC yaml

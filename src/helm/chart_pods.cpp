@@ -10,6 +10,7 @@
 #include <vector>
 #include "helm/chart_data.hpp"
 #include "helm/installation.hpp"
+#include "helm/object_metadata.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/helm/pod_spec.hpp"
@@ -45,18 +46,6 @@ std::vector<Value> items_for(const ChartContainer& container, const Installation
   }
   add(find_member(*installation.values, own_block_of(container)));
   return items;
-}
-
-// A release whose name nobody says is taken for "tempo".
-std::string full_name_of(const Installation& installation) {
-  const Value& values = *installation.values;
-  if (const auto given = string_of(find_member(values, "fullnameOverride")); !given.empty())
-    return std::string(given);
-  const auto other_name = string_of(find_member(values, "nameOverride"));
-  const std::string name(other_name.empty() ? "tempo" : other_name);
-  const std::string release =
-      installation.release->name.empty() ? "tempo" : installation.release->name;
-  return release.find(name) == std::string::npos ? release + '-' + name : release;
 }
 
 // The first block that has the key counts as a whole. Empty if there is none.

@@ -3,10 +3,13 @@
 #include <utility>
 
 #include <algorithm>
+#include <cstddef>
+#include <span>
 #include <variant>
 #include <vector>
 #include "helm/carried_values.hpp"
 #include "helm/installation.hpp"
+#include "helm/object_metadata.hpp"
 #include "helm/passage.hpp"
 #include "helm/template_reads.hpp"
 #include "helm/tenants_chart.hpp"
@@ -47,7 +50,10 @@ class Renderer {
     auto tempo = running_tempo(installation_, releases_.back(), texts_);
     tempo.bundled_store = bundled_store_of(values_to_read(releases_.back(), settings_));
     for (const Found& found : installation_.keys) render_key(found, tempo);
+    const std::size_t of_others = result_.configs.size();
     add_config(installation_, releases_, texts_, settings_, result_);
+    for (PossibleConfigs& forms : std::span(result_.configs).subspan(of_others))
+      for (TenantFile& config : forms) config.object = object_in_tempo_chart(installation_, config);
     add_extra_objects(installation_, releases_.back(), texts_, result_);
     if (auto gateway = check_gateway_values(installation_, texts_))
       result_.gateways.push_back(*std::move(gateway));
@@ -83,6 +89,7 @@ class Renderer {
       if (!holds_tenants(row->meaning)) return;
       row->meaning == Meaning::file ? render_template(found, file) : render_value(found, file);
     }
+    file.object = object_in_tempo_chart(installation_, file);
     result_.files.push_back(std::move(file));
   }
 

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "helm/object_metadata.hpp"
 #include "helm/passage.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/ascii.hpp"
@@ -267,6 +268,7 @@ void add_limits(const Value& values, const Settings& settings, const Release& re
         {path, texts.place(*common), "is too large to repeat for every tenant; shorten it"});
   TenantFile file = std::move(renderer).render();
   file.path = path;
+  file.object = object_in_tenants_chart(release, file);
   if (file.config_map.empty() && file.is_empty && file.changes.empty()) return;
   if (file.config_map.empty() && !file.is_empty) {
     if (!release.is_complete)
@@ -293,6 +295,7 @@ void add_files_of_tenants_chart(const ReleaseValues& values, const Settings& set
   if ((may_lack_lists || settings.is_search) && !declares_something(*own)) return;
   TenantFile file = rendered_declaration(*own, texts);
   file.path = values.root + (holder.empty() ? "tenants" : holder);
+  file.object = object_in_tenants_chart(values.release, file);
   if (may_lack_lists && items_at(*own, "tenants").empty() && !has_short_form(*own))
     result.unread.push_back(
         {file.path, file.position, "has no tenants; name all its values files with --values"});

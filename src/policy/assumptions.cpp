@@ -6,6 +6,7 @@
 #include <vector>
 
 #include <algorithm>
+#include "policy/judge/held_files.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/judge/tempo_version.hpp"
 #include "policy/model/model.hpp"
@@ -20,13 +21,13 @@
 namespace tempo_admission::policy {
 
 std::vector<ChosenVersion> config_versions(const Policy& policy, const Setup& setup,
-                                           const Terms& terms) {
+                                           const Terms& terms, const kube::PlannedObject& object,
+                                           std::string_view namespace_name) {
   const Model& model = policy.model();
   const VersionFacts facts{.settings = model.tempo, .setup = setup, .terms = terms};
   std::vector<ChosenVersion> choices;
-  for (const TextRule& rule : model.texts)
-    if (rule.format == TextFormat::config && rule.mode != Mode::off)
-      choices.push_back(choose_version(facts, rule, {}));
+  for (const std::size_t rule : rules_selecting(model, TextFormat::config, object, namespace_name))
+    choices.push_back(choose_version(facts, model.texts[rule], {}));
   if (choices.empty()) choices.push_back(choose_version(facts, TextRule(), {}));
   return choices;
 }

@@ -12,6 +12,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/kube/planned_object.hpp"
 #include "tempo_admission/yaml/text_origin.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
@@ -54,6 +55,7 @@ struct TenantFile {
   Position position;           // of its key
   std::string chart;           // "tempo-distributed-2.26.2"; empty if nobody says it
   std::string namespace_name;  // empty: not said
+  kube::PlannedObject object;  // the ConfigMap or Secret that gets the file
   RunningTempo tempo;
   std::string text;
   std::optional<yaml::TextOrigin> origin;  // of `text`; nullopt: positions in it are unknown

@@ -14,10 +14,12 @@
 
 namespace tempo_admission::policy {
 
-// The version that each rule for tempo.yaml chooses for the setup, whatever the rule selects.
+// The version that each rule chooses which may select the object with the setup's tempo.yaml.
 // Without such a rule, the one that the policy's `tempo` section chooses. Never empty.
 [[nodiscard]] std::vector<ChosenVersion> config_versions(const Policy& policy, const Setup& setup,
-                                                         const Terms& terms);
+                                                         const Terms& terms,
+                                                         const kube::PlannedObject& object = {},
+                                                         std::string_view namespace_name = {});
 
 // Whether Tempo runs with -config.expand-env; nullopt if nobody says it.
 [[nodiscard]] std::optional<bool> expands_env(const Policy& policy, const Setup& setup,

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/planned_object.hpp"
 #include "tempo_admission/policy/fetched.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
@@ -32,6 +33,8 @@ struct Holder {
   bool is_mounted = false;  // a container is known to read its tenants from here
   // Without an object, the namespace may be a guess, which excludes no rule.
   bool has_namespace = true;
+  // Rules select a file that is in no object yet by this. What is not known excludes no rule.
+  kube::PlannedObject planned = {};
 
   friend bool operator==(const Holder&, const Holder&) = default;
 };

@@ -183,7 +183,8 @@ Result<Answer> judge_chart_config(const policy::Policy& policy, const CheckOptio
                                   const Reading& reading, Asker& asker) {
   policy::Setup setup = reading.setup;
   Answer answer;
-  for (const auto& chosen : policy::config_versions(policy, reading.setup, options.tempo)) {
+  for (const auto& chosen : policy::config_versions(
+           policy, reading.setup, options.tempo, reading.holder.planned, reading.namespace_name)) {
     std::vector<Opinion> opinions;
     for (const policy::ChosenVersion& one : one_by_one(chosen)) {
       const TenantFile& form = file_for(reading.subject->made, one.version);

@@ -142,7 +142,8 @@ class MadeFiles {
         .is = is_in_config_map ? policy::Holder::Is::config_map_to_be : policy::Holder::Is::file,
         .keys = {{loose.format, loose.key}},
         .has_namespace = !reading.namespace_name.empty() || !file.namespace_name.empty() ||
-                         options_.names_namespace()};
+                         options_.names_namespace(),
+        .planned = file.object};
     const bool is_known = !is_config || (file.is_exact && file.kind == TenantFile::Kind::config);
     if (!file.chart.empty() && !file.tempo.label.empty() && is_known && is_in_config_map)
       reading.seen_by_webhook = {.version_label = file.tempo.label};

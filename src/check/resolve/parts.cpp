@@ -65,6 +65,14 @@ TextSource source_of_made(const TenantFile& file) {
   return {.key = file.mounted_at, .config_map = file.mounted_at.empty() ? file.config_map : ""};
 }
 
+kube::PlannedObject metadata_of(const kube::Object& object, const std::string& key) {
+  kube::PlannedObject metadata{
+      .name = std::string(object.name()), .key = key, .has_more_labels = false};
+  for (const auto& [label, value] : object.labels().entries())
+    metadata.labels.emplace(label, value.string_or_empty());
+  return metadata;
+}
+
 class PartCollector {
  public:
   explicit PartCollector(const policy::Policy& policy) : policy_(policy) {}
@@ -136,8 +144,11 @@ class PartCollector {
       const auto bytes = request->object.data().find(key);
       for (const auto format :
            {TextFormat::overrides, TextFormat::config, TextFormat::declared_tenants})
-        if (bytes && is_one_of(key, keys_of(reading, format)))
-          add_read(text_in_object(reading, {format, std::string(*bytes)}, key, setup), alone, view);
+        if (bytes && is_one_of(key, keys_of(reading, format))) {
+          ReadText text = text_in_object(reading, {format, std::string(*bytes)}, key, setup);
+          text.source.holder.planned = metadata_of(request->object, key);
+          add_read(text, alone, view);
+        }
     }
   }
 

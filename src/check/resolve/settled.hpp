@@ -13,7 +13,11 @@ namespace tempo_admission::check {
 [[nodiscard]] inline policy::Setup settled_setup(const policy::Policy& policy,
                                                  const policy::Terms& terms, const Installed& one) {
   policy::Setup setup = one.setup;
-  setup.version = policy::config_versions(policy, setup, terms).front();
+  kube::PlannedObject object;
+  if (const policy::Text* config = one.setup.text(policy::TextFormat::config))
+    object = one.sources[one.setup.number_of(*config)].holder.planned;
+  setup.version =
+      policy::config_versions(policy, setup, terms, object, one.namespace_name()).front();
   return setup;
 }
 

@@ -14,4 +14,11 @@ namespace tempo_admission::policy {
 // file that is in no object, a rule without requirements follows them if none of them selects it.
 [[nodiscard]] std::vector<TextRule> rules_for_holder(const Model& model, const Question& question);
 
+// The indexes in `model.texts` of the rules that will select a file which Tempo reads. As for a
+// mounted key, selectors and keys are ignored if they leave no rule. An empty namespace is not
+// known.
+[[nodiscard]] std::vector<std::size_t> rules_selecting(const Model& model, TextFormat format,
+                                                       const kube::PlannedObject& planned,
+                                                       std::string_view namespace_name);
+
 }  // namespace tempo_admission::policy

@@ -1,0 +1,24 @@
+// The metadata that a chart will give an object, as far as its values show it.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+
+namespace tempo_admission::kube {
+
+struct PlannedObject {
+  std::string name = {};  // empty: not known
+  std::string key = {};   // of the file in its data; empty: not known
+  std::map<std::string, std::string> labels = {};
+  std::set<std::string> unknown_labels = {};  // it has these, with values that are not known
+  bool has_more_labels = true;                // or may have
+
+  [[nodiscard]] bool knows_label(const std::string& key) const {
+    return labels.contains(key) || (!has_more_labels && !unknown_labels.contains(key));
+  }
+
+  friend bool operator==(const PlannedObject&, const PlannedObject&) = default;
+};
+
+}  // namespace tempo_admission::kube

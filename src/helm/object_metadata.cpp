@@ -1,0 +1,126 @@
+// Sources: "tempo.fullname" and "tempo.labels" in the _helpers.tpl of Tempo's charts, and the
+// templates of charts/tempo-tenants.
+#include "helm/object_metadata.hpp"
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include "helm/installation.hpp"
+#include "helm/value_trees.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/helm/release.hpp"
+#include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/kube/planned_object.hpp"
+#include "tempo_admission/yaml/value.hpp"
+
+namespace tempo_admission::helm {
+namespace {
+
+constexpr const char* app_label = "app.kubernetes.io/name";
+
+bool is_literal(std::string_view text) {
+  return !text.empty() && text.find_first_of("${ ") == text.npos;
+}
+
+void set_label(const std::string& key, std::string_view value, kube::PlannedObject& object) {
+  if (is_literal(value))
+    object.labels[key] = value;
+  else
+    object.unknown_labels.insert(key);
+}
+
+const char* key_of_file(TenantFile::Kind kind) {
+  if (kind == TenantFile::Kind::overrides) return "overrides.yaml";
+  return kind == TenantFile::Kind::declared_tenants ? "tenants.yaml" : "tempo.yaml";
+}
+
+kube::PlannedObject object_of_release(const Release& release, const TenantFile& file) {
+  kube::PlannedObject object{.labels = {{"app.kubernetes.io/managed-by", "Helm"}},
+                             .has_more_labels = !release.is_complete};
+  object.key = key_of_file(file.kind);
+  set_label("app.kubernetes.io/instance", release.name, object);
+  set_label("helm.sh/chart", file.chart, object);
+  set_label(std::string(kube::version_label), file.chart.empty() ? "" : file.tempo.label, object);
+  return object;
+}
+
+std::string app_name_of(const Value& values) {
+  const auto given = string_of(find_member(values, "nameOverride"));
+  return std::string(given.empty() ? "tempo" : given);
+}
+
+// Empty if it depends on a release whose name is not known.
+std::string name_in_distributed_chart(const Installation& installation, const TenantFile& file) {
+  const Value& values = *installation.values;
+  const bool has_tenants = file.kind == TenantFile::Kind::overrides;
+  if (const Value* given = find_member(
+          values, has_tenants ? "externalRuntimeConfigName" : "externalConfigSecretName"))
+    return std::string(string_of(given));
+  if (installation.release->name.empty() && !is_true(find_member(values, "fullnameOverride")))
+    return {};
+  return full_name_of(installation) + (has_tenants ? "-runtime" : "-config");
+}
+
+}  // namespace
+
+std::string full_name_of(const Installation& installation) {
+  const Value& values = *installation.values;
+  if (const auto given = string_of(find_member(values, "fullnameOverride")); !given.empty())
+    return std::string(given);
+  const std::string name = app_name_of(values);
+  const std::string release =
+      installation.release->name.empty() ? "tempo" : installation.release->name;
+  return release.find(name) == std::string::npos ? release + '-' + name : release;
+}
+
+kube::PlannedObject object_in_tempo_chart(const Installation& installation,
+                                          const TenantFile& file) {
+  if (installation.chart.empty() || file.kind == TenantFile::Kind::declared_tenants) {
+    kube::PlannedObject unknown;
+    set_label("helm.sh/chart", file.chart, unknown);
+    return unknown;
+  }
+  const Value& values = *installation.values;
+  const bool is_distributed = installation.chart != "tempo";
+  kube::PlannedObject object = object_of_release(*installation.release, file);
+  const auto add_labels = [&](const Value* holder, std::string_view path) {
+    if (holder == nullptr) return;
+    for (const Member& label : members_at(*holder, path))
+      set_label(label.key, string_of(&label.value), object);
+  };
+  if (!is_distributed) add_labels(&values, "extraLabels");
+  for (const Value* global : {find_member(values, "global"), installation.outer_global}) {
+    add_labels(global, "commonLabels");
+    if (is_distributed) add_labels(global, "labels");
+  }
+  // The chart `tempo` names its objects after the alias that an umbrella chart gives it.
+  const bool may_be_renamed =
+      !installation.is_complete || (!is_distributed && !installation.release->subchart.empty());
+  set_label(app_label, may_be_renamed ? "" : app_name_of(values), object);
+  const std::string name =
+      is_distributed ? name_in_distributed_chart(installation, file) : app_name_of(values);
+  if (!may_be_renamed && is_literal(name)) object.name = name;
+  return object;
+}
+
+kube::PlannedObject object_in_tenants_chart(const Release& release, const TenantFile& file) {
+  kube::PlannedObject object = object_of_release(release, file);
+  if (file.kind == TenantFile::Kind::overrides) {
+    if (is_literal(file.config_map)) object.name = file.config_map;
+    object.labels.insert({{app_label, "tempo"}, {"app.kubernetes.io/component", "tenant-limits"}});
+    return object;
+  }
+  constexpr std::size_t max_unhashed_bytes = 52;
+  const std::string chart(tenants_chart);
+  const std::string name =
+      release.name.find(chart) == std::string::npos ? release.name + '-' + chart : release.name;
+  if (is_literal(release.name) && release.subchart.empty() && name.size() <= max_unhashed_bytes)
+    object.name = name;
+  set_label(app_label, release.subchart.empty() ? chart : "", object);
+  object.labels["tempo-admission.io/tenants"] = "true";
+  return object;
+}
+
+}  // namespace tempo_admission::helm
