@@ -110,6 +110,18 @@ class Comparison {
       compare_tenant({}, nullptr, nullptr);
     }
     compare_unseen_blocks();
+    compare_possible_workers();
+  }
+
+  void compare_possible_workers() {
+    if (!before_.of_possible_workers) return;
+    const Setting& before = *before_.of_possible_workers;
+    const Setting& after =
+        after_.of_possible_workers ? *after_.of_possible_workers : after_.of_process;
+    const auto is_reported = [&](const Harm& harm) { return harm.after == &after; };
+    if (!may_get_shorter(before, after) || std::ranges::any_of(harms_, is_reported)) return;
+    harms_.emplace_back(harm_to(To::retention, before, after)).missing =
+        "it is not known whether backend workers run";
   }
 
   // Both lists are sorted, so one pass pairs them: the name that comes first is next, and each

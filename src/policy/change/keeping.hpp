@@ -44,6 +44,8 @@ struct Block {
 struct Keeping {
   Setting of_process;  // the retention; 0 deletes every block
   Setting is_stopped;  // the process deletes nothing
+  // The retention of workers that an unknown flag may start, if the file has none for a compactor.
+  std::optional<Setting> of_possible_workers;
   Block defaults;
   std::vector<Block> blocks;  // by name
   Setting more_blocks;        // it is known if there are no others

@@ -11,6 +11,7 @@
 #include "policy/change/settings.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/tempo/modules.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
@@ -50,17 +51,20 @@ constexpr auto backend_fields = std::to_array<BackendFields>({
 constexpr std::string_view of_compactor = "compactor.compaction.block_retention";
 constexpr std::string_view of_workers = "backend_worker.compaction.block_retention";
 
-bool runs(const Setup& setup, std::string_view target) {
-  return std::ranges::any_of(setup.containers, [&](const TempoContainer& container) {
-    return container.value_of("target") == target;
-  });
-}
-
-// Tempo 2.8 to 2.10 can run the workers of 3.0 in place of the compactor.
+// Tempo 2.8 to 2.10 can run the workers of 3.0 in place of the compactor, but only if a target asks
+// for them.
 bool deletes_by_workers(const Settings& settings) {
   if (settings.version() >= Version::v3_0) return true;
-  if (!settings.setup().containers.empty()) return runs(settings.setup(), "backend-worker");
-  return settings.written(of_workers) && !settings.written(of_compactor);
+  const std::string in_file = settings.effective("target").text;
+  const auto starts_workers = [&](std::string_view of_flag) {
+    const std::string_view target = of_flag.empty() ? in_file : of_flag;
+    return target == "all-3.0" ||
+           (tempo::modules_of(target, settings.version()) & tempo::module::backend_worker) != 0;
+  };
+  const auto& containers = settings.setup().containers;
+  if (containers.empty()) return starts_workers({});
+  return std::ranges::any_of(
+      containers, [&](const auto& one) { return starts_workers(one.value_of("target")); });
 }
 
 // The flag has had several names, with "compaction." once or twice.
@@ -80,6 +84,8 @@ void read_process(const Settings& settings, Keeping& keeping) {
     return;
   }
   keeping.of_process = settings.effective(of_compactor, retention_flag(setup, "compactor."));
+  if (setup.containers.empty() && !settings.written(of_compactor))
+    keeping.of_possible_workers = settings.written(of_workers);
   const Setting stopped = settings.effective("compactor.disabled", "compactor.disabled");
   if (!stopped.is_on()) return;
   keeping.is_stopped = stopped;

@@ -1,7 +1,7 @@
 """Losses that the settings of the two states do not show by themselves."""
 
 import pytest
-from changed_installations import NOT_KNOWN, PullRequest, Tempo, codes, compose_project
+from changed_installations import LOSS, NOT_KNOWN, PullRequest, Tempo, codes, compose_project, kept, s3
 from repositories import flux, helmfile
 
 
@@ -28,3 +28,18 @@ def test_a_claim_stays_behind_in_the_namespace_default_too(tmp_path, before, aft
         return {"release.yaml": flux("2.2.4", chart="tempo", namespace=namespace, values={"persistence": {"enabled": True}})}
 
     assert codes(PullRequest(tmp_path, release(before), release(after)).said()) == expected
+
+
+@pytest.mark.parametrize(("target", "before", "after", "expected"), [
+    ("all", {"compactor": "960h"}, {"backend_worker": "960h"}, [LOSS]),
+    ("all", {"compactor": "960h"}, {"compactor": "960h", "backend_worker": "24h"}, []),
+    ("backend-worker", {"compactor": "960h", "backend_worker": "960h"}, {"compactor": "960h", "backend_worker": "24h"}, [LOSS]),
+    ("all", {"backend_worker": "960h"}, {"backend_worker": "480h"}, [NOT_KNOWN]),
+    ("all", {"backend_worker": "480h"}, {"backend_worker": "960h"}, []),
+])
+def test_only_a_module_that_runs_decides_the_retention(tmp_path, target, before, after, expected):
+    def files(retentions):
+        modules = {module: {"compaction": kept(retention)} for module, retention in retentions.items()}
+        return {"tempo.yaml": {"target": target, "storage": {"trace": s3()}} | modules}
+
+    assert codes(PullRequest(tmp_path, files(before), files(after)).said(".", "--tempo-version", "2.10")) == expected

@@ -23,6 +23,7 @@
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/modules.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::tempo {

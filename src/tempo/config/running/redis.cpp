@@ -13,6 +13,7 @@
 #include "tempo/schema/field_value.hpp"
 #include "tempo/strict/types/block_fields.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/modules.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::tempo {

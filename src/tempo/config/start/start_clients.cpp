@@ -15,6 +15,7 @@
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/modules.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::tempo {

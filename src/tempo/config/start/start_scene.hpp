@@ -6,27 +6,9 @@
 #include <string_view>
 
 #include "tempo/config/rules/config_rule.hpp"
+#include "tempo_admission/tempo/modules.hpp"
 
 namespace tempo_admission::tempo {
-
-// A set of modules, a bit for each.
-using Modules = std::uint16_t;
-
-namespace module {
-inline constexpr Modules server = 1;
-inline constexpr Modules overrides = 1U << 1U;
-inline constexpr Modules store = 1U << 2U;
-inline constexpr Modules distributor = 1U << 3U;
-inline constexpr Modules ingester = 1U << 4U;
-inline constexpr Modules querier = 1U << 5U;
-inline constexpr Modules query_frontend = 1U << 6U;
-inline constexpr Modules compactor = 1U << 7U;
-inline constexpr Modules metrics_generator = 1U << 8U;
-inline constexpr Modules live_store = 1U << 9U;
-inline constexpr Modules backend_scheduler = 1U << 10U;
-inline constexpr Modules backend_worker = 1U << 11U;
-inline constexpr Modules block_builder = 1U << 12U;
-}  // namespace module
 
 // Borrows the reading. A file without a target is judged as a single binary, which runs all modules
 // that need no queue between them.
@@ -76,9 +58,6 @@ class StartScene {
 
 using StartCondition = bool (StartScene::*)() const;
 
-// A target that the version lacks has the modules of its successor, or else its own: who plans an
-// upgrade wants to know what else would end it.
-[[nodiscard]] Modules modules_of(std::string_view name, Version version);
 // The versions in which `target` may be that.
 [[nodiscard]] VersionSet versions_with_target(std::string_view name);
 [[nodiscard]] inline bool is_target(std::string_view name, Version version) {

@@ -1,0 +1,33 @@
+// Tempo's modules, and which of them a target starts.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+#include "tempo_admission/tempo/version.hpp"
+
+namespace tempo_admission::tempo {
+
+// A set of modules, a bit for each.
+using Modules = std::uint16_t;
+
+namespace module {
+inline constexpr Modules server = 1;
+inline constexpr Modules overrides = 1U << 1U;
+inline constexpr Modules store = 1U << 2U;
+inline constexpr Modules distributor = 1U << 3U;
+inline constexpr Modules ingester = 1U << 4U;
+inline constexpr Modules querier = 1U << 5U;
+inline constexpr Modules query_frontend = 1U << 6U;
+inline constexpr Modules compactor = 1U << 7U;
+inline constexpr Modules metrics_generator = 1U << 8U;
+inline constexpr Modules live_store = 1U << 9U;
+inline constexpr Modules backend_scheduler = 1U << 10U;
+inline constexpr Modules backend_worker = 1U << 11U;
+inline constexpr Modules block_builder = 1U << 12U;
+}  // namespace module
+
+// A target that the version lacks has the modules of its successor, or else its own: who plans an
+// upgrade wants to know what else would end it.
+[[nodiscard]] Modules modules_of(std::string_view name, Version version);
+
+}  // namespace tempo_admission::tempo
