@@ -94,40 +94,19 @@ std::optional<std::string> newest_path_of_tenants(const Installed& one, bool exp
   return path_of_tenants(config->bytes, expands_env);
 }
 
-// Whether the tempo.yaml of `reader` means the overrides file of `holder` by this path.
-bool is_meant(const std::string& path, const Installed& reader, const Installed& holder) {
-  if (!has(holder, TextFormat::overrides)) return false;
-  const std::string& key = holder.sources[number_of(holder, TextFormat::overrides)].key;
-  const discovery::Installation& own = reader.installation;
-  const discovery::Installation& other = holder.installation;
-  const bool has_its_name =
-      !key.empty() && ('/' + path).ends_with('/' + key.substr(key.rfind('/') + 1));
-  return has_its_name && (own.name == other.name || own.tool == discovery::Tool::config) &&
-         own.place.namespace_name == other.place.namespace_name &&
-         discovery::are_on_one_path(own.place.file, other.place.file);
+bool has_tenants_at(const std::string& path, const Installed& one) {
+  if (!has(one, TextFormat::overrides)) return false;
+  const std::string& key = one.sources[number_of(one, TextFormat::overrides)].key;
+  return !key.empty() && ('/' + path).ends_with('/' + key.substr(key.rfind('/') + 1));
 }
 
-// Returns the one of `without_config` whose tenants it has taken, or null.
-const Installed* find_tenants(Installed& one, bool expands_env,
-                              const std::vector<const Installed*>& without_config) {
+// A ConfigMap or a chart may hold tenants that its tempo.yaml does not name.
+void keep_named_tenants(Installed& one, bool expands_env) {
   const auto path = newest_path_of_tenants(one, expands_env);
-  const bool is_of_chart =
-      path && one.installation.release && is_one_of(*path, helm::overrides_paths);
-  if (!is_of_chart && !(path && is_meant(*path, one, one))) remove_tenants(one);
-  if (has(one, TextFormat::overrides) || !path) return nullptr;
-  if (is_of_chart || path->empty()) {
-    add_no_tenants(one);
-    return nullptr;
-  }
-  std::vector<const Installed*> meant;
-  std::ranges::copy_if(without_config, std::back_inserter(meant),
-                       [&](const Installed* other) { return is_meant(*path, one, *other); });
-  if (meant.size() != 1) return nullptr;
-  const Installed& holder = *meant.front();
-  const std::size_t number = number_of(holder, TextFormat::overrides);
-  one.add(holder.setup.texts[number], holder.sources[number]);
-  merge_flag(one.setup.likely_expand_env, holder.setup.likely_expand_env);
-  return &holder;
+  if (!path) return remove_tenants(one);
+  const bool is_of_chart = one.installation.release && is_one_of(*path, helm::overrides_paths);
+  if (!is_of_chart && !has_tenants_at(*path, one)) remove_tenants(one);
+  if (!has(one, TextFormat::overrides) && (is_of_chart || path->empty())) add_no_tenants(one);
 }
 
 bool may_mount(const Installed& tempo, const Installed& limits) {
@@ -155,11 +134,14 @@ const Installed* take_mounted_limits(Installed& one,
   return meant.front();
 }
 
+bool has_paired_tenants(const Installed& one) {
+  return std::ranges::count(one.installation.files, discovery::Content::overrides,
+                            &discovery::TempoFile::kind) > 0;
+}
+
 // Its containers are all known, and none of them mounts such a file.
 bool reads_no_tenants(const Installed& one) {
-  const auto& files = one.installation.files;
-  return one.setup.gaps.empty() && !has(one, TextFormat::overrides) &&
-         std::ranges::count(files, discovery::Content::overrides, &discovery::TempoFile::kind) == 0;
+  return one.setup.gaps.empty() && !has(one, TextFormat::overrides) && !has_paired_tenants(one);
 }
 
 // The search knows the containers, and has read a tempo.yaml that is in a Secret or in a file that
@@ -186,8 +168,8 @@ std::vector<Installed> with_their_tenants(const policy::Policy& policy, const po
   for (auto& [place, one] : by_place) {
     if (!has(one, TextFormat::config)) continue;
     const bool expands = policy::expands_env(policy, one.setup, terms).value_or(false);
-    if (one.installation.readers.empty())
-      taken.insert(find_tenants(one, expands, without_config));
+    if (one.installation.readers.empty() && !has_paired_tenants(one))
+      keep_named_tenants(one, expands);
     else if (const Installed* limits = take_mounted_limits(one, without_config))
       taken.insert(limits);
     else if (reads_no_tenants(one))

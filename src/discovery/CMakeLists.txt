@@ -12,6 +12,7 @@ add_room(discovery
     installations/scopes.cpp
     installations/stray_values.cpp
     installations/tool_runs.cpp
+    installations/unmounted_files.cpp
     layers.cpp
     links/doors.cpp
     links/links.cpp

@@ -229,6 +229,7 @@ Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> fi
                   [&](auto& one, auto& scope) { found.push_back({one, &scope}); });
   Survey result;
   add_lone_files(repository, used, found, result.unread);
+  pair_unmounted_files(found, documents);
   add_templates_of_releases(repository, result.unread);
   for (Found& one : found)
     if (one.scope == nullptr && one.installation.release &&

@@ -56,8 +56,7 @@ struct Assembled {
 // environment decides.
 [[nodiscard]] std::optional<std::string> path_of_tenants(std::string_view config, bool expands_env);
 
-// Joins the parts of each installation. Where no container says which overrides file a tempo.yaml
-// reads, it is the one of that name on the same path.
+// Joins the parts of each installation. The survey has said which files belong together.
 [[nodiscard]] Assembled assemble(const policy::Policy& policy, const policy::Terms& terms,
                                  std::vector<Installed> parts);
 

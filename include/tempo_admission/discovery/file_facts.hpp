@@ -79,7 +79,7 @@ struct Entry {
   std::string generated_from = {};  // a path from the kustomization, in place of the address
   // The object whose manifest has the text. It has no file if only a patch has the text.
   TempoFile written = {};
-  std::string config = {};     // the text, if it may be a tempo.yaml with tenants
+  std::string text = {};       // kept only if it may be one of Tempo's files
   bool is_config = false;      // evidently a tempo.yaml
   bool has_variables = false;  // "${"
   bool has_tempo_values = false;

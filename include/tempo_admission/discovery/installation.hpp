@@ -154,6 +154,7 @@ struct Installation {
   std::shared_ptr<const BuildRecipe> build = {};  // shared by all that it makes
   std::string config = {};  // the text of the tempo.yaml that its readers have; may be unknown
   bool is_config_secret = false;
+  std::string overrides = {};  // the text of the file that it names; empty if unknown or secret
   // That of a release has only a door with the release's name, until frontage_of() completes it.
   Frontage frontage = {};
   std::string render = {};  // the place of the render that made it, or that is judged in its place

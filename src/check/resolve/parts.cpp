@@ -118,8 +118,12 @@ class PartCollector {
   void add_read(const ReadText& text, const Installation& alone, const View& view) {
     if (view.installations.empty() || text.text.format == TextFormat::declared_tenants)
       return add_part(alone, text);
-    for (const Installation* one : view.installations)
-      if (is_read_by(*one, text, alone.place.file)) add_part(*one, text);
+    for (const Installation* one : view.installations) {
+      if (is_read_by(*one, text, alone.place.file))
+        add_part(*one, text);
+      else if (one->readers.empty())
+        add_part(alone, text);
+    }
   }
 
   // The keys that hold this kind of file, if rules judge them.

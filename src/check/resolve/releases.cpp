@@ -58,23 +58,4 @@ std::map<ReleaseName, std::vector<ReleaseFile>> files_by_release(
   return files;
 }
 
-void add_configs_of_releases(const policy::Policy& policy, std::vector<Batch>& batches) {
-  const auto configs = files_by_release(policy, TextFormat::config, batches);
-  if (configs.empty()) return;
-  for (const auto& [release, tenants] : files_by_release(policy, TextFormat::overrides, batches)) {
-    const auto found = configs.find(release);
-    if (found == configs.end() || found->second.size() != 1) continue;
-    const std::string& config = found->second.front().text;
-    for (const ReleaseFile& file : tenants)
-      for (View& view : batches[file.batch].views)
-        if (auto& texts = view.readings.front().setup.texts; texts.empty())
-          texts.push_back({.bytes = config, .is_secret = is_encrypted(config)});
-    if (tenants.size() != 1) continue;
-    for (View& view : batches[found->second.front().batch].views)
-      for (Reading& reading : view.readings)
-        reading.setup.texts.push_back(
-            {.format = TextFormat::overrides, .bytes = tenants.front().text});
-  }
-}
-
 }  // namespace tempo_admission::check

@@ -1,5 +1,4 @@
 // The ConfigMaps of one release: those with one namespace and one label app.kubernetes.io/instance.
-// Where no container says what belongs together, that label does.
 #pragma once
 
 #include <cstddef>
@@ -26,8 +25,5 @@ using ReleaseName = std::pair<std::string, std::string>;  // the namespace and t
 // The files of this format that rules judge, at most one of each ConfigMap.
 [[nodiscard]] std::map<ReleaseName, std::vector<ReleaseFile>> files_by_release(
     const policy::Policy& policy, policy::TextFormat format, const std::vector<Batch>& batches);
-
-// Gives the setups of a release's tenants its tempo.yaml, if they have none and it has exactly one.
-void add_configs_of_releases(const policy::Policy& policy, std::vector<Batch>& batches);
 
 }  // namespace tempo_admission::check

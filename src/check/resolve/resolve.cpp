@@ -7,7 +7,6 @@
 #include "check/input/request_reader.hpp"
 #include "check/input/subject.hpp"
 #include "check/resolve/loose_file.hpp"
-#include "check/resolve/releases.hpp"
 #include "check/resolve/resolved.hpp"
 #include "check/resolve/setups.hpp"
 #include "check/resolve/unjudged_parts.hpp"
@@ -38,7 +37,6 @@ class Resolver {
 
   void add_manifests(std::vector<NamedText> texts) {
     for (NamedText& text : texts) add_manifest_file(keep(std::move(text)));
-    add_configs_of_releases(policy_, resolved_.batches);
   }
 
   void add_own_files(TextFormat format, std::vector<NamedText> texts) {

@@ -29,9 +29,7 @@ using policy::TextFormat;
 // What is the same for all containers of the installation.
 policy::Setup common_setup(const Installation& installation) {
   policy::Setup setup{.image_tag = installation.tempo_version, .gaps = installation.gaps};
-  const bool reads_tenants =
-      std::ranges::count(installation.files, Content::overrides, &discovery::TempoFile::kind) > 0;
-  if (reads_tenants && !installation.config.empty()) {
+  if (!installation.config.empty()) {
     const auto is_about_file = [](const Gap& gap) { return gap.lack == Lack::file; };
     setup.texts.push_back(
         {.format = TextFormat::config,
@@ -39,6 +37,8 @@ policy::Setup common_setup(const Installation& installation) {
          .is_secret = installation.is_config_secret || is_encrypted(installation.config),
          .is_whole = std::ranges::all_of(installation.gaps, is_about_file)});
   }
+  if (!installation.overrides.empty() && !is_encrypted(installation.overrides))
+    setup.texts.push_back({.format = TextFormat::overrides, .bytes = installation.overrides});
   if (installation.has_variables) setup.likely_expand_env = true;
   for (const discovery::Reader& reader : installation.readers)
     if (!reader.process.enables("config.verify"))  // that one starts no module
@@ -82,6 +82,15 @@ void add_use(const discovery::TempoFile& file, View& view) {
     reading.holder.keys[format] = file.key;
 }
 
+// Without a container, the policy's selectors and the object's own labels decide, as they do in the
+// webhook. Only the other file is known besides.
+void forget_container(View& view) {
+  Reading& reading = view.readings.front();
+  view.gaps.clear();
+  reading = {.setup = {.texts = std::move(reading.setup.texts)},
+             .namespace_name = std::move(reading.namespace_name)};
+}
+
 bool read_alike(const View& a, const View& b) {
   const Reading& x = a.readings.front();
   const Reading& y = b.readings.front();
@@ -123,7 +132,9 @@ void Setups::add(const Installation& installation, const CheckOptions& options) 
       reading.setup = setup;
       reading.setup.version_label = std::move(label);
       if (tells_namespaces_apart_) reading.namespace_name = installation.place.namespace_name;
-      if (reading.holder.is == policy::Holder::Is::object) reading.seen_by_webhook.emplace();
+      const bool is_object = reading.holder.is == policy::Holder::Is::object;
+      if (is_object) reading.seen_by_webhook.emplace();
+      if (is_object && installation.readers.empty()) forget_container(view);
       add_view(std::move(view), views_[name]);
     }
   }

@@ -28,8 +28,9 @@ struct Found {
   const Scope* scope = nullptr;
   bool is_tempos = true;  // by its chart, or by settings that only Tempo has
   std::vector<Door> doors = {};
-  Address config = {};  // of the tempo.yaml of its readers
-  Place declared = {};  // its place before finish()
+  Address config = {};               // of the tempo.yaml of its readers
+  Place declared = {};               // its place before finish()
+  const Store* unmounted = nullptr;  // the ConfigMap that it stands for, if no container reads it
 };
 
 // Containers of one version that share a tempo.yaml are one installation. So is a ConfigMap with
@@ -41,6 +42,10 @@ struct Found {
 // they are most likely for. Reads no values, and adds the files that hold them to `used`.
 [[nodiscard]] std::vector<Found> releases_in(const Scopes& scopes, Repository& repository,
                                              std::set<std::string>& used);
+
+// Gives each tempo.yaml that no container reads the overrides file that it names, if exactly one of
+// that name is in its release and on its path. That file is then no installation of its own.
+void pair_unmounted_files(std::vector<Found>& found, Documents& documents);
 
 // Applies the comments that correct a guess, keeps Tempo's installations, gives each its place and
 // notes unknown charts. A comment that is for none is added to `unread`.

@@ -256,8 +256,7 @@ class ReaderSurvey {
       if (!tempo.found.scope->root) by_store_.add(mount.object, container.origin.place, tempo);
     }
     std::string path(container.reader.process.value_of("config.per-user-override-config"));
-    if (config)
-      installation.config = config.file.empty() ? config.entry->config : text_of(config.file);
+    if (config) installation.config = text_of(config);
     installation.is_config_secret = config.source.starts_with("Secret/");
     if (path.empty()) path = overrides_path_in(installation.config);
     if (!path.empty()) add_overrides(tempo, path, origin);
@@ -272,6 +271,8 @@ class ReaderSurvey {
     const bool is_first =
         tempo.containers.size() == 1 ||
         (overrides.source != path && std::erase_if(installation.gaps, is_unmounted) > 0);
+    if (overrides && !overrides.source.starts_with("Secret/"))
+      installation.overrides = text_of(overrides);
     if (overrides)
       add_file(overrides, Content::overrides, installation);
     else if (is_first)
@@ -360,16 +361,23 @@ class ReaderSurvey {
     if (tempo != nullptr &&
         (scope.root || are_on_one_path(tempo->found.installation.place.file, place.file)))
       return add_store(store, tempo->found.installation);
-    if (store.tempo_version)
-      tempos_.push_back({{{.place = place,
-                           .name = std::string(name_of(store.name)),
-                           .tempo_version = *store.tempo_version,
-                           .gaps = store.origin.gaps},
-                          &scope}});
+    // Under another name label, only the pairing of its files shows that a release is Tempo's.
+    if (!store.tempo_version && store.release.empty()) return;
+    tempos_.push_back({{.installation = {.place = place,
+                                         .name = std::string(name_of(store.name)),
+                                         .tempo_version = store.tempo_version.value_or(""),
+                                         .gaps = store.origin.gaps},
+                        .scope = &scope,
+                        .is_tempos = store.tempo_version.has_value(),
+                        .unmounted = &store}});
   }
 
   [[nodiscard]] std::string_view text_of(const std::string& file) const {
     return repository_.documents.text(file).value_or("");
+  }
+
+  [[nodiscard]] std::string_view text_of(const Mounted& mounted) const {
+    return mounted.file.empty() ? std::string_view(mounted.entry->text) : text_of(mounted.file);
   }
 
   const Scopes& scopes_;

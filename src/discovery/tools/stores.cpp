@@ -20,6 +20,10 @@
 namespace tempo_admission::discovery {
 namespace {
 
+bool is_key_of_tempo(const Entry& entry) {
+  return entry.key == "tempo.yaml" || entry.key == "overrides.yaml";
+}
+
 // Where a patch has the text, that manifest is the one to read and to report.
 void locate(const Object& object, std::string_view section, const Member& member, Entry& entry) {
   const auto manifest =
@@ -49,7 +53,8 @@ Entry entry_of(const Object& object, std::string_view section, const Member& mem
   const std::string_view text = is_packed ? unpacked : written;
   entry.is_config =
       tempo::recognize(text) == tempo::Recognition{tempo::Recognition::Kind::config, true};
-  if (entry.is_config || !overrides_path_in(text).empty()) entry.config = text;
+  if (entry.is_config || is_key_of_tempo(entry) || !overrides_path_in(text).empty())
+    entry.text = text;
   const auto& variables = object.origin.variables;
   entry.fingerprint = helm::fingerprint_of(variables ? expand(text, *variables).text : text);
   entry.has_variables = has_any_word(written, {"${"});
@@ -93,10 +98,6 @@ std::vector<Entry> entries_of(const Value& generator, const Documents& documents
     }
   }
   return entries;
-}
-
-bool is_key_of_tempo(const Entry& entry) {
-  return entry.key == "tempo.yaml" || entry.key == "overrides.yaml";
 }
 
 std::string built_label(const Object& object, const std::string& label) {
