@@ -23,6 +23,7 @@
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/field.hpp"
 #include "tempo_admission/tempo/settings.hpp"
 
@@ -184,17 +185,12 @@ std::vector<Installed> with_their_tenants(const policy::Policy& policy, const po
 }  // namespace
 
 std::optional<std::string> path_of_tenants(std::string_view config, bool expands_env) {
-  constexpr std::string_view field = "overrides.per_tenant_override_config";
   tempo::ConfigSettings settings;
   settings.expand_env = expands_env;
   const tempo::ConfigContents contents = tempo::config_contents(config, settings);
-  const auto is_around = [&](const tempo::Field& open) { return field.starts_with(open.path); };
-  if (std::ranges::any_of(contents.placeholders, is_around)) return std::nullopt;
-  const auto written = std::ranges::find(contents.fields, field, &tempo::Field::path);
-  if (written == contents.fields.end()) return "";
-  const auto* path = std::get_if<std::string>(&written->value.value);
-  if (path == nullptr || written->value.has_placeholder) return std::nullopt;
-  return *path;
+  const tempo::Setting path =
+      tempo::EffectiveConfig({.layers = {layer_of(contents)}}).value(tempo::overrides_path_field);
+  return path.is_known() ? std::optional(path.text) : std::nullopt;
 }
 
 Place TextSource::place_of(const policy::Text& text, Position position) const {

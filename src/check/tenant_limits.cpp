@@ -30,6 +30,7 @@
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/policy/unknown_values.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/declared_objects.hpp"
@@ -132,38 +133,6 @@ bool is_zero(std::string_view path, const Limit& limit) {
   return limit.value == 0 || limit.value == "0s" || limit.value == "" ||
          (limit.value == false && path.ends_with("client_server_prefix"));
 }
-
-// Keys of the charts that hold limits, and keys below which no other value changes a limit.
-constexpr std::array keys_of_limits = {"overrides", "global_overrides", "per_tenant_overrides"};
-constexpr std::array keys_without_limits = {
-    "annotations",    "cache",          "env",       "extraEnv",  "gateway",
-    "ingest",         "ingress",        "memcached", "minio",     "persistence",
-    "podAnnotations", "receivers",      "replicas",  "resources", "remoteWriteUrl",
-    "server",         "serviceAccount", "storage",   "traces"};
-
-// The one value of a release that a gap leaves unknown.
-struct OpenValue {
-  std::vector<std::string_view> keys;  // its path in the values
-
-  [[nodiscard]] bool has(const auto& names) const {
-    return std::ranges::any_of(keys, [&](std::string_view key) { return is_one_of(key, names); });
-  }
-  [[nodiscard]] bool sets(std::string_view field) const {
-    const std::string_view name = keys.back() == "retention" ? "block_retention" : keys.back();
-    return field.substr(field.rfind('.') + 1) == name;
-  }
-  // Whether it is known which limits it changes: those that it sets, or none.
-  [[nodiscard]] bool is_understood() const {
-    const auto is_set = [this](std::string_view field) { return sets(field); };
-    return !keys.empty() && (std::ranges::any_of(tempo::known_fields(), is_set) ||
-                             (has(keys_without_limits) && !has(keys_of_limits)));
-  }
-  [[nodiscard]] bool is_of(const tempo::Tenant& tenant) const {
-    return std::ranges::adjacent_find(keys, [&](std::string_view holder, std::string_view key) {
-             return is_one_of(holder, keys_of_limits) && key == tenant.name;
-           }) != keys.end();
-  }
-};
 
 // A text of a setup, and where it is written.
 struct SourcedText {
@@ -364,7 +333,7 @@ class LimitResolver {
   void add_gap(const Gap& gap) {
     result_.notes.insert(gap.reason);
     if (gap.lack == Lack::file) return;
-    OpenValue value{names_in_path(gap.only_value)};
+    policy::UnknownValue value(gap.only_value);
     if (gap.lack == Lack::patch || gap.only_value.empty() || !value.is_understood()) {
       is_unknown_ = true;
       return;
@@ -377,8 +346,8 @@ class LimitResolver {
   // Whether an unknown value sets the field in this tenant's block, or without one outside of all.
   [[nodiscard]] bool is_open(const std::string& field, const tempo::Tenant* tenant,
                              const tempo::OverridesJudgement& file) const {
-    return std::ranges::any_of(open_, [&](const OpenValue& value) {
-      const auto has_it = [&](const tempo::Tenant& one) { return value.is_of(one); };
+    return std::ranges::any_of(open_, [&](const policy::UnknownValue& value) {
+      const auto has_it = [&](const tempo::Tenant& one) { return value.is_in_block_of(one.name); };
       return value.sets(field) &&
              (tenant ? has_it(*tenant) : std::ranges::none_of(file.tenants, has_it));
     });
@@ -440,7 +409,7 @@ class LimitResolver {
   const std::vector<SourcedText> configs_;  // tempo.yaml is one of them
   const std::vector<SourcedText> overrides_;
   const std::vector<SourcedText> parts_;
-  std::vector<OpenValue> open_;
+  std::vector<policy::UnknownValue> open_;
   InstalledTenants result_;
   tempo::ConfigSettings process_;
   std::vector<tempo::Version> versions_;  // that may run, ascending

@@ -16,15 +16,14 @@ add_room(policy
     assumptions.cpp
     change/harm_words.cpp
     change/harms.cpp
-    change/keeping.cpp
     change/losses.cpp
-    change/read_keeping.cpp
-    change/settings.cpp
+    change/retention_and_storage.cpp
     decide.cpp
     decide_change.cpp
     finding_identity.cpp
     rollouts.cpp
     stored_declaration.cpp
+    unknown_values.cpp
     answer/denial.cpp
     tenants/field_limits.cpp
     load/findings.cpp

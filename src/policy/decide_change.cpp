@@ -1,4 +1,4 @@
-#include "policy/change/keeping.hpp"
+#include "policy/change/retention_and_storage.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/loss.hpp"
 
@@ -11,8 +11,6 @@
 #include <vector>
 #include "policy/change/harms.hpp"
 #include "policy/change/losses.hpp"
-#include "policy/change/read_keeping.hpp"
-#include "policy/change/settings.hpp"
 #include "policy/judge/readings.hpp"
 #include "policy/model/model.hpp"
 #include "tempo_admission/policy/multitenancy.hpp"
@@ -38,12 +36,8 @@ class ReadSetup {
 
   ReadSetup(const Model& model, const Setup& setup, Is is) : setup_(setup) {
     const ChosenVersion& chosen = setup.version.value();
-    process_.version = version_ = chosen.version;
-    process_.is_newer = chosen.is_newer;
-    process_.is_older = chosen.is_older;
-    process_.later = chosen.later;
-    process_.expand_env = process_.legacy_overrides = true;
-    process_.extensions = model.tempo.extensions;
+    process_ = lenient_process(chosen, model);
+    version_ = chosen.version;
     others_ = chosen.others;
     for (const Text* text : config_texts()) read_config(*text, is);
     const auto& texts = setup.texts;
@@ -62,12 +56,11 @@ class ReadSetup {
 
   [[nodiscard]] bool is_broken() const { return is_unreadable() || is_refused(); }
 
-  [[nodiscard]] Keeping keeping() const {
-    const Settings settings(setup_, layers_, version_,
-                            has_unreadable_config_ ? "the earlier tempo.yaml cannot be read"
-                                                   : "tempo.yaml is not known");
-    const bool has_tenants = tenants_ && is_readable(*tenants_);
-    return read_keeping(settings, {.tenants = has_tenants ? &*tenants_ : nullptr});
+  [[nodiscard]] RetentionAndStorage state() const {
+    tempo::ConfigSources files{.version = version_, .layers = layers_};
+    if (tenants_ && is_readable(*tenants_)) files.overrides = &*tenants_;
+    if (has_unreadable_config_) files.why_no_layers = "the earlier tempo.yaml cannot be read";
+    return retention_and_storage(std::move(files), setup_);
   }
 
  private:
@@ -110,7 +103,7 @@ class ReadSetup {
       return;
     }
     version_ = contents.version;
-    layers_.push_back({&contents.fields, &contents.zeroed, &contents.placeholders, &text});
+    layers_.push_back(layer_of(contents, &text));
   }
 
   const Setup& setup_;
@@ -118,16 +111,16 @@ class ReadSetup {
   std::vector<tempo::Version> others_;  // that may run as well
   tempo::Version version_;              // that fits tempo.yaml best
   std::deque<tempo::ConfigContents> contents_;
-  std::vector<ConfigLayer> layers_;
+  std::vector<tempo::ConfigLayer> layers_;
   std::optional<tempo::OverridesJudgement> tenants_;
   bool has_refused_config_ = false;
   bool has_unreadable_config_ = false;
 };
 
 // A claim of the same name in another namespace is another volume.
-void leave_claims_behind(Keeping& keeping) {
-  if (!keeping.volume.text.empty()) keeping.volume.text += " in another namespace";
-  keeping.bundled_store.clear();
+void leave_claims_behind(RetentionAndStorage& state) {
+  if (!state.volume.text.empty()) state.volume.text += " in another namespace";
+  state.bundled_store.clear();
 }
 
 // What a chart has only by default is known well enough to see that an edit makes it longer.
@@ -147,8 +140,8 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   if (policy.model().loss_mode == Mode::off) return {};
   const ReadSetup before(policy.model(), change.before, ReadSetup::Is::running);
   const ReadSetup after(policy.model(), change.after, ReadSetup::Is::planned);
-  const Keeping kept = before.keeping();
-  Keeping keeps = after.keeping();
+  const RetentionAndStorage kept = before.state();
+  RetentionAndStorage keeps = after.state();
   if (change.changes_namespace) leave_claims_behind(keeps);
   // If the new files cannot be read, running pods go on with what they have.
   std::vector<Harm> harms;
@@ -184,7 +177,7 @@ std::optional<Loss> unknown_change(const Policy& policy, std::string_view namesp
 
 Multitenancy multitenancy_of(const Policy& policy, const Setup& setup) {
   const ReadSetup read(policy.model(), setup, ReadSetup::Is::planned);
-  const Setting setting = read.keeping().multitenancy;
+  const Setting setting = read.state().multitenancy;
   return {.is_on = setting.is_on(), .missing = setting.missing};
 }
 
@@ -192,8 +185,8 @@ bool may_lose_traces(const Policy& policy, const Change& change) {
   const ReadSetup before(policy.model(), change.before, ReadSetup::Is::running);
   const ReadSetup after(policy.model(), change.after, ReadSetup::Is::planned);
   if (before.is_unreadable() || after.is_unreadable()) return false;
-  const Keeping kept = before.keeping();
-  const Keeping keeps = after.keeping();
+  const RetentionAndStorage kept = before.state();
+  const RetentionAndStorage keeps = after.state();
   // No Tempo has run with a file that all refuse, so its unknowns say nothing.
   const auto counts = [&](const Harm& harm) {
     return harm.is_certain() || (!before.is_refused() && !makes_default_longer(harm));

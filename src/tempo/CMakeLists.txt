@@ -53,6 +53,10 @@ add_room(tempo
     declared/report.cpp
     declared/rules.cpp
     declared/secrets.cpp
+    effective/effective_config.cpp
+    effective/limits.cpp
+    effective/retentions.cpp
+    effective/written_settings.cpp
     env/env_findings.cpp
     env/env_output.cpp
     env/env_template.cpp

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/tempo/settings.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::policy {
@@ -32,6 +33,16 @@ struct ChosenVersion {
   tempo::Later later = tempo::Later::no;
   bool enables_legacy = false;  // its tempo.yaml has enable_legacy_overrides
   bool is_foreign = false;      // the release that is named is none of the known ones
+
+  // A process of this release, without flags.
+  [[nodiscard]] tempo::TempoProcess process() const {
+    return {.version = version,
+            .is_newer = is_newer,
+            .is_older = is_older,
+            .later = later,
+            .extensions = {},
+            .yaml = {}};
+  }
 
   [[nodiscard]] bool is_same_release(const ChosenVersion& other) const {
     return version == other.version && others == other.others && is_newer == other.is_newer &&

@@ -9,38 +9,14 @@
 #include <vector>
 
 #include "tempo_admission/base/gap.hpp"
-#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/text_format.hpp"
-#include "tempo_admission/tempo/version.hpp"
-#include "tempo_admission/yaml/text_origin.hpp"
+#include "tempo_admission/tempo/text.hpp"
 
 namespace tempo_admission::policy {
 
-// A file that Tempo reads.
-struct Text {
-  TextFormat format = TextFormat::config;
-  std::string bytes = {};
-  bool is_secret = false;  // nothing may be copied from it
-  bool is_whole = true;    // false: the file may have more settings than these
-  // Where the user has written its parts; a chart has written what this does not map.
-  std::optional<yaml::TextOrigin> origin = yaml::TextOrigin();
-  bool is_written = false;  // the user has written all of it, wherever that is
-  // The Tempo that is installed by the release of the chart which writes this text.
-  std::optional<tempo::Version> made_for = {};
-
-  // Where the user has written what stands at this position; unknown if the user has not.
-  [[nodiscard]] Position in_users_file(Position position) const {
-    if (!origin || !position.known()) return {};
-    return origin->in_file(position).value_or(Position());
-  }
-
-  friend bool operator==(const Text& a, const Text& b) {
-    return a.format == b.format && a.is_secret == b.is_secret && a.is_whole == b.is_whole &&
-           a.bytes == b.bytes;
-  }
-};
+using tempo::Text;
 
 // Components that differ in their image or in -config.expand-env read the same files in different
 // ways, so each such group has a setup of its own. In a default one nothing is known, which is what

@@ -1,4 +1,4 @@
-// Where Tempo listens for its clients, and whether they must name a tenant. Knows nothing of how
+// Where Tempo listens for its clients. Knows nothing of how
 // tempo.yaml is read, so that a file which is not judged gets the same answers.
 #pragma once
 
@@ -37,11 +37,5 @@ struct ClientPorts {
 [[nodiscard]] ClientPorts client_ports(const WrittenText& written,
                                        std::span<const TempoContainer> containers,
                                        std::optional<Version> version);
-
-// `is_on` says whether tempo.yaml sets the field at a path to true. A flag wins over the file.
-// True if it is on in any container; otherwise nullopt if a variable among the arguments decides.
-[[nodiscard]] std::optional<bool> has_multitenancy(
-    const std::function<bool(std::string_view path)>& is_on,
-    std::span<const TempoContainer> containers);
 
 }  // namespace tempo_admission::tempo

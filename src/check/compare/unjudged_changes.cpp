@@ -17,21 +17,16 @@
 #include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/layers.hpp"
+#include "tempo_admission/policy/unknown_values.hpp"
 
 namespace tempo_admission::check {
 namespace {
 
-constexpr auto deciding_words = std::to_array<std::string_view>(
-    {"retention", "compaction_disabled", "backend:", "bucket:", "bucket_name", "container_name",
-     " prefix:", "multitenancy", "persistence"});
-
 std::vector<std::string> deciding_lines(std::string_view text) {
   std::vector<std::string> lines;
   while (!text.empty()) {
-    const std::string line = ' ' + lower_case(without_blanks_around(take_line(text)));
-    const auto is_in_line = [&](std::string_view word) { return line.find(word) != line.npos; };
-    if (!line.starts_with(" #") && std::ranges::any_of(deciding_words, is_in_line))
-      lines.push_back(line);
+    std::string line = lower_case(without_blanks_around(take_line(text)));
+    if (policy::may_decide_loss(line)) lines.push_back(std::move(line));
   }
   return lines;
 }

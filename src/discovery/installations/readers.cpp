@@ -26,6 +26,7 @@
 #include "tempo_admission/discovery/nearest.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/helm/pod_spec.hpp"
+#include "tempo_admission/tempo/config_excerpt.hpp"
 
 namespace tempo_admission::discovery {
 namespace {
@@ -255,11 +256,13 @@ class ReaderSurvey {
         add_store(*store, installation);
       if (!tempo.found.scope->root) by_store_.add(mount.object, container.origin.place, tempo);
     }
-    std::string path(container.reader.process.value_of("config.per-user-override-config"));
     if (config) installation.config = text_of(config);
     installation.is_config_secret = config.source.starts_with("Secret/");
-    if (path.empty()) path = overrides_path_in(installation.config);
-    if (!path.empty()) add_overrides(tempo, path, origin);
+    tempo::ConfigExcerpt excerpt;
+    excerpt.add(tempo::overrides_path_field, overrides_path_in(installation.config));
+    const tempo::Setting path =
+        excerpt.with({&container.reader.process, 1}).value(tempo::overrides_path_field);
+    if (!path.text.empty()) add_overrides(tempo, *path.as_written(), origin);
   }
 
   // Not every component mounts the tenants, so the first one that does says whether they are there.

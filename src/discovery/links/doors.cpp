@@ -20,6 +20,7 @@
 #include "tempo_admission/helm/rendering.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/tempo/config_excerpt.hpp"
 #include "tempo_admission/tempo/listening.hpp"
 #include "tempo_admission/tempo/version.hpp"
 #include "tempo_admission/yaml/value.hpp"
@@ -148,11 +149,12 @@ std::map<std::int64_t, Use> listeners_of(const Process& process, const std::stri
 // Enterprise Traces takes the tenant from a token.
 bool clients_need_tenant(const Process& process) {
   const Value& config = *process.config;
-  const auto is_on = [&](std::string_view path) {
-    return is_listed(text_at(config, path), "true True yes on");
-  };
+  tempo::ConfigExcerpt excerpt;
+  for (const std::string_view field : tempo::multitenancy_fields)
+    excerpt.add(field, is_listed(text_at(config, field), "true True yes on"));
+  const tempo::EffectiveConfig effective = excerpt.with(process.containers);
   const bool is_enterprise = find_member(config, "auth") || find_member(config, "license");
-  return !is_enterprise && tempo::has_multitenancy(is_on, process.containers) == true;
+  return !is_enterprise && effective.multitenancy().is_on() && !effective.has_unknown_flags();
 }
 
 // A `tls` without a certificate may be a variable, or be refused.
@@ -188,11 +190,9 @@ std::vector<Mention> own_addresses(const Process& process, const Place& place,
     Mention& mention = own.emplace_back(mention_of(use, *address, {}, documents));
     if (mention.place.file.empty()) mention.place = place;  // the chart has written it
   };
-  if (std::ranges::all_of(process.containers, [&](const TempoContainer& one) {
-        const auto target = one.value_of("target");
-        return (target.empty() ? text_or(config, "target", "all") : std::string(target)) == "all";
-      }))
-    return own;
+  tempo::ConfigExcerpt excerpt;
+  excerpt.add("target", text_or(config, "target", "all"));
+  if (process.containers.empty() || excerpt.with(process.containers).is_single_binary()) return own;
   add(Use::frontends, find_path(config, "querier.frontend_worker.frontend_address"));
   for (const Value& member : items_at(config, "memberlist.join_members"))
     add(Use::members, &member);

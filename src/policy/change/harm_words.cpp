@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 #include "policy/change/harms.hpp"
-#include "policy/change/keeping.hpp"
+#include "policy/change/retention_and_storage.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/duration_text.hpp"
 #include "tempo_admission/base/fnv.hpp"

@@ -8,7 +8,7 @@
 #include <tuple>
 #include <utility>
 #include <vector>
-#include "policy/change/keeping.hpp"
+#include "policy/change/retention_and_storage.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -30,30 +30,32 @@ bool may_get_shorter(const Setting& before, const Setting& after) {
   return !before.is_same(after) && !keeps_all && !kept_nothing;
 }
 
-bool are_alike(const Block* before, const Block* after) {
+bool are_alike(const TenantBlock* before, const TenantBlock* after) {
   if (before == nullptr || after == nullptr) return before == after;
   if (!before->retention || !after->retention) return !before->retention && !after->retention;
   return before->retention->is_same(*after->retention);
 }
 
 // At least one of the lists has a block.
-std::string_view first_name(std::span<const Block> some, std::span<const Block> others) {
+std::string_view first_name(std::span<const TenantBlock> some,
+                            std::span<const TenantBlock> others) {
   if (some.empty()) return others.front().tenant;
   if (others.empty()) return some.front().tenant;
   return std::min(some.front().tenant, others.front().tenant);
 }
 
 // Removes the first block if it is this tenant's; null if it is not.
-const Block* take_block_of(std::string_view tenant, std::span<const Block>& blocks) {
+const TenantBlock* take_block_of(std::string_view tenant, std::span<const TenantBlock>& blocks) {
   if (blocks.empty() || blocks.front().tenant != tenant) return nullptr;
-  const Block* first = &blocks.front();
+  const TenantBlock* first = &blocks.front();
   blocks = blocks.subspan(1);
   return first;
 }
 
 class Comparison {
  public:
-  Comparison(const Keeping& before, const Keeping& after) : before_(before), after_(after) {}
+  Comparison(const RetentionAndStorage& before, const RetentionAndStorage& after)
+      : before_(before), after_(after) {}
 
   std::vector<Harm> harms() && {
     compare_storage();
@@ -127,32 +129,33 @@ class Comparison {
   // Both lists are sorted, so one pass pairs them: the name that comes first is next, and each
   // side that has it moves on.
   void compare_named_tenants() {
-    std::span<const Block> old = before_.blocks;
-    std::span<const Block> now = after_.blocks;
+    std::span<const TenantBlock> old = before_.blocks;
+    std::span<const TenantBlock> now = after_.blocks;
     while (!old.empty() || !now.empty()) {
       const std::string_view name = first_name(old, now);
-      const Block* old_block = take_block_of(name, old);
-      const Block* new_block = take_block_of(name, now);
+      const TenantBlock* old_block = take_block_of(name, old);
+      const TenantBlock* new_block = take_block_of(name, now);
       if (name != "*") compare_tenant(name, old_block, new_block);
     }
   }
 
   // An empty name stands for all tenants that have no block on either side.
-  void compare_tenant(std::string_view name, const Block* old_block, const Block* new_block) {
+  void compare_tenant(std::string_view name, const TenantBlock* old_block,
+                      const TenantBlock* new_block) {
     const Setting& before = before_.retention_with(old_block);
     const Setting& after = after_.retention_with(new_block);
     if (!may_get_shorter(before, after)) return;
     Harm& harm = harms_.emplace_back(harm_to(To::retention, before, after));
     harm.of = name.empty() ? Harm::Of::others : Harm::Of::tenant;
     harm.tenant = name;
-    const Block* wildcard = after_.block_of("*");
+    const TenantBlock* wildcard = after_.block_of("*");
     if (!are_alike(old_block, new_block))
       harm.changed_block = name;
     else if (new_block == nullptr && !are_alike(before_.block_of("*"), wildcard))
       harm.changed_block = "*";
     harm.loses_block =
         !harm.changed_block.empty() && after_.block_of(harm.changed_block) == nullptr;
-    if (const Block* applies = new_block != nullptr ? new_block : wildcard)
+    if (const TenantBlock* applies = new_block != nullptr ? new_block : wildcard)
       harm.block_position = applies->position;
   }
 
@@ -161,7 +164,7 @@ class Comparison {
     const Setting& old_blocks = before_.more_blocks;
     const Setting& new_blocks = after_.more_blocks;
     if (add_if_changed(To::unseen_blocks, old_blocks, new_blocks) || new_blocks.is_known()) return;
-    const Block without_retention;
+    const TenantBlock without_retention;
     const Setting& before = before_.retention_with(&without_retention);
     const Setting& after = after_.retention_with(&without_retention);
     const auto says_so = [&](const Harm& harm) { return harm.after == &after; };
@@ -171,14 +174,15 @@ class Comparison {
     harm.missing = new_blocks.missing;
   }
 
-  const Keeping& before_;
-  const Keeping& after_;
+  const RetentionAndStorage& before_;
+  const RetentionAndStorage& after_;
   std::vector<Harm> harms_;
 };
 
 }  // namespace
 
-std::vector<Harm> harms_between(const Keeping& before, const Keeping& after) {
+std::vector<Harm> harms_between(const RetentionAndStorage& before,
+                                const RetentionAndStorage& after) {
   return Comparison(before, after).harms();
 }
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string_view>
 #include <vector>
-#include "policy/change/keeping.hpp"
+#include "policy/change/retention_and_storage.hpp"
 #include "tempo_admission/base/position.hpp"
 
 namespace tempo_admission::policy {
@@ -47,7 +47,8 @@ struct Harm {
 };
 
 // In the order: storage, then tenants by name, then all other tenants.
-[[nodiscard]] std::vector<Harm> harms_between(const Keeping& before, const Keeping& after);
+[[nodiscard]] std::vector<Harm> harms_between(const RetentionAndStorage& before,
+                                              const RetentionAndStorage& after);
 
 // Joins the harms that an object shows alone with those that it shows beside its neighbour. What is
 // certain alone stays so, whatever the neighbour says; the neighbour settles the rest.

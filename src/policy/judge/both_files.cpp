@@ -14,7 +14,6 @@
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
-#include "tempo_admission/tempo/listening.hpp"
 #include "tempo_admission/tempo/version.hpp"
 #include "tempo_admission/yaml/limits.hpp"
 
@@ -28,23 +27,6 @@ constexpr std::string_view wildcard_tenant = "*";
 constexpr std::uint64_t for_compared_name = 50;  // instructions
 constexpr std::uint64_t findings_of_tenant = 3;  // at most
 constexpr std::uint64_t config_searches = 4;     // passes over what tempo.yaml sets
-
-// Not lost: Tempo takes them from the defaults all the same (getOverridesForUser and its callers in
-// modules/overrides/runtime_config_overrides.go), or the tenant's own check is about them.
-constexpr std::array<std::string_view, 8> not_lost = {
-    "ingestion.burst_size_bytes",
-    "ingestion.rate_limit_bytes",
-    "ingestion.rate_strategy",
-    "metrics_generator.native_histogram_bucket_factor",
-    "metrics_generator.native_histogram_max_bucket_number",
-    "metrics_generator.native_histogram_min_reset_duration",
-    "metrics_generator.span_name_sanitization",
-    "read.max_condition_groups_per_tag_query",
-};
-
-// The same since Tempo 3.1.
-constexpr std::array<std::string_view, 2> inherited_since_3_1 = {"ingestion.retry_info_enabled",
-                                                                 "read.engine_bytes_tracking"};
 
 // A zero value is what a tenant without the field has.
 bool is_zero(const tempo::FieldValue& value) {
@@ -75,21 +57,11 @@ bool may_be_set(const tempo::Tenant& fields, std::string_view path) {
   });
 }
 
-// Not a reference to the environment, which may be anything.
-bool is_on(const ReadConfig& config, std::string_view path) {
-  if (may_be_set(config.as_tenant, path)) return true;
-  const auto* field = config.as_tenant.field(path);
-  if (field == nullptr) return false;
-  const auto* flag = std::get_if<bool>(&field->value.value);
-  return flag == nullptr || *flag;
-}
-
 void check_multitenancy(const BothFiles& files, Diagnostics& found) {
-  const auto is_on_in_file = [&](std::string_view path) { return is_on(files.config, path); };
-  if (tempo::has_multitenancy(is_on_in_file, files.containers) != false) return;
-  const bool has_flag = std::ranges::any_of(files.containers, [](const TempoContainer& one) {
-    return one.may_set("multitenancy.enabled");
-  });
+  const tempo::EffectiveConfig config = files.config.effective(files.containers);
+  const tempo::Setting multitenancy = config.multitenancy();
+  if (multitenancy.may_be_on() || config.has_unknown_flags()) return;
+  const bool has_flag = multitenancy.origin == tempo::Setting::Origin::flag;
   const std::string turn_on =
       has_flag ? "set the flag -multitenancy.enabled=true" : "set 'multitenancy_enabled' to true";
   // The cause is one, so the first tenant that is not suppressed stands for the rest.
@@ -107,26 +79,21 @@ void check_multitenancy(const BothFiles& files, Diagnostics& found) {
   found.push_back(*std::move(what));
 }
 
-// The last part of a path; "" of a value that only the environment knows.
 void check_file_name(const BothFiles& files, Diagnostics& found) {
-  constexpr std::string_view path = "overrides.per_tenant_override_config";
-  const auto* field = files.config.as_tenant.field(path);
-  if (may_be_set(files.config.as_tenant, path) ||
-      (field != nullptr && field->value.has_placeholder))
-    return;
-  const auto* file = field ? std::get_if<std::string>(&field->value.value) : nullptr;
-  if (file != nullptr && file->substr(file->rfind('/') + 1) == files.key) return;
+  const tempo::Setting path =
+      files.config.effective(files.containers).value(tempo::overrides_path_field);
+  if (!path.is_known() || path.text.substr(path.text.rfind('/') + 1) == files.key) return;
   const std::string key(files.key);
   found.push_back(warning_of(
       code::configmap_overrides_not_read,
-      file != nullptr && !file->empty()
+      !path.text.empty()
           ? "tempo.yaml names another file in overrides.per_tenant_override_config: Tempo does not "
             "read these tenants"
           : "tempo.yaml does not set overrides.per_tenant_override_config: Tempo does not read "
             "these tenants",
       nullptr,
       "set 'overrides.per_tenant_override_config' to the path at which " + key + " is mounted"));
-  found.back().hint_paths = {std::string(path)};
+  found.back().hint_paths = {std::string(path.field)};
 }
 
 const std::vector<std::string>* items_of(const tempo::Field* list) {
@@ -148,7 +115,7 @@ void check_processors(const BothFiles& files, Diagnostics& found) {
     return may_have_items(tenant.field(processors)) || !tenant.placeholders.empty();
   };
   if (may_have_items(config.field(std::string(defaults).append(processors))) ||
-      is_on(files.config, "overrides.user_configurable_overrides.enabled") ||
+      files.config.effective().value("overrides.user_configurable_overrides.enabled").may_be_on() ||
       std::ranges::any_of(files.tenants, has_some))
     return;
   found.push_back(warning_of(
@@ -189,16 +156,18 @@ std::string listed(std::span<const std::string_view> paths, std::size_t most) {
   return joined(paths.first(most)) + " and " + std::to_string(paths.size() - most) + " more";
 }
 
-// The scoped paths of what the defaults set and a tenant can lose. The two rates are written, too.
+// The scoped paths of what the defaults set and a tenant can lose. A missing rate has a finding of
+// its own, so it counts only where the defaults are to be copied.
 std::vector<std::string_view> set_by_defaults(const ReadConfig& config) {
-  const auto skipped = std::span(not_lost).subspan(config.contents.defaults.empty() ? 0 : 2);
+  const tempo::EffectiveConfig effective = config.effective();
+  const bool are_copied = !config.contents.defaults.empty();
   std::vector<std::string_view> paths;
   for (const auto& field : config.as_tenant.fields) {
     if (!field.path.starts_with(defaults) || is_zero(field.value)) continue;
     const auto path = std::string_view(field.path).substr(defaults.size());
-    if (config.contents.version >= tempo::Version::v3_1 && is_one_of(path, inherited_since_3_1))
-      continue;
-    if (!is_one_of(path, skipped)) paths.push_back(path);
+    const bool is_rate =
+        is_one_of(path, {"ingestion.burst_size_bytes", "ingestion.rate_limit_bytes"});
+    if ((are_copied || !is_rate) && !effective.inherits_default(path)) paths.push_back(path);
   }
   return paths;
 }
@@ -226,24 +195,21 @@ bool is_flat(const tempo::Tenant& tenant) {
 }
 
 // Whether a block without a retention keeps traces longer than the defaults do, or may.
-bool may_outlast_defaults(const ReadConfig& config, const tempo::Field& of_defaults) {
-  const std::string_view path = config.contents.version < tempo::Version::v3_0
-                                    ? "compactor.compaction.block_retention"
-                                    : "backend_worker.compaction.block_retention";
-  const tempo::Field* written = config.as_tenant.field(path);
-  const auto of_process = written ? *written : tempo::config_default(path, config.contents.version);
-  const auto* kept = of_process ? std::get_if<std::int64_t>(&of_process->value.value) : nullptr;
-  const auto* keeps = std::get_if<std::int64_t>(&of_defaults.value.value);
-  return kept == nullptr || keeps == nullptr || *keeps < *kept;
+bool may_outlast_defaults(const BothFiles& files) {
+  const tempo::EffectiveConfig config = files.config.effective(files.containers);
+  const tempo::Setting of_process = config.retentions().of_process;
+  const tempo::Setting of_defaults = config.value("overrides.defaults.compaction.block_retention");
+  return !of_process.is_known() || !of_defaults.is_known() ||
+         of_defaults.number < of_process.number;
 }
 
 // Empty if this default may be written into a tenant's block.
-std::string_view why_not_copied(const ReadConfig& config, std::string_view path) {
+std::string_view why_not_copied(const BothFiles& files, std::string_view path) {
   const std::string in_config = std::string(defaults).append(path);
-  for (const tempo::PlainCredential& credential : config.contents.credentials)
+  for (const tempo::PlainCredential& credential : files.config.contents.credentials)
     if (is_at_or_below(credential.path, in_config)) return "a credential is never copied";
-  const tempo::Field* field = config.as_tenant.field(in_config);
-  if (path == "compaction.block_retention" && field && may_outlast_defaults(config, *field))
+
+  if (path == "compaction.block_retention" && may_outlast_defaults(files))
     return "the retention of the defaults may be shorter than the tenant's, and delete its traces";
   return {};
 }
@@ -266,7 +232,7 @@ void check_defaults(const BothFiles& files, const std::vector<std::string_view>&
     const auto& [flat_name, text] = written;
     const auto [section, at] = key_around(tenant, path);
     if (section == path || !is_one_of(path, lost)) continue;
-    if (const auto why = why_not_copied(files.config, path); !why.empty()) {
+    if (const auto why = why_not_copied(files, path); !why.empty()) {
       found.back().no_edits_because = why;
       continue;
     }
@@ -326,11 +292,7 @@ Diagnostics check_against_setup(const ConfigMapUnderRule& config_map, std::strin
   const Text* text = review.setup.text(TextFormat::config);
   if (text == nullptr) return {};
   const ChosenVersion& version = config_map.new_version;
-  tempo::ConfigSettings settings;
-  settings.version = version.version;
-  settings.is_newer = version.is_newer;
-  settings.is_older = version.is_older;
-  settings.later = version.later;
+  tempo::ConfigSettings settings{version.process()};
   settings.expand_env = config_map.readings.after.expands_variables();
   settings.keeps_defaults = review.terms.keeps_defaults && !text->is_secret;
   ReadConfig config{{}, config_contents(text->bytes, settings, version.others)};

@@ -76,32 +76,25 @@ struct TenantsFile {
 };
 
 // A reference in the directory does not change which file of the ConfigMap it is.
-TenantsFile file_at(const tempo::FieldValue& path) {
-  const auto* text = std::get_if<std::string>(&path.value);
-  if (text == nullptr) return {.is = TenantsFile::Is::named};
-  auto name = text->substr(text->rfind('/') + 1);
-  const bool is_literal = !path.has_placeholder || name.find_first_of("$}") == name.npos;
-  if (!is_literal) return {.is = TenantsFile::Is::variable, .name = *text};
+TenantsFile file_at(const tempo::Setting& path) {
+  auto name = path.text.substr(path.text.rfind('/') + 1);
+  const bool is_literal =
+      path.is_known() || (path.as_written() != nullptr && name.find_first_of("$}") == name.npos);
+  if (!is_literal) return {.is = TenantsFile::Is::variable, .name = path.text};
   return {.is = TenantsFile::Is::named, .name = std::move(name)};
 }
 
 TenantsFile tenants_file(const ConfigMapText* file, Readings& readings,
                          const ChosenVersion& version) {
-  constexpr std::string_view path = "overrides.per_tenant_override_config";
   if (file == nullptr) return {};
   if (file->fault) return {.is = TenantsFile::Is::unread, .name = std::string(file->written)};
   const auto accepts = accepted_by_tempo(readings.config(*file, version));
   if (accepts == false) return {};
-  const auto& config = readings.config_contents(*file, version).as_tenant;
-  const bool is_empty = config.fields.empty() && config.placeholders.empty();
+  const ReadConfig& config = readings.config_contents(*file, version);
+  const bool is_empty = config.as_tenant.fields.empty() && config.as_tenant.placeholders.empty();
   if (is_empty && (!accepts || readings.effort().is_spent()))
     return {.is = TenantsFile::Is::unread, .name = std::string(file->text())};
-  std::string references;
-  for (const auto* open : TenantFields(config).placeholders_of(path))
-    references += std::to_string(std::get<std::uint64_t>(open->value.value)) + ' ';
-  if (!references.empty()) return {.is = TenantsFile::Is::variable, .name = references};
-  const auto* field = config.field(path);
-  return field ? file_at(field->value) : TenantsFile{.is = TenantsFile::Is::named};
+  return file_at(config.effective().value(tempo::overrides_path_field));
 }
 
 bool is_other_file(const TextRule& rule, const TenantsFile& file) {
@@ -177,10 +170,8 @@ bool enables_legacy(const ConfigMapUnderRule& config_map, Readings& readings,
       return false;
     if (is_other_file(config_map.rule, tenants_file(file, readings, version))) return false;
     const auto* config = loaded_config({file}, readings, version);
-    const auto* field =
-        config ? config->as_tenant.field("overrides.enable_legacy_overrides") : nullptr;
-    const auto* flag = field ? std::get_if<bool>(&field->value.value) : nullptr;
-    return flag != nullptr && *flag;
+    return config != nullptr &&
+           config->effective(config_map.review.setup.containers).allows_flat_tenants();
   });
 }
 

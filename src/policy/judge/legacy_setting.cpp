@@ -29,33 +29,27 @@ bool mentions_legacy(std::string_view config) {
   return config.find("enable_legacy_overrides") != std::string_view::npos;
 }
 
-bool sets_legacy(const std::vector<tempo::Field>& fields) {
-  const auto field =
-      std::ranges::find(fields, "overrides.enable_legacy_overrides", &tempo::Field::path);
-  const auto* flag = field == fields.end() ? nullptr : std::get_if<bool>(&field->value.value);
-  return flag != nullptr && *flag;
-}
-
 bool is_enabled_by_setup(const ConfigMapUnderRule& config_map) {
   const Setup& setup = config_map.review.setup;
-  const auto has_flag = [](const TempoContainer& container) {
-    return container.enables("config.enable-legacy-overrides");
-  };
-  if (!setup.containers.empty() && std::ranges::all_of(setup.containers, has_flag)) return true;
-  const Text* config = setup.text(TextFormat::config);
-  if (config == nullptr || !mentions_legacy(config->bytes)) return false;
-  tempo::ConfigSettings settings;
-  settings.version = config_map.new_version.version;
+  tempo::ConfigSettings settings{config_map.new_version.process()};
   settings.expand_env = config_map.readings.after.expands_variables();
-  return sets_legacy(tempo::config_contents(config->bytes, settings, {}).fields);
+  tempo::ConfigSources sources{.version = settings.version, .containers = setup.containers};
+  tempo::ConfigContents contents;
+  if (const Text* config = setup.text(TextFormat::config);
+      config && mentions_legacy(config->bytes)) {
+    contents = tempo::config_contents(config->bytes, settings);
+    sources.layers = {layer_of(contents)};
+  }
+  return tempo::EffectiveConfig(std::move(sources)).allows_flat_tenants();
 }
 
 bool is_enabled_by_neighbour(const ConfigMapUnderRule& config_map) {
   if (config_map.review.neighbour == nullptr) return false;
   NeighbourFile config(config_map.review, config_map.readings.after);
   if (config.text == nullptr || !mentions_legacy(config.text->text())) return false;
-  return sets_legacy(
-      config.readings.config_contents(*config.text, config_map.new_version).as_tenant.fields);
+  return config.readings.config_contents(*config.text, config_map.new_version)
+      .effective()
+      .allows_flat_tenants();
 }
 
 bool has_own_config(const Review& review) {

@@ -10,10 +10,8 @@
 #include <utility>
 #include <vector>
 #include "policy/change/harms.hpp"
-#include "policy/change/keeping.hpp"
 #include "policy/change/losses.hpp"
-#include "policy/change/read_keeping.hpp"
-#include "policy/change/settings.hpp"
+#include "policy/change/retention_and_storage.hpp"
 #include "policy/judge/config_map_text.hpp"
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/neighbour.hpp"
@@ -41,7 +39,7 @@ namespace {
 // of its fields, and to read tempo.yaml. A tenant that loses nothing takes about 900.
 constexpr std::uint64_t for_kept_tenant = 6000;
 constexpr std::uint64_t for_kept_field = 100;
-constexpr std::uint64_t for_keeping = 2'000'000;
+constexpr std::uint64_t for_effective_config = 2'000'000;
 
 ConfigMapUnderRule* first_for(TextFormat format, std::span<ConfigMapUnderRule* const> judged) {
   const auto found = std::ranges::find_if(judged, [format](const ConfigMapUnderRule* one) {
@@ -108,7 +106,7 @@ class ObjectSide {
   }
 
   [[nodiscard]] std::uint64_t instructions(const Model& model) const {
-    std::uint64_t sum = has_config() ? for_keeping : 0;
+    std::uint64_t sum = has_config() ? for_effective_config : 0;
     const std::uint64_t for_weighing = cost_of(model.suppressions);
     for (const tempo::Tenant& tenant : tenants().tenants)
       sum += for_kept_tenant + for_weighing +
@@ -116,19 +114,20 @@ class ObjectSide {
     return sum;
   }
 
-  [[nodiscard]] Keeping keeping() const {
-    std::vector<ConfigLayer> layers;
-    tempo::Version version = chosen().version;
+  [[nodiscard]] RetentionAndStorage state() const {
+    tempo::ConfigSources files{.version = chosen().version,
+                               .why_no_layers = has_config()
+                                                    ? "the stored tempo.yaml cannot be read"
+                                                    : "tempo.yaml is in another object"};
     if (const ReadConfig* read = has_config() ? config() : nullptr) {
-      layers.push_back(
-          {&read->as_tenant.fields, &read->contents.zeroed, &read->as_tenant.placeholders});
-      version = read->contents.version;
+      files.layers = {read->layer()};
+      files.version = read->contents.version;
     }
-    const Settings settings(
-        unknown_setup, std::move(layers), version,
-        has_config() ? "the stored tempo.yaml cannot be read" : "tempo.yaml is in another object");
-    if (tenants_.rule == nullptr || !is_readable(tenants())) return read_keeping(settings, {});
-    return read_keeping(settings, {&tenants(), key_of(TextFormat::overrides)});
+    if (tenants_.rule != nullptr && is_readable(tenants())) {
+      files.overrides = &tenants();
+      files.overrides_name = key_of(TextFormat::overrides);
+    }
+    return retention_and_storage(std::move(files), unknown_setup);
   }
 
   [[nodiscard]] std::string_view key_of(TextFormat format) const {
@@ -172,10 +171,10 @@ class ObjectSide {
 // What keeps traces before and after the update. Harms borrow from it, so it stays where it is.
 struct KeptSides {
   KeptSides(const ObjectSide& stored, const ObjectSide& updated)
-      : before(stored.keeping()), after(updated.keeping()) {}
+      : before(stored.state()), after(updated.state()) {}
 
-  Keeping before;
-  Keeping after;
+  RetentionAndStorage before;
+  RetentionAndStorage after;
 };
 
 std::uint64_t steps_to_compare_sides(const ObjectSide& before, const ObjectSide& after,

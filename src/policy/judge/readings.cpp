@@ -30,6 +30,13 @@ bool read_alike(const TextRule& a, const TextRule& b) {
 
 }  // namespace
 
+tempo::TempoProcess lenient_process(const ChosenVersion& version, const Model& model) {
+  tempo::TempoProcess process = version.process();
+  process.expand_env = process.legacy_overrides = true;
+  process.extensions = model.tempo.extensions;
+  return process;
+}
+
 std::optional<bool> accepted_by_tempo(const tempo::FileResult& judgement) {
   const bool is_unknown_build =
       judgement.tempo_accepts == false &&
@@ -100,14 +107,11 @@ bool may_hold_tenants(const tempo::OverridesJudgement& judgement) {
 
 tempo::TempoProcess Readings::process_of(const ConfigMapText& text,
                                          const ChosenVersion& version) const {
-  tempo::TempoProcess process{.version = version.version,
-                              .is_newer = version.is_newer,
-                              .is_older = version.is_older,
-                              .later = version.later,
-                              .expand_env = expands_variables(),
-                              .legacy_overrides = model_.tempo.legacy_overrides.value_or(false),
-                              .extensions = model_.tempo.extensions,
-                              .yaml = limits_.at(&text)};
+  tempo::TempoProcess process = version.process();
+  process.expand_env = expands_variables();
+  process.legacy_overrides = model_.tempo.legacy_overrides.value_or(false);
+  process.extensions = model_.tempo.extensions;
+  process.yaml = limits_.at(&text);
   if (terms_.max_findings > 0) process.max_diagnostics = terms_.max_findings;
   return process;
 }

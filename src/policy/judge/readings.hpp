@@ -9,6 +9,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -23,6 +24,7 @@
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 
 namespace tempo_admission::policy {
@@ -31,7 +33,21 @@ namespace tempo_admission::policy {
 struct ReadConfig {
   tempo::Tenant as_tenant;         // called like the key, with fields and placeholders
   tempo::ConfigContents contents;  // the rest
+
+  // These borrow from it.
+  [[nodiscard]] tempo::ConfigLayer layer() const {
+    return {as_tenant.fields, contents.zeroed, as_tenant.placeholders};
+  }
+  [[nodiscard]] tempo::EffectiveConfig effective(
+      std::span<const TempoContainer> containers = {}) const {
+    return tempo::EffectiveConfig(
+        {.version = contents.version, .layers = {layer()}, .containers = containers});
+  }
 };
+
+// A process that reads as much of both files as any can: it expands variables and loads flat
+// tenants.
+[[nodiscard]] tempo::TempoProcess lenient_process(const ChosenVersion& version, const Model& model);
 
 // Whether Tempo loads the file; nullopt also for a build that is not known here.
 [[nodiscard]] std::optional<bool> accepted_by_tempo(const tempo::FileResult& judgement);

@@ -8,9 +8,7 @@
 #include <string_view>
 #include <utility>
 #include <vector>
-#include "policy/change/keeping.hpp"
-#include "policy/change/read_keeping.hpp"
-#include "policy/change/settings.hpp"
+#include "policy/change/retention_and_storage.hpp"
 #include "policy/judge/config_map_text.hpp"
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/readings.hpp"
@@ -60,30 +58,29 @@ class RetentionFiles {
   // No Tempo runs with it, and its own findings say so.
   [[nodiscard]] bool is_refused() const { return is_refused_; }
   [[nodiscard]] bool hides_tenants() const {
-    return tenants_.tenants != nullptr && tenants_.tenants->hides_tenants;
+    return files_.overrides != nullptr && files_.overrides->hides_tenants;
   }
 
   [[nodiscard]] std::uint64_t instructions(const Limit& limit, const Model& model) const {
     std::uint64_t sum = for_retention_of_process;
-    if (tenants_.tenants == nullptr) return sum;
+    if (files_.overrides == nullptr) return sum;
     const GlobCost chosen = cost_of(limit.tenants);
     const GlobCost excepted = cost_of(limit.except);
     const std::uint64_t for_each = for_retention_of_tenant + for_finding + chosen.for_text +
                                    excepted.for_text + cost_of(model.suppressions);
-    for (const tempo::Tenant& tenant : tenants_.tenants->tenants)
+    for (const tempo::Tenant& tenant : files_.overrides->tenants)
       sum += for_each + (chosen.for_byte + excepted.for_byte) * tenant.name.size() +
              (tenant.fields.size() + tenant.placeholders.size()) * for_field_beside_retention;
     return sum;
   }
 
-  [[nodiscard]] Keeping keeping() const {
+  [[nodiscard]] tempo::Retentions retentions() const {
     const Setup& setup = judged_.review.setup;
-    const Settings settings(setup, layers_, config_version_, "tempo.yaml is not in this object");
-    Keeping keeping = read_keeping(settings, tenants_);
-    if (judged_.rule.format != TextFormat::config) return keeping;
-    if (!keeping.more_blocks.is_known()) keeping.blocks.clear();
-    if (!setup.files_without_tenants.empty()) keeping.more_blocks = {};
-    return keeping;
+    tempo::Retentions retentions = effective_config(files_, setup).retentions();
+    if (judged_.rule.format != TextFormat::config) return retentions;
+    if (!retentions.more_blocks.is_known()) retentions.blocks.clear();
+    if (!setup.files_without_tenants.empty()) retentions.more_blocks = {};
+    return retentions;
   }
 
  private:
@@ -93,15 +90,21 @@ class RetentionFiles {
       const auto& read = readings_.overrides(text, rule, version_);
       if (is_own) is_refused_ = read.tempo_accepts == false;
       // The rule's own tenants are judged whether or not tempo.yaml names their file.
-      if (is_readable(read)) tenants_ = {&read, is_own ? std::string_view() : text.key};
+      take_overrides(read, is_own ? std::string_view() : text.key);
       return;
     }
     const bool is_refused = accepted_by_tempo(readings_.config(text, version_)) == false;
     if (is_own) is_refused_ = is_refused;
     if (text.fault || is_refused) return;
     const ReadConfig& read = readings_.config_contents(text, version_);
-    layers_ = {{&read.as_tenant.fields, &read.contents.zeroed, &read.as_tenant.placeholders}};
-    config_version_ = read.contents.version;
+    files_.layers = {read.layer()};
+    files_.version = read.contents.version;
+  }
+
+  void take_overrides(const tempo::OverridesJudgement& file, std::string_view name) {
+    if (!is_readable(file)) return;
+    files_.overrides = &file;
+    files_.overrides_name = name;
   }
 
   void read_other(TextFormat format) {
@@ -117,30 +120,23 @@ class RetentionFiles {
   }
 
   void read_from_setup(const Text& text, std::string_view key) {
-    const tempo::TempoProcess process{.version = version_.version,
-                                      .is_newer = version_.is_newer,
-                                      .is_older = version_.is_older,
-                                      .later = version_.later,
-                                      .expand_env = true,
-                                      .legacy_overrides = true,
-                                      .extensions = judged_.model.tempo.extensions};
+    const tempo::TempoProcess process = lenient_process(version_, judged_.model);
     if (text.format == TextFormat::overrides) {
       other_tenants_ = tempo::judge_overrides_of_any(text.bytes, {process}, version_.others);
-      if (is_readable(other_tenants_)) tenants_ = {&other_tenants_, key};
+      take_overrides(other_tenants_, key);
       return;
     }
     other_config_ = tempo::config_contents(text.bytes, {process}, version_.others);
     if (other_config_.fields.empty()) return;
-    layers_ = {{&other_config_.fields, &other_config_.zeroed, &other_config_.placeholders, &text}};
-    config_version_ = other_config_.version;
+    files_.layers = {layer_of(other_config_, &text)};
+    files_.version = other_config_.version;
   }
 
   const ConfigMapUnderRule& judged_;
   Readings& readings_;
   const ChosenVersion& version_;
-  tempo::Version config_version_ = version_.version;
-  std::vector<ConfigLayer> layers_;
-  ReadTenants tenants_;
+  tempo::ConfigSources files_{.version = version_.version,
+                              .why_no_layers = "tempo.yaml is not in this object"};
   tempo::ConfigContents other_config_;
   tempo::OverridesJudgement other_tenants_;
   bool is_refused_ = false;
@@ -152,8 +148,8 @@ class RetentionJudge {
   RetentionJudge(ConfigMapUnderRule& judged, const RetentionLimit& limit, const std::string& key)
       : judged_(judged), limit_(limit), key_(key) {}
 
-  void judge(const ConfigMapText& text, const RetentionFiles& files, const Keeping* stored,
-             bool is_unchanged) {
+  void judge(const ConfigMapText& text, const RetentionFiles& files,
+             const tempo::Retentions* stored, bool is_unchanged) {
     Effort& effort = judged_.readings.after.effort();
     if (!effort.spend(steps_of(files.instructions(limit_.limit, judged_.model)),
                       "checking the retention"))
@@ -166,7 +162,7 @@ class RetentionJudge {
   }
 
  private:
-  void check(const RetentionFiles& files, const Keeping* stored, bool is_unchanged) {
+  void check(const RetentionFiles& files, const tempo::Retentions* stored, bool is_unchanged) {
     const TextFormat format = judged_.rule.format;
     if (format == TextFormat::overrides && files.hides_tenants() &&
         !limit_.limit.placeholders_allowed)
@@ -176,7 +172,7 @@ class RetentionJudge {
                          "overrides", {}),
             {},
             is_unchanged});
-    check_retention(limit_.limit, format, files.keeping(), stored,
+    check_retention(limit_.limit, format, files.retentions(), stored,
                     [this](RetentionFinding found) { return note(std::move(found)); });
   }
 
@@ -217,12 +213,12 @@ void note_retention_in(ConfigMapUnderRule& judged, const ConfigMapText& text,
   const RetentionFiles files(judged, judged.readings.after, judged.new_version, text);
   if (files.is_refused()) return;
   std::optional<RetentionFiles> stored;
-  std::optional<Keeping> kept;
+  std::optional<tempo::Retentions> kept;
   if (old != nullptr) {
     stored.emplace(judged, judged.readings.before, judged.stored_version, *old);
     if (judged.readings.before.effort().spend(steps_of(stored->instructions({}, judged.model)),
                                               "checking the retention"))
-      kept = stored->keeping();
+      kept = stored->retentions();
   }
   for (const RetentionLimit& limit : judged.model.retention)
     if (holds_here(limit, judged))

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include "policy/change/keeping.hpp"
+#include "policy/change/retention_and_storage.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
 #include "policy/tenants/tenant_findings.hpp"
@@ -80,16 +80,16 @@ void add_advice(Diagnostic& what, const std::string& advice) {
 
 class RetentionCheck {
  public:
-  RetentionCheck(const Limit& limit, const Keeping& keeping, const Keeping* stored,
-                 const RetentionReport& report)
-      : limit_(limit), keeping_(keeping), stored_(stored), report_(report) {}
+  RetentionCheck(const Limit& limit, const tempo::Retentions& retentions,
+                 const tempo::Retentions* stored, const RetentionReport& report)
+      : limit_(limit), retentions_(retentions), stored_(stored), report_(report) {}
 
   // If the overrides are not at hand, their block "*" may hide this retention. It is refused all
   // the same: no other review would see it, and then a value within the limit harms nobody.
   void check_config() const {
-    const bool are_blocks_known = keeping_.more_blocks.is_known();
+    const bool are_blocks_known = retentions_.more_blocks.is_known();
     if (!is_for_others() || fallback_.field.empty()) return;
-    if (!limit_.tenants.empty() && !(are_blocks_known && keeping_.blocks.empty())) return;
+    if (!limit_.tenants.empty() && !(are_blocks_known && retentions_.blocks.empty())) return;
     if (auto what = fault_of(limit_, fallback_, who_keeps_fallback())) {
       if (!are_blocks_known)
         add_advice(*what,
@@ -100,26 +100,26 @@ class RetentionCheck {
   }
 
   void check_overrides() const {
-    for (const Block& block : keeping_.blocks) {
+    for (const TenantBlock& block : retentions_.blocks) {
       const bool is_wildcard = block.tenant == all_unlisted;
       if ((is_wildcard ? is_for_others() : is_for(block.tenant)) && !check_block(block)) return;
     }
-    if (keeping_.block_of(all_unlisted) == nullptr && !limit_.tenants.empty() && is_for_others())
+    if (retentions_.block_of(all_unlisted) == nullptr && !limit_.tenants.empty() && is_for_others())
       check_block({.tenant = all_unlisted});
   }
 
  private:
   // It names no tenant, because the overrides may be in a Secret or another ConfigMap.
   [[nodiscard]] std::string who_keeps_fallback() const {
-    if (&fallback_ == &keeping_.is_stopped) return "all tenants keep";
-    return &fallback_ == &keeping_.of_process ? "tenants without a retention of their own keep"
-                                              : "tenants without overrides keep";
+    if (&fallback_ == &retentions_.is_stopped) return "all tenants keep";
+    return &fallback_ == &retentions_.of_process ? "tenants without a retention of their own keep"
+                                                 : "tenants without overrides keep";
   }
 
   // The defaults hide it, but not from a block in the overrides, which are not at hand.
   void warn_of_process() const {
-    const Setting& of_process = keeping_.of_process;
-    if (&of_process == &fallback_ || keeping_.is_stopped.is_on()) return;
+    const Setting& of_process = retentions_.of_process;
+    if (&of_process == &fallback_ || retentions_.is_stopped.is_on()) return;
     if (auto what =
             fault_of(limit_, of_process, "a tenant whose overrides set no retention would keep")) {
       what->severity = Severity::warning;
@@ -138,19 +138,18 @@ class RetentionCheck {
   // Whether a tenant without a block of its own can be under the limit.
   [[nodiscard]] bool is_for_others() const {
     const auto may_lack_block = [&](const std::string& glob) {
-      return glob.find_first_of("*?") != std::string::npos || keeping_.block_of(glob) == nullptr;
+      return glob.find_first_of("*?") != std::string::npos || retentions_.block_of(glob) == nullptr;
     };
     return !matches_any(limit_.except, all_unlisted) &&
            (limit_.tenants.empty() || std::ranges::any_of(limit_.tenants, may_lack_block));
   }
 
   [[nodiscard]] bool is_old(const Setting& retention, std::string_view tenant) const {
-    return stored_ != nullptr &&
-           stored_->retention_with(stored_->block_of(tenant)).is_same(retention);
+    return stored_ != nullptr && stored_->retention_of(tenant).is_same(retention);
   }
 
   // For a retention that the block inherits.
-  void place_at(const Block& block, Diagnostic& what) const {
+  void place_at(const TenantBlock& block, Diagnostic& what) const {
     what.position = block.position;
     const std::string whom = block.tenant == all_unlisted && !limit_.tenants.empty()
                                  ? joined(limit_.tenants)
@@ -159,8 +158,8 @@ class RetentionCheck {
   }
 
   // Returns false if no more findings are wanted.
-  bool check_block(const Block& block) const {  // NOLINT(modernize-use-nodiscard)
-    const Setting& retention = keeping_.retention_with(keeping_.block_of(block.tenant));
+  bool check_block(const TenantBlock& block) const {  // NOLINT(modernize-use-nodiscard)
+    const Setting& retention = retentions_.retention_of(block.tenant);
     const bool is_own = block.retention && &retention == &*block.retention;
     // tempo.yaml has the finding about what all these tenants inherit.
     if (!is_own && &retention == &fallback_ && limit_.tenants.empty()) return true;
@@ -181,17 +180,17 @@ class RetentionCheck {
   }
 
   const Limit& limit_;
-  const Keeping& keeping_;
-  const Keeping* stored_;
+  const tempo::Retentions& retentions_;
+  const tempo::Retentions* stored_;
   const RetentionReport& report_;
-  const Setting& fallback_ = keeping_.retention_with(nullptr);
+  const Setting& fallback_ = retentions_.retention_with(nullptr);
 };
 
 }  // namespace
 
-void check_retention(const Limit& limit, TextFormat file, const Keeping& keeping,
-                     const Keeping* stored, const RetentionReport& report) {
-  const RetentionCheck check(limit, keeping, stored, report);
+void check_retention(const Limit& limit, TextFormat file, const tempo::Retentions& retentions,
+                     const tempo::Retentions* stored, const RetentionReport& report) {
+  const RetentionCheck check(limit, retentions, stored, report);
   if (file == TextFormat::config)
     check.check_config();
   else

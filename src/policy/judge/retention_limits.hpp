@@ -3,7 +3,7 @@
 
 #include <functional>
 #include <string_view>
-#include "policy/change/keeping.hpp"
+#include "policy/change/retention_and_storage.hpp"
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/policy/text_format.hpp"
@@ -21,7 +21,7 @@ using RetentionReport = std::function<bool(RetentionFinding)>;
 
 // Reports what belongs to `file`: to tempo.yaml the retention of tenants without a block, and to
 // the overrides all others. `stored` is null if nothing is old.
-void check_retention(const Limit& limit, TextFormat file, const Keeping& keeping,
-                     const Keeping* stored, const RetentionReport& report);
+void check_retention(const Limit& limit, TextFormat file, const tempo::Retentions& retentions,
+                     const tempo::Retentions* stored, const RetentionReport& report);
 
 }  // namespace tempo_admission::policy

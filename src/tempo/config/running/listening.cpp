@@ -18,30 +18,6 @@
 namespace tempo_admission::tempo {
 namespace {
 
-struct Switch {
-  std::string_view path;
-  std::string_view flag;
-};
-
-// `auth` is the old name of multitenancy, and either turns it on.
-constexpr std::array<Switch, 2> multitenancy_switches = {{
-    {"multitenancy_enabled", "multitenancy.enabled"},
-    {"auth_enabled", "auth.enabled"},
-}};
-
-// The value of a boolean flag, or else that of the file; nullopt if a variable may decide.
-std::optional<bool> switch_in(const TempoContainer& container, std::string_view flag,
-                              bool in_file) {
-  if (!container.may_set(flag)) return in_file;
-  if (container.enables(flag)) return true;
-  const auto has_variable = [&](const std::string& argument) {
-    return argument.starts_with('$') ||
-           (go_flag_name(argument) == flag && argument.find('$') != std::string::npos);
-  };
-  if (std::ranges::any_of(container.arguments, has_variable)) return std::nullopt;
-  return false;
-}
-
 bool any_may_set(std::span<const TempoContainer> containers, std::string_view flag) {
   return std::ranges::any_of(containers,
                              [&](const TempoContainer& one) { return one.may_set(flag); });
@@ -77,21 +53,6 @@ ClientPorts client_ports(const WrittenText& written, std::span<const TempoContai
   return {.http = has_flag ? std::nullopt : http_port_of(written, version),
           .otlp_grpc = otlp_port_of(written, "grpc", default_otlp_grpc_port),
           .otlp_http = otlp_port_of(written, "http", default_otlp_http_port)};
-}
-
-std::optional<bool> has_multitenancy(const std::function<bool(std::string_view path)>& is_on,
-                                     std::span<const TempoContainer> containers) {
-  std::optional<bool> answer = false;
-  for (const auto& [path, flag] : multitenancy_switches) {
-    const bool in_file = is_on(path);
-    if (containers.empty() && in_file) return true;
-    for (const TempoContainer& container : containers) {
-      const auto value = switch_in(container, flag, in_file);
-      if (value == true) return true;
-      if (!value.has_value()) answer.reset();
-    }
-  }
-  return answer;
 }
 
 }  // namespace tempo_admission::tempo

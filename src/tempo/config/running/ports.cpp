@@ -16,6 +16,7 @@
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/config_excerpt.hpp"
 #include "tempo_admission/tempo/listening.hpp"
 #include "tempo_admission/tempo/version.hpp"
 #include "tempo_admission/yaml/kinds.hpp"
@@ -104,9 +105,12 @@ class PortCheck {
   }
 
   [[nodiscard]] bool needs_tenant() const {
-    const auto is_on = [&](std::string_view path) { return reading_.flag(path); };
+    ConfigExcerpt excerpt;
+    for (const std::string_view field : multitenancy_fields)
+      excerpt.add(field, reading_.flag(field));
     const auto needs = [&](const TempoContainer& container) {
-      return has_multitenancy(is_on, {&container, 1}) == true;
+      const EffectiveConfig config = excerpt.with({&container, 1});
+      return config.multitenancy().is_on() && !config.has_unknown_flags();
     };
     const auto& all = reading_.settings().containers;
     return all.empty() ? needs({}) : std::ranges::any_of(all, [&](const TempoContainer& one) {

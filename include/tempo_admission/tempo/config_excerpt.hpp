@@ -1,0 +1,35 @@
+// A few fields of a tempo.yaml, for those who have not decoded all of it.
+#pragma once
+
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+#include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
+#include "tempo_admission/tempo/field.hpp"
+
+namespace tempo_admission::tempo {
+
+// What EffectiveConfig::multitenancy() reads.
+inline constexpr std::array<std::string_view, 2> multitenancy_fields = {"auth_enabled",
+                                                                        "multitenancy_enabled"};
+
+class ConfigExcerpt {
+ public:
+  void add(std::string_view field, decltype(FieldValue::value) value) {
+    fields_.push_back(
+        {std::string(field), {.value = std::move(value), .text = {}, .position = {}}});
+  }
+
+  // The result borrows the excerpt and the containers.
+  [[nodiscard]] EffectiveConfig with(std::span<const TempoContainer> containers) const {
+    return EffectiveConfig({.layers = {{.fields = fields_}}, .containers = containers});
+  }
+
+ private:
+  std::vector<Field> fields_;
+};
+
+}  // namespace tempo_admission::tempo

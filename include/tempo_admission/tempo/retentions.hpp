@@ -1,0 +1,42 @@
+// How long a Tempo keeps the traces of each tenant.
+#pragma once
+
+#include <cstdint>
+#include <limits>
+#include <optional>
+#include <string_view>
+#include <vector>
+#include "tempo_admission/base/position.hpp"
+#include "tempo_admission/tempo/setting.hpp"
+
+namespace tempo_admission::tempo {
+
+inline constexpr std::int64_t for_ever = std::numeric_limits<std::int64_t>::max();
+
+// A tenant's block, or the defaults. Tempo takes one block for a tenant, and inherits nothing.
+struct TenantBlock {
+  std::string_view tenant = {};
+  Position position = {};
+  std::optional<Setting> retention = {};  // nullopt: that of the process applies
+};
+
+// Borrows the names of the tenants.
+struct Retentions {
+  Setting of_process;  // 0 deletes every block
+  Setting is_stopped;  // the process deletes nothing
+  // The retention of workers that an unknown flag may start, if the file has none for a compactor.
+  std::optional<Setting> of_possible_workers;
+  TenantBlock defaults;
+  std::vector<TenantBlock> blocks;  // by name
+  Setting more_blocks;              // it is known if there are no others
+
+  // Null if the tenant has none of its own.
+  [[nodiscard]] const TenantBlock* block_of(std::string_view tenant) const;
+  // For a tenant with this block of its own, or without one.
+  [[nodiscard]] const Setting& retention_with(const TenantBlock* own) const;
+  [[nodiscard]] const Setting& retention_of(std::string_view tenant) const {
+    return retention_with(block_of(tenant));
+  }
+};
+
+}  // namespace tempo_admission::tempo

@@ -1,0 +1,83 @@
+#include "policy/change/retention_and_storage.hpp"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+#include <utility>
+#include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/unknown_values.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// Blocks are at PREFIX/TENANT/BLOCK in the bucket. Source: tempodb/backend/raw.go.
+struct BackendFields {
+  std::string_view name;
+  std::array<std::string_view, 3> address;
+  std::string_view endpoint;
+};
+constexpr auto backend_fields = std::to_array<BackendFields>({
+    {"local", {"storage.trace.local.path"}, {}},
+    {"s3", {"storage.trace.s3.bucket", "storage.trace.s3.prefix"}, "storage.trace.s3.endpoint"},
+    {"gcs",
+     {"storage.trace.gcs.bucket_name", "storage.trace.gcs.prefix"},
+     "storage.trace.gcs.endpoint"},
+    {"azure",
+     {"storage.trace.azure.container_name", "storage.trace.azure.storage_account_name",
+      "storage.trace.azure.prefix"},
+     "storage.trace.azure.endpoint_suffix"},
+});
+
+// Of the file systems above the path, the deepest one holds it.
+Setting volume_at(const Setting& path, const Setup& setup) {
+  if (setup.containers.empty()) return {.missing = "the volumes of Tempo are not known"};
+  const FileSystem* holder = nullptr;
+  for (const TempoContainer& container : setup.containers)
+    for (const FileSystem& one : container.file_systems) {
+      const bool is_above = (path.text + '/').starts_with(one.path + '/');
+      if (is_above && (holder == nullptr || one.path.size() > holder->path.size())) holder = &one;
+    }
+  return {.text = holder != nullptr ? holder->volume : ""};
+}
+
+// A backend that a variable chooses may be any of them.
+void add_address(const tempo::EffectiveConfig& config, RetentionAndStorage& state) {
+  const bool is_named =
+      std::ranges::count(backend_fields, state.backend.text, &BackendFields::name) > 0;
+  for (const BackendFields& backend : backend_fields) {
+    if (is_named && state.backend.text != backend.name) continue;
+    for (const std::string_view field : backend.address) {
+      if (field.empty()) continue;
+      Setting& part = state.address.emplace_back(config.value(field));
+      while (part.text.ends_with('/')) part.text.pop_back();
+    }
+    if (is_named && !backend.endpoint.empty()) state.endpoint = config.value(backend.endpoint);
+  }
+}
+
+}  // namespace
+
+tempo::EffectiveConfig effective_config(tempo::ConfigSources files, const Setup& setup) {
+  files.containers = setup.containers;
+  files.doubt_about = [&setup](std::string_view field) { return doubt_from(setup.gaps, field); };
+  return tempo::EffectiveConfig(std::move(files));
+}
+
+RetentionAndStorage retention_and_storage(tempo::ConfigSources files, const Setup& setup) {
+  const tempo::EffectiveConfig config = effective_config(std::move(files), setup);
+  RetentionAndStorage state{config.retentions()};
+  state.multitenancy = config.multitenancy();
+  if (!config.has_config()) {
+    state.backend = {.missing = state.of_process.missing};
+    return state;
+  }
+  state.backend = config.value("storage.trace.backend");
+  add_address(config, state);
+  if (state.backend.text == "local") state.volume = volume_at(state.address.front(), setup);
+  if (state.backend.text == "s3") state.bundled_store = setup.bundled_store;
+  return state;
+}
+
+}  // namespace tempo_admission::policy

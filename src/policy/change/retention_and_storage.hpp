@@ -1,0 +1,36 @@
+// All that decides whether the traces that a Tempo has stored stay, and can be read. Knows nothing
+// of changes or findings.
+#pragma once
+
+#include <string>
+#include <vector>
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
+#include "tempo_admission/tempo/retentions.hpp"
+#include "tempo_admission/tempo/setting.hpp"
+
+namespace tempo_admission::policy {
+
+using tempo::for_ever;
+using tempo::Setting;
+using tempo::TenantBlock;
+
+struct RetentionAndStorage : tempo::Retentions {
+  Setting backend = {};
+  std::vector<Setting> address = {};  // in that backend: bucket and prefix, or the path
+  Setting endpoint = {};
+  Setting volume = {};             // that holds the local path; an empty text if none does
+  std::string bundled_store = {};  // that holds the bucket
+  Setting multitenancy = {};
+};
+
+// What a Tempo with these files runs with, given the flags and the gaps of its setup. Borrows the
+// setup.
+[[nodiscard]] tempo::EffectiveConfig effective_config(tempo::ConfigSources files,
+                                                      const Setup& setup);
+
+// The result borrows from the files and from the setup.
+[[nodiscard]] RetentionAndStorage retention_and_storage(tempo::ConfigSources files,
+                                                        const Setup& setup);
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,104 @@
+#include "tempo_admission/policy/unknown_values.hpp"
+
+#include <algorithm>
+#include <array>
+#include <span>
+#include <string>
+#include <string_view>
+#include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/tempo/overrides.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// The last keys of the values that may decide a loss, in Tempo's charts and in tempo.yaml, and of
+// the mappings around them.
+// clang-format off
+constexpr auto keys_of_retention = std::to_array<std::string_view>({
+    "backendScheduler", "backendWorker", "backend_worker", "block_retention", "compaction",
+    "compaction_disabled", "compactor", "defaults", "overrides", "per_tenant_override_config",
+    "per_tenant_overrides", "provider", "retention"});
+constexpr auto keys_of_storage = std::to_array<std::string_view>({
+    "azure", "backend", "bucket", "bucket_name", "container_name", "endpoint", "endpoint_suffix",
+    "gcs", "local", "minio", "path", "persistence", "prefix", "s3", "storage",
+    "storage_account_name", "trace"});
+constexpr auto keys_of_multitenancy = std::to_array<std::string_view>({
+    "auth_enabled", "multitenancyEnabled", "multitenancy_enabled"});
+constexpr auto keys_of_everything = std::to_array<std::string_view>({
+    "config", "image", "structuredConfig", "tag", "tempo", "version"});
+// clang-format on
+
+// Keys of the charts that hold limits, and keys below which no other value changes a limit.
+constexpr std::array keys_of_limits = {"overrides", "global_overrides", "per_tenant_overrides"};
+constexpr std::array keys_without_limits = {
+    "annotations",    "cache",          "env",       "extraEnv",  "gateway",
+    "ingest",         "ingress",        "memcached", "minio",     "persistence",
+    "podAnnotations", "receivers",      "replicas",  "resources", "remoteWriteUrl",
+    "server",         "serviceAccount", "storage",   "traces"};
+
+// Parts of the lines in which a template sets such keys.
+constexpr auto deciding_words = std::to_array<std::string_view>(
+    {"retention", "compaction_disabled", "backend:", "bucket:", "bucket_name", "container_name",
+     " prefix:", "multitenancy", "persistence"});
+
+// A switch is named by its mapping: "persistence" for persistence.enabled.
+std::string_view last_key_of(std::string_view path) {
+  for (const std::string_view suffix : {".enabled", ".disabled"})
+    if (path.ends_with(suffix)) path.remove_suffix(suffix.size());
+  return path.substr(path.rfind('.') + 1);
+}
+
+// A missing file or a variable shows where it matters.
+bool may_decide(const Gap& gap, std::string_view field) {
+  if (gap.lack == Lack::file || gap.lack == Lack::variable) return false;
+  const std::string_view path = gap.only_value;
+  const std::string_view key = last_key_of(path);
+  if (path.empty() || is_one_of(key, keys_of_everything) || path.find("extraArgs") != path.npos)
+    return true;
+  const auto has_both = [&](const auto& keys) {
+    return is_one_of(key, keys) && is_one_of(last_key_of(field), keys);
+  };
+  return has_both(keys_of_retention) || has_both(keys_of_storage) || has_both(keys_of_multitenancy);
+}
+
+}  // namespace
+
+std::string_view doubt_from(std::span<const Gap> gaps, std::string_view field) {
+  for (const Gap& gap : gaps)
+    if (may_decide(gap, field)) return gap.reason;
+  return {};
+}
+
+bool may_decide_loss(std::string_view line) {
+  const std::string words = ' ' + lower_case(line);
+  const auto is_in_line = [&](std::string_view word) { return words.find(word) != words.npos; };
+  return !line.starts_with('#') && std::ranges::any_of(deciding_words, is_in_line);
+}
+
+UnknownValue::UnknownValue(std::string_view path) : keys_(names_in_path(path)) {}
+
+bool UnknownValue::sets(std::string_view limit) const {
+  const std::string_view name = keys_.back() == "retention" ? "block_retention" : keys_.back();
+  return limit.substr(limit.rfind('.') + 1) == name;
+}
+
+bool UnknownValue::is_understood() const {
+  if (keys_.empty()) return false;
+  const auto has = [this](const auto& names) {
+    return std::ranges::any_of(keys_, [&](std::string_view key) { return is_one_of(key, names); });
+  };
+  const bool sets_a_limit = std::ranges::any_of(
+      tempo::known_fields(), [this](std::string_view limit) { return sets(limit); });
+  return sets_a_limit || (has(keys_without_limits) && !has(keys_of_limits));
+}
+
+bool UnknownValue::is_in_block_of(std::string_view tenant) const {
+  const auto is_its_block = [&](std::string_view holder, std::string_view key) {
+    return is_one_of(holder, keys_of_limits) && key == tenant;
+  };
+  return std::ranges::adjacent_find(keys_, is_its_block) != keys_.end();
+}
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,174 @@
+#include "tempo_admission/tempo/effective_config.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include "tempo/effective/field_flags.hpp"
+#include "tempo/effective/written_settings.hpp"
+#include "tempo_admission/base/position.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/tempo/config_contents.hpp"
+#include "tempo_admission/tempo/field.hpp"
+#include "tempo_admission/tempo/modules.hpp"
+#include "tempo_admission/tempo/setting.hpp"
+#include "tempo_admission/tempo/tenant.hpp"
+
+namespace tempo_admission::tempo {
+namespace {
+
+bool is_written_by_user(const ConfigLayer& layer, Position position) {
+  return layer.text == nullptr || layer.text->is_written ||
+         layer.text->in_users_file(position).known();
+}
+
+std::optional<Setting> setting_in_layer(const ConfigLayer& layer, std::string_view field,
+                                        Containers containers) {
+  if (auto unknown = setting_of_placeholders(layer.placeholders, field, containers)) return unknown;
+  for (const std::span<const Field> fields : {layer.fields, layer.zeroed})
+    if (const auto found = std::ranges::find(fields, field, &Field::path); found != fields.end())
+      return setting_of(found->value, containers);
+  return std::nullopt;
+}
+
+bool is_boolean_field(std::string_view field) {
+  const auto zero = config_zero(field);
+  return zero && std::holds_alternative<bool>(zero->value);
+}
+
+}  // namespace
+
+std::string_view EffectiveConfig::doubt_about(std::string_view field) const {
+  if (sources_.doubt_about)
+    if (const std::string_view doubt = sources_.doubt_about(field); !doubt.empty()) return doubt;
+  if (!has_config()) return sources_.why_no_layers;
+  const auto is_whole = [](const ConfigLayer& one) { return !one.text || one.text->is_whole; };
+  return std::ranges::any_of(sources_.layers, is_whole) ? "" : "only a part of tempo.yaml is known";
+}
+
+std::optional<Setting> EffectiveConfig::from_flag(const TempoContainer& process,
+                                                  std::string_view field) const {
+  const FieldFlag* row = flag_of_field(field);
+  if (row == nullptr) return std::nullopt;
+  const auto& arguments = process.arguments;
+  const auto last =
+      std::find_if(arguments.rbegin(), arguments.rend(), [row](const std::string& argument) {
+        const std::string_view name = go_flag_name(argument);
+        return !name.empty() && (name == row->flag || name == row->flag_in_2_8);
+      });
+  if (last == arguments.rend()) return std::nullopt;
+  const std::string_view flag = go_flag_name(*last);
+  std::string_view text = process.value_of(flag);
+  if (is_boolean_field(field) && last->find('$') == std::string::npos)
+    text = process.enables(flag) ? "true" : "false";
+  Setting setting = setting_of_argument(field, text, sources_.containers);
+  setting.origin = Setting::Origin::flag;
+  setting.field = field;
+  setting.flag = flag;
+  return setting;
+}
+
+std::optional<Setting> EffectiveConfig::from_file(std::string_view field) const {
+  for (auto layer = sources_.layers.rbegin(); layer != sources_.layers.rend(); ++layer) {
+    auto setting = setting_in_layer(*layer, field, sources_.containers);
+    if (!setting) continue;
+    // What a chart writes by itself gives way to values that are not known.
+    if (setting->is_known() && !is_written_by_user(*layer, setting->position))
+      setting->missing = doubt_about(field);
+    setting->origin = Setting::Origin::file;
+    setting->field = field;
+    setting->layer = layer->text;
+    return setting;
+  }
+  return std::nullopt;
+}
+
+std::optional<Setting> EffectiveConfig::from_block(const Tenant& block,
+                                                   std::string_view field) const {
+  const Field* own = block.field(field);
+  auto setting = own != nullptr
+                     ? setting_of(own->value, sources_.containers)
+                     : setting_of_placeholders(block.placeholders, field, sources_.containers);
+  if (!setting && is_one_of(field, block.unread_fields))
+    setting = Setting{.missing = "Tempo cannot read the value", .position = block.position};
+  if (setting) setting->origin = Setting::Origin::tenant;
+  return setting;
+}
+
+Setting EffectiveConfig::from_file_or_default(std::string_view field) const {
+  if (auto written = from_file(field)) return *std::move(written);
+  const auto builtin = has_config() ? config_default(field, version()) : std::nullopt;
+  Setting setting = builtin ? setting_of(builtin->value, {}) : Setting();
+  setting.missing = doubt_about(field);
+  setting.origin = Setting::Origin::builtin;
+  setting.field = field;
+  return setting;
+}
+
+Setting EffectiveConfig::value_in(const TempoContainer& process, std::string_view field) const {
+  auto setting = from_flag(process, field);
+  return setting ? *std::move(setting) : from_file_or_default(field);
+}
+
+Setting EffectiveConfig::value(std::string_view field) const {
+  for (const TempoContainer& process : sources_.containers) {
+    auto setting = from_flag(process, field);
+    if (setting && (modules_in(process) & flag_of_field(field)->used_by) != 0)
+      return *std::move(setting);
+  }
+  return from_file_or_default(field);
+}
+
+std::span<const TempoContainer> EffectiveConfig::processes() const {
+  static const TempoContainer without_flags{};
+  return sources_.containers.empty() ? std::span(&without_flags, 1) : sources_.containers;
+}
+
+// A target that a variable gives is taken for the single binary, so that no flag is overlooked.
+Modules EffectiveConfig::modules_in(const TempoContainer& process) const {
+  const Setting target = value_in(process, "target");
+  const std::string* name = target.as_written();
+  if (name == nullptr || name->find('$') != std::string::npos) return modules_of("all", version());
+  // This target of Tempo 2.10 runs the single binary of 3.0.
+  if (*name == "all-3.0") return modules_of("all", Version::v3_0);
+  return modules_of(*name, version());
+}
+
+bool EffectiveConfig::runs(Modules any) const {
+  return std::ranges::any_of(
+      processes(), [&](const TempoContainer& process) { return (modules_in(process) & any) != 0; });
+}
+
+bool EffectiveConfig::is_single_binary() const {
+  return std::ranges::all_of(processes(), [&](const TempoContainer& process) {
+    return value_in(process, "target").text == "all";
+  });
+}
+
+// `auth_enabled` is its old name, and either turns it on.
+Setting EffectiveConfig::multitenancy() const {
+  Setting old = value("auth_enabled");
+  if (old.is_on()) return old;
+  Setting current = value("multitenancy_enabled");
+  const bool old_has_variable = !old.text.empty();
+  return old_has_variable && !current.is_on() ? old : current;
+}
+
+bool EffectiveConfig::allows_flat_tenants() const {
+  return std::ranges::all_of(processes(), [&](const TempoContainer& process) {
+    return value_in(process, "overrides.enable_legacy_overrides").is_on();
+  });
+}
+
+bool EffectiveConfig::has_unknown_flags() const {
+  const auto is_variable = [](const std::string& argument) { return argument.starts_with('$'); };
+  return std::ranges::any_of(sources_.containers, [&](const TempoContainer& process) {
+    return std::ranges::any_of(process.arguments, is_variable);
+  });
+}
+
+}  // namespace tempo_admission::tempo

@@ -1,0 +1,112 @@
+// Sources: getOverridesForUser in modules/overrides/runtime_config_overrides.go, and retainTenant
+// in tempodb/retention.go of Tempo.
+#include "tempo_admission/tempo/retentions.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include "tempo_admission/tempo/effective_config.hpp"
+#include "tempo_admission/tempo/modules.hpp"
+#include "tempo_admission/tempo/setting.hpp"
+#include "tempo_admission/tempo/tenant.hpp"
+#include "tempo_admission/tempo/version.hpp"
+
+namespace tempo_admission::tempo {
+namespace {
+
+constexpr std::string_view compactor_retention = "compactor.compaction.block_retention";
+constexpr std::string_view worker_retention = "backend_worker.compaction.block_retention";
+
+// Since Tempo 2.8, compaction_disabled stops retention too. Source: tempodb/retention.go.
+std::optional<Setting> retention_of_block(std::optional<Setting> retention,
+                                          std::optional<Setting> disabled, Version version) {
+  if (retention && retention->is_known() && retention->number == 0) retention.reset();
+  if (!disabled || version < Version::v2_8) return retention;
+  if (disabled->is_known() && !disabled->is_on()) return retention;
+  if (disabled->is_known()) {
+    disabled->number = for_ever;
+  } else if (retention) {
+    disabled->text += retention->text;
+    disabled->number = retention->number;
+  }
+  return disabled;
+}
+
+}  // namespace
+
+const TenantBlock* Retentions::block_of(std::string_view tenant) const {
+  const auto found = std::ranges::lower_bound(blocks, tenant, {}, &TenantBlock::tenant);
+  return found != blocks.end() && found->tenant == tenant ? &*found : nullptr;
+}
+
+const Setting& Retentions::retention_with(const TenantBlock* own) const {
+  if (is_stopped.is_on()) return is_stopped;
+  const TenantBlock* block = own != nullptr ? own : block_of("*");
+  const auto& retention = (block != nullptr ? *block : defaults).retention;
+  return retention ? *retention : of_process;
+}
+
+// Tempo 2.8 to 2.10 can run the workers of 3.0 in place of the compactor, but only if a target asks
+// for them.
+void EffectiveConfig::add_retention_of_process(Retentions& all) const {
+  if (version() >= Version::v3_0 || runs(module::backend_worker)) {
+    all.of_process = value(worker_retention);
+    return;
+  }
+  all.of_process = value(compactor_retention);
+  if (sources_.containers.empty() && all.of_process.origin == Setting::Origin::builtin)
+    all.of_possible_workers = from_file(worker_retention);
+  if (Setting stopped = value("compactor.disabled"); stopped.is_on()) {
+    all.is_stopped = std::move(stopped);
+    all.is_stopped.number = for_ever;
+  }
+}
+
+// Why the file at `path` may have blocks that the sources do not show; empty if it has none.
+std::string_view EffectiveConfig::why_more_blocks(const Setting& path) const {
+  if (const auto doubt = doubt_about(path.field); has_config() && !doubt.empty()) return doubt;
+  if (sources_.overrides == nullptr) return "the tenants' overrides are in another file or object";
+  if (sources_.overrides->hides_tenants) return "some tenants come from an environment variable";
+  const bool has_other_name = has_config() && !sources_.overrides_name.empty() &&
+                              path.text.substr(path.text.rfind('/') + 1) != sources_.overrides_name;
+  return has_other_name ? "tempo.yaml names another overrides file" : "";
+}
+
+void EffectiveConfig::add_blocks(Retentions& all) const {
+  const Setting path = value(overrides_path_field);
+  const bool is_mounted = sources_.overrides != nullptr && sources_.overrides_name.empty();
+  const bool names_no_file = path.is_known() && path.text.empty();
+  if (names_no_file && !is_mounted) return;
+  if (const std::string why(why_more_blocks(path)); !why.empty())
+    all.more_blocks = {.text = path.text + why, .missing = why};
+  if (sources_.overrides == nullptr) return;
+  all.blocks.reserve(sources_.overrides->tenants.size());
+  for (const Tenant& tenant : sources_.overrides->tenants)
+    all.blocks.push_back({.tenant = tenant.name,
+                          .position = tenant.position,
+                          .retention = retention_of_block(
+                              from_block(tenant, "compaction.block_retention"),
+                              from_block(tenant, "compaction.compaction_disabled"), version())});
+  if (!std::ranges::is_sorted(all.blocks, {}, &TenantBlock::tenant))
+    std::ranges::sort(all.blocks, {}, &TenantBlock::tenant);
+}
+
+Retentions EffectiveConfig::retentions() const {
+  Retentions all;
+  add_blocks(all);
+  if (!has_config()) {
+    const std::string why(doubt_about(compactor_retention));
+    all.defaults.retention = Setting{.text = "of the defaults", .missing = why};
+    all.of_process = {.text = "of the process", .missing = why};
+    return all;
+  }
+  all.defaults.retention =
+      retention_of_block(from_file("overrides.defaults.compaction.block_retention"),
+                         from_file("overrides.defaults.compaction.compaction_disabled"), version());
+  add_retention_of_process(all);
+  return all;
+}
+
+}  // namespace tempo_admission::tempo

@@ -1,0 +1,118 @@
+#include "tempo/effective/written_settings.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <type_traits>
+#include <utility>
+#include <variant>
+#include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/position.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/tempo/config_contents.hpp"
+#include "tempo_admission/tempo/field.hpp"
+#include "tempo_admission/tempo/setting.hpp"
+
+namespace tempo_admission::tempo {
+namespace {
+
+// "the variable KEEP" for "${KEEP:-720h}" and for "$(KEEP)".
+std::string first_variable_in(std::string_view text) {
+  constexpr std::size_t max_name_bytes = 64;
+  const auto start = text.find_first_not_of("${(", text.find('$'));
+  if (start == text.npos) return "a variable";
+  const std::string_view rest = text.substr(start, max_name_bytes);
+  const auto is_in_name = [](char c) { return is_letter_or_digit(c) || c == '_'; };
+  const std::string name(rest.begin(), std::ranges::find_if_not(rest, is_in_name));
+  return name.empty() ? "a variable" : "the variable " + name;
+}
+
+std::string text_of_value(const tempo::FieldValue& value) {
+  return std::visit(
+      [](const auto& held) {
+        using Held = std::decay_t<decltype(held)>;
+        if constexpr (std::is_arithmetic_v<Held>)
+          return std::to_string(held);
+        else if constexpr (std::is_same_v<Held, std::string>)
+          return held;
+        else
+          return joined(held);
+      },
+      value.value);
+}
+
+// The text takes in the variables that it names, so that it changes with them.
+Setting from_environment(std::string text, Position position, Containers containers) {
+  const bool names_variables = text.find('$') != text.npos;
+  std::string values;
+  std::string of_any_name;
+  for (const TempoContainer& container : containers) {
+    for (const auto& [name, value] : container.environment) {
+      if (name == "*")
+        of_any_name = value;
+      else if (!names_variables || text.find(name) != text.npos)
+        values.append(name).append("=").append(value).append("\n");
+    }
+    if (!values.empty()) break;
+  }
+  std::string missing = "the value comes from " + first_variable_in(text);
+  text += values.empty() || !names_variables ? values + of_any_name : values;
+  return {.text = std::move(text), .missing = std::move(missing), .position = position};
+}
+
+bool is_block_around(std::string_view block, std::string_view field) {
+  return block.empty() || field == block ||
+         (field.starts_with(block) && field[block.size()] == '.');
+}
+
+}  // namespace
+
+Setting setting_of(const FieldValue& value, Containers containers) {
+  Setting setting{.position = value.position};
+  if (value.has_placeholder)
+    setting = from_environment(text_of_value(value), value.position, containers);
+  else if (const auto* number = std::get_if<std::int64_t>(&value.value))
+    setting.number = std::max<std::int64_t>(*number, 0);
+  else if (const auto* is_on = std::get_if<bool>(&value.value))
+    setting.number = *is_on ? 1 : 0;
+  else
+    setting.text = text_of_value(value);
+  setting.value = value.value;
+  return setting;
+}
+
+std::optional<Setting> setting_of_placeholders(std::span<const Field> placeholders,
+                                               std::string_view field, Containers containers) {
+  const Field* first = nullptr;
+  std::string texts;
+  for (const Field& block : placeholders) {
+    if (!is_block_around(block.path, field)) continue;
+    if (first == nullptr) first = &block;
+    texts += text_of_value(block.value);
+  }
+  if (first == nullptr) return std::nullopt;
+  return from_environment(std::move(texts), first->value.position, containers);
+}
+
+Setting setting_of_argument(std::string_view field, std::string_view text, Containers containers) {
+  const FieldValue as_string{.value = std::string(text),
+                             .has_placeholder = text.find('$') != text.npos,
+                             .text = {},
+                             .position = {}};
+  const auto zero = config_zero(field);
+  // A string in a flag is not YAML.
+  if (as_string.has_placeholder || (zero && std::holds_alternative<std::string>(zero->value)))
+    return setting_of(as_string, containers);
+  auto value = read_config_text(field, text);
+  if (!value)
+    return {.text = std::string(text), .missing = "Tempo cannot read the value of its flag"};
+  value->position = {};
+  return setting_of(*value, containers);
+}
+
+}  // namespace tempo_admission::tempo

@@ -1,0 +1,27 @@
+// Makes settings of what is written in a file or a flag, with or without variables.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string_view>
+#include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/tempo/field.hpp"
+#include "tempo_admission/tempo/setting.hpp"
+
+namespace tempo_admission::tempo {
+
+// Their environments tell whether a value with a variable has changed.
+using Containers = std::span<const TempoContainer>;
+
+[[nodiscard]] Setting setting_of(const FieldValue& value, Containers containers);
+
+// An unknown setting if a variable stands in place of the field, or of a block around it.
+[[nodiscard]] std::optional<Setting> setting_of_placeholders(std::span<const Field> placeholders,
+                                                             std::string_view field,
+                                                             Containers containers);
+
+// `text` is the value of the field's flag.
+[[nodiscard]] Setting setting_of_argument(std::string_view field, std::string_view text,
+                                          Containers containers);
+
+}  // namespace tempo_admission::tempo
