@@ -45,6 +45,9 @@ add_room(check
     judge/tenants_twice.cpp
     judge/unfinished_fixes.cpp
     judge/upgrade_start.cpp
+    limits/limit_text.cpp
+    limits/possible_configs.cpp
+    limits/tenant_limits.cpp
     line_diff.cpp
     links.cpp
     next_edit.cpp
@@ -69,5 +72,4 @@ add_room(check
     resolve/values.cpp
     result.cpp
     stored_objects.cpp
-    tenant_limits.cpp
   PUBLIC policy discovery nlohmann_json::nlohmann_json)

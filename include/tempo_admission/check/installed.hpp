@@ -39,6 +39,10 @@ struct Installed {
   std::vector<TextSource> sources = {};  // one for each text of the setup
 
   void add(policy::Text text, TextSource source);
+  // As TextSource::place_of(), for one of the setup's texts.
+  [[nodiscard]] Place place_of(const policy::Text& text, Position position) const {
+    return sources[setup.number_of(text)].place_of(text, position);
+  }
   // The name of their ConfigMap if these are only the limits of a release of tempo-tenants.
   [[nodiscard]] std::string config_map() const {
     return sources.size() == 1 ? sources.front().config_map : "";

@@ -39,7 +39,8 @@ struct ConfigLayer {
 // All that is known of one Tempo. Borrows what it refers to.
 struct ConfigSources {
   Version version = default_version;
-  std::vector<ConfigLayer> layers = {};             // a later one wins
+  bool has_known_defaults = true;        // false: the release may have others than `version`
+  std::vector<ConfigLayer> layers = {};  // a later one wins
   std::span<const TempoContainer> containers = {};  // empty: no flag is known
   const OverridesJudgement* overrides = nullptr;    // null: that file is not at hand
   // Its name, if only the path in tempo.yaml can say whether Tempo reads it; else empty.

@@ -104,6 +104,7 @@ Setting EffectiveConfig::from_file_or_default(std::string_view field) const {
   const auto builtin = has_config() ? config_default(field, version()) : std::nullopt;
   Setting setting = builtin ? setting_of(builtin->value, {}) : Setting();
   setting.missing = doubt_about(field);
+  if (!sources_.has_known_defaults) setting.missing = "the defaults of this release are not known";
   setting.origin = Setting::Origin::builtin;
   setting.field = field;
   return setting;

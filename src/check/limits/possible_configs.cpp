@@ -1,0 +1,139 @@
+#include "check/limits/possible_configs.hpp"
+
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+#include "check/limits/limit_text.hpp"
+#include "tempo_admission/tempo/config.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+// A map is the list of its keys, and each entry is a field of its own.
+void add_values_of_map(const tempo::Tenant& block, const tempo::Field& map,
+                       tempo::Setting& setting) {
+  for (std::string& key : std::get<std::vector<std::string>>(setting.value.value()))
+    if (const auto* entry = block.field(map.path + '.' + key)) key += ": " + entry->value.text;
+}
+
+// A block that is not in the file stands for one without a retention.
+const tempo::Setting& retention_for(const tempo::Tenant* block, const tempo::Retentions& all) {
+  static const tempo::TenantBlock without_retention;
+  if (block == nullptr) return all.retention_with(&all.defaults);
+  return all.retention_with(block->position.known() ? all.block_of(block->name)
+                                                    : &without_retention);
+}
+
+}  // namespace
+
+PossibleConfigs::PossibleConfigs(const Installed& installed, tempo::ConfigSettings process,
+                                 const std::vector<tempo::Version>& versions)
+    : installed_(installed), process_(std::move(process)) {
+  const bool is_of_operator = installed.installation.tool == discovery::Tool::tempo_operator;
+  for (const tempo::Text& text : installed.setup.texts) {
+    const bool is_config = text.format == tempo::TextFormat::config;
+    if (is_config && is_of_operator) operator_parts_.push_back(&text);
+    if (text.is_whole && !text.is_secret)
+      (is_config ? config_texts_ : overrides_texts_).push_back(&text);
+  }
+  process_.containers = installed.setup.containers;
+  process_.legacy_overrides =
+      tempo::EffectiveConfig({.containers = process_.containers}).allows_flat_tenants();
+  read_overrides(read_configs(versions));
+  for (Possible& one : possible_) one.retentions = one.config.retentions();
+}
+
+// Returns the versions that load tempo.yaml.
+std::vector<tempo::Version> PossibleConfigs::read_configs(
+    const std::vector<tempo::Version>& versions) {
+  std::vector<tempo::Version> loading;
+  for (const tempo::Version version : versions) {
+    process_.version = version;
+    bool loads = !has_config() && add_if_loaded(operator_parts_);
+    for (const tempo::Text* text : config_texts_) loads |= add_if_loaded({&text, 1});
+    if (loads) loading.push_back(version);
+  }
+  loads_config_ = !loading.empty();
+  if (!loads_config_) add({});
+  return loading;
+}
+
+bool PossibleConfigs::add_if_loaded(std::span<const tempo::Text* const> layers) {
+  if (!layers.empty() &&
+      tempo::judge_config(layers.front()->bytes, process_).tempo_accepts == false)
+    return false;
+  add(layers);
+  return true;
+}
+
+void PossibleConfigs::add(std::span<const tempo::Text* const> layers) {
+  tempo::ConfigSources sources{.version = process_.version,
+                               .has_known_defaults = !process_.is_newer && !process_.is_older,
+                               .containers = process_.containers,
+                               .overrides = &overrides_};
+  for (const tempo::Text* text : layers)
+    sources.layers.push_back(
+        layer_of(contents_.emplace_back(tempo::config_contents(text->bytes, process_)), text));
+  possible_.push_back({tempo::EffectiveConfig(std::move(sources))});
+  process_.legacy_overrides |= possible_.back().config.allows_flat_tenants();
+}
+
+void PossibleConfigs::read_overrides(std::vector<tempo::Version> versions) {
+  if (!versions.empty()) process_.version = versions.back();
+  std::erase(versions, process_.version);
+  const std::string_view text =
+      overrides_texts_.empty() ? std::string_view("overrides: {}") : overrides_texts_.back()->bytes;
+  overrides_ = tempo::judge_overrides_of_any(text, {process_}, versions);
+  overrides_.hides_tenants |= overrides_texts_.empty() && operator_parts_.empty();
+}
+
+Limit PossibleConfigs::limit_in(const Possible& one, const tempo::Tenant* block,
+                                std::string_view path) const {
+  const bool is_retention = path == retention_limit;
+  tempo::Setting setting =
+      is_retention ? retention_for(block, one.retentions) : one.config.limit(block, path);
+  const bool is_from_block = setting.origin == tempo::Setting::Origin::tenant;
+  const tempo::Field* written = block != nullptr ? block->field(path) : nullptr;
+  if (is_from_block && written != nullptr && written->value.is_map)
+    add_values_of_map(*block, *written, setting);
+  Limit limit = is_retention ? retention_from(setting) : limit_from(path, setting);
+  const tempo::Text* text = is_from_block ? overrides_texts_.back() : setting.layer;
+  if (text != nullptr && limit.from != Limit::From::unknown)
+    limit.place = installed_.place_of(*text, setting.position);
+  return limit;
+}
+
+// A zero in a block selects another value, and still counts as the block's choice.
+void PossibleConfigs::attribute_to(const tempo::Tenant& block, std::string_view path,
+                                   Limit& limit) const {
+  const tempo::Field* written = block.field(path);
+  const bool is_own = limit.from == Limit::From::tenant;
+  const bool selects_fallback = !is_own && written != nullptr &&
+                                limit.from != Limit::From::unknown &&
+                                !tempo::EffectiveConfig::ignores_blocks(path);
+  if (selects_fallback)
+    limit.place = installed_.place_of(*overrides_texts_.back(), written->value.position);
+  if (is_own || selects_fallback)
+    limit.from = block.name == "*" ? Limit::From::wildcard : Limit::From::tenant;
+}
+
+std::optional<Limit> PossibleConfigs::limit(const tempo::Tenant* block,
+                                            std::string_view path) const {
+  const std::string in_defaults = "overrides.defaults." + std::string(path);
+  std::optional<Limit> agreed;
+  for (const Possible& one : possible_) {
+    if (!tempo::is_config_field(in_defaults, one.config.version())) continue;
+    Limit own = limit_in(one, block, path);
+    if (!agreed)
+      agreed = std::move(own);
+    else if (agreed->value != own.value)
+      return Limit();
+  }
+  if (agreed && block != nullptr) attribute_to(*block, path, *agreed);
+  return agreed;
+}
+
+}  // namespace tempo_admission::check
