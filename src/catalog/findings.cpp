@@ -26,6 +26,12 @@ const FindingInfo* find_finding(std::string_view code) {
   return found == all.end() ? nullptr : *found;
 }
 
+const FindingInfo& catalog_row(const Diagnostic& what) {
+  static constexpr FindingInfo none{};
+  const FindingInfo* row = find_finding(what.code);
+  return row != nullptr ? *row : none;
+}
+
 Diagnostic diagnostic(const FindingInfo& info, Position position, std::string message,
                       std::string hint, std::string path) {
   // A quoted name or value with this character looks right, so the message must say why it is not.

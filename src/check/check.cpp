@@ -15,7 +15,6 @@
 #include "check/fix/fix_texts.hpp"
 #include "check/fix/upgrade_plan.hpp"
 #include "check/judge/neighbours.hpp"
-#include "check/judge/scales.hpp"
 #include "check/judge/upgrade_start.hpp"
 #include "check/resolve/listing.hpp"
 #include "check/resolve/parts.hpp"
@@ -25,6 +24,7 @@
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/kube/json_patch.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
@@ -93,7 +93,8 @@ CheckRun check_all(const policy::Policy& policy, const CheckOptions& options,
     return finished(check_with_layers(policy, options, std::move(texts)), options);
   CheckRun run = check_with_layers(policy, options, texts);
   const auto again = [&](auto version) { return report_for(policy, options, version, texts); };
-  note_unpinned_images(options, again, Scales(policy, options.now), run.report);
+  note_unpinned_images(options, again, policy::FindingCollector(policy.model(), options.now),
+                       run.report);
   return finished(std::move(run), options);
 }
 
@@ -126,7 +127,8 @@ CheckRun plan_upgrade(const policy::Policy& policy, const CheckOptions& options,
 CheckReport check_links(const policy::Policy& policy, const CheckOptions& options,
                         std::span<const discovery::Link> links) {
   CheckReport report;
-  judge_links(links, options.namespace_name, Scales(policy, options.now), report);
+  judge_links(links, options.namespace_name, policy::FindingCollector(policy.model(), options.now),
+              report);
   return report;
 }
 

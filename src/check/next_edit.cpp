@@ -3,7 +3,6 @@
 #include <string>
 #include <utility>
 #include <vector>
-#include "check/judge/scales.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
@@ -11,6 +10,7 @@
 #include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
@@ -40,7 +40,6 @@ void reword(policy::Finding& finding, const CheckResult& result, policy::Mode of
   if (finding.step && finding.step->needs_webhook && !is_enforced)
     hint.insert(std::min(finding.step->start, hint.size()),
                 "once the webhook enforces this rule, ");
-  if (result.allowed && denies(finding)) finding.mode = result.is_unguarded ? audit : warn;
 }
 
 }  // namespace
@@ -55,7 +54,7 @@ void StoredObjects::note_unguarded(const kube::AdmissionRequest& update, bool is
                          : policy::NotJudged{key, "the webhook's " + selector + " leaves it out"};
     if (why.reason.empty()) continue;
     const char* hint = is_sent ? "add a policy rule for it" : "widen the selector";
-    Scales(policy_, options_.now)
+    policy::FindingCollector(policy_.model(), options_.now)
         .add({unguarded_file(why, hint, options_.tempo.kubectl, result)}, result);
     result.is_unguarded = true;
   }
@@ -71,16 +70,20 @@ void StoredObjects::judge_next_edit(kube::AdmissionRequest update, CheckResult& 
   policy::Terms terms = options_.tempo;
   terms.is_stored = false;
   policy::Decision decision;
-  if (is_sent && (!result.allowed || result.kind == "Service"))
+  if (is_sent && (!result.allowed() || result.kind == "Service"))
     decision = decide(
         policy_,
         {.request = update, .phase = kube::Phase::mutate, .now = options_.now, .terms = terms});
   if (result.kind == "Service") result.is_unguarded = decision.rules.empty();
-  result.allowed = result.allowed || std::ranges::none_of(decision.findings, denies_edit);
+  const bool is_edit_allowed = std::ranges::none_of(decision.findings, denies_edit);
   std::erase_if(result.findings, [&](const ReportedFinding& found) {
     return !is_sent && found.finding.what.code == code::manifest_webhook_refuses.code;
   });
-  for (ReportedFinding& found : result.findings) reword(found.finding, result, webhook_.mode);
+  for (ReportedFinding& found : result.findings) {
+    reword(found.finding, result, webhook_.mode);
+    if (is_edit_allowed && denies(found.finding))
+      found.finding.mode = result.is_unguarded ? audit : warn;
+  }
 }
 
 }  // namespace tempo_admission::check

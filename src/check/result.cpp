@@ -42,7 +42,7 @@ Summary& Summary::operator+=(const CheckReport& report) {
 Summary& Summary::operator+=(const CheckResult& result) {
   ++selected;
   is_preview = is_preview || result.is_preview;
-  ++(result.allowed ? allowed : denied);
+  ++(result.allowed() ? allowed : denied);
   if (!result.patch.empty()) ++patched;
   suppressed += result.suppressed_count;
   if (has_tempo_verdict(result)) ++tempo_verdicts;

@@ -16,7 +16,6 @@
 #include "check/input/cluster_texts.hpp"
 #include "check/judge/neighbours.hpp"
 #include "check/judge/open_gateways.hpp"
-#include "check/judge/scales.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/gap.hpp"
@@ -37,6 +36,7 @@
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
@@ -333,7 +333,7 @@ void StoredObjects::note_missing(const Gap& gap, Namespace& objects) {
   const auto why = source + (exists ? " has no key " + in_quotes(at.key) : " does not exist");
   auto what = diagnostic(code::scan_missing_file, {}, why + ": new pods need " + gap.path,
                          "create the file, or correct its path");
-  Scales(policy_, options_.now)
+  policy::FindingCollector(policy_.model(), options_.now)
       .add({{"scan", policy::Mode::audit, {}, std::move(what)}},
            *std::ranges::find(results, at.file, &CheckResult::file));
 }
@@ -375,15 +375,15 @@ void StoredObjects::judge_namespace(Namespace objects) {
 void StoredObjects::judge_neighbours() {
   std::map<std::string, CheckResult*> results;  // by file
   for (CheckResult& result : stored_.report.results) results.emplace(result.file, &result);
-  const Scales scales(policy_, options_.now);
+  const policy::FindingCollector collector(policy_.model(), options_.now);
   std::set<std::pair<std::string, std::string>> said;  // installations may share an object
   for (const discovery::Link& link : discovery::links_between(frontages_, surroundings_)) {
     const auto result = results.find(link.mention.place.file);
     if (result == results.end()) continue;
     for (Diagnostic& what : mismatches_of(link))
       if (said.emplace(result->first, what.message).second)
-        scales.add({.finding = {"scan", policy::Mode::audit, {}, std::move(what)}},
-                   *result->second);
+        collector.add({.finding = {"scan", policy::Mode::audit, {}, std::move(what)}},
+                      *result->second);
   }
 }
 

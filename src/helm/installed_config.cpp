@@ -228,9 +228,7 @@ std::optional<Diagnostic> outdated_template(const KeyReader& reader, const std::
       "remove " + in_quotes(reader.root + "config") + ", or copy it anew from the chart " +
           reader.chart);
   if (release_with_template(reader.values.release->name, text)) return found;
-  found.severity = Severity::warning;
-  found.tempo_rejects = false;
-  found.tempo_fatal = Fatal::never;
+  lower_to_warning(found);
   return found;
 }
 

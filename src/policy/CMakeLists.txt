@@ -51,6 +51,7 @@ add_room(policy
     judge/retention.cpp
     judge/secret.cpp
     judge/service.cpp
+    model/finding_collector.cpp
     model/limit_value.cpp
     load/extends.cpp
     load/filter.cpp
@@ -80,7 +81,6 @@ add_room(policy
     judge/config_map_under_rule.cpp
     judge/wanted_annotations.cpp
     judge/wanted_config_maps.cpp
-    tenants/suppressor.cpp
     tenants/tenant_changes.cpp
     tenants/tenant_findings.cpp
     tenants/tenant_names.cpp

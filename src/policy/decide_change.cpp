@@ -171,7 +171,7 @@ std::optional<Loss> unknown_change(const Policy& policy, std::string_view namesp
   finding.rule = "check";
   finding.what.message = std::move(message);
   finding.what.hint = std::move(hint);
-  if (loss.confirmed_by == nullptr) finding.what.hint += or_confirm + finding.confirmation;
+  if (loss.handling.confirmation == nullptr) finding.what.hint += or_confirm + finding.confirmation;
   return loss;
 }
 

@@ -26,6 +26,7 @@ add_room_test(policy
     ordinary_updates_test.cpp
     padded_files_test.cpp
     judge/service_test.cpp
+    model/finding_collector_test.cpp
     model/limit_value_test.cpp
     load/load_policy_test.cpp
     model/policy_test.cpp
@@ -44,7 +45,6 @@ add_room_test(policy
     model/suppression_test.cpp
     tenants/tenant_changes_test.cpp
     tenants/tenant_findings_test.cpp
-    tenants/suppressor_test.cpp
     tenants/tenant_names_test.cpp
     model/text_effort_test.cpp
     model/value_template_test.cpp

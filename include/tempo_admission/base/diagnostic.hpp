@@ -88,6 +88,14 @@ struct Diagnostic {
 
 using Diagnostics = std::vector<Diagnostic>;
 
+// For a Diagnostic or an UnlistedFinding that may not apply to the Tempo that reads the file.
+template <class Finding>
+void lower_to_warning(Finding& finding) {
+  finding.severity = Severity::warning;
+  finding.tempo_rejects = false;
+  finding.tempo_fatal = Fatal::never;
+}
+
 // "policy.yaml:14:7: unknown key 'anotations' (did you mean 'annotations'?)"
 [[nodiscard]] inline std::string describe(std::string_view file, const Diagnostic& diagnostic) {
   std::string line(file);

@@ -43,6 +43,9 @@ struct FindingInfo {
   std::string_view meaning;  // one line, for the list of all codes
   Cause cause = Cause::invalid;
   std::string_view otherwise = {};  // when it has another severity: "error if ..."; may be empty
+  bool is_about_absence = false;    // values that were not read may remove it, whatever its cause
+  bool needs_all_values = false;    // what one values file lacks for it, another one may add
+  bool is_about_update = false;     // only an update or a deletion shows it
 
   // Tempo refuses the file or crashes: always an error, whatever a policy says.
   [[nodiscard]] constexpr bool stops_tempo() const {
@@ -63,6 +66,9 @@ namespace code {
 
 // Returns null if the code is unknown. Linear time.
 [[nodiscard]] const FindingInfo* find_finding(std::string_view code);
+
+// The row of the diagnostic's code; an empty one if it has none.
+[[nodiscard]] const FindingInfo& catalog_row(const Diagnostic& what);
 
 // A diagnostic with the severity, the cause and the effect on Tempo that its row has. A caller for
 // which one of them differs sets it afterwards.

@@ -142,7 +142,8 @@ FINDING(config_duplicate_key, "config/duplicate-key", refused, "a duplicate key 
         .cause = Cause::duplicate)
 FINDING(config_invalid_block, "config/invalid-block", refused, "fields of tempo.yaml that conflict")
 FINDING(config_dies_on_null, "config/dies-on-null", fatal_load,
-        "a null that crashes Tempo while it loads tempo.yaml")
+        "a null that crashes Tempo while it loads tempo.yaml",
+        .is_about_absence = true)
 FINDING(config_dedicated_column, "config/dedicated-column", fatal_start,
         "a dedicated column in storage.trace with an unknown name, type or scope")
 FINDING(config_interval, "config/interval", fatal_start,
@@ -155,7 +156,8 @@ FINDING(config_unknown_value, "config/unknown-value", fatal_start,
 FINDING(config_contradiction, "config/contradiction", fatal_start,
         "contradictory values that keep Tempo from starting")
 FINDING(config_empty_value, "config/empty-value", fatal_start,
-        "an empty value that a module of Tempo needs to start", .cause = Cause::missing)
+        "an empty value that a module of Tempo needs to start", .cause = Cause::missing,
+        .is_about_absence = true)
 FINDING(config_legacy_overrides_disabled, "config/legacy-overrides-disabled", fatal_start,
         "overrides in the flat format, with which Tempo 3.0 does not start",
         .cause = Cause::forbidden)
@@ -262,9 +264,13 @@ FINDING(declared_duplicate_name, "declared/duplicate-name", error,
         "two declarations with the same name")
 FINDING(declared_bad_status, "declared/bad-status", error, "an unknown status")
 FINDING(declared_unknown_tenant, "declared/unknown-tenant", error,
-        "an access policy refers to a tenant that is not declared")
+        "an access policy refers to a tenant that is not declared",
+        .is_about_absence = true,
+        .needs_all_values = true)
 FINDING(declared_unknown_policy, "declared/unknown-policy", error,
-        "a token refers to an access policy that is not declared")
+        "a token refers to an access policy that is not declared",
+        .is_about_absence = true,
+        .needs_all_values = true)
 FINDING(declared_wildcard_realm, "declared/wildcard-realm", error,
         "an access policy covers all tenants, and the webhook's policy does not allow that")
 FINDING(declared_bad_label_policy, "declared/bad-label-policy", error,
@@ -274,7 +280,8 @@ FINDING(declared_admin_scope, "declared/admin-scope", error,
         "an access policy has the scope `admin`, and the webhook's policy does not allow that")
 FINDING(declared_duplicate_scope, "declared/duplicate-scope", warning, "a scope is listed twice")
 FINDING(declared_unenforceable, "declared/unenforceable", error,
-        "a declaration that the gateway cannot enforce")
+        "a declaration that the gateway cannot enforce",
+        .needs_all_values = true)
 FINDING(declared_unknown_backend, "declared/unknown-backend", error,
         "a backend other than `gateway` and `admin-api`")
 FINDING(declared_missing_expiration, "declared/missing-expiration", warning,
@@ -358,7 +365,8 @@ FINDING(configmap_plaintext_credential, "configmap/plaintext-credential", warnin
         "a plaintext credential in tempo.yaml, readable by anyone who can read ConfigMaps")
 FINDING(configmap_leaves_rule, "configmap/leaves-rule", error,
         "an update after which the policy no longer checks a file or tenants that it keeps",
-        .cause = Cause::caller)
+        .cause = Cause::caller,
+        .is_about_update = true)
 FINDING(configmap_bad_copy, "configmap/bad-copy", error,
         "a ConfigMap that is wrongly annotated as a preflight copy, or a change of that annotation",
         .cause = Cause::caller)
@@ -409,18 +417,23 @@ FINDING(tenants_wildcard_required, "tenants/wildcard-required", error,
 FINDING(tenants_too_many, "tenants/too-many", error,
         "`maxTenants`: more tenants than the policy allows")
 FINDING(tenants_immutable_field, "tenants/immutable-field", error,
-        "`changes.immutable`: a field that must not change")
+        "`changes.immutable`: a field that must not change",
+        .is_about_update = true)
 FINDING(tenants_change_too_large, "tenants/change-too-large", error,
-        "`changes.maxChange`: a value changes by more than the policy allows at once")
+        "`changes.maxChange`: a value changes by more than the policy allows at once",
+        .is_about_update = true)
 FINDING(tenants_removed, "tenants/removed", error,
-        "`changes.removalAnnotation`: a tenant is removed without the annotation that announces it")
+        "`changes.removalAnnotation`: a tenant is removed without the annotation that announces it",
+        .is_about_update = true)
 FINDING(tenants_changer_not_allowed, "tenants/changer-not-allowed", error,
         "`allowedChangers`: this user may not change these tenants", .cause = Cause::caller)
 FINDING(tenants_delete_protected, "tenants/delete-protected", error,
-        "`deleteProtection`: deleting a ConfigMap that contains tenants", .cause = Cause::caller)
+        "`deleteProtection`: deleting a ConfigMap that contains tenants", .cause = Cause::caller,
+        .is_about_update = true)
 FINDING(tenants_not_compared, "tenants/not-compared", warning,
         "`changes`: the stored file could not be read, so nothing could be compared with it",
-        .otherwise = "error for anyone who is not in `allowedChangers`, where set")
+        .otherwise = "error for anyone who is not in `allowedChangers`, where set",
+        .is_about_update = true)
 FINDING(tenants_more_findings, "tenants/more-findings", warning, "more findings than are reported")
 
 FINDING(manifest_unreadable, "manifest/unreadable", error,
@@ -443,7 +456,8 @@ FINDING(manifest_tenant_twice, "manifest/tenant-twice", warning,
         "`check`: a tenant in two ConfigMaps of one release")
 FINDING(manifest_open_gateway, "manifest/open-gateway", error,
         "`check`: a gateway that accepts the declared tokens without enforcing tenant and scope",
-        .otherwise = "warning if values that were not read may hold the rules, or Tempo is not known")
+        .otherwise = "warning if values that were not read may hold the rules, or Tempo is not known",
+        .needs_all_values = true)
 FINDING(manifest_version_differs, "manifest/version-differs", warning,
         "the image of Tempo is of another version than the label of its ConfigMap or workload")
 FINDING(manifest_webhook_refuses, "manifest/webhook-refuses", error,

@@ -99,7 +99,6 @@ struct CheckResult {
   std::string kind;
   std::string namespace_name;
   std::string name;  // or generateName
-  bool allowed = true;
   std::vector<kube::PatchOp> patch;
   std::vector<Edit> patch_edits = {};  // the patch in the file; empty if it cannot be written there
   std::optional<bool> tempo_accepts;
@@ -124,6 +123,13 @@ struct CheckResult {
   std::string judged_as = {};
   // The file that a chart or the operator makes of this part of a file; otherwise empty.
   std::string becomes = {};
+  // An error of its own is listed once, under another result that reads the same lines.
+  bool shares_denial = false;
+
+  [[nodiscard]] bool allowed() const {
+    return !shares_denial &&
+           std::ranges::none_of(findings, policy::denies, &ReportedFinding::finding);
+  }
 };
 
 // True if --fix tries the finding's edits. Whoever reads a Secret by accident should not find it

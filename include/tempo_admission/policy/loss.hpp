@@ -10,6 +10,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/suppression.hpp"
@@ -32,18 +33,18 @@ struct Change {
   bool hides_errors = false;
 };
 
-// A finding of change/loses-traces or change/not-known.
+// A finding of change/loses-traces or change/not-known, for a FindingCollector.
 struct Loss {
   Finding finding;
   TextFormat file = TextFormat::config;  // in which the position is
   const Text* text = nullptr;            // of the setup after the change, the one with the position
   std::vector<std::string> tenants = {};  // whose retention it is about; "*" stands for all others
-  const Suppression* confirmed_by = nullptr;  // it lives as long as the policy
+  Handling handling = {};                 // its confirmation lives as long as the policy
 };
 
 [[nodiscard]] std::vector<Loss> decide(const Policy& policy, const Change& change);
 
-// The finding change/not-known, weighed as decide() weighs it, for a change without two setups to
+// The finding change/not-known for a change without two setups to
 // compare. nullopt if the policy has turned the rule off.
 [[nodiscard]] std::optional<Loss> unknown_change(const Policy& policy,
                                                  std::string_view namespace_name,

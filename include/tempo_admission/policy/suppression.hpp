@@ -35,14 +35,6 @@ struct Concern {
   std::string_view namespace_name = {};
 };
 
-// Borrows from its arguments.
-[[nodiscard]] Concern concern_of(const Diagnostic& finding, std::string_view namespace_name);
-
-// Gives the finding the policy's severity, and returns the suppression that turns it off, or null.
-// What stops Tempo stays an error.
-[[nodiscard]] const Suppression* weigh(const Policy& policy, Diagnostic& finding,
-                                       const Concern& concern, std::chrono::sys_seconds now);
-
 // In policy order.
 [[nodiscard]] const std::vector<Suppression>& suppressions(const Policy& policy);
 

@@ -26,14 +26,6 @@ struct UnlistedFinding {
   [[nodiscard]] bool stops_tempo() const { return tempo_rejects || tempo_fatal != Fatal::never; }
 };
 
-// For a Diagnostic or an UnlistedFinding that may not apply to the Tempo that reads the file.
-template <class Finding>
-void lower_to_warning(Finding& finding) {
-  finding.severity = Severity::warning;
-  finding.tempo_rejects = false;
-  finding.tempo_fatal = Fatal::never;
-}
-
 // A kind of file that has content for its callers derives from this.
 struct FileResult {
   // True if Tempo loads the file. nullopt: one of our limits stopped the reading, the answer

@@ -82,7 +82,7 @@ OrderedJson to_json(const CheckResult& result) {
       {"kind", result.kind},
       {"namespace", result.namespace_name},
       {"name", result.name},
-      {"allowed", result.allowed},
+      {"allowed", result.allowed()},
       {"patch", OrderedJson::parse(kube::encode_patch(result.patch))},
       {"tempoAccepts", answer_or_null(result.tempo_accepts)},
       {"tempoRuns", answer_or_null(result.tempo_runs)},

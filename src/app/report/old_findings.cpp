@@ -133,6 +133,8 @@ void OldFindings::leave_out(CheckReport& report) {
     count_ += findings.size() - result.findings.size();
     if (findings.empty() || !result.findings.empty()) report.results.push_back(std::move(result));
   }
+  if (summarize(report).errors == 0)
+    for (CheckResult& result : report.results) result.shares_denial = false;
   if (gaps_ == Gaps::kept) return;
   count_ += std::erase_if(report.not_judged, [this](const NotJudgedObject& gap) {
     return take(name_of(gap.file, Side::today, {identity_of_gap(gap, tree_.prefix())}), "");

@@ -213,13 +213,13 @@ std::string tempo_verdict(const CheckResult& result) {
 
 // What a webhook would answer. "allowed" alone would say that every key was judged.
 void put_answer(TerminalText& text, const CheckResult& result) {
-  if (!result.allowed)
+  if (!result.allowed())
     text.put("denied", Style::red);
   else if (result.is_unguarded)
     text.put("unguarded", Style::yellow);
   else
     text.put(result.patch.empty() ? "allowed" : "patched", Style::green);
-  if (result.allowed && !result.keys.empty()) text.put(" (" + joined(result.keys) + ')');
+  if (result.allowed() && !result.keys.empty()) text.put(" (" + joined(result.keys) + ')');
   if (!result.tempo_version.empty()) text.put(", ");
 }
 
@@ -237,8 +237,8 @@ void put_result(TerminalText& text, const CheckResult& result) {
   put_title(text, result);
   if (result.written != Written::file) text.put(place_of(result), Style::dim).put("  ");
   if (result.is_preview)
-    text.put(result.allowed ? "would pass with these changes" : "fails even with these changes",
-             result.allowed ? Style::yellow : Style::red);
+    text.put(result.allowed() ? "would pass with these changes" : "fails even with these changes",
+             result.allowed() ? Style::yellow : Style::red);
   if (!result.is_preview && is_object) put_answer(text, result);
   if (!result.is_preview && !result.tempo_version.empty()) text.put(tempo_verdict(result));
   text.end_line();

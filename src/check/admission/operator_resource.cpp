@@ -69,7 +69,7 @@ std::set<std::string> findings_in(const CheckReport& report) {
 // has too is only a warning, so that it never blocks another change.
 void take_findings(CheckReport report, const std::set<std::string>& old, Rollout& rollout) {
   const auto in_review = [&](policy::Finding found) {
-    if (old.contains(policy::identity_across_states(found.what))) only_warn(found.what);
+    if (old.contains(policy::identity_across_states(found.what))) lower_to_warning(found.what);
     policy::Finding own = rollout.finding(resource_field, std::move(found.what));
     if (policy::is_about_loss(own.what)) own.mode = found.mode;
     own.confirmation = std::move(found.confirmation);

@@ -42,27 +42,16 @@ policy::Finding Rollout::finding(std::string_view field, Diagnostic what) const 
           .what = std::move(what)};
 }
 
-policy::Finding* Rollout::add(std::string_view field, Diagnostic what) {
-  const policy::Suppression* const suppression =
-      policy::weigh(policy, what, policy::concern_of(what, request.namespace_name), options().now);
-  if (suppression == nullptr)
-    return &decision.findings.emplace_back(finding(field, std::move(what)));
-  decision.suppressed.push_back({finding(field, std::move(what)), suppression->reason});
-  ++decision.suppressed_count;
-  return nullptr;
+void Rollout::add(std::string_view field, Diagnostic what, const policy::Handling& handling) {
+  if (handling.only_warns) lower_to_warning(what);
+  policy::FindingCollector(policy.model(), question.now, request.namespace_name)
+      .add(finding(field, std::move(what)), decision, handling);
 }
 
 void Rollout::add_too_large(std::string_view field) {
   Diagnostic what = diagnostic(code::yaml_too_large, {}, "is too large for the webhook to check",
                                "give its manifest to tempo-admission check");
-  only_warn(what);
-  decision.findings.push_back(finding(field, std::move(what)));
-}
-
-void only_warn(Diagnostic& what) {
-  what.severity = Severity::warning;
-  what.tempo_rejects = false;
-  what.tempo_fatal = Fatal::never;
+  add(field, std::move(what), {.only_warns = true});
 }
 
 }  // namespace tempo_admission::check

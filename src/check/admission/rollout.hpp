@@ -12,6 +12,7 @@
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 
@@ -29,15 +30,11 @@ struct Rollout {
   [[nodiscard]] ManifestForm form(std::size_t max_values, std::size_t max_bytes) const;
   // A finding of the rule about this field of the object.
   [[nodiscard]] policy::Finding finding(std::string_view field, Diagnostic what) const;
-  // Adds a finding that the engine has not weighed. Returns null if the policy suppresses it; the
-  // pointer is valid until the next one is added.
-  policy::Finding* add(std::string_view field, Diagnostic what);
+  // Adds such a finding with the policy's severity, unless it is suppressed.
+  void add(std::string_view field, Diagnostic what, const policy::Handling& handling = {});
   // Says that the object is not judged, because it is larger than any real one.
   void add_too_large(std::string_view field);
 };
-
-// Leaves a warning that no longer claims to stop Tempo.
-void only_warn(Diagnostic& what);
 
 void judge_workload(Rollout& rollout);
 // The names of the ConfigMaps that judge_workload() would use.

@@ -149,7 +149,7 @@ void check_flags(Rollout& rollout, const Container& container) {
   tempo::FileResult result = tempo::judge_flags(settings);
   for (Diagnostic& what : result.diagnostics) {
     what.path.clear();
-    only_warn(what);
+    lower_to_warning(what);
     rollout.add(pod_field, std::move(what));
   }
 }
@@ -211,8 +211,7 @@ void add_new_warnings(Rollout& rollout, const MountedVerdict& stored, const Moun
     const FindingInfo& info = *find_finding(found.code);
     Diagnostic what =
         diagnostic(info, {}, "in " + place_of(found) + ": " + std::string(info.meaning), command);
-    only_warn(what);
-    rollout.decision.findings.push_back(rollout.finding(pod_field, std::move(what)));
+    rollout.add(pod_field, std::move(what), {.only_warns = true});
   }
 }
 
@@ -220,8 +219,7 @@ void check_mounted_files(Rollout& rollout, const Change& change) {
   const Workload& after = *change.after;
   const MountedVerdict verdict = judge_mounted_files(rollout, after);
   const auto add = [&](Diagnostic what, bool may_deny) {
-    policy::Finding* const added = rollout.add(pod_field, std::move(what));
-    if (added != nullptr && !may_deny) only_warn(added->what);
+    rollout.add(pod_field, std::move(what), {.only_warns = !may_deny});
   };
   for (const auto& [name, why] : verdict.unread)
     add(diagnostic(code::configmap_not_read, {},

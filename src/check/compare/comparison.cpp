@@ -33,11 +33,6 @@ namespace {
 
 using policy::TextFormat;
 
-constexpr std::array codes_of_changes = {
-    code::configmap_leaves_rule.code,    code::tenants_change_too_large.code,
-    code::tenants_delete_protected.code, code::tenants_immutable_field.code,
-    code::tenants_not_compared.code,     code::tenants_removed.code};
-
 CheckResult result_for(const Installed& one, const CheckOptions& options) {
   const discovery::Installation& found = one.installation;
   const std::string space = one.namespace_name();
@@ -94,16 +89,6 @@ ReportedFinding in_its_file(policy::Finding finding, const Installed& one,
   return found;
 }
 
-void add_to(CheckResult& result, ReportedFinding found, const std::string* suppressed_for) {
-  if (suppressed_for != nullptr) {
-    result.suppressed.push_back({std::move(found), *suppressed_for});
-    ++result.suppressed_count;
-    return;
-  }
-  if (policy::denies(found.finding)) result.allowed = false;
-  result.findings.push_back(std::move(found));
-}
-
 class Comparer {
  public:
   Comparer(const policy::Policy& policy, const CheckOptions& options, Errors errors)
@@ -129,7 +114,7 @@ class Comparer {
       const auto* text = loss.text ? &one.setup.texts[after.number_of(*loss.text)] : nullptr;
       ReportedFinding found = in_its_file(std::move(loss.finding), one, text);
       found.tenants = std::move(loss.tenants);
-      add_to(result, std::move(found), loss.confirmed_by ? &loss.confirmed_by->reason : nullptr);
+      collector_.add(std::move(found), result, loss.handling);
     }
   }
 
@@ -139,13 +124,17 @@ class Comparer {
     note_refusals(pair, format, decision);
     const Installed& one = pair.after != nullptr ? *pair.after : *pair.before;
     const policy::Text* text = pair.after != nullptr ? one.setup.text(format) : nullptr;
-    const auto add = [&](policy::Finding& finding, const std::string* suppressed_for) {
-      if (std::ranges::count(codes_of_changes, finding.what.code) == 0) return;
+    const auto placed = [&](policy::Finding& finding) {
       if (has_secret(one)) policy::forget_values(finding.what);
-      add_to(result, in_its_file(std::move(finding), one, text), suppressed_for);
+      return in_its_file(std::move(finding), one, text);
     };
-    for (policy::Finding& finding : decision.findings) add(finding, nullptr);
-    for (policy::SuppressedFinding& off : decision.suppressed) add(off.finding, &off.reason);
+    for (policy::Finding& finding : decision.findings)
+      if (catalog_row(finding.what).is_about_update) result.findings.push_back(placed(finding));
+    for (auto& [finding, reason] : decision.suppressed) {
+      if (!catalog_row(finding.what).is_about_update) continue;
+      result.suppressed.push_back({placed(finding), reason});
+      ++result.suppressed_count;
+    }
   }
 
   // No webhook sees a file that is in no ConfigMap.
@@ -163,8 +152,7 @@ class Comparer {
   void add_unknown(std::string message, std::string hint, CheckResult& result) const {
     const auto loss = policy::unknown_change(policy_, result.namespace_name, options_.now,
                                              std::move(message), std::move(hint));
-    if (!loss) return;
-    add_to(result, {loss->finding}, loss->confirmed_by ? &loss->confirmed_by->reason : nullptr);
+    if (loss) collector_.add({loss->finding}, result, loss->handling);
   }
 
   // Charts have shortened the retention before, with the same values.
@@ -211,6 +199,7 @@ class Comparer {
  private:
   const policy::Policy& policy_;
   const CheckOptions& options_;
+  policy::FindingCollector collector_{policy_.model(), options_.now};
   Errors errors_;
   WebhookRefusals refusals_;
 };

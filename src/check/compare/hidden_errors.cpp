@@ -26,11 +26,6 @@ namespace {
 // A report may be cut after this many errors, so one that it lacks need not be hidden.
 constexpr std::size_t surely_listed_errors = 100;
 
-// What one file lacks for these, another one may add.
-constexpr std::array of_all_layers = {
-    code::manifest_open_gateway.code, code::declared_unknown_tenant.code,
-    code::declared_unknown_policy.code, code::declared_unenforceable.code};
-
 // The key of the values, the finding's code, and its path.
 using ErrorName = std::tuple<std::string, std::string, std::string>;
 
@@ -52,7 +47,7 @@ std::vector<CheckResult> unknown_errors(const CheckOptions& options,
       const bool may_be_completed =
           (found.finding.key == config_key &&
            (!what.tempo_rejects || what.code == code::config_dies_on_null.code)) ||
-          std::ranges::count(of_all_layers, what.code) > 0;
+          catalog_row(what).needs_all_values;
       return what.severity != Severity::error || may_be_completed ||
              file_of(result, found) != values.back().file ||
              known.contains(error_name(result, found));

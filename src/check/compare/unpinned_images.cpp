@@ -4,20 +4,20 @@
 #include <map>
 #include <span>
 #include <utility>
-#include "check/judge/scales.hpp"
 #include "check/judge/upgrade_start.hpp"
 #include "check/resolve/listing.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
 
 void note_unpinned_images(const CheckOptions& options, const ReportFor& report_for,
-                          const Scales& scales, CheckReport& report) {
+                          const policy::FindingCollector& collector, CheckReport& report) {
   std::map<tempo::Version, CheckReport> reports;
   for (const discovery::Installation* one : options.installations) {
     const auto is_read = [one](const CheckResult& result) { return reads(*one, result); };
@@ -42,7 +42,7 @@ void note_unpinned_images(const CheckOptions& options, const ReportFor& report_f
     if (options.installations.size() > 1) found.installations = {one->place.text()};
     // It comes first, because it explains the others.
     auto& findings = result->findings;
-    if (scales.add(std::move(found), *result))
+    if (collector.add(std::move(found), *result))
       std::rotate(findings.begin(), findings.end() - 1, findings.end());
   }
 }

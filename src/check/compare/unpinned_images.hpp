@@ -2,9 +2,9 @@
 #pragma once
 
 #include <functional>
-#include "check/judge/scales.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/result.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
@@ -15,6 +15,6 @@ using ReportFor = std::function<CheckReport(tempo::Version)>;
 // Warns of each image without a version whose files stop the Tempo of 'latest', but not an older
 // one.
 void note_unpinned_images(const CheckOptions& options, const ReportFor& report_for,
-                          const Scales& scales, CheckReport& report);
+                          const policy::FindingCollector& collector, CheckReport& report);
 
 }  // namespace tempo_admission::check

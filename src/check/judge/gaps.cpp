@@ -20,10 +20,6 @@
 namespace tempo_admission::check {
 namespace {
 
-constexpr std::array codes_of_absence = {
-    code::config_empty_value.code, code::config_dies_on_null.code,
-    code::declared_unknown_tenant.code, code::declared_unknown_policy.code};
-
 bool has_variable(std::string_view text, Gaps gaps) {
   return std::ranges::any_of(gaps, [text](const Gap& gap) {
     return !gap.variable.empty() && text.find(gap.variable) != text.npos;
@@ -73,20 +69,14 @@ void demote_for(Gaps gaps, ReportedFinding& found) {
 }  // namespace
 
 bool is_about_absence(const Diagnostic& what) {
-  return what.cause == Cause::missing || std::ranges::count(codes_of_absence, what.code) > 0;
-}
-
-void settle(CheckResult& result) {
-  result.allowed = std::ranges::none_of(result.findings, policy::denies, &ReportedFinding::finding);
+  return what.cause == Cause::missing || catalog_row(what).is_about_absence;
 }
 
 void demote(ReportedFinding& found) {
   Diagnostic& what = found.finding.what;
   if (what.stops_tempo()) found.may_stop_tempo = true;
   if (what.tempo_rejects) found.may_be_rejected = true;
-  what.severity = Severity::warning;
-  what.tempo_rejects = false;
-  what.tempo_fatal = Fatal::never;
+  lower_to_warning(what);
   what.edits.clear();
   what.no_edits_because.clear();
   found.edits_in_file.clear();
@@ -110,7 +100,6 @@ void forget_variables(Answer& answer, Gaps gaps) {
     if (has_variable(rest, gaps)) demote(found);
     result.findings.push_back(std::move(found));
   }
-  settle(result);
 }
 
 void soften(CheckResult& result, Gaps gaps) {
@@ -121,7 +110,6 @@ void soften(CheckResult& result, Gaps gaps) {
     if (worst == Lack::patch || what.severity == Severity::warning || is_about_absence(what))
       demote_for(gaps, found);
   }
-  settle(result);
   const auto stops_tempo = [](const ReportedFinding& found) {
     return found.finding.what.stops_tempo();
   };

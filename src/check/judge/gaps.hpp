@@ -14,9 +14,6 @@ using Gaps = std::span<const Gap>;
 // Whether more values could remove the finding, although all that is written stays.
 [[nodiscard]] bool is_about_absence(const Diagnostic& what);
 
-// Sets `allowed` by the findings that are left.
-void settle(CheckResult& result);
-
 // Makes a warning without edits of it.
 void demote(ReportedFinding& found);
 

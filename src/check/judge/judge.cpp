@@ -10,7 +10,6 @@
 #include "check/judge/judged.hpp"
 #include "check/judge/open_gateways.hpp"
 #include "check/judge/reading.hpp"
-#include "check/judge/scales.hpp"
 #include "check/judge/scraped_twice.hpp"
 #include "check/judge/tenants_twice.hpp"
 #include "check/judge/unfinished_fixes.hpp"
@@ -19,6 +18,7 @@
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/result.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::check {
@@ -59,7 +59,8 @@ Verdict judge_batch(const Batch& batch, ReadingJudge& judge, CheckRun& run) {
 
 // Each comment belongs to the nearest result above it. `verdicts` are those of one file. It may
 // be read both as objects and as values, and each reading reports its own comments.
-void note_comments_of_file(const Batch& first, std::span<Verdict> verdicts, const Scales& scales) {
+void note_comments_of_file(const Batch& first, std::span<Verdict> verdicts,
+                           const policy::FindingCollector& collector) {
   const Source& file = *first.source;
   const std::vector<CheckResult*> results = results_of(verdicts);
   if (results.empty()) return;
@@ -69,18 +70,18 @@ void note_comments_of_file(const Batch& first, std::span<Verdict> verdicts, cons
     for (const CheckResult* result : results)
       if (result->line <= found.in_file->line) line = std::max(line, result->line);
     for (CheckResult* result : results)
-      if (result->line == line) scales.add(found, *result);
+      if (result->line == line) collector.add(found, *result);
   }
 }
 
 // The resources of tempo-operator follow the objects of their file.
-void note_unfinished_fixes(std::span<Verdict> verdicts, const Scales& scales) {
+void note_unfinished_fixes(std::span<Verdict> verdicts, const policy::FindingCollector& collector) {
   while (!verdicts.empty()) {
     const Batch& first = *verdicts.front().batch;
     const auto end = std::ranges::find_if(verdicts, [&](const Verdict& one) {
       return one.batch->source != first.source && one.batch->of != Batch::Of::resources;
     });
-    note_comments_of_file(first, {verdicts.begin(), end}, scales);
+    note_comments_of_file(first, {verdicts.begin(), end}, collector);
     verdicts = {end, verdicts.end()};
   }
 }
@@ -93,13 +94,13 @@ Judged judge(const policy::Policy& policy, const CheckOptions& options, const Re
   for (const Batch& batch : resolved.batches)
     judged.verdicts.push_back(judge_batch(batch, readings, judged.run));
 
-  const Scales scales(policy, options.now);
-  note_unfinished_fixes(judged.verdicts, scales);
+  const policy::FindingCollector collector(policy.model(), options.now);
+  note_unfinished_fixes(judged.verdicts, collector);
   judged.run.endpoints = readings.stored().endpoints();
-  note_double_scrapes(judged.run.endpoints, results_of(judged.verdicts), scales);
+  note_double_scrapes(judged.run.endpoints, results_of(judged.verdicts), collector);
   for (const TenantTwice& twice : tenants_twice(policy, resolved.batches))
     for (CheckResult* result : results_of({&judged.verdicts[twice.batch], 1}))
-      scales.add({twice.finding}, *result);
+      collector.add({twice.finding}, *result);
   return judged;
 }
 

@@ -11,13 +11,13 @@
 #include <tuple>
 #include <utility>
 #include <vector>
-#include "check/judge/scales.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::check {
@@ -172,7 +172,7 @@ std::vector<Diagnostic> mismatches_of(const Link& link) {
 }
 
 void judge_links(std::span<const Link> links, const std::string& namespace_name,
-                 const Scales& scales, CheckReport& report) {
+                 const policy::FindingCollector& collector, CheckReport& report) {
   std::set<std::tuple<std::string, Position, std::string>> said;  // overlays share their base
   for (const Link& link : links) {
     const auto& [file, line, unused] = link.mention.place;
@@ -183,10 +183,10 @@ void judge_links(std::span<const Link> links, const std::string& namespace_name,
       what.position = position;
       what.offending_value =
           link.mention.name + ':' + std::to_string(link.mention.port) + link.mention.path;
-      scales.add({.finding = {"check", policy::Mode::warn, {}, std::move(what)},
-                  .in_file = position,
-                  .installations = {link.doors.front().place.text()}},
-                 result);
+      collector.add({.finding = {"check", policy::Mode::warn, {}, std::move(what)},
+                     .in_file = position,
+                     .installations = {link.doors.front().place.text()}},
+                    result);
     }
     if (result.findings.empty() && result.suppressed.empty()) continue;
     result.file = file;

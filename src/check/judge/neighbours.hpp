@@ -4,10 +4,10 @@
 #include <span>
 #include <string>
 #include <vector>
-#include "check/judge/scales.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 
 namespace tempo_admission::check {
 
@@ -17,6 +17,6 @@ namespace tempo_admission::check {
 // Adds a result for each place with a finding. None has an excerpt or repeats an address, because
 // credentials are written there. `namespace_name` is the default.
 void judge_links(std::span<const discovery::Link> links, const std::string& namespace_name,
-                 const Scales& scales, CheckReport& report);
+                 const policy::FindingCollector& collector, CheckReport& report);
 
 }  // namespace tempo_admission::check

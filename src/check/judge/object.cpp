@@ -74,7 +74,6 @@ Answer empty_answer(const Reading& reading, const kube::AdmissionRequest& reques
 }
 
 void describe_verdict(CheckResult& result, const policy::Decision& decision) {
-  result.allowed = result.allowed && decision.allowed;
   if (result.patch.empty()) result.patch = decision.patch;
   if (!decision.tempo_version) return;
   result.tempo_accepts = decision.tempo_accepts;
@@ -124,7 +123,6 @@ void keep_texts(const kube::Object& object, Answer& answer) {
 void forget_replaced(const std::set<std::string>& replaced, policy::Decision& decision) {
   const auto is_replaced = [&](const policy::Finding& one) { return replaced.contains(one.key); };
   if (std::erase_if(decision.findings, is_replaced) == 0) return;
-  decision.allowed = std::ranges::none_of(decision.findings, policy::denies);
   decision.tempo_version.reset();
 }
 

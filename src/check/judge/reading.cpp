@@ -45,7 +45,6 @@ Result<void> require_rule(const policy::Policy& policy, const CheckOptions& opti
 void set_mode(std::optional<policy::Mode> ceiling, CheckResult& result) {
   const policy::Mode mode = ceiling.value_or(policy::Mode::enforce);
   for_each_finding(result, [mode](ReportedFinding& found) { found.finding.mode = mode; });
-  settle(result);
 }
 
 // For a subject that no rule has seen.
@@ -156,7 +155,7 @@ Result<Answer> ReadingJudge::by_rules(const Reading& reading, const LooseFile& f
 void ReadingJudge::add_refusal_of_webhook(Answer& answer) {
   const Reading& reading = *answer.reading;
   CheckResult& result = answer.result;
-  if (!reading.seen_by_webhook || !result.allowed || options_.tempo.upgraded_from) return;
+  if (!reading.seen_by_webhook || !result.allowed() || options_.tempo.upgraded_from) return;
   Reading blind = reading;
   blind.setup = *reading.seen_by_webhook;
   if (reading.subject->is_object()) blind.holder = {};
@@ -174,7 +173,7 @@ void ReadingJudge::add_refusal_of_webhook(Answer& answer) {
     if (!policy::denies(refusal.finding)) continue;
     refusal.finding.what = as_refusal_of_webhook(result, seen.result, refusal.finding);
     answer.texts.merge(seen.texts);
-    if (scales_.add(std::move(refusal), result)) return;
+    if (collector_.add(std::move(refusal), result)) return;
   }
 }
 
@@ -187,7 +186,8 @@ void ReadingJudge::add_findings_of_gateway(GatewayFindings found, const Reading&
     answer = answer_named(reading, creation.name, creation.namespace_name);
   }
   answer->texts.merge(found.texts);
-  for (policy::Finding& finding : found.findings) scales_.add({std::move(finding)}, answer->result);
+  for (policy::Finding& finding : found.findings)
+    collector_.add({std::move(finding)}, answer->result);
 }
 
 // Adds what is known before any rule is asked, whatever its mode.
@@ -196,7 +196,7 @@ void ReadingJudge::add_findings_of_subject(Answer& answer) const {
   const auto add = [&](const char* rule, const Diagnostic& what) {
     const policy::Finding finding{
         .rule = rule, .mode = policy::Mode::enforce, .key = {}, .what = what};
-    return scales_.add({finding}, answer.result);
+    return collector_.add({finding}, answer.result);
   };
   for (const Diagnostic& change : subject.changes)
     add(change.code == code::manifest_open_gateway.code ? "check" : "helm", change);

@@ -7,11 +7,11 @@
 #include "check/judge/judged.hpp"
 #include "check/judge/object.hpp"
 #include "check/judge/open_gateways.hpp"
-#include "check/judge/scales.hpp"
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/check/endpoints.hpp"
 #include "tempo_admission/check/options.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::check {
@@ -39,7 +39,7 @@ class ReadingJudge {
   const policy::Policy& policy_;
   const CheckOptions& options_;
   OpenGateways gateways_;
-  const Scales scales_{policy_, options_.now};
+  const policy::FindingCollector collector_{policy_.model(), options_.now};
   Asker asker_{policy_, options_};
   RenderedObjects stored_;
 };

@@ -4,15 +4,16 @@
 #include <vector>
 
 #include <span>
-#include "check/judge/scales.hpp"
 #include "tempo_admission/check/endpoints.hpp"
 #include "tempo_admission/check/result.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 
 namespace tempo_admission::check {
 
 // Adds a warning to each of the results whose Service has an endpoint that is scraped more than
 // once.
 void note_double_scrapes(const std::vector<Endpoint>& endpoints,
-                         std::span<CheckResult* const> results, const Scales& scales);
+                         std::span<CheckResult* const> results,
+                         const policy::FindingCollector& collector);
 
 }  // namespace tempo_admission::check

@@ -115,7 +115,11 @@ std::vector<CheckResult> combined(std::vector<PlacedView> views) {
             {file_of(result, found), found.place().value_or(Position{result.line, 0}),
              found.finding.key, what.path, what.message, what.severity},
             results.size() - 1, result.findings.size());
-        if (is_new) result.findings.push_back(std::move(found));
+        if (is_new)
+          result.findings.push_back(std::move(found));
+        else
+          result.shares_denial |=
+              at->second.first + 1 < results.size() && policy::denies(found.finding);
         if (all.size() > 1)
           name_installations(placed, results[at->second.first].findings[at->second.second]);
       }
@@ -135,7 +139,6 @@ CheckResult as_one_result(std::vector<PlacedView> views) {
       all.tempo_version_from = one.tempo_version_from;
       all.judged_as = one.judged_as;
     }
-    all.allowed = all.allowed && one.allowed;
     all.is_partial = all.is_partial || one.is_partial;
     all.tempo_accepts = tempo::joint_answer(all.tempo_accepts, one.tempo_accepts);
     all.tempo_runs = tempo::joint_answer(all.tempo_runs, one.tempo_runs);

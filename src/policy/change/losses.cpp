@@ -162,29 +162,29 @@ void locate_loss(const Harm& harm, Loss& loss) {
       is_in_block && harm.after->position.known() ? harm.after->position : harm.block_position;
 }
 
-Diagnostic describe_group(const HarmGroup& group, const Model& model, std::string_view writer) {
-  Diagnostic what = std::ranges::any_of(group.harms, hides_something)
-                        ? describe_hidden_harms(group.harms)
-                        : describe_harms(group.harms, writer);
-  what.severity = severity_of(model, what);
-  // Without the neighbour the effect would not be known, so only that weight can refuse it.
-  if (std::ranges::all_of(group.harms, &Harm::rests_on_neighbour) &&
-      severity_of(model, diagnostic(code::change_not_known, {}, "", "")) != Severity::error)
-    what.severity = Severity::warning;
-  return what;
+Diagnostic describe_group(const HarmGroup& group, std::string_view writer) {
+  return std::ranges::any_of(group.harms, hides_something) ? describe_hidden_harms(group.harms)
+                                                           : describe_harms(group.harms, writer);
+}
+
+// Without the neighbour the effect would not be known, so it is refused only if such changes are.
+bool only_warns_of(const HarmGroup& group, const Model& model) {
+  return std::ranges::all_of(group.harms, &Harm::rests_on_neighbour) &&
+         FindingCollector(model, {}).severity_of(diagnostic(code::change_not_known, {}, "")) !=
+             Severity::error;
 }
 
 Loss loss_of(const HarmGroup& group, const Model& model, const Occasion& occasion) {
   const Harm& first = group.harms.front();
   const bool is_secret = occasion.has_secret && first.to == Harm::To::retention;
-  Loss loss{.finding = {.rule = {},
-                        .mode = model.loss_mode,
-                        .key = {},
-                        .what = is_secret ? describe_secret_retention(first)
-                                          : describe_group(group, model, occasion.writer)},
-            .confirmed_by = group.confirmed_by};
+  Loss loss{
+      .finding = {.rule = {},
+                  .mode = model.loss_mode,
+                  .key = {},
+                  .what = is_secret ? describe_secret_retention(first)
+                                    : describe_group(group, occasion.writer)},
+      .handling = {.only_warns = only_warns_of(group, model), .confirmation = group.confirmed_by}};
   Diagnostic& what = loss.finding.what;
-  if (is_secret) what.severity = severity_of(model, what);
   locate_loss(first, loss);
   if (is_secret) return loss;
   if (group.has_one_cause && group.confirmed_by == nullptr && !hides_confirmation(first)) {

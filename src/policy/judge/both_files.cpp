@@ -72,7 +72,7 @@ void check_multitenancy(const BothFiles& files, Diagnostics& found) {
                       "this tenant is never used, because multitenancy is off: every span "
                       "belongs to the tenant 'single-tenant'",
                       &tenant, turn_on + ", or name it single-tenant");
-    if (!files.findings.suppresses(*what)) break;
+    if (!files.collector.suppresses(*what)) break;
   }
   if (!what) return;
   if (!has_flag) what->hint_paths = {"multitenancy_enabled"};
@@ -257,7 +257,7 @@ std::uint64_t steps_for(const BothFiles& files, std::size_t defaults_set) {
   const auto& config = files.config.as_tenant;
   std::uint64_t instructions =
       (config.fields.size() + config.placeholders.size()) * config_searches * for_compared_name;
-  const std::uint64_t for_suppressions = findings_of_tenant * files.findings.cost_of_suppressions();
+  const std::uint64_t for_suppressions = findings_of_tenant * files.collector.instructions();
   for (const auto& tenant : files.tenants)
     instructions += for_tenant + for_suppressions + defaults_set * for_field +
                     for_forwarders(files, tenant) +
@@ -298,7 +298,7 @@ Diagnostics check_against_setup(const ConfigMapUnderRule& config_map, std::strin
   ReadConfig config{{}, config_contents(text->bytes, settings, version.others)};
   config.as_tenant.fields = std::move(config.contents.fields);
   config.as_tenant.placeholders = std::move(config.contents.placeholders);
-  const BothFiles files{.findings = config_map.findings,
+  const BothFiles files{.collector = config_map.findings.collector(),
                         .config = config,
                         .tenants = tenants,
                         .key = key,

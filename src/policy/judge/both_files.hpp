@@ -15,7 +15,7 @@
 namespace tempo_admission::policy {
 
 struct BothFiles {
-  const TenantFindings& findings;  // only asked what is suppressed
+  const FindingCollector& collector;  // only asked what is suppressed
   const ReadConfig& config;
   const std::vector<tempo::Tenant>& tenants;
   std::string_view key;                             // of the overrides file

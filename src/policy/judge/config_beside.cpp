@@ -195,10 +195,10 @@ std::vector<FindingBeside> check_beside_config(const ConfigMapUnderRule& config_
   const auto& containers = config_map.review.setup.containers;
   const auto texts = configs_in(config_map, request.object, after);
   const auto* config = loaded_config(texts, after, config_map.new_version);
-  for (auto& what : config
-                        ? check_both_files({config_map.findings, *config, tenants, key, containers},
-                                           after.effort())
-                        : check_against_setup(config_map, key, tenants))
+  for (auto& what : config ? check_both_files({config_map.findings.collector(), *config, tenants,
+                                               key, containers},
+                                              after.effort())
+                           : check_against_setup(config_map, key, tenants))
     findings.push_back({std::move(what)});
   if (findings.empty() || !config_map.was_selected) return findings;
 
@@ -209,7 +209,8 @@ std::vector<FindingBeside> check_beside_config(const ConfigMapUnderRule& config_
   Diagnostics old;
   if (const auto* read =
           is_unchanged ? nullptr : loaded_config(stored, before, config_map.stored_version))
-    old = check_both_files({config_map.findings, *read, tenants, key, containers}, before.effort());
+    old = check_both_files({config_map.findings.collector(), *read, tenants, key, containers},
+                           before.effort());
   mark_old(old, is_unchanged, findings);
   return findings;
 }

@@ -194,7 +194,7 @@ Decision& judge_under_rule(ConfigMapUnderRule unjudged, JudgedByRule& by_rule) {
   kind_of(rule.format).judge(config_map);
   note_spent_effort(config_map);
   part.findings = config_map.findings.take();
-  config_map.findings.suppressor().hand_over(part);
+  config_map.findings.hand_over_suppressed(part);
   note_retention(config_map);
   if (!config_map.was_selected) return part;
   if (judges_deletion(rule) && gains_owner(config_map.request)) judge_new_owner(config_map);
@@ -305,7 +305,7 @@ void note_for_object(const Review& review, std::optional<Diagnostic> what, Decis
     finding.mode = hit.mode;
     decision.findings.push_back(std::move(finding));
   }
-  findings.suppressor().hand_over(decision);
+  findings.hand_over_suppressed(decision);
 }
 
 void judge_request(Review review, TextEffort& effort, Decision& decision) {

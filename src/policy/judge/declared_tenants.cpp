@@ -83,7 +83,7 @@ class DeclaredJudge {
   template <class Found>
   const Revocation* revocation_despite(const Found& finding) {
     const auto& review = config_map_.review;
-    if (!may_errors_be_old() || severity_of(review.model, finding) != Severity::error)
+    if (!may_errors_be_old() || findings_.collector().severity_of(finding) != Severity::error)
       return nullptr;
     if (!is_compared_) {
       is_compared_ = true;

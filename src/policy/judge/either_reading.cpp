@@ -53,7 +53,7 @@ void make_conditional(const std::vector<Finding*>& findings, std::string_view co
       what.no_edits_because = "it depends on -config.expand-env; pass --expand-env=true or false";
     what.edits.clear();
     if (what.severity == Severity::error && finding->mode <= of_other_reading) continue;
-    tempo::lower_to_warning(what);
+    lower_to_warning(what);
   }
 }
 

@@ -251,10 +251,7 @@ void add_loss(Loss loss, std::string_view key, ConfigMapUnderRule& judged) {
   finding.key = key;
   // A guess at whose object this is must not refuse anything.
   if (judged.is_unlabelled) finding.mode = under_ceiling(finding.mode, Mode::warn);
-  Decision& part = judged.decision;
-  if (loss.confirmed_by == nullptr) return part.findings.push_back(std::move(finding));
-  part.suppressed.push_back({std::move(finding), loss.confirmed_by->reason});
-  ++part.suppressed_count;
+  judged.findings.collector().add(std::move(finding), judged.decision, loss.handling);
 }
 
 }  // namespace

@@ -17,13 +17,13 @@
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
 #include "policy/tenants/comparison_cost.hpp"
-#include "policy/tenants/suppressor.hpp"
 #include "policy/tenants/tenant_findings.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
@@ -158,7 +158,6 @@ class RetentionJudge {
       note({*text.fault, {}, is_unchanged});
     else
       check(files, stored, is_unchanged);
-    suppressor_.hand_over(judged_.decision);
   }
 
  private:
@@ -180,21 +179,21 @@ class RetentionJudge {
   bool note(RetentionFinding found) {
     Diagnostic& what = found.what;
     what.tenant_name = found.tenant;
-    if (what.severity == Severity::error) what.severity = severity_of(judged_.model, what);
     if (found.is_old) mark_as_old(what);
-    const bool is_error = what.severity == Severity::error;
-    Finding finding{
-        .rule = judged_.rule.name, .mode = limit_.mode, .key = key_, .what = std::move(what)};
-    if (suppressor_.takes(finding, retention_path)) return true;
-    if ((is_error ? errors_ : warnings_)++ < cap_)
-      judged_.decision.findings.push_back(std::move(finding));
+    const Handling handling{.only_warns = what.severity == Severity::warning,
+                            .path = retention_path};
+    Decision& decision = judged_.decision;
+    if (!judged_.findings.collector().add({judged_.rule.name, limit_.mode, key_, std::move(what)},
+                                          decision, handling))
+      return true;
+    const bool is_error = decision.findings.back().what.severity == Severity::error;
+    if ((is_error ? errors_ : warnings_)++ >= cap_) decision.findings.pop_back();
     return errors_ < cap_;
   }
 
   ConfigMapUnderRule& judged_;
   const RetentionLimit& limit_;
   const std::string& key_;
-  Suppressor suppressor_{judged_.model, judged_.review.now, judged_.request.namespace_name};
   std::size_t cap_ = std::max(max_findings, judged_.review.terms.max_findings);
   std::size_t errors_ = 0;
   std::size_t warnings_ = 0;

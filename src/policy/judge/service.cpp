@@ -7,10 +7,10 @@
 #include "policy/answer/finding_text.hpp"
 #include "policy/judge/wanted_annotations.hpp"
 #include "policy/lint/annotation_lint.hpp"
-#include "policy/tenants/suppressor.hpp"
 #include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/annotations.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -54,7 +54,7 @@ class ServiceJudge {
         phase_(review.phase),
         request_(review.request),
         decision_(decision),
-        suppressor_(review.model, review.now, review.request.namespace_name),
+        collector_(review.model, review.now, review.request.namespace_name),
         wanted_(review, review.request.object) {}
 
   void judge() {
@@ -78,7 +78,6 @@ class ServiceJudge {
       hand_out_missing();
     else
       report_missing();
-    suppressor_.hand_over(decision_);
   }
 
  private:
@@ -316,14 +315,13 @@ class ServiceJudge {
             Advice advice, std::string missing = {}) {
     Diagnostic what =
         diagnostic(info, {}, std::move(message), std::move(advice.hint), std::move(path));
-    what.severity = severity_of(model_, what);
     Finding finding{.rule = rule.name,
                     .mode = rule.mode,
                     .key = {},
                     .what = std::move(what),
                     .missing = std::move(missing),
                     .step = advice.step};
-    if (!suppressor_.takes(finding)) decision_.findings.push_back(std::move(finding));
+    collector_.add(std::move(finding), decision_);
   }
 
   const Review& review_;
@@ -331,7 +329,7 @@ class ServiceJudge {
   kube::Phase phase_;
   const kube::AdmissionRequest& request_;
   Decision& decision_;
-  Suppressor suppressor_;
+  FindingCollector collector_;
   std::vector<AnnotationFault> faults_;
   WantedAnnotations wanted_;
   std::vector<Missing> missing_;

@@ -79,15 +79,6 @@ struct Model {
   std::vector<Policy::RuleName> rule_names;  // of `services`, `texts` and `rollouts`
 };
 
-// The policy's severity for the code of a Diagnostic or a tempo::UnlistedFinding, but always error
-// if Tempo rejects the file or crashes.
-template <class What>
-[[nodiscard]] Severity severity_of(const Model& model, const What& what) {
-  if (what.stops_tempo()) return Severity::error;
-  const auto chosen = model.severities.find(what.code);
-  return chosen == model.severities.end() ? what.severity : chosen->second;
-}
-
 // Of a tenant that requests can have. A longer name matches no glob, which bounds the work.
 inline constexpr std::size_t max_tenant_bytes = 150;
 

@@ -37,14 +37,6 @@ bool Suppression::has_expired(std::optional<std::chrono::sys_seconds> now) const
   return until && (!now || *now >= *until + std::chrono::days(1));
 }
 
-Concern concern_of(const Diagnostic& finding, std::string_view namespace_name) {
-  const std::string_view tenant = finding.tenant_name;
-  std::string_view path = finding.path;
-  if (!tenant.empty() && path.starts_with(tenant))
-    path.remove_prefix(std::min(tenant.size() + 1, path.size()));
-  return {tenant, path, namespace_name};
-}
-
 const Suppression* find_suppression(const std::vector<Suppression>& all, std::string_view code,
                                     const Concern& concern,
                                     std::optional<std::chrono::sys_seconds> now) {
@@ -66,14 +58,6 @@ std::uint64_t cost_of(const std::vector<Suppression>& all) {
     cost += for_confirmation + spaces.for_text + spaces.for_byte * max_tenant_bytes;
   }
   return cost;
-}
-
-const Suppression* weigh(const Policy& policy, Diagnostic& finding, const Concern& concern,
-                         std::chrono::sys_seconds now) {
-  const Model& model = policy.model();
-  finding.severity = severity_of(model, finding);
-  if (finding.stops_tempo()) return nullptr;
-  return find_suppression(model.suppressions, finding.code, concern, now);
 }
 
 const std::vector<Suppression>& suppressions(const Policy& policy) {

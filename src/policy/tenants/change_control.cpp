@@ -46,9 +46,9 @@ class ChangeFindings {
 
   void note(const std::string& tenant, Diagnostic what) {
     what.tenant_name = tenant;
-    if (findings_.suppresses(what))
-      is_over_budget_ = !effort_.spend(steps_of(for_finding + 2 * findings_.cost_of_suppressions()),
-                                       "leaving findings out");
+    if (findings_.collector().suppresses(what))
+      is_over_budget_ = !effort_.spend(
+          steps_of(for_finding + 2 * findings_.collector().instructions()), "leaving findings out");
     else if (++noted_[find_finding(what.code)->code] > max_findings)
       findings_.leave_rest();
     findings_.note(key_, std::move(what));

@@ -44,8 +44,7 @@ std::size_t drop_over_cap(std::vector<Finding>& findings, std::size_t cap) {
 }  // namespace
 
 void TenantFindings::note(const std::string& key, Diagnostic what) {
-  what.severity = severity_of(model_, what);
-  keep(key, std::move(what));
+  keep(key, std::move(what), {});
 }
 
 void TenantFindings::note_all(const std::string& key, Diagnostics faults) {
@@ -55,15 +54,15 @@ void TenantFindings::note_all(const std::string& key, Diagnostics faults) {
 
 void TenantFindings::note_always(const std::string& key, Diagnostics faults) {
   for (auto& what : faults) {
-    what.severity = severity_of(model_, what);
-    Finding finding{.rule = rule_.name, .mode = rule_.mode, .key = key, .what = std::move(what)};
-    if (!suppressor_.takes(finding)) always_.push_back(std::move(finding));
+    if (!collector_.add({rule_.name, rule_.mode, key, std::move(what)}, noted_)) continue;
+    always_.push_back(std::move(noted_.findings.back()));
+    noted_.findings.pop_back();
   }
 }
 
 void TenantFindings::note_old(const std::string& key, Diagnostic what) {
   mark_as_old(what);
-  keep(key, std::move(what));
+  keep(key, std::move(what), {.only_warns = true});
 }
 
 void TenantFindings::note_unlisted(
@@ -71,15 +70,16 @@ void TenantFindings::note_unlisted(
     const std::function<bool(const tempo::UnlistedFinding&)>& is_old,
     const std::function<std::string_view(std::uint32_t)>& tenant_name) {
   const bool is_affordable = effort.spend(
-      steps_of(result.unlisted.size() * cost_of(model_.suppressions)), "leaving findings out");
+      steps_of(result.unlisted.size() * collector_.instructions()), "leaving findings out");
   std::size_t suppressed = 0;
   std::size_t errors = 0;
   for (const auto& finding : result.unlisted) {
     const auto tenant = tenant_name ? tenant_name(finding.tenant) : std::string_view();
     const std::size_t count = finding.is_repeat ? 0 : 1;
-    if (is_affordable && suppressor_.takes(finding, tenant)) {
+    if (is_affordable && collector_.suppresses(finding, tenant)) {
+      ++noted_.suppressed_count;
       suppressed += count;
-    } else if (severity_of(model_, finding) == Severity::error && !is_old(finding)) {
+    } else if (collector_.severity_of(finding) == Severity::error && !is_old(finding)) {
       errors += count;
       note_unlisted_error(key, finding.code, finding.position);
     } else if (finding.is_repeat) {
@@ -102,7 +102,8 @@ void TenantFindings::note_repeat(const std::string& key, const tempo::UnlistedFi
         .path = std::string(tenant),
         .position = finding.position,
         .hint = "fix the value that the alias refers to, or add this tenant to the suppression",
-        .tenant_name = std::string(tenant)});
+        .tenant_name = std::string(tenant)},
+       {.only_warns = true});
 }
 
 void TenantFindings::note_unlisted_error(const std::string& key, std::string_view code,
@@ -119,47 +120,54 @@ void TenantFindings::note_unlisted_error(const std::string& key, std::string_vie
                .hint = "fix the other findings first, or look up the code"}};
 }
 
-void TenantFindings::keep(const std::string& key, Diagnostic&& what) {
+void TenantFindings::keep(const std::string& key, Diagnostic&& what, const Handling& handling) {
   if (what.code == code::yaml_too_costly.code) covers_spent_effort_ = true;
   if (withholds_edits_) tempo::withhold_edits(what);
-  Finding finding{.rule = rule_.name, .mode = rule_.mode, .key = key, .what = std::move(what)};
-  if (suppressor_.takes(finding)) {
-    suppressed_.emplace(finding.what.position, std::move(finding.what.code));
+  std::pair place_and_code(what.position, what.code);
+  if (!collector_.add({rule_.name, rule_.mode, key, std::move(what)}, noted_, handling)) {
+    suppressed_.insert(std::move(place_and_code));
     return;
   }
   // The first ones of each weight are kept, so memory is bounded.
-  const int heft = weight(finding);
-  if (heft < heaviest && kept_[static_cast<std::size_t>(heft)]++ >= cap_)
-    return count_more(1, finding.what.severity == Severity::error ? 1 : 0);
-  findings_.push_back(std::move(finding));
+  const int heft = weight(noted_.findings.back());
+  if (heft == heaviest || kept_[static_cast<std::size_t>(heft)]++ < cap_) return;
+  count_more(1, noted_.findings.back().what.severity == Severity::error ? 1 : 0);
+  noted_.findings.pop_back();
+}
+
+void TenantFindings::hand_over_suppressed(Decision& decision) {
+  std::ranges::move(noted_.suppressed, std::back_inserter(decision.suppressed));
+  decision.suppressed_count += noted_.suppressed_count;
 }
 
 std::vector<Finding> TenantFindings::take() {
   // Only if nothing else denies: described findings are more useful.
-  if (unlisted_error_ && errors_among(findings_) == 0) {
-    findings_.push_back(std::move(*unlisted_error_));
+  if (unlisted_error_ && errors_among(noted_.findings) == 0) {
+    noted_.findings.push_back(std::move(*unlisted_error_));
     if (more_errors_ > 0) {
       --more_;
       --more_errors_;
     }
   }
-  const auto errors = errors_among(findings_);
-  const auto dropped = drop_over_cap(findings_, cap_);
-  count_more(dropped, errors - errors_among(findings_));
-  std::move(always_.begin(), always_.end(), std::back_inserter(findings_));
+  const auto errors = errors_among(noted_.findings);
+  const auto dropped = drop_over_cap(noted_.findings, cap_);
+  count_more(dropped, errors - errors_among(noted_.findings));
+  std::move(always_.begin(), always_.end(), std::back_inserter(noted_.findings));
   if (more_ > 0 || is_cut_) end_list();
-  return std::move(findings_);
+  return std::move(noted_.findings);
 }
 
 void TenantFindings::end_list() {
-  const std::string key = findings_.empty() ? "" : findings_.back().key;
-  const auto listed = findings_.size();
+  const std::string key = noted_.findings.empty() ? "" : noted_.findings.back().key;
+  const auto listed = noted_.findings.size();
   kept_ = {};  // the cap must not hide the finding about the cap
-  keep(key, diagnostic(code::tenants_more_findings, {},
-                       is_cut_ ? "and more findings" : "and " + counted(more_, "more finding"),
-                       "fix these first"));
-  if (findings_.size() > listed)
-    findings_.back().omitted = Omitted{more_errors_, more_ - more_errors_, is_cut_};
+  keep(key,
+       diagnostic(code::tenants_more_findings, {},
+                  is_cut_ ? "and more findings" : "and " + counted(more_, "more finding"),
+                  "fix these first"),
+       {.only_warns = true});
+  if (noted_.findings.size() > listed)
+    noted_.findings.back().omitted = Omitted{more_errors_, more_ - more_errors_, is_cut_};
 }
 
 void mark_as_old(Diagnostic& what) {

@@ -1,4 +1,4 @@
-// Collects the findings of one rule in one ConfigMap, with the severity that the policy sets.
+// Collects the findings of one rule in one ConfigMap, up to a cap that never changes the verdict.
 #pragma once
 
 #include <algorithm>
@@ -15,10 +15,10 @@
 #include <vector>
 
 #include "policy/model/model.hpp"
-#include "policy/tenants/suppressor.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
 
@@ -33,13 +33,10 @@ class TenantFindings {
   TenantFindings(const Model& model, const TextRule& rule,
                  std::optional<std::chrono::sys_seconds> now = std::nullopt, std::size_t cap = 0,
                  std::string_view namespace_name = {})
-      : model_(model),
-        rule_(rule),
-        cap_(std::max(max_findings, cap)),
-        suppressor_(model, now, namespace_name) {}
+      : rule_(rule), cap_(std::max(max_findings, cap)), collector_(model, now, namespace_name) {}
 
   // Makes room for so many findings in all.
-  void reserve(std::size_t count) { findings_.reserve(count); }
+  void reserve(std::size_t count) { noted_.findings.reserve(count); }
   void note(const std::string& key, Diagnostic what);
   void note_all(const std::string& key, Diagnostics faults);
   // What must not be crowded out by other findings, whatever its severity; a few for each key.
@@ -69,13 +66,9 @@ class TenantFindings {
                      const std::function<bool(const tempo::UnlistedFinding&)>& is_old,
                      const std::function<std::string_view(std::uint32_t)>& tenant_name = {});
 
-  [[nodiscard]] bool suppresses(const Diagnostic& what) const {
-    return suppressor_.suppresses(what);
-  }
-  // Instructions that it takes at most to look for the suppression of one finding.
-  [[nodiscard]] std::uint64_t cost_of_suppressions() const { return cost_of(model_.suppressions); }
-  // Findings that the policy has turned off are not kept.
-  [[nodiscard]] Suppressor& suppressor() { return suppressor_; }
+  [[nodiscard]] const FindingCollector& collector() const { return collector_; }
+  // Adds the findings that the policy has turned off to the decision; call it once.
+  void hand_over_suppressed(Decision& decision);
 
   // Returns the findings in the order they were added; call it once. Findings above the cap are
   // counted in a finding of their own: warnings are dropped first, findings that stop Tempo never.
@@ -92,14 +85,17 @@ class TenantFindings {
   void note_repeat(const std::string& key, const tempo::UnlistedFinding& finding,
                    std::string_view tenant);
   void end_list();
-  void keep(const std::string& key, Diagnostic&& what);
+  void keep(const std::string& key, Diagnostic&& what, const Handling& handling);
 
-  const Model& model_;
   const TextRule& rule_;
   std::size_t cap_;
-  Suppressor suppressor_;
+  FindingCollector collector_;
   std::set<std::pair<Position, std::string>> suppressed_;  // with their codes; of the current file
-  std::vector<Finding> findings_;
+  struct {
+    std::vector<Finding> findings;
+    std::vector<SuppressedFinding> suppressed;
+    std::size_t suppressed_count = 0;
+  } noted_;
   std::array<std::size_t, 2> kept_{};  // by weight
   std::size_t more_ = 0;
   std::size_t more_errors_ = 0;  // of more_

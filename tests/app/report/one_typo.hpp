@@ -25,7 +25,6 @@ inline CheckReport one_typo() {
   result.kind = "ConfigMap";
   result.namespace_name = "tempo";
   result.name = "runtime";
-  result.allowed = false;
   result.tempo_accepts = false;
   result.tempo_runs = false;
   result.tempo_version = "3.0";

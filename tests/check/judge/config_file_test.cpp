@@ -15,7 +15,7 @@ CheckResult checked(const std::string& text, CheckOptions options = {}) {
 
 TEST(ConfigFile, IsRefusedForWhatTempoRefuses) {
   const auto result = checked("server:\n  http_listen_prot: 3200\n");
-  EXPECT_FALSE(result.allowed);
+  EXPECT_FALSE(result.allowed());
   EXPECT_EQ(result.tempo_accepts, false);
   ASSERT_FALSE(result.findings.empty());
   EXPECT_EQ(result.findings.front().finding.what.code, "config/unknown-field");
@@ -26,7 +26,7 @@ TEST(ConfigFile, IsRefusedForWhatTempoRefuses) {
 TEST(ConfigFile, IsOnlyReportedOnUnderALowerMode) {
   CheckOptions options;
   options.ceiling = policy::Mode::audit;
-  EXPECT_TRUE(checked("server:\n  http_listen_prot: 3200\n", options).allowed);
+  EXPECT_TRUE(checked("server:\n  http_listen_prot: 3200\n", options).allowed());
 }
 
 TEST(ConfigFile, IsJudgedForTheGivenVersion) {
@@ -39,9 +39,9 @@ TEST(ConfigFile, IsJudgedForTheGivenVersion) {
 TEST(ConfigFile, IsJudgedForEveryVersionWithoutOne) {
   const auto result = checked("ingester: {}\n");
   EXPECT_EQ(result.tempo_version_from, policy::VersionSource::unknown);
-  EXPECT_TRUE(result.allowed);
+  EXPECT_TRUE(result.allowed());
   EXPECT_EQ(result.findings.size(), 1U);
-  EXPECT_FALSE(checked("ingster: {}\n").allowed);
+  EXPECT_FALSE(checked("ingster: {}\n").allowed());
 }
 
 }  // namespace

@@ -61,7 +61,7 @@ TEST(JudgedObject, HasAResultForWhatTheApiServerWouldRefuse) {
       "metadata: {name: a, annotations: {prometheus.io/scrape: true}}\n");
   ASSERT_TRUE(found.result);
   EXPECT_EQ(found.result->name, "a");
-  EXPECT_FALSE(found.result->allowed);
+  EXPECT_FALSE(found.result->allowed());
   EXPECT_EQ(found.result->findings.front().finding.what.code, "manifest/not-a-string");
 }
 
@@ -101,7 +101,7 @@ TEST(JudgedObject, MapsPositionsToTheManifest) {
       "  labels: {app.kubernetes.io/name: tempo}\ndata:\n  overrides.yaml: |\n"
       "    overrides:\n      a: 5\n");
   ASSERT_TRUE(found.result);
-  EXPECT_FALSE(found.result->allowed);
+  EXPECT_FALSE(found.result->allowed());
   EXPECT_EQ(found.result->findings.front().in_file, (Position{9, 10}));
 }
 

@@ -25,8 +25,9 @@ CheckReport report_about(const std::string& name) {
 }
 
 void note_double_scrapes(const std::vector<Endpoint>& endpoints, CheckReport& report) {
-  const Scales scales(policy::load_policy(*policy::preset("default")).value().policy, {});
-  check::note_double_scrapes(endpoints, std::vector{&report.results.front()}, scales);
+  const auto rules = policy::load_policy(*policy::preset("default")).value().policy;
+  const policy::FindingCollector collector(rules.model(), {});
+  check::note_double_scrapes(endpoints, std::vector{&report.results.front()}, collector);
 }
 
 TEST(ScrapedTwice, IsAWarningOnTheService) {

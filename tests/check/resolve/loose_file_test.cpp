@@ -40,8 +40,8 @@ TEST(OverridesFile, GetsTheLimitsOfItsNamespaceOrOfAllIfThatIsNotKnown) {
   const std::string rules =
       "tenants:\n- {name: r, selector: {}, namespaces: [prod], key: o.yaml, format: overrides, "
       "mode: enforce, limits: [{path: ingestion.rate_limit_bytes, max: 5}]}\n";
-  EXPECT_FALSE(checked(rules, tenant, "prod").report.results.at(0).allowed);
-  EXPECT_FALSE(checked(rules, tenant, "default").report.results.at(0).allowed);
+  EXPECT_FALSE(checked(rules, tenant, "prod").report.results.at(0).allowed());
+  EXPECT_FALSE(checked(rules, tenant, "default").report.results.at(0).allowed());
   EXPECT_TRUE(checked(rules, tenant, "test").report.results.at(0).findings.empty());
   EXPECT_EQ(checked(rules, "overrides: 5", "test").report.results.at(0).tempo_accepts, false);
 }

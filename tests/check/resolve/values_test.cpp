@@ -29,7 +29,7 @@ TEST(HelmValues, AreJudgedAsTheFileThatTheChartRenders) {
       "      burst_size_bytes: 1\n      max_trace: 5\n");
   ASSERT_EQ(judged.report.results.size(), 1U);
   const auto& result = judged.report.results.front();
-  EXPECT_FALSE(result.allowed);
+  EXPECT_FALSE(result.allowed());
   EXPECT_EQ(result.file, "values.yaml");
   EXPECT_EQ(result.findings.front().finding.what.code, "overrides/unknown-field");
   EXPECT_EQ(result.findings.front().in_file, (Position{6, 7}));
@@ -86,7 +86,7 @@ TEST(HelmValues, InASecretAreJudged) {
       "    overrides: {defaults: {ingestion: {rate_limit_bytes: hunter2}}}\n");
   EXPECT_THAT(judged.report.results, SizeIs(2));
   for (const CheckResult& result : judged.report.results) {
-    EXPECT_FALSE(result.allowed);
+    EXPECT_FALSE(result.allowed());
     EXPECT_EQ(result.kind, "Secret");
     EXPECT_TRUE(result.findings.at(0).in_file.has_value());
   }
@@ -131,14 +131,14 @@ TEST(HelmValues, AreDeniedIfTheirImageRefusesThem) {
       "2.26.2", flat_tenant + ", tempo: {image: {tag: 3.0.0}, structuredConfig: {compactor: {}}}");
   ASSERT_THAT(judged.report.results, SizeIs(2));
   EXPECT_EQ(judged.report.results[0].tempo_version_from, policy::VersionSource::image);
-  for (const CheckResult& result : judged.report.results) EXPECT_FALSE(result.allowed);
+  for (const CheckResult& result : judged.report.results) EXPECT_FALSE(result.allowed());
 }
 
 TEST(HelmValues, AreJudgedForTheirImageWhateverTheLabel) {
   const auto judged = check_release("3.3.0", flat_tenant + ", tempo: {image: {tag: 2.10.1}}");
   const CheckResult& result = judged.report.results.at(0);
   EXPECT_EQ(result.tempo_accepts, true);
-  EXPECT_FALSE(result.allowed);  // the webhook goes by the label
+  EXPECT_FALSE(result.allowed());  // the webhook goes by the label
   EXPECT_EQ(result.findings.back().finding.what.code, "manifest/webhook-refuses");
 }
 
@@ -149,7 +149,7 @@ TEST(HelmValues, MayHaveVariablesIfTheirTempoExpandsThem) {
                     "tempo: {structuredConfig: {server: {http_listen_port: '${PORT}'}}}, "
                     "per_tenant_overrides: {a: {ingestion: {rate_limit_bytes: '${RATE}'}}}");
   ASSERT_THAT(judged.report.results, SizeIs(2));
-  for (const CheckResult& result : judged.report.results) EXPECT_TRUE(result.allowed);
+  for (const CheckResult& result : judged.report.results) EXPECT_TRUE(result.allowed());
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "policy/model/model.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -28,10 +29,14 @@ Diagnostic what(std::string code, Severity severity, bool tempo_rejects = false)
 TEST(SeverityOf, IsThePolicysUnlessTempoRefuses) {
   Model model;
   model.severities = {{"a/up", Severity::error}, {"a/down", Severity::warning}};
-  EXPECT_EQ(severity_of(model, what("a/up", Severity::warning)), Severity::error);
-  EXPECT_EQ(severity_of(model, what("a/down", Severity::error)), Severity::warning);
-  EXPECT_EQ(severity_of(model, what("a/down", Severity::error, true)), Severity::error);
-  EXPECT_EQ(severity_of(model, what("a/other", Severity::warning)), Severity::warning);
+  EXPECT_EQ(FindingCollector(model, {}).severity_of(what("a/up", Severity::warning)),
+            Severity::error);
+  EXPECT_EQ(FindingCollector(model, {}).severity_of(what("a/down", Severity::error)),
+            Severity::warning);
+  EXPECT_EQ(FindingCollector(model, {}).severity_of(what("a/down", Severity::error, true)),
+            Severity::error);
+  EXPECT_EQ(FindingCollector(model, {}).severity_of(what("a/other", Severity::warning)),
+            Severity::warning);
 }
 
 TEST(SeverityOf, IsAnErrorWhereTempoDies) {
@@ -39,7 +44,7 @@ TEST(SeverityOf, IsAnErrorWhereTempoDies) {
   model.severities = {{"a/fatal", Severity::warning}};
   auto fatal = what("a/fatal", Severity::error);
   fatal.tempo_fatal = Fatal::later;
-  EXPECT_EQ(severity_of(model, fatal), Severity::error);
+  EXPECT_EQ(FindingCollector(model, {}).severity_of(fatal), Severity::error);
 }
 
 }  // namespace

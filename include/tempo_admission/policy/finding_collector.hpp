@@ -1,0 +1,79 @@
+// The one way by which a finding gets into a result. Only this class applies the policy's
+// severities and suppressions.
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+#include <utility>
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/suppression.hpp"
+#include "tempo_admission/tempo/findings.hpp"
+
+namespace tempo_admission::policy {
+
+// What a rule knows about its finding besides the finding itself.
+struct Handling {
+  bool only_warns = false;     // whatever the policy says: it is old, or it is not certain
+  std::string_view path = {};  // by which suppressions know it, if not by its own
+  // A loss is suppressed only by the confirmation that its rule has found.
+  const Suppression* confirmation = nullptr;
+};
+
+// Borrows the model and the name. A result has `findings`, `suppressed` and `suppressed_count`, as
+// a Decision does.
+class FindingCollector {
+ public:
+  static constexpr std::size_t max_listed_suppressed = 100;  // of one result; the rest is counted
+
+  // Without a time, a suppression with a last day has expired.
+  FindingCollector(const Model& model, std::optional<std::chrono::sys_seconds> now,
+                   std::string_view namespace_name = {})
+      : model_(model), now_(now), namespace_name_(namespace_name) {}
+
+  // Adds a Finding, or an entry with a `finding`. Returns false if it is suppressed instead. A
+  // result that names its namespace needs none in the collector.
+  template <class Result>
+  bool add(typename decltype(Result::findings)::value_type entry, Result& result,
+           const Handling& handling = {}) const {
+    std::string_view namespace_name = namespace_name_;
+    if constexpr (requires { result.namespace_name; }) namespace_name = result.namespace_name;
+    Diagnostic& what = diagnostic_in(entry);
+    what.severity = handling.only_warns ? Severity::warning : severity_of(what);
+    const Suppression* suppression = suppression_of(what, namespace_name, handling);
+    if (suppression == nullptr) {
+      result.findings.push_back(std::move(entry));
+      return true;
+    }
+    if (result.suppressed.size() < max_listed_suppressed)
+      result.suppressed.push_back({std::move(entry), suppression->reason});
+    ++result.suppressed_count;
+    return false;
+  }
+
+  // These say what add() would do. What stops Tempo is always an error, and is never suppressed.
+  [[nodiscard]] Severity severity_of(const Diagnostic& what) const;
+  [[nodiscard]] Severity severity_of(const tempo::UnlistedFinding& what) const;
+  [[nodiscard]] bool suppresses(const Diagnostic& what) const;
+  [[nodiscard]] bool suppresses(const tempo::UnlistedFinding& what, std::string_view tenant) const;
+
+  // Instructions that it takes at most to look for the suppression of one finding.
+  [[nodiscard]] std::uint64_t instructions() const;
+
+ private:
+  static Diagnostic& diagnostic_in(Finding& finding) { return finding.what; }
+  static Diagnostic& diagnostic_in(auto& entry) { return entry.finding.what; }
+  [[nodiscard]] const Suppression* suppression_of(const Diagnostic& what,
+                                                  std::string_view namespace_name,
+                                                  const Handling& handling) const;
+
+  const Model& model_;
+  std::optional<std::chrono::sys_seconds> now_;
+  std::string_view namespace_name_;
+};
+
+}  // namespace tempo_admission::policy
