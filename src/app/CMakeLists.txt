@@ -26,6 +26,7 @@ add_room(app
     report/endpoint_table.cpp
     explain/explain_command.cpp
     files/base_tree.cpp
+    files/checked_inputs.cpp
     files/file_fixer.cpp
     files/git_ignore.cpp
     files/read_state.cpp

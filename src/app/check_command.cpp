@@ -10,15 +10,13 @@
 #include <set>
 #include <span>
 #include <string>
-#include <thread>
 #include <tuple>
 #include <utility>
 #include <vector>
 
 #include "app/files/base_tree.hpp"
-#include "app/files/file_fixer.hpp"
+#include "app/files/checked_inputs.hpp"
 #include "app/files/input_groups.hpp"
-#include "app/files/ordered_work.hpp"
 #include "app/files/progress.hpp"
 #include "app/files/read_state.hpp"
 #include "app/input_file.hpp"
@@ -35,56 +33,6 @@ namespace tempo_admission::app {
 namespace {
 
 using check::CheckRun;
-
-// Any thread may call it, but with --fix, which prints, only the main one.
-CheckRun judge(const CheckCommand& command, const policy::Policy& policy, const Inputs& inputs,
-               const check::Group& group, GitIgnore& git) {
-  std::vector<std::string> unread;
-  auto texts = read(group.files, inputs, unread);
-  const auto options = check::options_for(group, command.options);
-  CheckRun run;
-  if (command.plans_upgrade)
-    run = check::plan_upgrade(policy, options, texts);
-  else if (command.fix == FixMode::none || group.is_rendered)
-    run = check::check_all(policy, options, std::move(texts));
-  else
-    run = fix_files(command, git, policy, options, std::move(texts));
-  if (group.is_rendered) check::trace(inputs.plan, reader_of(inputs), run);
-  if (group.is_rendered && command.fix != FixMode::none && summarize(run.report).errors > 0)
-    run.fix_notes.push_back(group.files.front() +
-                            ": not fixed: --fix edits nothing that --render reads or makes");
-  run.failures.insert(run.failures.begin(), unread.begin(), unread.end());
-  run.report.files = std::min(run.report.files, group.new_files);
-  return run;
-}
-
-// `of_releases` are those that the runs of all groups have handed out.
-std::vector<discovery::Link> links_of(const check::Plan& plan,
-                                      const check::Frontages& of_releases) {
-  return check::links_in({.installations = plan.installations,
-                          .surroundings = plan.surroundings,
-                          .of_releases = of_releases});
-}
-
-CheckReport judge_links(const CheckCommand& command, const policy::Policy& policy,
-                        const Inputs& inputs, std::span<const discovery::Link> links) {
-  CheckRun run;
-  run.report = check::check_links(policy, command.options, links);
-  if (!inputs.plan.rendered.empty()) check::trace(inputs.plan, reader_of(inputs), run);
-  return std::move(run.report);
-}
-
-// The number of files that the search took for skipped, and whose addresses lead to a Tempo.
-std::size_t count_clients(const Inputs& inputs, std::span<const discovery::Link> links) {
-  std::set<std::string> waiting = inputs.possible_clients;
-  for (const discovery::Link& link : links) waiting.erase(link.mention.place.file);
-  return inputs.possible_clients.size() - waiting.size();
-}
-
-std::size_t threads_of(const CheckCommand& command) {
-  if (command.fix != FixMode::none) return 1;  // files are written and named in their order
-  return command.jobs > 0 ? command.jobs : std::max(1U, std::thread::hardware_concurrency());
-}
 
 // Standard output has a text or its changes, so the report goes to standard error.
 bool prints_texts(const CheckCommand& command) {
@@ -169,16 +117,18 @@ class Output {
     progress_.add(planned.new_files);
   }
 
-  // What a comparison has found is never old.
+  // What a comparison has found is never old. It comes first, because lost traces are the one harm
+  // that cannot be undone.
   void add_changes(CheckReport changes) {
+    if (changes.results.empty()) return;
     summary_ += changes;
     redact_urls(changes);
     print(writer_->add(std::move(changes)));
   }
 
-  void add_links(CheckReport of_links, std::size_t client_files) {
-    known_.results = std::move(of_links.results);
-    known_.skipped.no_object -= std::min(known_.skipped.no_object, client_files);
+  void add_links(CheckedLinks links) {
+    known_.results = std::move(links.report.results);
+    known_.skipped.no_object -= std::min(known_.skipped.no_object, links.client_files);
   }
 
   int end() {
@@ -259,35 +209,6 @@ int end_before_judging(const CheckCommand& command, const std::vector<std::strin
   return prints_report ? report_failed_run(command, messages) : report_failure(messages);
 }
 
-CheckReport in_users_files(CheckReport report, const Inputs& inputs) {
-  CheckRun run;
-  run.report = std::move(report);
-  check::trace(inputs.plan, reader_of(inputs), run);
-  return std::move(run.report);
-}
-
-// `changes` come first, because lost traces are the one harm that cannot be undone.
-int judge_all(const CheckCommand& command, const policy::Policy& policy, const Inputs& inputs,
-              CheckReport changes, OldFindings* old) {
-  if (!command.shown_render.empty()) return show_render(command.shown_render, inputs.plan);
-  GitIgnore git;
-  Output output(command, inputs, old);
-  if (!changes.results.empty()) output.add_changes(in_users_files(std::move(changes), inputs));
-  check::Frontages frontages;
-  const auto& groups = inputs.plan.groups;
-  auto group = groups.begin();
-  work_in_order(
-      groups.size(), threads_of(command),
-      [&](std::size_t index) { return judge(command, policy, inputs, groups[index], git); },
-      [&](CheckRun judged) {
-        frontages.merge(judged.frontages);
-        output.add(std::move(judged), *group++);
-      });
-  const auto links = links_of(inputs.plan, frontages);
-  output.add_links(judge_links(command, policy, inputs, links), count_clients(inputs, links));
-  return output.end();
-}
-
 CheckReport losses_of_upgrade(const CheckCommand& command, const policy::Policy& policy,
                               const Inputs& inputs) {
   check::CheckOptions today = command.options;
@@ -300,22 +221,49 @@ CheckReport losses_of_upgrade(const CheckCommand& command, const policy::Policy&
 
 int run_without_base(const CheckCommand& command, const policy::Policy& policy) {
   const Inputs inputs = find_inputs(command, threads_of(command));
-  CheckReport losses;
-  if (command.plans_upgrade) losses = losses_of_upgrade(command, policy, inputs);
-  return judge_all(command, policy, inputs, std::move(losses), nullptr);
+  if (!command.shown_render.empty()) return show_render(command.shown_render, inputs.plan);
+  Output output(command, inputs, nullptr);
+  if (command.plans_upgrade)
+    output.add_changes(in_users_files(losses_of_upgrade(command, policy, inputs), inputs));
+  const auto print = [&](CheckRun run, const check::Group& group) {
+    output.add(std::move(run), group);
+  };
+  output.add_links(check_inputs(command, policy, inputs, print));
+  return output.end();
 }
 
-void remember_findings(const CheckCommand& command, const policy::Policy& policy,
-                       const Inputs& inputs, OldFindings& old) {
-  GitIgnore git;
-  check::Frontages frontages;
-  for (const check::Group& group : inputs.plan.groups) {
-    CheckRun judged = judge(command, policy, inputs, group, git);
-    frontages.merge(judged.frontages);
-    old.add(judged.report);
-  }
-  old.add(judge_links(command, policy, inputs, links_of(inputs.plan, frontages)));
+check::State read_base(const CheckCommand& command, const policy::Policy& policy,
+                       OldFindings& old) {
+  const Inputs inputs = find_inputs(command, threads_of(command));
+  StateReader state(inputs.plan);
+  const auto remember = [&](const CheckRun& run, const check::Group&) { old.add(run.report); };
+  old.add(check_inputs(command, policy, inputs, remember, &state).report);
   old.add(known_in(inputs.plan));
+  return std::move(state).finish(policy, command.options).state;
+}
+
+// Nothing is printed until all groups are checked, because the comparison says what is old.
+int report_changes(const CheckCommand& command, const policy::Policy& policy, const BaseTree& tree,
+                   check::State before, OldFindings& old) {
+  const Inputs inputs = find_inputs(command, threads_of(command));
+  StateReader state(inputs.plan);
+  std::vector<CheckRun> runs;
+  const auto keep = [&](CheckRun run, const check::Group&) { runs.push_back(std::move(run)); };
+  CheckedLinks links = check_inputs(command, policy, inputs, keep, &state);
+  check::State after = std::move(state).finish(policy, command.options).state;
+  tree.attach(before, BaseTree::Side::base);
+  tree.attach(after, BaseTree::Side::today);
+  const auto pairs = check::pair_installations(before, after);
+  auto comparison =
+      check::compare(policy, command.options, before, after, pairs, check::Errors::reported);
+  old.follow(pairs, std::move(comparison.refusals));
+
+  Output output(command, inputs, &old);
+  output.add_changes(in_users_files(std::move(comparison.report), inputs));
+  for (std::size_t i = 0; i < runs.size(); ++i)
+    output.add(std::move(runs[i]), inputs.plan.groups[i]);
+  output.add_links(std::move(links));
+  return output.end();
 }
 
 int run_with_base(CheckCommand command, const policy::Policy& policy) {
@@ -325,26 +273,14 @@ int run_with_base(CheckCommand command, const policy::Policy& policy) {
   const auto of_base = policy_for_base(command);
   if (!of_base) return end_before_judging(command, of_base.error());
   const policy::Policy& old_policy = of_base->has_value() ? (*of_base)->policy : policy;
-  const std::size_t threads = threads_of(command);
   const bool fails_on_gaps = command.fail_on.has(FailCause::not_judged);
   OldFindings old(*tree, fails_on_gaps ? OldFindings::Gaps::left_out : OldFindings::Gaps::kept);
   check::State before;
   const auto visited = tree->visit([&](const CheckCommand& moved) {
-    const CheckCommand in_base = with_settings_of_base(moved);
-    const Inputs base = find_inputs(in_base, threads);
-    remember_findings(in_base, old_policy, base, old);
-    before = read_state(old_policy, in_base.options, base, threads).state;
+    before = read_base(with_settings_of_base(moved), old_policy, old);
   });
   if (!visited) return end_before_judging(command, {visited.error().message});
-  const Inputs inputs = find_inputs(command, threads);
-  check::State after = read_state(policy, command.options, inputs, threads).state;
-  tree->attach(before, BaseTree::Side::base);
-  tree->attach(after, BaseTree::Side::today);
-  const auto pairs = check::pair_installations(before, after);
-  auto comparison =
-      check::compare(policy, command.options, before, after, pairs, check::Errors::reported);
-  old.follow(pairs, std::move(comparison.refusals));
-  return judge_all(command, policy, inputs, std::move(comparison.report), &old);
+  return report_changes(command, policy, *tree, std::move(before), old);
 }
 
 }  // namespace
@@ -366,8 +302,9 @@ int run(CheckCommand command) {
   command.options.tempo.version = command.policy.tempo_version;
   command.options.file_of_value = loaded->file_of_value;
 
-  return command.base.empty() ? run_without_base(command, loaded->policy)
-                              : run_with_base(std::move(command), loaded->policy);
+  return command.base.empty() || !command.shown_render.empty()
+             ? run_without_base(command, loaded->policy)
+             : run_with_base(std::move(command), loaded->policy);
 }
 
 }  // namespace tempo_admission::app

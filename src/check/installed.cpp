@@ -210,6 +210,17 @@ std::string Installed::namespace_name() const {
                              : installation.place.namespace_name;
 }
 
+policy::Setup setup_with_version(const policy::Policy& policy, const policy::Terms& terms,
+                                 const Installed& one) {
+  policy::Setup setup = one.setup;
+  kube::PlannedObject object;
+  if (const policy::Text* config = one.setup.text(policy::TextFormat::config))
+    object = one.sources[one.setup.number_of(*config)].holder.planned;
+  setup.version =
+      policy::config_versions(policy, setup, terms, object, one.namespace_name()).front();
+  return setup;
+}
+
 Assembled assemble(const policy::Policy& policy, const policy::Terms& terms,
                    std::vector<Installed> parts) {
   Assembled all;

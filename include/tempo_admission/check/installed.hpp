@@ -51,6 +51,10 @@ struct Installed {
   [[nodiscard]] std::string namespace_name() const;
 };
 
+// Its setup, with the version that the first rule for its tempo.yaml chooses.
+[[nodiscard]] policy::Setup setup_with_version(const policy::Policy& policy,
+                                               const policy::Terms& terms, const Installed& one);
+
 struct Assembled {
   std::vector<Installed> tempos;
   std::vector<Installed> declarations;  // of tenants; they do not say which Tempo they are for

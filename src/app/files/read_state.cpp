@@ -26,11 +26,6 @@ check::CheckRun resolve_group(const policy::Policy& policy, const check::CheckOp
   auto texts = read(group.files, inputs, unread);
   auto run = check::resolve_all(policy, check::options_for(group, options), std::move(texts));
   run.failures.insert(run.failures.begin(), unread.begin(), unread.end());
-  // What a chart has made of a Secret's values is as secret.
-  const auto made = inputs.plan.rendered.find(group.files.front());
-  if (made != inputs.plan.rendered.end() && made->second.render.has_secrets)
-    for (check::Installed& part : run.parts)
-      for (policy::Text& text : part.setup.texts) text.is_secret = true;
   return run;
 }
 
@@ -44,28 +39,40 @@ void note_unjudged(const check::CheckReport& report, ReadState& read) {
 
 }  // namespace
 
+StateReader::StateReader(const check::Plan& plan) : plan_(plan) {
+  for (const discovery::Installation& one : plan.installations)
+    if (!one.is_rendered) parts_.push_back({one});
+  note_unjudged(plan.report, read_);
+}
+
+void StateReader::add(check::CheckRun& run, const check::Group& group) {
+  // What a chart has made of a Secret's values is as secret.
+  const auto made = plan_.rendered.find(group.files.front());
+  const bool has_secrets = made != plan_.rendered.end() && made->second.render.has_secrets;
+  for (check::Installed& part : std::exchange(run.parts, {})) {
+    for (policy::Text& text : part.setup.texts) text.is_secret |= has_secrets;
+    parts_.push_back(std::move(part));
+  }
+  if (!run.failures.empty()) read_.state.unjudged.insert(group.files.begin(), group.files.end());
+  std::ranges::copy(run.failures, std::back_inserter(read_.failures));
+  note_unjudged(run.report, read_);
+}
+
+ReadState StateReader::finish(const policy::Policy& policy, const check::CheckOptions& options) && {
+  read_.state.installed = check::assemble(policy, options.tempo, std::move(parts_));
+  return std::move(read_);
+}
+
 ReadState read_state(const policy::Policy& policy, const check::CheckOptions& options,
                      const Inputs& inputs, std::size_t threads) {
-  ReadState read;
-  std::vector<check::Installed> parts;
-  for (const discovery::Installation& one : inputs.plan.installations)
-    if (!one.is_rendered) parts.push_back({one});
-  note_unjudged(inputs.plan.report, read);
+  StateReader state(inputs.plan);
   const auto& groups = inputs.plan.groups;
   auto group = groups.begin();
-  const auto take = [&](check::CheckRun run) {
-    const auto& files = group++->files;
-    if (!run.failures.empty()) read.state.unjudged.insert(files.begin(), files.end());
-    std::ranges::move(run.failures, std::back_inserter(read.failures));
-    std::ranges::move(run.parts, std::back_inserter(parts));
-    note_unjudged(run.report, read);
-  };
   work_in_order(
       groups.size(), threads,
       [&](std::size_t index) { return resolve_group(policy, options, inputs, groups[index]); },
-      take);
-  read.state.installed = check::assemble(policy, options.tempo, std::move(parts));
-  return read;
+      [&](check::CheckRun run) { state.add(run, *group++); });
+  return std::move(state).finish(policy, options);
 }
 
 }  // namespace tempo_admission::app

@@ -1,4 +1,4 @@
-// Reads whole installations from files, without judging them.
+// Reads whole installations from files.
 #pragma once
 
 #include <cstddef>
@@ -17,7 +17,23 @@ struct ReadState {
   std::vector<std::string> warnings;  // why something outside of the installations is not judged
 };
 
-// Up to `threads` groups of files are read at a time.
+// Joins what the runs of a plan's groups have resolved. Borrows the plan.
+class StateReader {
+ public:
+  explicit StateReader(const check::Plan& plan);
+
+  // Takes the parts of installations out of the run.
+  void add(check::CheckRun& run, const check::Group& group);
+  [[nodiscard]] ReadState finish(const policy::Policy& policy,
+                                 const check::CheckOptions& options) &&;
+
+ private:
+  const check::Plan& plan_;
+  std::vector<check::Installed> parts_;
+  ReadState read_;
+};
+
+// Resolves the files without checking them. Up to `threads` groups of files are read at a time.
 [[nodiscard]] ReadState read_state(const policy::Policy& policy, const check::CheckOptions& options,
                                    const Inputs& inputs, std::size_t threads);
 

@@ -11,7 +11,6 @@
 #include "check/compare/unjudged_changes.hpp"
 #include "check/judge/upgrade_start.hpp"
 #include "check/resolve/loose_file.hpp"
-#include "check/resolve/settled.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/installed.hpp"
@@ -97,7 +96,7 @@ class Comparer {
   // `before` is the setup of pair.before, with its version.
   void add_losses(const Pairing& pair, const policy::Setup& before, CheckResult& result) const {
     const Installed& one = *pair.after;
-    const policy::Setup after = settled_setup(policy_, options_.tempo, one);
+    const policy::Setup after = setup_with_version(policy_, options_.tempo, one);
     std::string space = namespace_for_confirmations(one);
     if (space.empty() && options_.names_namespace()) space = options_.namespace_name;
     const policy::Change change{.before = before,
@@ -175,7 +174,7 @@ class Comparer {
           "the installation is gone, or cannot be paired with a new one; traces may be lost",
           "if it has moved, compare its retention and its storage yourself", result);
     else if (pair.before->setup != pair.after->setup || changes_namespace(pair))
-      add_losses(pair, settled_setup(policy_, options_.tempo, *pair.before), result);
+      add_losses(pair, setup_with_version(policy_, options_.tempo, *pair.before), result);
     if (pair.after != nullptr && is_made_of_values(*pair.after))
       add_unread_chart(pair.before->installation.chart, pair.after->installation.chart, result);
     add_refused_changes(pair, TextFormat::overrides, result);

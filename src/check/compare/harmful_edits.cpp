@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 #include <vector>
-#include "check/resolve/settled.hpp"
 #include "tempo_admission/check/comparison.hpp"
 #include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/check/options.hpp"
@@ -18,8 +17,9 @@ bool edits_may_lose_traces(const policy::Policy& policy, const CheckOptions& opt
   const State now{assemble(policy, options.tempo, std::move(after))};
   return std::ranges::any_of(pair_installations(old, now), [&](const Pairing& pair) {
     if (pair.before == nullptr || pair.after == nullptr) return false;
-    return may_lose_traces(policy, {.before = settled_setup(policy, options.tempo, *pair.before),
-                                    .after = settled_setup(policy, options.tempo, *pair.after)});
+    return may_lose_traces(policy,
+                           {.before = setup_with_version(policy, options.tempo, *pair.before),
+                            .after = setup_with_version(policy, options.tempo, *pair.after)});
   });
 }
 

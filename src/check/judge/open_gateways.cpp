@@ -11,7 +11,6 @@
 #include "check/input/subject.hpp"
 #include "check/resolve/parts.hpp"
 #include "check/resolve/resolved.hpp"
-#include "check/resolve/settled.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/installed.hpp"
@@ -185,7 +184,7 @@ Diagnostics OpenGateways::check_multitenancy(const Tempos& behind) const {
   bool has_any = false;
   for (const Installed* one : behind) {
     const auto tenancy =
-        policy::multitenancy_of(policy_, settled_setup(policy_, options_.tempo, *one));
+        policy::multitenancy_of(policy_, setup_with_version(policy_, options_.tempo, *one));
     has_any |= tenancy.is_on;
     if (!tenancy.is_on && missing.value_or("").empty()) missing = tenancy.missing;
   }

@@ -8,7 +8,6 @@
 #include <vector>
 #include "check/limits/limit_text.hpp"
 #include "check/limits/possible_configs.hpp"
-#include "check/resolve/settled.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
 #include "tempo_admission/policy/assumptions.hpp"
 #include "tempo_admission/policy/unknown_values.hpp"
@@ -126,7 +125,7 @@ std::set<std::string> notes_on(const policy::ChosenVersion& chosen, const Possib
 
 InstalledTenants limits_of_installation(const policy::Policy& policy, const policy::Terms& terms,
                                         const Installed& one) {
-  const policy::ChosenVersion chosen = settled_setup(policy, terms, one).version.value();
+  const policy::ChosenVersion chosen = setup_with_version(policy, terms, one).version.value();
   std::vector<tempo::Version> versions = chosen.others;
   versions.push_back(chosen.version);
   UnknownLimits unknown(one.setup.gaps);

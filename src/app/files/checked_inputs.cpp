@@ -1,0 +1,86 @@
+#include "app/files/checked_inputs.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <set>
+#include <span>
+#include <string>
+#include <thread>
+#include <utility>
+#include <vector>
+#include "app/files/file_fixer.hpp"
+#include "app/files/ordered_work.hpp"
+#include "tempo_admission/check/check.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+// Any thread may call it, but with --fix, which prints, only the main one.
+check::CheckRun check_group(const CheckCommand& command, const policy::Policy& policy,
+                            const Inputs& inputs, const check::Group& group, GitIgnore& git) {
+  std::vector<std::string> unread;
+  auto texts = read(group.files, inputs, unread);
+  const auto options = check::options_for(group, command.options);
+  check::CheckRun run;
+  if (command.plans_upgrade)
+    run = check::plan_upgrade(policy, options, texts);
+  else if (command.fix == FixMode::none || group.is_rendered)
+    run = check::check_all(policy, options, std::move(texts));
+  else
+    run = fix_files(command, git, policy, options, std::move(texts));
+  if (group.is_rendered && command.fix != FixMode::none && summarize(run.report).errors > 0)
+    run.fix_notes.push_back(group.files.front() +
+                            ": not fixed: --fix edits nothing that --render reads or makes");
+  run.failures.insert(run.failures.begin(), unread.begin(), unread.end());
+  run.report.files = std::min(run.report.files, group.new_files);
+  return run;
+}
+
+std::size_t count_clients(const Inputs& inputs, std::span<const discovery::Link> links) {
+  std::set<std::string> waiting = inputs.possible_clients;
+  for (const discovery::Link& link : links) waiting.erase(link.mention.place.file);
+  return inputs.possible_clients.size() - waiting.size();
+}
+
+}  // namespace
+
+CheckedLinks check_inputs(const CheckCommand& command, const policy::Policy& policy,
+                          const Inputs& inputs, const TakeRun& take, StateReader* state) {
+  CheckCommand asked = command;
+  asked.options.wants_parts = state != nullptr;
+  const check::Plan& plan = inputs.plan;
+  GitIgnore git;
+  check::Frontages of_releases;
+  auto group = plan.groups.begin();
+  work_in_order(
+      plan.groups.size(), threads_of(command),
+      [&](std::size_t index) {
+        return check_group(asked, policy, inputs, plan.groups[index], git);
+      },
+      [&](check::CheckRun run) {
+        of_releases.merge(run.frontages);
+        if (state != nullptr) state->add(run, *group);
+        if (group->is_rendered) check::trace(plan, reader_of(inputs), run);
+        take(std::move(run), *group++);
+      });
+  const auto links = check::links_in({.installations = plan.installations,
+                                      .surroundings = plan.surroundings,
+                                      .of_releases = of_releases});
+  return {in_users_files(check::check_links(policy, command.options, links), inputs),
+          count_clients(inputs, links)};
+}
+
+check::CheckReport in_users_files(check::CheckReport report, const Inputs& inputs) {
+  if (inputs.plan.rendered.empty()) return report;
+  check::CheckRun run;
+  run.report = std::move(report);
+  check::trace(inputs.plan, reader_of(inputs), run);
+  return std::move(run.report);
+}
+
+std::size_t threads_of(const CheckCommand& command) {
+  if (command.fix != FixMode::none) return 1;  // files are written and named in their order
+  return command.jobs > 0 ? command.jobs : std::max(1U, std::thread::hardware_concurrency());
+}
+
+}  // namespace tempo_admission::app
