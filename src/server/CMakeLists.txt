@@ -12,7 +12,6 @@ add_room(server
     http/response_head.cpp
     http/turns.cpp
     server.cpp
-    tls/socket_bio.cpp
     tls/context.cpp
     tls/identity.cpp
     tls/stream.cpp

@@ -6,6 +6,7 @@
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
 #include <boost/asio/post.hpp>
+#include <csignal>
 #include <optional>
 #include <thread>
 #include <utility>
@@ -213,6 +214,8 @@ class ThreadedServer final : public Server {
 Result<std::unique_ptr<Server>> Server::start(const Options& options, const TlsIdentity& identity,
                                               const ApplicationFactory& factory, Probes& probes,
                                               EventSink& events) {
+  // OpenSSL's write to a peer that has gone would end the process.
+  std::signal(SIGPIPE, SIG_IGN);
   auto server = std::make_unique<ThreadedServer>(options, events);
   if (const auto bound = server->bind(options, probes); !bound)
     return tl::unexpected(bound.error());

@@ -28,6 +28,5 @@ add_room_test(server
     tls/context_test.cpp
     tls/openssl_handles_test.cpp
     tls/pem_test.cpp
-    tls/socket_bio_test.cpp
     watched_probes_test.cpp
   LINK Boost::headers OpenSSL::SSL OpenSSL::Crypto Threads::Threads)

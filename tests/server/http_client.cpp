@@ -81,8 +81,7 @@ bool HttpClient::handshake(const TlsOptions& options) {
                         static_cast<unsigned>(options.alpn.size()));
   if (!options.server_name.empty())
     SSL_set_tlsext_host_name(ssl_.get(), options.server_name.c_str());
-  BIO* bio = make_socket_bio(socket_).release();
-  SSL_set_bio(ssl_.get(), bio, bio);
+  SSL_set_fd(ssl_.get(), socket_);
   ERR_clear_error();
   return SSL_connect(ssl_.get()) == 1;
 }

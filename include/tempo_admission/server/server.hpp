@@ -27,7 +27,8 @@ class Server {
 
   // Binds both ports and starts the threads; the server is accepting when this returns. Error: one
   // line, e.g. "cannot listen on 127.0.0.1:8443: Address already in use". `probes` and `events`
-  // must outlive the server. `factory` is called once per worker, on the calling thread.
+  // must outlive the server. `factory` is called once per worker, on the calling thread. From here
+  // on, the process ignores SIGPIPE.
   [[nodiscard]] static Result<std::unique_ptr<Server>> start(const Options& options,
                                                              const TlsIdentity& identity,
                                                              const ApplicationFactory& factory,

@@ -49,10 +49,6 @@ using VerificationHandle = std::unique_ptr<X509_STORE_CTX, FreedBy<&X509_STORE_C
 // Returns one private key. An encrypted key is an error, because nobody can enter a passphrase.
 [[nodiscard]] Result<KeyHandle> read_private_key(std::string_view pem);
 
-// A BIO for a non-blocking socket, which it does not own and which must outlive it. Unlike
-// OpenSSL's socket BIO it never raises SIGPIPE.
-[[nodiscard]] BioHandle make_socket_bio(int descriptor);
-
 // Restricts which clients with a certificate from the client CA may connect, by common name or DNS
 // name. Handshakes of other clients fail; an empty list accepts all. Call once per context, which
 // must verify its peers; the context then owns a copy of the names.

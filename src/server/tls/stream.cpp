@@ -22,10 +22,8 @@ void forget_errors() {
 
 TlsStream::TlsStream(Socket socket, SSL_CTX* context)
     : socket_(std::move(socket)), ssl_(SSL_new(context)) {
-  BioHandle bio = make_socket_bio(socket_.native_handle());
-  if (ssl_ == nullptr || bio == nullptr) throw std::bad_alloc();
-  BIO* both = bio.release();
-  SSL_set_bio(ssl_.get(), both, both);
+  if (ssl_ == nullptr || SSL_set_fd(ssl_.get(), socket_.native_handle()) != 1)
+    throw std::bad_alloc();
   SSL_set_accept_state(ssl_.get());
 }
 
