@@ -27,6 +27,7 @@ PURE = {"base", "catalog", "yaml", "kube", "helm", "discovery", "tempo", "policy
 # A header's first path component (or its whole name) and the rooms that may include it.
 LIBRARIES = {
     "tl": set(MAY_INCLUDE),
+    "arpa": {"base"},  # inet_pton(), which only parses
     "yaml.h": {"yaml"},
     "simdjson.h": {"kube"},
     "nlohmann": {"kube", "policy", "check", "provision", "app"},
