@@ -11,10 +11,11 @@
 #include <boost/asio/local/stream_protocol.hpp>
 #include <boost/asio/ssl.hpp>
 #include <boost/asio/ssl/impl/src.hpp>  // the server does not use Asio's TLS, so it is compiled here
-#include <boost/asio/write.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
 #include <boost/beast/http/basic_dynamic_body.hpp>
 #include <boost/beast/http/parser.hpp>
+#include <boost/beast/http/string_body.hpp>
+#include <boost/beast/http/write.hpp>
 #include <charconv>
 #include <chrono>
 #include <cstddef>
@@ -44,6 +45,7 @@ using Tcp = net::ip::tcp;
 using Parser = http::response_parser<http::basic_dynamic_body<boost::beast::flat_buffer>>;
 
 constexpr std::uint32_t head_limit_bytes = 64U << 10;
+constexpr std::size_t max_header_bytes = 60U << 10;  // Beast throws at 64 KiB
 constexpr std::size_t read_bytes = 64U << 10;
 constexpr unsigned too_many_requests = 429;
 constexpr int max_retries = 10;
@@ -52,20 +54,24 @@ constexpr std::chrono::seconds connect_timeout{30};
 // A line break in any part would start a header or a request that the caller did not write.
 bool is_well_formed(const Request& request) {
   const auto is_one_line = [](const Header& header) {
-    return is_visible_ascii(header.name) &&
+    return header.name.size() + header.value.size() <= max_header_bytes &&
+           is_visible_ascii(header.name) &&
            std::ranges::none_of(header.value, [](unsigned char c) { return c < ' '; });
   };
   return is_visible_ascii(request.method) && is_visible_ascii(request.target) &&
          request.target.starts_with('/') && std::ranges::all_of(request.headers, is_one_line);
 }
 
-std::string serialized(const Request& request, const Url& url) {
-  std::string text = request.method + ' ' + url.prefix + request.target +
-                     " HTTP/1.1\r\nHost: " + url.authority + "\r\nUser-Agent: tempo-admission\r\n";
-  for (const Header& header : request.headers) text += header.name + ": " + header.value + "\r\n";
-  if (!request.body.empty() || request.method != "GET")
-    text += "Content-Length: " + std::to_string(request.body.size()) + "\r\n";
-  return text + "\r\n" + request.body;
+http::request<http::string_body> message_of(const Request& request, const Url& url) {
+  http::request<http::string_body> message;
+  message.method_string(request.method);
+  message.target(url.prefix + request.target);
+  message.set(http::field::host, url.authority);
+  message.set(http::field::user_agent, "tempo-admission");
+  for (const Header& header : request.headers) message.insert(header.name, header.value);
+  message.body() = request.body;
+  if (!request.body.empty() || request.method != "GET") message.content_length(request.body.size());
+  return message;
 }
 
 // Moves what the parser has of the body to where the request wants it.
@@ -216,9 +222,9 @@ class HttpClient::Connection {
 
   Result<Response, Failure> write_and_read(const Request& request) {
     has_answered_ = false;
-    const std::string text = serialized(request, url_);
-    if (const ErrorCode error = transfer(
-            [&](auto& stream, auto done) { net::async_write(stream, net::buffer(text), done); }))
+    const auto message = message_of(request, url_);
+    if (const ErrorCode error =
+            transfer([&](auto& stream, auto done) { http::async_write(stream, message, done); }))
       return fail(Cause::interrupted, "cannot send the request: " + error.message());
     auto response = read_response(request);
     while (response && response->status / 100 == 1 && stream_) response = read_response(request);
