@@ -436,7 +436,7 @@ Task<bool> Connection<Stream>::flush() {
     }
     if (!ready) co_return false;
   }
-  output_ = {};
+  std::string().swap(output_);  // an assignment would keep the memory
   co_return true;
 }
 
