@@ -14,8 +14,8 @@ add_room(policy
     tenants/change_control.cpp
     judge/config_map_text.cpp
     assumptions.cpp
-    change/harm_words.cpp
-    change/harms.cpp
+    change/loss_causes.cpp
+    change/loss_messages.cpp
     change/losses.cpp
     change/retention_and_storage.cpp
     decide.cpp

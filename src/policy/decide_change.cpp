@@ -9,7 +9,7 @@
 #include <string>
 #include <utility>
 #include <vector>
-#include "policy/change/harms.hpp"
+#include "policy/change/loss_causes.hpp"
 #include "policy/change/losses.hpp"
 #include "policy/judge/readings.hpp"
 #include "policy/model/model.hpp"
@@ -29,12 +29,12 @@ namespace {
 
 // The texts of a setup, as its Tempo reads them. Variables count as expanded, because somebody will
 // replace them. Borrows the setup.
-class ReadSetup {
+class ParsedSetup {
  public:
   // A running Tempo may be older than its image says now, if that one refuses the files.
   enum class Is : bool { running, planned };
 
-  ReadSetup(const Model& model, const Setup& setup, Is is) : setup_(setup) {
+  ParsedSetup(const Model& model, const Setup& setup, Is is) : setup_(setup) {
     const ChosenVersion& chosen = setup.version.value();
     process_ = lenient_process(chosen, model);
     version_ = chosen.version;
@@ -124,9 +124,10 @@ void leave_claims_behind(RetentionAndStorage& state) {
 }
 
 // What a chart has only by default is known well enough to see that an edit makes it longer.
-bool makes_default_longer(const Harm& harm) {
-  return harm.to == Harm::To::retention && harm.before->text.empty() && harm.after->text.empty() &&
-         harm.before->number > 0 && harm.after->number >= harm.before->number;
+bool makes_default_longer(const LossCause& cause) {
+  return cause.kind == LossCause::Kind::retention && cause.before->text.empty() &&
+         cause.after->text.empty() && cause.before->number > 0 &&
+         cause.after->number >= cause.before->number;
 }
 
 bool has_secret(const Change& change) {
@@ -138,20 +139,20 @@ bool has_secret(const Change& change) {
 
 std::vector<Loss> decide(const Policy& policy, const Change& change) {
   if (policy.model().loss_mode == Mode::off) return {};
-  const ReadSetup before(policy.model(), change.before, ReadSetup::Is::running);
-  const ReadSetup after(policy.model(), change.after, ReadSetup::Is::planned);
+  const ParsedSetup before(policy.model(), change.before, ParsedSetup::Is::running);
+  const ParsedSetup after(policy.model(), change.after, ParsedSetup::Is::planned);
   const RetentionAndStorage kept = before.state();
   RetentionAndStorage keeps = after.state();
   if (change.changes_namespace) leave_claims_behind(keeps);
   // If the new files cannot be read, running pods go on with what they have.
-  std::vector<Harm> harms;
-  if (!after.is_unreadable()) harms = harms_between(kept, keeps);
-  if (!change.is_upgrade && after.is_refused()) doubt_all(harms, new_file_is_refused);
+  std::vector<LossCause> causes;
+  if (!after.is_unreadable()) causes = loss_causes_between(kept, keeps);
+  if (!change.is_upgrade && after.is_refused()) mark_uncertain(causes, new_file_is_refused);
   const Setting unread{.missing = std::string(new_file_is_refused)};
-  if (change.hides_errors && harms.empty() && after.is_broken() && !before.is_broken())
-    harms.push_back(unknown_harm(Harm::To::unseen_blocks, unread));
-  const Occasion occasion{change.namespace_name, change.writer, change.now, has_secret(change)};
-  std::vector<Loss> losses = losses_of(policy.model(), occasion, std::move(harms));
+  if (change.hides_errors && causes.empty() && after.is_broken() && !before.is_broken())
+    causes.push_back(unknown_cause(LossCause::Kind::unseen_blocks, unread));
+  const ChangeContext context{change.namespace_name, change.writer, change.now, has_secret(change)};
+  std::vector<Loss> losses = losses_of(policy.model(), context, std::move(causes));
   for (Loss& loss : losses) {
     if (loss.text == nullptr) loss.text = change.after.text(loss.file);
     tempo::redact(loss.finding.what.message);
@@ -165,8 +166,8 @@ std::optional<Loss> unknown_change(const Policy& policy, std::string_view namesp
                                    std::string hint) {
   if (policy.model().loss_mode == Mode::off) return std::nullopt;
   const Setting unknown{.missing = "nothing is known"};
-  const Harm harm = unknown_harm(Harm::To::storage, unknown);
-  Loss loss = losses_of(policy.model(), {namespace_name, {}, now}, {harm}).front();
+  const LossCause cause = unknown_cause(LossCause::Kind::storage, unknown);
+  Loss loss = losses_of(policy.model(), {namespace_name, {}, now}, {cause}).front();
   Finding& finding = loss.finding;
   finding.rule = "check";
   finding.what.message = std::move(message);
@@ -176,22 +177,22 @@ std::optional<Loss> unknown_change(const Policy& policy, std::string_view namesp
 }
 
 Multitenancy multitenancy_of(const Policy& policy, const Setup& setup) {
-  const ReadSetup read(policy.model(), setup, ReadSetup::Is::planned);
+  const ParsedSetup read(policy.model(), setup, ParsedSetup::Is::planned);
   const Setting setting = read.state().multitenancy;
   return {.is_on = setting.is_on(), .missing = setting.missing};
 }
 
 bool may_lose_traces(const Policy& policy, const Change& change) {
-  const ReadSetup before(policy.model(), change.before, ReadSetup::Is::running);
-  const ReadSetup after(policy.model(), change.after, ReadSetup::Is::planned);
+  const ParsedSetup before(policy.model(), change.before, ParsedSetup::Is::running);
+  const ParsedSetup after(policy.model(), change.after, ParsedSetup::Is::planned);
   if (before.is_unreadable() || after.is_unreadable()) return false;
   const RetentionAndStorage kept = before.state();
   const RetentionAndStorage keeps = after.state();
   // No Tempo has run with a file that all refuse, so its unknowns say nothing.
-  const auto counts = [&](const Harm& harm) {
-    return harm.is_certain() || (!before.is_refused() && !makes_default_longer(harm));
+  const auto counts = [&](const LossCause& cause) {
+    return cause.is_certain() || (!before.is_refused() && !makes_default_longer(cause));
   };
-  return std::ranges::any_of(harms_between(kept, keeps), counts);
+  return std::ranges::any_of(loss_causes_between(kept, keeps), counts);
 }
 
 }  // namespace tempo_admission::policy

@@ -10,8 +10,8 @@
 #include <tuple>
 #include <utility>
 #include <vector>
-#include "policy/change/harm_words.hpp"
-#include "policy/change/harms.hpp"
+#include "policy/change/loss_causes.hpp"
+#include "policy/change/loss_messages.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
@@ -32,33 +32,35 @@ constexpr std::size_t max_loss_findings = 20;  // those beyond are one finding f
 constexpr std::size_t max_confirmed_bytes = 3000;
 constexpr std::chrono::days time_to_confirm{7};
 
-std::string_view code_of(const Harm& harm) {
-  return harm.is_certain() ? code::change_loses_traces.code : code::change_not_known.code;
+std::string_view code_of(const LossCause& cause) {
+  return cause.is_certain() ? code::change_loses_traces.code : code::change_not_known.code;
 }
 
 // "48h" and "2d" are one value.
-bool is_same_value(const std::string& confirmed, const Harm& harm, const std::string& value) {
+bool is_same_value(const std::string& confirmed, const LossCause& cause, const std::string& value) {
   if (confirmed == value) return true;
-  return harm.to == Harm::To::retention && harm.after->is_known() &&
-         parse_go_duration(confirmed) == harm.after->number;
+  return cause.kind == LossCause::Kind::retention && cause.after->is_known() &&
+         parse_go_duration(confirmed) == cause.after->number;
 }
 
 // With a value, the names are meant literally: "*" is the block of that name, and no name stands
 // for a cause in tempo.yaml.
-bool is_for_tenant(const Suppression& one, const Harm& harm) {
+bool is_for_tenant(const Suppression& one, const LossCause& cause) {
   if (one.new_value.empty())
-    return one.tenants.empty() || matches_any(one.tenants, harm.tenant.substr(0, max_tenant_bytes));
-  return one.tenants.empty() ? harm.changed_block.empty()
-                             : is_one_of(harm.changed_block, one.tenants);
+    return one.tenants.empty() ||
+           matches_any(one.tenants, cause.tenant.substr(0, max_tenant_bytes));
+  return one.tenants.empty() ? cause.changed_block.empty()
+                             : is_one_of(cause.changed_block, one.tenants);
 }
 
-const Suppression* confirmation_of(const Harm& harm, const Model& model, const Occasion& occasion) {
+const Suppression* confirmation_of(const LossCause& cause, const Model& model,
+                                   const ChangeContext& context) {
   for (const Suppression& one : model.suppressions) {
-    if (one.code != code_of(harm) || one.has_expired(occasion.now)) continue;
-    const bool is_here = one.namespaces.empty() || occasion.namespace_name.empty() ||
-                         matches_any(one.namespaces, occasion.namespace_name);
-    if (is_here && is_for_tenant(one, harm) &&
-        (one.new_value.empty() || is_same_value(one.new_value, harm, new_value_of(harm))))
+    if (one.code != code_of(cause) || one.has_expired(context.now)) continue;
+    const bool is_here = one.namespaces.empty() || context.namespace_name.empty() ||
+                         matches_any(one.namespaces, context.namespace_name);
+    if (is_here && is_for_tenant(one, cause) &&
+        (one.new_value.empty() || is_same_value(one.new_value, cause, new_value_of(cause))))
       return &one;
   }
   return nullptr;
@@ -74,26 +76,26 @@ std::string quoted_list(const std::vector<std::string_view>& names) {
   return out.take();
 }
 
-// The entry of `suppressions` that confirms these harms, and no others.
-std::string confirmation_for(std::span<const Harm> harms, const Occasion& occasion) {
+// The entry of `suppressions` that confirms these causes, and no others.
+std::string confirmation_for(std::span<const LossCause> causes, const ChangeContext& context) {
   std::vector<std::string_view> blocks;
   std::size_t bytes = 0;
   std::size_t left_out = 0;
-  for (const Harm& harm : harms) {
-    if (harm.changed_block.empty()) continue;
-    bytes += harm.changed_block.size() + std::string_view(R"("", )").size();
+  for (const LossCause& cause : causes) {
+    if (cause.changed_block.empty()) continue;
+    bytes += cause.changed_block.size() + std::string_view(R"("", )").size();
     if (bytes <= max_confirmed_bytes)
-      blocks.push_back(harm.changed_block);
+      blocks.push_back(cause.changed_block);
     else
       ++left_out;
   }
-  std::string entry = "- {code: " + std::string(code_of(harms.front()));
-  if (!occasion.namespace_name.empty())
-    entry += ", namespaces: " + quoted_list({occasion.namespace_name});
+  std::string entry = "- {code: " + std::string(code_of(causes.front()));
+  if (!context.namespace_name.empty())
+    entry += ", namespaces: " + quoted_list({context.namespace_name});
   if (!blocks.empty()) entry += ", tenants: " + quoted_list(blocks);
-  entry += ", newValue: \"" + new_value_of(harms.front()) + '"';
-  if (occasion.now) {
-    const auto last_day = std::chrono::floor<std::chrono::days>(*occasion.now) + time_to_confirm;
+  entry += ", newValue: \"" + new_value_of(causes.front()) + '"';
+  if (context.now) {
+    const auto last_day = std::chrono::floor<std::chrono::days>(*context.now) + time_to_confirm;
     entry += ", until: \"" + text_of_day(last_day) + '"';
   }
   entry += ", reason: intended}";
@@ -101,132 +103,135 @@ std::string confirmation_for(std::span<const Harm> harms, const Occasion& occasi
   return entry + "  # the next run prints an entry for " + counted(left_out, "other tenant");
 }
 
-// Harms with one cause.
-struct HarmGroup {
+// Causes that make one finding. They differ only in their tenants, unless they are beyond the cap.
+struct CauseGroup {
   const Suppression* confirmed_by = nullptr;
-  std::vector<Harm> harms = {};
-  bool has_one_cause = true;
+  std::vector<LossCause> causes = {};
+  bool is_uniform = true;
 };
 
-bool hides_something(const Harm& harm) {
-  return harm.hidden.before || harm.hidden.after || harm.hidden.tenant;
+bool hides_something(const LossCause& cause) {
+  return cause.hidden.before || cause.hidden.after || cause.hidden.tenant;
 }
 
-// The entry that confirms a harm has its new value, and the name of the changed block.
-bool hides_confirmation(const Harm& harm) {
-  return harm.hidden.after || (harm.hidden.tenant && harm.changed_block == harm.tenant);
+// The entry that confirms a cause has its new value, and the name of the changed block.
+bool hides_confirmation(const LossCause& cause) {
+  return cause.hidden.after || (cause.hidden.tenant && cause.changed_block == cause.tenant);
 }
 
-// What is missing is said once, whatever it hides. A hidden value tells no two causes apart.
-auto cause_of(const Harm& harm) {
-  const bool is_certain = harm.is_certain();
-  return std::tuple(harm.missing, harm.to == Harm::To::retention, harm.changed_block.empty(),
-                    is_certain ? harm.to : Harm::To::storage,
-                    is_certain && !harm.hidden.before ? harm.before->number : 0,
-                    harm.hidden.after ? "" : new_value_of(harm), harm.rests_on_neighbour,
-                    hides_confirmation(harm));
+// Uncertain causes are grouped by what is missing. A value that must not be shown is left out,
+// because the grouping would reveal it.
+auto grouping_key(const LossCause& cause) {
+  const bool is_certain = cause.is_certain();
+  return std::tuple(cause.missing, cause.kind == LossCause::Kind::retention,
+                    cause.changed_block.empty(), is_certain ? cause.kind : LossCause::Kind::storage,
+                    is_certain && !cause.hidden.before ? cause.before->number : 0,
+                    cause.hidden.after ? "" : new_value_of(cause), cause.rests_on_neighbour,
+                    hides_confirmation(cause));
 }
 
-std::vector<HarmGroup> grouped_by_cause(const std::vector<Harm>& harms, const Model& model,
-                                        const Occasion& occasion) {
-  std::vector<HarmGroup> groups;
-  std::map<std::pair<const Suppression*, decltype(cause_of({}))>, std::size_t> numbers;
+std::vector<CauseGroup> in_groups(const std::vector<LossCause>& causes, const Model& model,
+                                  const ChangeContext& context) {
+  std::vector<CauseGroup> groups;
+  std::map<std::pair<const Suppression*, decltype(grouping_key({}))>, std::size_t> numbers;
   std::map<std::pair<bool, std::string_view>, std::size_t> beyond_cap;
-  for (const Harm& harm : harms) {
-    const Suppression* confirmed = confirmation_of(harm, model, occasion);
-    const std::pair key(confirmed, cause_of(harm));
+  for (const LossCause& cause : causes) {
+    const Suppression* confirmed = confirmation_of(cause, model, context);
+    const std::pair key(confirmed, grouping_key(cause));
     const auto known = numbers.find(key);
     const bool has_room = known != numbers.end() || numbers.size() < max_loss_findings;
     const std::size_t number =
         has_room ? numbers.try_emplace(key, groups.size()).first->second
-                 : beyond_cap.try_emplace({confirmed != nullptr, code_of(harm)}, groups.size())
+                 : beyond_cap.try_emplace({confirmed != nullptr, code_of(cause)}, groups.size())
                        .first->second;
     if (number == groups.size())
-      groups.push_back({.confirmed_by = confirmed, .has_one_cause = has_room});
-    groups[number].harms.push_back(harm);
+      groups.push_back({.confirmed_by = confirmed, .is_uniform = has_room});
+    groups[number].causes.push_back(cause);
   }
   return groups;
 }
 
 // At the new value if that is written, else at the block that applies.
-void locate_loss(const Harm& harm, Loss& loss) {
+void locate_loss(const LossCause& cause, Loss& loss) {
   Diagnostic& what = loss.finding.what;
-  const bool is_in_block = harm.to == Harm::To::retention && harm.after->field.empty();
-  if (harm.changed_block.empty() && !is_in_block) {
-    what.position = harm.after->position;
-    loss.text = harm.after->layer;
+  const bool is_in_block = cause.kind == LossCause::Kind::retention && cause.after->field.empty();
+  if (cause.changed_block.empty() && !is_in_block) {
+    what.position = cause.after->position;
+    loss.text = cause.after->layer;
     return;
   }
   loss.file = TextFormat::overrides;
   what.position =
-      is_in_block && harm.after->position.known() ? harm.after->position : harm.block_position;
+      is_in_block && cause.after->position.known() ? cause.after->position : cause.block_position;
 }
 
-Diagnostic describe_group(const HarmGroup& group, std::string_view writer) {
-  return std::ranges::any_of(group.harms, hides_something) ? describe_hidden_harms(group.harms)
-                                                           : describe_harms(group.harms, writer);
+Diagnostic describe_group(const CauseGroup& group, std::string_view writer) {
+  return std::ranges::any_of(group.causes, hides_something) ? describe_hidden_loss(group.causes)
+                                                            : describe_loss(group.causes, writer);
 }
 
 // Without the neighbour the effect would not be known, so it is refused only if such changes are.
-bool only_warns_of(const HarmGroup& group, const Model& model) {
-  return std::ranges::all_of(group.harms, &Harm::rests_on_neighbour) &&
+bool only_warns_of(const CauseGroup& group, const Model& model) {
+  return std::ranges::all_of(group.causes, &LossCause::rests_on_neighbour) &&
          FindingCollector(model, {}).severity_of(diagnostic(code::change_not_known, {}, "")) !=
              Severity::error;
 }
 
-Loss loss_of(const HarmGroup& group, const Model& model, const Occasion& occasion) {
-  const Harm& first = group.harms.front();
-  const bool is_secret = occasion.has_secret && first.to == Harm::To::retention;
+Loss loss_of(const CauseGroup& group, const Model& model, const ChangeContext& context) {
+  const LossCause& first = group.causes.front();
+  const bool is_secret = context.has_secret && first.kind == LossCause::Kind::retention;
   Loss loss{
       .finding = {.rule = {},
                   .mode = model.loss_mode,
                   .key = {},
                   .what = is_secret ? describe_secret_retention(first)
-                                    : describe_group(group, occasion.writer)},
+                                    : describe_group(group, context.writer)},
       .handling = {.only_warns = only_warns_of(group, model), .confirmation = group.confirmed_by}};
   Diagnostic& what = loss.finding.what;
   locate_loss(first, loss);
   if (is_secret) return loss;
-  if (group.has_one_cause && group.confirmed_by == nullptr && !hides_confirmation(first)) {
-    loss.finding.confirmation = confirmation_for(group.harms, occasion);
+  if (group.is_uniform && group.confirmed_by == nullptr && !hides_confirmation(first)) {
+    loss.finding.confirmation = confirmation_for(group.causes, context);
     what.hint += or_confirm + loss.finding.confirmation;
   }
-  for (const Harm& harm : group.harms)
-    if (harm.to == Harm::To::retention)
-      loss.tenants.emplace_back(harm.tenant.empty() ? "*" : harm.tenant);
+  for (const LossCause& cause : group.causes)
+    if (cause.kind == LossCause::Kind::retention)
+      loss.tenants.emplace_back(cause.tenant.empty() ? "*" : cause.tenant);
   return loss;
 }
 
 // A gap that hides the retention hides the storage too.
-void drop_repeated_doubts(std::vector<Harm>& harms) {
+void drop_repeated_unknowns(std::vector<LossCause>& causes) {
   std::vector<std::string_view> said;
-  for (const Harm& harm : harms)
-    if (harm.to == Harm::To::retention && !harm.is_certain() && !is_one_of(harm.missing, said))
-      said.push_back(harm.missing);
-  std::erase_if(harms, [&](const Harm& harm) {
-    if (harm.to == Harm::To::retention || harm.is_certain()) return false;
-    const bool is_said = is_one_of(harm.missing, said);
-    said.push_back(harm.missing);
+  for (const LossCause& cause : causes)
+    if (cause.kind == LossCause::Kind::retention && !cause.is_certain() &&
+        !is_one_of(cause.missing, said))
+      said.push_back(cause.missing);
+  std::erase_if(causes, [&](const LossCause& cause) {
+    if (cause.kind == LossCause::Kind::retention || cause.is_certain()) return false;
+    const bool is_said = is_one_of(cause.missing, said);
+    said.push_back(cause.missing);
     return is_said;
   });
 }
 
 }  // namespace
 
-std::vector<Loss> losses_of(const Model& model, const Occasion& occasion, std::vector<Harm> harms) {
+std::vector<Loss> losses_of(const Model& model, const ChangeContext& context,
+                            std::vector<LossCause> causes) {
   std::vector<Loss> losses;
-  drop_repeated_doubts(harms);
-  for (const HarmGroup& group : grouped_by_cause(harms, model, occasion))
-    losses.push_back(loss_of(group, model, occasion));
+  drop_repeated_unknowns(causes);
+  for (const CauseGroup& group : in_groups(causes, model, context))
+    losses.push_back(loss_of(group, model, context));
   std::ranges::stable_partition(losses, [](const Loss& loss) {
     return loss.finding.what.code == code::change_loses_traces.code;
   });
   return losses;
 }
 
-void doubt_all(std::vector<Harm>& harms, std::string_view why) {
-  for (Harm& harm : harms)
-    if (harm.is_certain()) harm.missing = why;
+void mark_uncertain(std::vector<LossCause>& causes, std::string_view why) {
+  for (LossCause& cause : causes)
+    if (cause.is_certain()) cause.missing = why;
 }
 
 }  // namespace tempo_admission::policy

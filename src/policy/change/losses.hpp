@@ -1,18 +1,18 @@
-// The one rule about lost traces, for every door: turns harms into weighed findings.
+// The one rule about lost traces, for every command: turns causes into findings.
 #pragma once
 
 #include <chrono>
 #include <optional>
 #include <string_view>
 #include <vector>
-#include "policy/change/harms.hpp"
+#include "policy/change/loss_causes.hpp"
 #include "policy/model/model.hpp"
 #include "tempo_admission/policy/loss.hpp"
 
 namespace tempo_admission::policy {
 
 // Where and when a change is made.
-struct Occasion {
+struct ChangeContext {
   std::string_view namespace_name;  // empty: not known, so a confirmation for any one counts
   std::string_view writer;          // as in a Change
   std::optional<std::chrono::sys_seconds> now;
@@ -20,15 +20,15 @@ struct Occasion {
 };
 
 // The findings have the policy's mode for losses, and no rule or key yet.
-[[nodiscard]] std::vector<Loss> losses_of(const Model& model, const Occasion& occasion,
-                                          std::vector<Harm> harms);
+[[nodiscard]] std::vector<Loss> losses_of(const Model& model, const ChangeContext& context,
+                                          std::vector<LossCause> causes);
 
 // Between the advice in a hint and the suppression that ends it.
 inline constexpr const char* or_confirm = "; or confirm the change in the policy's suppressions:\n";
 
 inline constexpr std::string_view new_file_is_refused = "Tempo does not load the new file as it is";
 
-// Makes each certain harm one that only may happen. `why` must outlive them.
-void doubt_all(std::vector<Harm>& harms, std::string_view why);
+// Makes each certain cause one that only may happen. `why` must outlive them.
+void mark_uncertain(std::vector<LossCause>& causes, std::string_view why);
 
 }  // namespace tempo_admission::policy

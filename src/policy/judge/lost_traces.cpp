@@ -9,7 +9,7 @@
 #include <string_view>
 #include <utility>
 #include <vector>
-#include "policy/change/harms.hpp"
+#include "policy/change/loss_causes.hpp"
 #include "policy/change/losses.hpp"
 #include "policy/change/retention_and_storage.hpp"
 #include "policy/judge/config_map_text.hpp"
@@ -55,7 +55,7 @@ std::string_view chart_name_of(const kube::Object& object) {
 }
 
 // One of Tempo's two files, and how to read it.
-struct SideFile {
+struct ObjectFile {
   const TextRule* rule = nullptr;  // null: no rule is for it, so nothing is known of it
   Readings* readings = nullptr;
   const ChosenVersion* version = nullptr;
@@ -63,10 +63,10 @@ struct SideFile {
 };
 
 // The first file of the rule that the object has.
-SideFile file_under(const ConfigMapUnderRule* judged, Readings& readings,
-                    ChosenVersion ConfigMapUnderRule::* version) {
+ObjectFile file_under(const ConfigMapUnderRule* judged, Readings& readings,
+                      ChosenVersion ConfigMapUnderRule::* version) {
   if (judged == nullptr) return {};
-  SideFile file{&judged->rule, &readings, &(judged->*version)};
+  ObjectFile file{&judged->rule, &readings, &(judged->*version)};
   for (const std::string& key : judged->rule.keys) {
     const auto& forms = readings.texts(key);
     if (forms.empty()) continue;
@@ -77,19 +77,19 @@ SideFile file_under(const ConfigMapUnderRule* judged, Readings& readings,
 }
 
 // Tempo's files before or after the update.
-class ObjectSide {
+class ObjectFiles {
  public:
-  ObjectSide(SideFile config, SideFile tenants) : config_(config), tenants_(tenants) {}
+  ObjectFiles(ObjectFile config, ObjectFile tenants) : config_(config), tenants_(tenants) {}
 
   // The same with a file of another object.
-  [[nodiscard]] ObjectSide beside(const SideFile& other) const {
-    return other.rule->format == TextFormat::config ? ObjectSide(other, tenants_)
-                                                    : ObjectSide(config_, other);
+  [[nodiscard]] ObjectFiles beside(const ObjectFile& other) const {
+    return other.rule->format == TextFormat::config ? ObjectFiles(other, tenants_)
+                                                    : ObjectFiles(config_, other);
   }
 
   [[nodiscard]] bool has_config() const { return config_.text != nullptr; }
 
-  [[nodiscard]] bool is_same(const ObjectSide& other) const {
+  [[nodiscard]] bool is_same(const ObjectFiles& other) const {
     const auto are_same = [](const ConfigMapText* a, const ConfigMapText* b) {
       return a == nullptr || b == nullptr ? a == b : a->is_same(*b);
     };
@@ -131,7 +131,7 @@ class ObjectSide {
   }
 
   [[nodiscard]] std::string_view key_of(TextFormat format) const {
-    const SideFile& file = format == TextFormat::config ? config_ : tenants_;
+    const ObjectFile& file = format == TextFormat::config ? config_ : tenants_;
     return file.text != nullptr ? file.text->key : file.rule->keys.front();
   }
 
@@ -164,83 +164,83 @@ class ObjectSide {
     return tenants_.readings->overrides(*tenants_.text, *tenants_.rule, *tenants_.version);
   }
 
-  SideFile config_;
-  SideFile tenants_;
+  ObjectFile config_;
+  ObjectFile tenants_;
 };
 
-// What keeps traces before and after the update. Harms borrow from it, so it stays where it is.
-struct KeptSides {
-  KeptSides(const ObjectSide& stored, const ObjectSide& updated)
+// What keeps traces before and after the update. Causes borrow from it, so it stays where it is.
+struct ComparedStates {
+  ComparedStates(const ObjectFiles& stored, const ObjectFiles& updated)
       : before(stored.state()), after(updated.state()) {}
 
   RetentionAndStorage before;
   RetentionAndStorage after;
 };
 
-std::uint64_t steps_to_compare_sides(const ObjectSide& before, const ObjectSide& after,
+std::uint64_t steps_to_compare_sides(const ObjectFiles& before, const ObjectFiles& after,
                                      const Model& model) {
   return steps_of(before.instructions(model) + after.instructions(model));
 }
 
-// Finds the harms of an update, which borrow from it.
+// Finds the causes of an update, which borrow from it.
 class UpdateComparison {
  public:
-  UpdateComparison(const ConfigMapUnderRule& judged, const ObjectSide& before,
-                   const ObjectSide& after)
+  UpdateComparison(const ConfigMapUnderRule& judged, const ObjectFiles& before,
+                   const ObjectFiles& after)
       : review_(judged.review), readings_(judged.readings), before_(before), after_(after) {}
 
-  [[nodiscard]] std::vector<Harm> harms() {
+  [[nodiscard]] std::vector<LossCause> causes() {
     const auto steps = steps_to_compare_sides(before_, after_, review_.model);
     if (!readings_.before.effort().spend(steps, "looking for lost traces"))
-      return {unknown_harm(Harm::To::unseen_blocks, unread_)};
-    std::vector<Harm> harms = harms_between(alone_.before, alone_.after);
-    if (!std::ranges::all_of(harms, &Harm::is_certain) && review_.neighbour != nullptr)
-      harms = with_neighbour(std::move(harms));
-    for (Harm& harm : harms) harm.hidden = fetched_parts_of(harm);
-    return harms;
+      return {unknown_cause(LossCause::Kind::unseen_blocks, unread_)};
+    std::vector<LossCause> causes = loss_causes_between(alone_.before, alone_.after);
+    if (!std::ranges::all_of(causes, &LossCause::is_certain) && review_.neighbour != nullptr)
+      causes = with_neighbour(std::move(causes));
+    for (LossCause& cause : causes) cause.hidden = fetched_parts_of(cause);
+    return causes;
   }
 
  private:
-  std::vector<Harm> with_neighbour(std::vector<Harm> alone) {
+  std::vector<LossCause> with_neighbour(std::vector<LossCause> alone) {
     Neighbour& neighbour = *review_.neighbour;
     NeighbourFile& file = file_.emplace(review_, readings_.after);
-    const SideFile other{&neighbour.rule, &file.readings, &file.version, file.text};
-    const ObjectSide before = before_.beside(other);
-    const ObjectSide after = after_.beside(other);
+    const ObjectFile other{&neighbour.rule, &file.readings, &file.version, file.text};
+    const ObjectFiles before = before_.beside(other);
+    const ObjectFiles after = after_.beside(other);
     if (file.text == nullptr || after.is_unreadable() ||
         !neighbour.effort.spend(steps_to_compare_sides(before, after, review_.model),
                                 "looking for lost traces")) {
       neighbour.is_missed = true;
       return alone;
     }
-    const KeptSides& both = beside_.emplace(before, after);
-    return settled_by_neighbour(std::move(alone), harms_between(both.before, both.after));
+    const ComparedStates& both = beside_.emplace(before, after);
+    return joined_with_neighbour(std::move(alone), loss_causes_between(both.before, both.after));
   }
 
-  [[nodiscard]] Harm::Hidden fetched_parts_of(const Harm& harm) const {
-    if (!review_.is_of_copy && !harm.rests_on_neighbour) return {};
+  [[nodiscard]] LossCause::Hidden fetched_parts_of(const LossCause& cause) const {
+    if (!review_.is_of_copy && !cause.rests_on_neighbour) return {};
     const bool is_in_request =
-        alone_.after.block_of(harm.tenant) != nullptr ||
-        (!review_.is_of_copy && alone_.before.block_of(harm.tenant) != nullptr);
+        alone_.after.block_of(cause.tenant) != nullptr ||
+        (!review_.is_of_copy && alone_.before.block_of(cause.tenant) != nullptr);
     // Only the settings of tempo.yaml have a field.
-    const bool is_in_own_file = harm.after->field.empty() != after_.has_config();
+    const bool is_in_own_file = cause.after->field.empty() != after_.has_config();
     return {.before = true,
-            .after = harm.rests_on_neighbour && !is_in_own_file,
-            .tenant = !harm.tenant.empty() && !is_in_request};
+            .after = cause.rests_on_neighbour && !is_in_own_file,
+            .tenant = !cause.tenant.empty() && !is_in_request};
   }
 
   const Review& review_;
   ReviewReadings& readings_;
-  const ObjectSide& before_;
-  const ObjectSide& after_;
+  const ObjectFiles& before_;
+  const ObjectFiles& after_;
   const Setting unread_{.missing = "the files are too large to compare"};
-  const KeptSides alone_{before_, after_};
+  const ComparedStates alone_{before_, after_};
   std::optional<NeighbourFile> file_;
-  std::optional<KeptSides> beside_;
+  std::optional<ComparedStates> beside_;
 };
 
 // If the new file cannot be read, running pods go on with what they have, and no new one starts.
-bool may_lose(const ObjectSide& before, const ObjectSide& after) {
+bool may_lose(const ObjectFiles& before, const ObjectFiles& after) {
   return !before.is_same(after) && !after.is_unreadable() &&
          before.has_config() == after.has_config();
 }
@@ -265,18 +265,18 @@ void note_lost_traces(std::span<ConfigMapUnderRule* const> judged) {
     return;
   ReviewReadings& readings = any->readings;
   const auto side = [&](Readings& object, auto version) {
-    return ObjectSide(file_under(of_config, object, version),
-                      file_under(of_tenants, object, version));
+    return ObjectFiles(file_under(of_config, object, version),
+                       file_under(of_tenants, object, version));
   };
-  const ObjectSide before = side(readings.before, &ConfigMapUnderRule::stored_version);
-  const ObjectSide after = side(readings.after, &ConfigMapUnderRule::new_version);
+  const ObjectFiles before = side(readings.before, &ConfigMapUnderRule::stored_version);
+  const ObjectFiles after = side(readings.after, &ConfigMapUnderRule::new_version);
   if (!may_lose(before, after)) return;
   UpdateComparison comparison(*any, before, after);
-  std::vector<Harm> harms = comparison.harms();
-  if (after.is_refused()) doubt_all(harms, new_file_is_refused);
-  const Occasion occasion{any->request.namespace_name, chart_name_of(any->request.object),
-                          any->review.now};
-  for (Loss& loss : losses_of(any->model, occasion, std::move(harms))) {
+  std::vector<LossCause> causes = comparison.causes();
+  if (after.is_refused()) mark_uncertain(causes, new_file_is_refused);
+  const ChangeContext context{any->request.namespace_name, chart_name_of(any->request.object),
+                              any->review.now};
+  for (Loss& loss : losses_of(any->model, context, std::move(causes))) {
     ConfigMapUnderRule* own = loss.file == TextFormat::config ? of_config : of_tenants;
     if (own == nullptr) loss.finding.what.position = {};  // it is in the neighbour
     ConfigMapUnderRule& rule = own != nullptr ? *own : *any;

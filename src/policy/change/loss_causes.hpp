@@ -10,8 +10,8 @@
 namespace tempo_admission::policy {
 
 // One way in which a change loses traces, or may. Borrows from both sides.
-struct Harm {
-  enum class To : std::uint8_t {
+struct LossCause {
+  enum class Kind : std::uint8_t {
     retention,
     unseen_blocks,  // tenants' blocks come or go where they cannot be read
     storage,
@@ -21,13 +21,13 @@ struct Harm {
     multitenancy
   };
   // Whose retention it is, if that is not one tenant with a name.
-  enum class Of : std::uint8_t { tenant, others, blocks_without_retention };
+  enum class Affects : std::uint8_t { tenant, others, blocks_without_retention };
 
-  To to = To::retention;
+  Kind kind = Kind::retention;
   const Setting* before = nullptr;
   const Setting* after = nullptr;
   std::string_view missing = {};  // why the loss is not certain; empty if it is
-  Of of = Of::others;
+  Affects affects = Affects::others;
   std::string_view tenant = {};
   // The block in the overrides file whose change causes it: the tenant's, or "*". Empty if the
   // cause is in tempo.yaml.
@@ -47,17 +47,17 @@ struct Harm {
 };
 
 // In the order: storage, then tenants by name, then all other tenants.
-[[nodiscard]] std::vector<Harm> harms_between(const RetentionAndStorage& before,
-                                              const RetentionAndStorage& after);
+[[nodiscard]] std::vector<LossCause> loss_causes_between(const RetentionAndStorage& before,
+                                                         const RetentionAndStorage& after);
 
-// Joins the harms that an object shows alone with those that it shows beside its neighbour. What is
-// certain alone stays so, whatever the neighbour says; the neighbour settles the rest.
-[[nodiscard]] std::vector<Harm> settled_by_neighbour(std::vector<Harm> alone,
-                                                     const std::vector<Harm>& beside);
+// Joins the causes that an object shows alone with those that it shows beside its neighbour. What
+// is certain alone stays so, whatever the neighbour says; the neighbour settles the rest.
+[[nodiscard]] std::vector<LossCause> joined_with_neighbour(std::vector<LossCause> alone,
+                                                           const std::vector<LossCause>& beside);
 
 // For a change of which nothing is known. Borrows `unknown`, which says what is missing.
-[[nodiscard]] inline Harm unknown_harm(Harm::To to, const Setting& unknown) {
-  return {.to = to, .before = &unknown, .after = &unknown, .missing = unknown.missing};
+[[nodiscard]] inline LossCause unknown_cause(LossCause::Kind kind, const Setting& unknown) {
+  return {.kind = kind, .before = &unknown, .after = &unknown, .missing = unknown.missing};
 }
 
 }  // namespace tempo_admission::policy

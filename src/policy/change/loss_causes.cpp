@@ -1,4 +1,4 @@
-#include "policy/change/harms.hpp"
+#include "policy/change/loss_causes.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -13,14 +13,15 @@
 namespace tempo_admission::policy {
 namespace {
 
-using To = Harm::To;
+using Kind = LossCause::Kind;
 
 std::string_view what_is_missing(const Setting& before, const Setting& after) {
   return after.is_known() ? before.missing : after.missing;
 }
 
-Harm harm_to(To to, const Setting& before, const Setting& after) {
-  return {.to = to, .before = &before, .after = &after, .missing = what_is_missing(before, after)};
+LossCause cause_in(Kind kind, const Setting& before, const Setting& after) {
+  return {
+      .kind = kind, .before = &before, .after = &after, .missing = what_is_missing(before, after)};
 }
 
 bool may_get_shorter(const Setting& before, const Setting& after) {
@@ -57,48 +58,48 @@ class Comparison {
   Comparison(const RetentionAndStorage& before, const RetentionAndStorage& after)
       : before_(before), after_(after) {}
 
-  std::vector<Harm> harms() && {
+  std::vector<LossCause> causes() && {
     compare_storage();
     if (!before_.multitenancy.is_same(after_.multitenancy))
-      harms_.push_back(harm_to(To::multitenancy, before_.multitenancy, after_.multitenancy));
+      causes_.push_back(cause_in(Kind::multitenancy, before_.multitenancy, after_.multitenancy));
     compare_retentions();
-    return std::move(harms_);
+    return std::move(causes_);
   }
 
  private:
-  // The first difference says it all. Without a backend or a bucket, nothing was stored.
+  // Only the first difference is reported. Without a backend or a bucket, nothing was stored.
   void compare_storage() {
     const auto is_unset = [](const Setting& one) { return one.is_known() && one.text.empty(); };
     if (is_unset(before_.backend) || is_unset(after_.backend)) return;
-    if (add_if_changed(To::storage, before_.backend, after_.backend)) return;
+    if (add_if_changed(Kind::storage, before_.backend, after_.backend)) return;
     if (before_.address.empty() || is_unset(before_.address.front())) return;
     for (std::size_t i = 0; i < std::min(before_.address.size(), after_.address.size()); ++i)
-      if (add_if_changed(To::storage, before_.address[i], after_.address[i])) return;
+      if (add_if_changed(Kind::storage, before_.address[i], after_.address[i])) return;
     compare_holders();
   }
 
   void compare_holders() {
     if (!before_.bundled_store.empty() && after_.bundled_store.empty()) {
-      harms_.push_back(
-          {.to = To::bundled_store, .before = &before_.backend, .after = &after_.backend});
-    } else if (add_if_changed(To::endpoint, before_.endpoint, after_.endpoint)) {
-      if (harms_.back().is_certain())
-        harms_.back().missing = "the new endpoint may or may not lead to the same store";
+      causes_.push_back(
+          {.kind = Kind::bundled_store, .before = &before_.backend, .after = &after_.backend});
+    } else if (add_if_changed(Kind::endpoint, before_.endpoint, after_.endpoint)) {
+      if (causes_.back().is_certain())
+        causes_.back().missing = "the new endpoint may or may not lead to the same store";
     }
     compare_volumes();
   }
 
   // Traces that were on no volume never outlived their pod.
   void compare_volumes() {
-    if (before_.volume.text.empty() || !add_if_changed(To::volume, before_.volume, after_.volume))
+    if (before_.volume.text.empty() || !add_if_changed(Kind::volume, before_.volume, after_.volume))
       return;
     if (!after_.volume.text.empty())
-      harms_.back().missing = "the new volume may or may not have the same files";
+      causes_.back().missing = "the new volume may or may not have the same files";
   }
 
-  bool add_if_changed(To to, const Setting& before, const Setting& after) {
+  bool add_if_changed(Kind kind, const Setting& before, const Setting& after) {
     if (before.is_same(after)) return false;
-    harms_.push_back(harm_to(to, before, after));
+    causes_.push_back(cause_in(kind, before, after));
     return true;
   }
 
@@ -120,9 +121,9 @@ class Comparison {
     const Setting& before = *before_.of_possible_workers;
     const Setting& after =
         after_.of_possible_workers ? *after_.of_possible_workers : after_.of_process;
-    const auto is_reported = [&](const Harm& harm) { return harm.after == &after; };
-    if (!may_get_shorter(before, after) || std::ranges::any_of(harms_, is_reported)) return;
-    harms_.emplace_back(harm_to(To::retention, before, after)).missing =
+    const auto is_reported = [&](const LossCause& cause) { return cause.after == &after; };
+    if (!may_get_shorter(before, after) || std::ranges::any_of(causes_, is_reported)) return;
+    causes_.emplace_back(cause_in(Kind::retention, before, after)).missing =
         "it is not known whether backend workers run";
   }
 
@@ -145,54 +146,58 @@ class Comparison {
     const Setting& before = before_.retention_with(old_block);
     const Setting& after = after_.retention_with(new_block);
     if (!may_get_shorter(before, after)) return;
-    Harm& harm = harms_.emplace_back(harm_to(To::retention, before, after));
-    harm.of = name.empty() ? Harm::Of::others : Harm::Of::tenant;
-    harm.tenant = name;
+    LossCause& cause = causes_.emplace_back(cause_in(Kind::retention, before, after));
+    cause.affects = name.empty() ? LossCause::Affects::others : LossCause::Affects::tenant;
+    cause.tenant = name;
     const TenantBlock* wildcard = after_.block_of("*");
     if (!are_alike(old_block, new_block))
-      harm.changed_block = name;
+      cause.changed_block = name;
     else if (new_block == nullptr && !are_alike(before_.block_of("*"), wildcard))
-      harm.changed_block = "*";
-    harm.loses_block =
-        !harm.changed_block.empty() && after_.block_of(harm.changed_block) == nullptr;
+      cause.changed_block = "*";
+    cause.loses_block =
+        !cause.changed_block.empty() && after_.block_of(cause.changed_block) == nullptr;
     if (const TenantBlock* applies = new_block != nullptr ? new_block : wildcard)
-      harm.block_position = applies->position;
+      cause.block_position = applies->position;
   }
 
   // A block without a retention takes that of the process, not that of the defaults.
   void compare_unseen_blocks() {
     const Setting& old_blocks = before_.more_blocks;
     const Setting& new_blocks = after_.more_blocks;
-    if (add_if_changed(To::unseen_blocks, old_blocks, new_blocks) || new_blocks.is_known()) return;
+    if (add_if_changed(Kind::unseen_blocks, old_blocks, new_blocks) || new_blocks.is_known())
+      return;
     const TenantBlock without_retention;
     const Setting& before = before_.retention_with(&without_retention);
     const Setting& after = after_.retention_with(&without_retention);
-    const auto says_so = [&](const Harm& harm) { return harm.after == &after; };
-    if (!may_get_shorter(before, after) || std::ranges::any_of(harms_, says_so)) return;
-    Harm& harm = harms_.emplace_back(harm_to(To::retention, before, after));
-    harm.of = Harm::Of::blocks_without_retention;
-    harm.missing = new_blocks.missing;
+    const auto is_reported = [&](const LossCause& cause) { return cause.after == &after; };
+    if (!may_get_shorter(before, after) || std::ranges::any_of(causes_, is_reported)) return;
+    LossCause& cause = causes_.emplace_back(cause_in(Kind::retention, before, after));
+    cause.affects = LossCause::Affects::blocks_without_retention;
+    cause.missing = new_blocks.missing;
   }
 
   const RetentionAndStorage& before_;
   const RetentionAndStorage& after_;
-  std::vector<Harm> harms_;
+  std::vector<LossCause> causes_;
 };
 
 }  // namespace
 
-std::vector<Harm> harms_between(const RetentionAndStorage& before,
-                                const RetentionAndStorage& after) {
-  return Comparison(before, after).harms();
+std::vector<LossCause> loss_causes_between(const RetentionAndStorage& before,
+                                           const RetentionAndStorage& after) {
+  return Comparison(before, after).causes();
 }
 
-std::vector<Harm> settled_by_neighbour(std::vector<Harm> alone, const std::vector<Harm>& beside) {
-  const auto victim_of = [](const Harm& harm) { return std::tuple(harm.to, harm.of, harm.tenant); };
-  std::erase_if(alone, [](const Harm& harm) { return !harm.is_certain(); });
-  std::set<decltype(victim_of({}))> certain;
-  for (const Harm& harm : alone) certain.insert(victim_of(harm));
-  for (const Harm& harm : beside)
-    if (!certain.contains(victim_of(harm))) alone.emplace_back(harm).rests_on_neighbour = true;
+std::vector<LossCause> joined_with_neighbour(std::vector<LossCause> alone,
+                                             const std::vector<LossCause>& beside) {
+  const auto affected_by = [](const LossCause& cause) {
+    return std::tuple(cause.kind, cause.affects, cause.tenant);
+  };
+  std::erase_if(alone, [](const LossCause& cause) { return !cause.is_certain(); });
+  std::set<decltype(affected_by({}))> certain;
+  for (const LossCause& cause : alone) certain.insert(affected_by(cause));
+  for (const LossCause& cause : beside)
+    if (!certain.contains(affected_by(cause))) alone.emplace_back(cause).rests_on_neighbour = true;
   return alone;
 }
 

@@ -1,0 +1,240 @@
+#include "policy/change/loss_messages.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <iterator>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+#include "policy/change/loss_causes.hpp"
+#include "policy/change/retention_and_storage.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/duration_text.hpp"
+#include "tempo_admission/base/fnv.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+constexpr std::string_view arrow = " \u2192 ";
+
+// Where the writers of tempo.yaml read the retention of the process. Sources: the values.yaml of
+// Tempo's charts, and api/tempo/v1alpha1 of tempo-operator.
+struct RetentionKey {
+  std::string_view writer;
+  std::string_view field;
+  std::string_view key;
+  std::string_view holder = "the chart's values";
+};
+constexpr auto retention_keys = std::to_array<RetentionKey>({
+    {"tempo", "compactor.compaction.block_retention", "tempo.retention"},
+    {"tempo", "backend_worker.compaction.block_retention",
+     "tempo.backendWorker.compaction.block_retention"},
+    {"tempo-distributed", "compactor.compaction.block_retention",
+     "compactor.config.compaction.block_retention"},
+    {"tempo-distributed", "backend_worker.compaction.block_retention",
+     "backendWorker.config.compaction.block_retention"},
+    {"TempoStack", "compactor.compaction.block_retention", "spec.retention.global.traces",
+     "the resource"},
+    {"TempoMonolithic", "compactor.compaction.block_retention",
+     "spec.extraConfig.tempo.compactor.compaction.block_retention", "the resource"},
+});
+
+std::string retention_text(const Setting& retention) {
+  if (!retention.is_known()) return "unknown";
+  if (retention.number == for_ever) return "unlimited";
+  return in_largest_unit(static_cast<std::uint64_t>(retention.number), units_for_people);
+}
+
+// Six digits are too few to give the text away.
+std::string short_digest(std::string_view text) {
+  return std::to_string(fnv1a<std::uint32_t>(text) % 1'000'000U);
+}
+
+std::string who_loses(std::span<const LossCause> causes) {
+  constexpr std::size_t max_named = 3;
+  if (causes.front().affects == LossCause::Affects::blocks_without_retention)
+    return "tenants whose overrides set no retention";
+  const auto named = static_cast<std::size_t>(
+      std::ranges::count(causes, LossCause::Affects::tenant, &LossCause::affects));
+  std::vector<std::string_view> names;
+  for (const LossCause& cause : causes.first(std::min(named, max_named)))
+    names.push_back(cause.tenant);
+  std::string text = joined(names);
+  if (named > max_named) text += " and " + std::to_string(named - max_named) + " more";
+  if (named == causes.size()) return text;
+  return text.empty() ? "tenants without overrides" : text + ", and tenants without overrides";
+}
+
+std::string what_retention_does(std::span<const LossCause> causes) {
+  const LossCause& cause = causes.front();
+  const auto is_like_first = [&](const LossCause& other) {
+    return other.before->is_same(*cause.before) && other.after->is_same(*cause.after);
+  };
+  std::string text = who_loses(causes) + ": retention ";
+  if (!std::ranges::all_of(causes, is_like_first))
+    return text + (cause.is_certain() ? "gets shorter; older traces are deleted" : "changes");
+  if (!cause.before->is_known() && !cause.after->is_known()) return text + "changes";
+  const std::string after = retention_text(*cause.after);
+  text += retention_text(*cause.before).append(arrow) + after;
+  if (!cause.is_certain()) return text;
+  return text + (cause.after->number == 0 ? "; all traces are deleted"
+                                          : "; traces older than " + after + " are deleted");
+}
+
+std::string what_storage_does(const LossCause& cause) {
+  const bool is_certain = cause.is_certain();
+  const std::string field(cause.after->field);
+  switch (cause.kind) {
+    case LossCause::Kind::unseen_blocks:
+      return "the tenants' overrides may change";
+    case LossCause::Kind::volume:
+      return is_certain
+                 ? "the volume that holds the traces is dropped; they are deleted with the pod"
+                 : "the volume that holds the traces changes";
+    case LossCause::Kind::bundled_store:
+      return "the bundled MinIO is dropped; its volume is deleted with all stored traces";
+    case LossCause::Kind::multitenancy:
+      if (!is_certain) return "multitenancy may be switched";
+      return cause.after->is_on()
+                 ? "multitenancy is switched on; stored traces belong to the tenant 'single-tenant'"
+                 : "multitenancy is switched off; the traces of all tenants cannot be read";
+    default:
+      if (is_certain)
+        return "the storage moves: " + field + " changes; stored traces cannot be read";
+      if (field.empty() || cause.before->text == cause.after->text) return "the storage may move";
+      return "the storage may move: " + field + " changes";
+  }
+}
+
+bool has_place_in_users_file(const Setting& setting) {
+  return setting.layer != nullptr && setting.layer->in_users_file(setting.position).known();
+}
+
+std::string how_to_keep_retention(const LossCause& cause, std::string_view writer) {
+  if (!cause.before->is_known()) return "check that the retention does not get shorter";
+  if (cause.before->number == for_ever)
+    return "to keep them, leave compaction disabled, or set a retention that covers them all";
+  const auto value =
+      in_largest_unit(static_cast<std::uint64_t>(cause.before->number), units_for_go);
+  const std::string entry = "compaction.block_retention: " + value;
+  // A block with nothing else would have no rate limit, and Tempo would refuse all spans.
+  if (cause.loses_block)
+    return "to keep them, keep the tenant's overrides, with its limits and " + entry;
+  if (!cause.changed_block.empty())
+    return "to keep them, set " + entry +
+           (cause.changed_block == "*" ? " in the overrides of '*'" : " in the tenant's overrides");
+  if (!cause.after->flag.empty())
+    return "to keep them, set the flag -" + std::string(cause.after->flag) + " to " + value;
+  // The user may have set it with a key that wins over the one in retention_keys, as
+  // tempo.structuredConfig does. Naming the latter would then keep nothing.
+  if (!writer.empty() && has_place_in_users_file(*cause.after))
+    return "to keep them, change this retention to " + value;
+  const auto key = std::ranges::find_if(retention_keys, [&](const RetentionKey& row) {
+    return row.writer == writer && row.field == cause.after->field;
+  });
+  if (key != retention_keys.end())
+    return "to keep them, set " + std::string(key->key) + ": " + value + " in " +
+           std::string(key->holder);
+  const std::string field(cause.after->field.empty() ? "the retention" : cause.after->field);
+  return "to keep them, set " + field + " to " + value;
+}
+
+std::string how_to_keep(const LossCause& cause, std::string_view writer) {
+  switch (cause.kind) {
+    case LossCause::Kind::retention:
+      return how_to_keep_retention(cause, writer);
+    case LossCause::Kind::unseen_blocks:
+      return "check that no tenant gets a shorter retention";
+    case LossCause::Kind::volume:
+      return "keep the volume, or copy its blocks to the new place first";
+    case LossCause::Kind::bundled_store:
+      return "move the blocks to an object store outside the release first, or annotate MinIO's "
+             "claim with helm.sh/resource-policy: keep";
+    case LossCause::Kind::multitenancy:
+      return cause.after->is_on()
+                 ? "query older traces with the header X-Scope-OrgID: single-tenant"
+                 : "keep multitenancy on until the stored traces have expired";
+    default:
+      return "keep the old place, or copy the blocks to the new one first";
+  }
+}
+
+std::string who_loses_unnamed(std::span<const LossCause> causes) {
+  std::vector<LossCause> shown;
+  std::ranges::copy_if(causes, std::back_inserter(shown),
+                       [](const LossCause& cause) { return !cause.hidden.tenant; });
+  if (shown.empty()) return "some tenants";
+  return who_loses(shown) + (shown.size() < causes.size() ? ", and others" : "");
+}
+
+std::string what_hidden_retention_does(std::span<const LossCause> causes) {
+  const LossCause& cause = causes.front();
+  const std::string text = who_loses_unnamed(causes) + ": retention ";
+  if (!cause.is_certain()) return text + "changes";
+  const bool shows_value = std::ranges::all_of(causes, [&](const LossCause& other) {
+    return !other.hidden.after && other.after->is_same(*cause.after);
+  });
+  return text + "gets shorter; " +
+         (shows_value ? "traces older than " + retention_text(*cause.after) : "older traces") +
+         " are deleted";
+}
+
+}  // namespace
+
+std::string new_value_of(const LossCause& cause) {
+  const Setting& after = *cause.after;
+  if (cause.kind == LossCause::Kind::retention && after.is_known()) return retention_text(after);
+  if (!after.is_known()) return "unknown";
+  if (cause.kind == LossCause::Kind::multitenancy)
+    return after.is_on() ? "multitenant" : "single-tenant";
+  if (cause.kind == LossCause::Kind::bundled_store) return "no-minio";
+  if (cause.kind == LossCause::Kind::volume && after.text.empty()) return "no-volume";
+  return "storage-" + short_digest(std::string(after.field) + after.text);
+}
+
+Diagnostic describe_loss(std::span<const LossCause> causes, std::string_view writer) {
+  const LossCause& cause = causes.front();
+  const bool is_certain = cause.is_certain();
+  std::string message = cause.kind == LossCause::Kind::retention ? what_retention_does(causes)
+                                                                 : what_storage_does(cause);
+  if (!is_certain) message.append("; traces may be lost: ").append(cause.missing);
+  Diagnostic what = diagnostic(is_certain ? code::change_loses_traces : code::change_not_known, {},
+                               std::move(message), how_to_keep(cause, writer));
+  what.from_policy = true;
+  return what;
+}
+
+// What is missing may name a variable of the fetched file, so it is not said.
+Diagnostic describe_hidden_loss(std::span<const LossCause> causes) {
+  const LossCause& cause = causes.front();
+  const bool is_retention = cause.kind == LossCause::Kind::retention;
+  std::string message =
+      is_retention ? what_hidden_retention_does(causes) : what_storage_does(cause);
+  if (!cause.is_certain()) message += "; traces may be lost";
+  Diagnostic what = diagnostic(
+      cause.is_certain() ? code::change_loses_traces : code::change_not_known, {},
+      std::move(message),
+      is_retention ? "keep the stored retention, which tempo-admission check --base shows"
+                   : how_to_keep(cause, {}));
+  what.from_policy = true;
+  return what;
+}
+
+Diagnostic describe_secret_retention(const LossCause& cause) {
+  const bool is_certain = cause.is_certain();
+  Diagnostic what = diagnostic(
+      is_certain ? code::change_loses_traces : code::change_not_known, {},
+      is_certain ? "a retention gets shorter; older traces are deleted"
+                 : "a retention may get shorter; traces may be lost: " + std::string(cause.missing),
+      "keep the old retention; its value is not shown, because it may be in a Secret");
+  what.from_policy = true;
+  return what;
+}
+
+}  // namespace tempo_admission::policy

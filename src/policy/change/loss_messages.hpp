@@ -1,0 +1,26 @@
+// Says who loses what, and how to keep it.
+#pragma once
+
+#include <span>
+#include <string>
+#include <string_view>
+#include "policy/change/loss_causes.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+
+namespace tempo_admission::policy {
+
+// Names the value after the change, for a suppression that confirms exactly this cause: "2d". The
+// address of a store is only named by a digest, because no output repeats the strings of a file.
+[[nodiscard]] std::string new_value_of(const LossCause& cause);
+
+// One finding for causes that differ only in their tenants; there must be one at least. `writer` is
+// that of the Change.
+[[nodiscard]] Diagnostic describe_loss(std::span<const LossCause> causes, std::string_view writer);
+
+// The same for causes of which something is hidden. It shows only the rest.
+[[nodiscard]] Diagnostic describe_hidden_loss(std::span<const LossCause> causes);
+
+// The same for a retention that is in a Secret: it names no tenant and no duration.
+[[nodiscard]] Diagnostic describe_secret_retention(const LossCause& cause);
+
+}  // namespace tempo_admission::policy
