@@ -18,7 +18,7 @@
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/policy/policy.hpp"
-#include "tempo_admission/provision/world.hpp"
+#include "tempo_admission/provision/dependencies.hpp"
 #include "tempo_admission/server/options.hpp"
 #include "tempo_admission/tempo/version.hpp"
 

@@ -150,7 +150,7 @@ bool reads_no_tenants(const Installed& one) {
 void add_config_of_search(Installed& one) {
   const discovery::Installation& found = one.installation;
   if (one.setup.containers.empty())
-    for (const discovery::Reader& reader : found.readers)
+    for (const discovery::WorkloadContainer& reader : found.readers)
       one.setup.containers.push_back(reader.process);
   if (found.config.empty() || one.setup.text(TextFormat::config) != nullptr) return;
   one.add({.bytes = found.config, .is_secret = found.is_config_secret}, {});

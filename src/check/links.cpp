@@ -13,10 +13,10 @@ namespace tempo_admission::check {
 namespace {
 
 // The places of the renders whose values alone say how Tempo runs.
-std::set<std::string> renders_known_by_values(const Frontages& of_releases) {
+std::set<std::string> renders_known_by_values(const ServicesByRelease& of_releases) {
   std::set<std::string> renders;
-  for (const auto& [release, frontage] : of_releases)
-    if (release->is_rendered && !release->frontage.is_output && frontage.is_known)
+  for (const auto& [release, exposed] : of_releases)
+    if (release->is_rendered && !release->exposed.is_output && exposed.is_known)
       renders.insert(release->render);
   return renders;
 }
@@ -26,18 +26,18 @@ std::set<std::string> renders_known_by_values(const Frontages& of_releases) {
 bool counts_as_neighbour(const discovery::Installation& one,
                          const std::set<std::string>& known_by_values) {
   if (one.render.empty()) return true;
-  if (known_by_values.contains(one.render)) return !one.frontage.is_output;
+  if (known_by_values.contains(one.render)) return !one.exposed.is_output;
   return !one.is_rendered;
 }
 
-std::vector<discovery::Frontage> chosen_frontages(
-    std::span<const discovery::Installation> installations, const Frontages& of_releases) {
+std::vector<discovery::ExposedServices> chosen_services(
+    std::span<const discovery::Installation> installations, const ServicesByRelease& of_releases) {
   const std::set<std::string> known_by_values = renders_known_by_values(of_releases);
-  std::vector<discovery::Frontage> chosen;
+  std::vector<discovery::ExposedServices> chosen;
   for (const discovery::Installation& one : installations) {
     if (!counts_as_neighbour(one, known_by_values)) continue;
     if (!one.release)
-      chosen.push_back(one.frontage);
+      chosen.push_back(one.exposed);
     else if (const auto made = of_releases.find(&one); made != of_releases.end())
       chosen.push_back(made->second);
   }
@@ -46,9 +46,9 @@ std::vector<discovery::Frontage> chosen_frontages(
 
 }  // namespace
 
-std::vector<discovery::Link> links_in(const Neighbourhood& all) {
-  return discovery::links_between(chosen_frontages(all.installations, all.of_releases),
-                                  all.surroundings);
+std::vector<discovery::Link> links_in(const LinkSources& all) {
+  return discovery::links_between(chosen_services(all.installations, all.of_releases),
+                                  all.external_references);
 }
 
 }  // namespace tempo_admission::check

@@ -179,7 +179,7 @@ Plan Planner::plan(std::vector<std::string_view> files, const discovery::ReadFil
   for (const Installation& one : plan.installations)
     if (!one.release) list_installation(one, one.gaps, namespace_name_, plan.report);
   plan.wanted = std::move(survey.wanted);
-  plan.surroundings = std::move(survey.surroundings);
+  plan.surroundings = std::move(survey.external_references);
   list_unread(survey.unread, plan);
   return plan;
 }

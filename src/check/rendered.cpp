@@ -35,11 +35,11 @@ constexpr int max_render_rounds = 3;
 void move_to_render(const Render& render, Installation& one) {
   one.place = render.place;
   one.render = render.place.text();
-  discovery::Frontage& frontage = one.frontage;
-  frontage.is_output = true;
-  frontage.place.file = render.place.file;
-  frontage.place.line = render.place.line;
-  for (discovery::Door& door : frontage.doors) door.place = frontage.place;
+  discovery::ExposedServices& exposed = one.exposed;
+  exposed.is_output = true;
+  exposed.place.file = render.place.file;
+  exposed.place.line = render.place.line;
+  for (discovery::ServiceEndpoint& endpoint : exposed.endpoints) endpoint.place = exposed.place;
 }
 
 class RenderedSurvey {
@@ -78,7 +78,7 @@ class RenderedSurvey {
         if (added) continue;
         for (const std::size_t number : renders[i].installations)
           survey_.installations[number].gaps.push_back(
-              {{}, "not rendered: " + added.error().message, Lack::file});
+              {{}, "not rendered: " + added.error().message, GapKind::file});
       }
     }
     remove_replaced();
@@ -131,7 +131,7 @@ class RenderedSurvey {
   void keep_variable_gaps(Render& render) const {
     for (const std::size_t number : render.installations)
       for (const Gap& gap : survey_.installations[number].gaps)
-        if (gap.lack == Lack::variable) render.gaps.push_back(gap);
+        if (gap.kind == GapKind::variable) render.gaps.push_back(gap);
   }
 
   // What the output has is listed where the user has declared it.
@@ -142,9 +142,9 @@ class RenderedSurvey {
       survey_.installations[number].render = render.place.text();
     // A flag in the output may give a ring its label, and a Prometheus there may be written to.
     // Clients are judged where they are written.
-    for (const discovery::Mention& mention : inner.surroundings.mentions)
-      if (mention.use >= discovery::Use::ring_flag)
-        survey_.surroundings.mentions.push_back(mention);
+    for (const discovery::AddressReference& reference : inner.external_references.mentions)
+      if (reference.use >= discovery::AddressUse::ring_flag)
+        survey_.external_references.mentions.push_back(reference);
     made_.covered.insert(render.covered.begin(), render.covered.end());
     for (Render& next : inner.renders) {
       for (std::size_t& number : next.installations) number += survey_.installations.size();

@@ -77,17 +77,18 @@ std::string file_of_text(std::string name) {
   return name.replace(name.rfind(':'), 1, "/");
 }
 
-discovery::Frontage with_stored_files(discovery::Frontage frontage) {
-  frontage.place.file = file_of_text(frontage.place.file);
-  for (discovery::Door& door : frontage.doors) door.place = frontage.place;
-  for (discovery::Mention& own : frontage.addresses) own.place.file = file_of_text(own.place.file);
-  return frontage;
+discovery::ExposedServices with_stored_files(discovery::ExposedServices exposed) {
+  exposed.place.file = file_of_text(exposed.place.file);
+  for (discovery::ServiceEndpoint& endpoint : exposed.endpoints) endpoint.place = exposed.place;
+  for (discovery::AddressReference& own : exposed.addresses)
+    own.place.file = file_of_text(own.place.file);
+  return exposed;
 }
 
-void add_stored_mentions(const discovery::Surroundings& of_namespace,
-                         discovery::Surroundings& all) {
-  for (const discovery::Mention& mention : of_namespace.mentions)
-    all.mentions.emplace_back(mention).place.file = file_of_text(mention.place.file);
+void add_stored_addresses(const discovery::ExternalReferences& of_namespace,
+                          discovery::ExternalReferences& all) {
+  for (const discovery::AddressReference& reference : of_namespace.mentions)
+    all.mentions.emplace_back(reference).place.file = file_of_text(reference.place.file);
 }
 
 // By its image or by a label. Annotations such as "prometheus.io/scrape" do not count.
@@ -96,12 +97,13 @@ bool may_be_prometheus(std::string_view json) {
 }
 
 // A Prometheus and its Services are not kept or judged, but Tempo may write to them.
-void add_write_targets(const NamedText& object, discovery::Surroundings& all) {
+void add_write_targets(const NamedText& object, discovery::ExternalReferences& all) {
   const auto facts = look_at(object, {}, discovery::Chosen::by_name);
   if (!facts) return;
-  std::ranges::copy_if(
-      facts->mentions, std::back_inserter(all.mentions),
-      [](const discovery::Mention& one) { return one.use >= discovery::Use::service; });
+  std::ranges::copy_if(facts->references, std::back_inserter(all.mentions),
+                       [](const discovery::AddressReference& one) {
+                         return one.use >= discovery::AddressUse::service;
+                       });
 }
 
 // A file that a container reads may be in a Secret, or in no object.
@@ -199,7 +201,7 @@ Result<void> StoredObjects::add(const StoredKind& kind, std::string_view json) {
   ++stored_.report.objects;
   const Item item{kind, json, stored_request(kind, kube::Object(*value))};
   if (kind.kind != "ConfigMap" && may_be_prometheus(json))
-    add_write_targets({item.file(), item.manifest()}, surroundings_);
+    add_write_targets({item.file(), item.manifest()}, external_references_);
   if (kind.kind == "ConfigMap")
     add_config_map(item);
   else if (kind.kind == "Service")
@@ -342,12 +344,12 @@ void StoredObjects::judge_namespace(Namespace objects) {
   Manifests manifests;
   for (const auto& [file, kept] : objects) manifests.emplace(text_name(file), kept.manifest);
   const auto survey = survey_of(manifests);
-  add_stored_mentions(survey.surroundings, surroundings_);
+  add_stored_addresses(survey.external_references, external_references_);
   std::vector<const discovery::Installation*> installations;
   for (const discovery::Installation& one : survey.installations) {
     if (one.release) continue;
     installations.push_back(&one);
-    frontages_.push_back(with_stored_files(one.frontage));
+    exposed_services_.push_back(with_stored_files(one.exposed));
     if (options_.wants_parts) stored_.parts.push_back({one});
     stored_.report.installations.push_back({{file_of_text(one.place.file), one.place.line},
                                             one.tool,
@@ -377,8 +379,9 @@ void StoredObjects::judge_neighbours() {
   for (CheckResult& result : stored_.report.results) results.emplace(result.file, &result);
   const policy::FindingCollector collector(policy_.model(), options_.now);
   std::set<std::pair<std::string, std::string>> said;  // installations may share an object
-  for (const discovery::Link& link : discovery::links_between(frontages_, surroundings_)) {
-    const auto result = results.find(link.mention.place.file);
+  for (const discovery::Link& link :
+       discovery::links_between(exposed_services_, external_references_)) {
+    const auto result = results.find(link.reference.place.file);
     if (result == results.end()) continue;
     for (Diagnostic& what : mismatches_of(link))
       if (said.emplace(result->first, what.message).second)

@@ -2,8 +2,8 @@ add_room(discovery
   SOURCES
     examine.cpp
     file_groups.cpp
+    installations/draft.cpp
     installations/environments.cpp
-    installations/found.cpp
     installations/leftovers.cpp
     installations/mounted_limits.cpp
     installations/readers.cpp
@@ -14,8 +14,8 @@ add_room(discovery
     installations/tool_runs.cpp
     installations/unmounted_files.cpp
     layers.cpp
-    links/doors.cpp
     links/links.cpp
+    links/service_endpoints.cpp
     links/write_targets.cpp
     survey.cpp
     text/documents.cpp
@@ -26,12 +26,12 @@ add_room(discovery
     text/shell.cpp
     text/trees.cpp
     text/variables.cpp
+    tools/client_addresses.cpp
     tools/commands.cpp
     tools/compose.cpp
     tools/deployments.cpp
     tools/kustomize.cpp
     tools/local_charts.cpp
-    tools/mentions.cpp
     tools/prometheus.cpp
     tools/references.cpp
     tools/stores.cpp

@@ -13,8 +13,8 @@
 #include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
 #include "discovery/text/trees.hpp"
+#include "discovery/tools/client_addresses.hpp"
 #include "discovery/tools/deployments.hpp"
-#include "discovery/tools/mentions.hpp"
 #include "discovery/tools/prometheus.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"
@@ -338,7 +338,7 @@ FileFacts examine(const FileText& file) {
     add_documents(*parsed, file, facts);
   else
     facts.content = content_of_unparsed(file, parsed.error());
-  facts.mentions = mentions_in(name, documents);
+  facts.references = addresses_in(name, documents);
   facts.has_variables = has_any_word(file.text, {"${"});
   if (!is_filled_in(file, facts)) return facts;
   const bool is_tempos =

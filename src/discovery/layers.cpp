@@ -256,8 +256,8 @@ class LayerReader {
     if (mapping.kind != NodeKind::mapping) return;
     if (!merged_.values.ignored_document)
       merged_.values.ignored_document = texts_.ignored_document(mapping);
-    if (mentions(mapping, {"ENC[AES"}))
-      merged_.gaps.push_back({documents_.place(mapping), encrypted, Lack::variable, "ENC["});
+    if (references(mapping, {"ENC[AES"}))
+      merged_.gaps.push_back({documents_.place(mapping), encrypted, GapKind::variable, "ENC["});
     if (layer.variables) fill(mapping, layer, drops_quotes);
     if (!layer.is_patch) return layers_.push_back(std::move(mapping));
     const Value lower = helm::merge(std::exchange(layers_, {}));
@@ -303,7 +303,7 @@ class LayerReader {
       if (!unknown_.contains(variable)) continue;
       Gap& gap = merged_.gaps.emplace_back(variable_gap(documents_.place(value), variable));
       if (key.find(variable) == std::string_view::npos) gap.only_value = joined(path_, ".");
-      if (key == "tag") gap.lack = Lack::patch;  // it decides which Tempo runs
+      if (key == "tag") gap.kind = GapKind::patch;  // it decides which Tempo runs
     }
     for (const Value& item : value.items) note_unknown(item, {});
     for (const Member& member : value.members) {

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "discovery/installations/draft.hpp"
 #include "discovery/installations/environments.hpp"
-#include "discovery/installations/found.hpp"
 #include "discovery/installations/leftovers.hpp"
 #include "discovery/installations/mounted_limits.hpp"
 #include "discovery/installations/scopes.hpp"
@@ -41,7 +41,7 @@ namespace {
 std::map<std::string, const Entry*> generated_files(const Repository& repository) {
   std::map<std::string, const Entry*> files;
   for (const FileFacts& facts : repository.facts)
-    for (const Store& store : facts.declared.stores)
+    for (const ConfigObject& store : facts.declared.stores)
       for (const Entry& entry : store.entries) files[repository.source_of(entry)] = &entry;
   return files;
 }
@@ -74,7 +74,7 @@ bool is_for_other_chart(const FileFacts& facts, const Repository& repository) {
 }
 
 Gap template_gap(const std::string& file) {
-  return {.place = {file}, .reason = "is a template; render it first", .lack = Lack::file};
+  return {.place = {file}, .reason = "is a template; render it first", .kind = GapKind::file};
 }
 
 // Those that show by themselves that they are Tempo's are among the lone files.
@@ -95,7 +95,7 @@ void doubt_lone_values(std::span<const Gap> unread, Repository& repository, Inst
   lone.gaps.push_back(
       {.place = lone.place,
        .reason = "no Helm release refers to this file; it may be used with " + user->place.file,
-       .lack = user->is_of_unknown_chart ? Lack::patch : Lack::values});
+       .kind = user->is_of_unknown_chart ? GapKind::patch : GapKind::values});
 }
 
 // A declaration that kustomize makes a ConfigMap of is not the values of a chart.
@@ -105,7 +105,7 @@ bool is_declaration(const FileFacts& facts, const Entry* generated) {
 }
 
 void add_lone_files(const Repository& repository, const std::set<std::string>& used,
-                    std::vector<Found>& found, std::vector<Gap>& unread) {
+                    std::vector<InstallationDraft>& found, std::vector<Gap>& unread) {
   const auto generated = generated_files(repository);
   for (const FileFacts& facts : repository.facts) {
     const Content kind = facts.content;
@@ -116,7 +116,8 @@ void add_lone_files(const Repository& repository, const std::set<std::string>& u
     if (kind == Content::unrendered)
       unread.push_back(template_gap(facts.file));
     else if (kind == Content::unreadable)
-      unread.push_back({.place = {facts.file}, .reason = "is not valid YAML", .lack = Lack::file});
+      unread.push_back(
+          {.place = {facts.file}, .reason = "is not valid YAML", .kind = GapKind::file});
     else if (is_for_other_chart(facts, repository))
       unread.push_back(unknown_chart_gap({facts.file}));
     else
@@ -125,10 +126,10 @@ void add_lone_files(const Repository& repository, const std::set<std::string>& u
 }
 
 // The files that Tempo's releases are made of, and the declarations of tenants.
-std::set<std::string> files_taken_by(const std::vector<Found>& found,
+std::set<std::string> files_taken_by(const std::vector<InstallationDraft>& found,
                                      const Repository& repository) {
   std::set<std::string> files;
-  for (const Found& one : found) {
+  for (const InstallationDraft& one : found) {
     if (!one.is_tempos || !one.installation.release) continue;
     files.insert(one.installation.place.file);
     if (one.installation.recipe) files.insert(one.installation.recipe->place.file);
@@ -218,8 +219,8 @@ Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> fi
   Repository repository(facts, std::move(files), documents);
   const Scopes scopes(repository);
   std::set<std::string> used;
-  std::vector<Found> found = releases_in(scopes, repository, used);
-  for (Found& one : found) {
+  std::vector<InstallationDraft> found = releases_in(scopes, repository, used);
+  for (InstallationDraft& one : found) {
     add_data_of_stores(one, scopes, repository);
     if (one.is_tempos) note_stray_values(one.installation, repository);
   }
@@ -231,7 +232,7 @@ Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> fi
   add_lone_files(repository, used, found, result.unread);
   pair_unmounted_files(found, documents);
   add_templates_of_releases(repository, result.unread);
-  for (Found& one : found)
+  for (InstallationDraft& one : found)
     if (one.scope == nullptr && one.installation.release &&
         repository.facts_of(one.installation.place.file).corrections.empty())
       doubt_lone_values(result.unread, repository, one.installation);
@@ -270,14 +271,14 @@ NamedValues survey_values(std::span<const std::string> files, Documents& documen
   Repository repository(facts, {files.begin(), files.end()}, documents);
   const Scopes scopes(repository);
   std::set<std::string> used;
-  std::vector<Found> found = releases_in(scopes, repository, used);
+  std::vector<InstallationDraft> found = releases_in(scopes, repository, used);
   // Values may have anything, also what looks like a release of another chart.
-  std::erase_if(found, [&](const Found& one) {
+  std::erase_if(found, [&](const InstallationDraft& one) {
     const Value* last = documents.find({one.installation.place.file});
     return !one.is_tempos && last != nullptr && !is_object(*last);
   });
   used = scopes.built_files();
-  for (Found& one : found) {
+  for (InstallationDraft& one : found) {
     one.installation.needs_rendering = false;
     if (!std::exchange(one.is_tempos, true)) one.installation.gaps.clear();
     used.insert(one.installation.place.file);
@@ -286,14 +287,14 @@ NamedValues survey_values(std::span<const std::string> files, Documents& documen
   }
   NamedValues named;
   if (auto layers = other_layers(files, used, documents, named.failures); !layers.empty()) {
-    Found others{
+    InstallationDraft others{
         {.place = {layers.front().address.file}, .tool = Tool::values, .release = Release()}};
     others.installation.release->layers = std::move(layers);
     found.insert(found.begin(), std::move(others));
   }
   std::vector<Gap> unread;
   finish(found, repository, unread);
-  for (Found& one : found) named.installations.push_back(std::move(one.installation));
+  for (InstallationDraft& one : found) named.installations.push_back(std::move(one.installation));
   add_mounted_limits(named.installations, documents);
   return named;
 }

@@ -52,7 +52,7 @@ std::string_view last_key_of(std::string_view path) {
 
 // A missing file or a variable shows where it matters.
 bool may_decide(const Gap& gap, std::string_view field) {
-  if (gap.lack == Lack::file || gap.lack == Lack::variable) return false;
+  if (gap.kind == GapKind::file || gap.kind == GapKind::variable) return false;
   const std::string_view path = gap.only_value;
   const std::string_view key = last_key_of(path);
   if (path.empty() || is_one_of(key, keys_of_everything) || path.find("extraArgs") != path.npos)

@@ -7,8 +7,8 @@
 #include "provision/admin_objects.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/client/http_client.hpp"
+#include "tempo_admission/provision/dependencies.hpp"
 #include "tempo_admission/provision/outcome.hpp"
-#include "tempo_admission/provision/world.hpp"
 
 namespace tempo_admission::provision {
 

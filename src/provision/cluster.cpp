@@ -15,8 +15,8 @@
 #include "tempo_admission/base/text_buffer.hpp"
 #include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/crypto/digest.hpp"
+#include "tempo_admission/provision/dependencies.hpp"
 #include "tempo_admission/provision/outcome.hpp"
-#include "tempo_admission/provision/world.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
 
 namespace tempo_admission::provision {

@@ -19,8 +19,8 @@
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/stored_declaration.hpp"
+#include "tempo_admission/provision/dependencies.hpp"
 #include "tempo_admission/provision/outcome.hpp"
-#include "tempo_admission/provision/world.hpp"
 
 namespace tempo_admission::provision {
 namespace {
@@ -44,17 +44,18 @@ Problem why_blocked(const Step& step) {
 // that waits for another, and reading back. So one object's failure never holds up the others.
 class Run {
  public:
-  Run(const Settings& settings, const policy::Policy& policy, const World& world, Purpose purpose)
+  Run(const Settings& settings, const policy::Policy& policy, const Dependencies& dependencies,
+      Purpose purpose)
       : settings_(settings),
         policy_(policy),
-        world_(world),
+        dependencies_(dependencies),
         purpose_(purpose),
-        cluster_(world.kubernetes, settings),
-        admin_(world.admin_api) {}
+        cluster_(dependencies.kubernetes, settings),
+        admin_(dependencies.admin_api) {}
 
   Outcome finish() && {
     auto pause = first_pause;
-    while (round() && world_.pause(pause)) pause = std::min(2 * pause, longest_pause);
+    while (round() && dependencies_.pause(pause)) pause = std::min(2 * pause, longest_pause);
     // The causes come last, where a reader of the log looks first.
     outcome_.problems.insert(outcome_.problems.begin(), blocked_.begin(), blocked_.end());
     // The deadline may end a round that only tried again. What the round before found still holds.
@@ -83,7 +84,7 @@ class Run {
     unread_ = plan ? std::nullopt : std::optional(plan.error());
     if (!plan) {
       const bool goes_on = may_retry(plan.error().message, plan.error());
-      if (goes_on) world_.waiting(plan.error());
+      if (goes_on) dependencies_.waiting(plan.error());
       return goes_on;
     }
     outcome_.undeclared = std::move(plan->undeclared);
@@ -118,7 +119,7 @@ class Run {
   }
 
   Result<Changes, Problem> survey() const {
-    const Surveyor surveyor{settings_, cluster_, admin_, world_.now(), valueless_};
+    const Surveyor surveyor{settings_, cluster_, admin_, dependencies_.now(), valueless_};
     if (is_only_forbidden_) return survey_forbidden(surveyor);
     if (!refusal_.empty()) return with_refusal(surveyor.revocations(declared_));
     if (settings_.backend == Backend::gateway && applies())
@@ -150,7 +151,7 @@ class Run {
   void check(const StoredConfigMap& config_map) {
     kube::JsonReader reader;
     const kube::Object object(reader.read({config_map.json}).value_or(kube::JsonValue()));
-    auto stored = policy::read_stored_declaration(policy_, object, world_.now());
+    auto stored = policy::read_stored_declaration(policy_, object, dependencies_.now());
     version_ = config_map.version;
     refusal_ = stored.objects ? "" : stored.objects.error().message;
     if (settings_.only_revokes) refusal_ = "the policy could not be loaded";
@@ -172,18 +173,18 @@ class Run {
       outcome_.problems.push_back(*given_up);
       return false;
     }
-    if (!step.waits_for.empty() || !world_.pause({})) {
+    if (!step.waits_for.empty() || !dependencies_.pause({})) {
       blocked_.push_back(why_blocked(step));
       blocked_.back().is_tolerable = !step.may_restrict();
       return false;
     }
     for (const Action& action : step.actions)
       if (action.verb == "revoke" || action.verb == "deactivate")
-        world_.announce(action, outcome_.hash);
+        dependencies_.announce(action, outcome_.hash);
     const auto written = carry_out(step.write, cluster_, admin_);
     for (Action action : step.actions) {
       action.detail += written.value_or("");
-      world_.audit(action, outcome_.hash, written ? nullptr : &written.error());
+      dependencies_.audit(action, outcome_.hash, written ? nullptr : &written.error());
     }
     Problem problem = written ? not_read_back(step) : written.error();
     problem.is_tolerable = !step.may_restrict();
@@ -199,7 +200,7 @@ class Run {
 
   const Settings& settings_;
   const policy::Policy& policy_;
-  const World& world_;
+  const Dependencies& dependencies_;
   Purpose purpose_;
   Cluster cluster_;
   AdminApi admin_;
@@ -217,13 +218,14 @@ class Run {
 
 }  // namespace
 
-Outcome plan(const Settings& settings, const policy::Policy& policy, const World& world,
-             const Proposal* proposal) {
-  return Run(settings, policy, world, proposal).finish();
+Outcome plan(const Settings& settings, const policy::Policy& policy,
+             const Dependencies& dependencies, const Proposal* proposal) {
+  return Run(settings, policy, dependencies, proposal).finish();
 }
 
-Outcome apply(const Settings& settings, const policy::Policy& policy, const World& world) {
-  return Run(settings, policy, world, Applying{}).finish();
+Outcome apply(const Settings& settings, const policy::Policy& policy,
+              const Dependencies& dependencies) {
+  return Run(settings, policy, dependencies, Applying{}).finish();
 }
 
 }  // namespace tempo_admission::provision

@@ -12,8 +12,8 @@
 #include "provision/plan.hpp"
 #include "provision/secret.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/provision/dependencies.hpp"
 #include "tempo_admission/provision/outcome.hpp"
-#include "tempo_admission/provision/world.hpp"
 #include "tempo_admission/tempo/declared_objects.hpp"
 
 namespace tempo_admission::provision {

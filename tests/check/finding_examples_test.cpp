@@ -133,8 +133,8 @@ std::string codes_found(const FindingExample& example) {
   if (!run.failures.empty()) return run.failures.front();
   CheckReport report = run.report;
   const auto links = links_in({.installations = installations.survey().installations,
-                               .surroundings = installations.survey().surroundings,
-                               .of_releases = run.frontages});
+                               .external_references = installations.survey().external_references,
+                               .of_releases = run.exposed_services});
   for (CheckResult& result : check_links(loaded->policy, how, links).results)
     report.results.push_back(std::move(result));
   std::string codes;

@@ -19,9 +19,9 @@
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/crypto/digest.hpp"
+#include "tempo_admission/provision/dependencies.hpp"
 #include "tempo_admission/provision/outcome.hpp"
 #include "tempo_admission/provision/provision.hpp"
-#include "tempo_admission/provision/world.hpp"
 
 namespace tempo_admission::provision::interleaving_test {
 namespace {
@@ -89,11 +89,11 @@ class SteppedRun {
   struct Killed {};
 
   void run(Servers& servers) {
-    World world = servers.world();
-    world.kubernetes = stepped(world.kubernetes);
-    world.admin_api = stepped(world.admin_api);
+    Dependencies dependencies = servers.dependencies();
+    dependencies.kubernetes = stepped(dependencies.kubernetes);
+    dependencies.admin_api = stepped(dependencies.admin_api);
     try {
-      (void)apply(servers.settings, built_in_policy(), world);
+      (void)apply(servers.settings, built_in_policy(), dependencies);
     } catch (const Killed&) {
     }
     has_ended_ = true;
@@ -157,7 +157,7 @@ class History {
   }
 
   void expect_next_run_to_end_right() {
-    const Outcome outcome = apply(servers_.settings, built_in_policy(), servers_.world());
+    const Outcome outcome = apply(servers_.settings, built_in_policy(), servers_.dependencies());
     watch_values();
     std::set<std::string> reported;
     for (const Problem& problem : outcome.problems) reported.insert(problem.subject.name);
@@ -169,7 +169,7 @@ class History {
     for (const auto& [value, life] : lives_) EXPECT_EQ(servers_.log.find(value), std::string::npos);
 
     const int writes = servers_.writes;
-    (void)apply(servers_.settings, built_in_policy(), servers_.world());
+    (void)apply(servers_.settings, built_in_policy(), servers_.dependencies());
     EXPECT_EQ(servers_.writes, writes);
   }
 

@@ -14,7 +14,7 @@
 
 #include "servers.hpp"
 #include "tempo_admission/crypto/digest.hpp"
-#include "tempo_admission/provision/world.hpp"
+#include "tempo_admission/provision/dependencies.hpp"
 
 namespace tempo_admission::provision::provision_test {
 namespace {
@@ -49,7 +49,7 @@ std::vector<std::string> run(Servers& servers, const std::string& text,
                              const policy::Policy& policy = built_in_policy()) {
   servers.declare(text);
   std::vector<std::string> problems;
-  for (const Problem& problem : apply(servers.settings, policy, servers.world()).problems)
+  for (const Problem& problem : apply(servers.settings, policy, servers.dependencies()).problems)
     problems.push_back(problem.subject.text() + ": " + problem.message);
   return problems;
 }
@@ -62,14 +62,14 @@ INSTANTIATE_TEST_SUITE_P(Backends, EitherBackend,
 
 TEST_P(EitherBackend, APlanWritesNothing) {
   servers.declare(declaration());
-  const Outcome outcome = plan(servers.settings, built_in_policy(), servers.world());
+  const Outcome outcome = plan(servers.settings, built_in_policy(), servers.dependencies());
   EXPECT_EQ(outcome.actions.back().verb, "issue");
   EXPECT_EQ(servers.writes, 0);
 }
 
 Outcome plan_for(Servers& servers, const std::string& text) {
   const Proposal proposal{{{"tempo-admission.io/tenants", "true"}}, {}, {{"tenants.yaml", text}}};
-  return plan(servers.settings, built_in_policy(), servers.world(), &proposal);
+  return plan(servers.settings, built_in_policy(), servers.dependencies(), &proposal);
 }
 
 TEST_P(EitherBackend, AProposalIsPlannedAsIfItWereStored) {
@@ -80,7 +80,7 @@ TEST_P(EitherBackend, AProposalIsPlannedAsIfItWereStored) {
     const Outcome proposed = plan_for(servers, text);
     EXPECT_EQ(servers.writes, writes);
     servers.declare(text);
-    const Outcome stored = plan(servers.settings, built_in_policy(), servers.world());
+    const Outcome stored = plan(servers.settings, built_in_policy(), servers.dependencies());
     const auto summary = [](const Outcome& outcome) {
       std::string lines = outcome.hash;
       for (const Action& action : outcome.actions) lines += action.verb + action.subject.text();
@@ -187,12 +187,12 @@ TEST(Gateway, APasswordNeverPassesToAnotherTenantEvenIfItHasNotWorkedYet) {
   for (const bool has_worked : {true, false}) {
     Servers servers(Backend::gateway);
     servers.declare(declaration());
-    World world = servers.world();
-    world.kubernetes = [&](const client::Request& request) {
+    Dependencies dependencies = servers.dependencies();
+    dependencies.kubernetes = [&](const client::Request& request) {
       const bool is_cut = !has_worked && servers.stored.contains(token_secret);
       return is_cut ? client::Response{403} : servers.kubernetes(request);
     };
-    (void)apply(servers.settings, built_in_policy(), world);
+    (void)apply(servers.settings, built_in_policy(), dependencies);
     const std::string first = servers.value_in(token_secret, "password");
     ASSERT_NE(first, "");
     EXPECT_THAT(run(servers, declaration("realms: [{tenant: team-b}], scopes: [traces:read]")),
@@ -254,15 +254,15 @@ TEST_P(EitherBackend, ADeclarationThatNoRuleJudgesStillRevokes) {
 }
 
 TEST_P(EitherBackend, OnlyAProblemThatLeavesNobodyTooMuchAccessIsTolerable) {
-  const auto tolerable_after = [&](const std::string& text, const World& world) {
+  const auto tolerable_after = [&](const std::string& text, const Dependencies& dependencies) {
     servers.declare(text);
-    return apply(servers.settings, built_in_policy(), world).problems.at(0).is_tolerable;
+    return apply(servers.settings, built_in_policy(), dependencies).problems.at(0).is_tolerable;
   };
   run(servers, declaration());
   servers.stored.erase(token_secret);
-  EXPECT_TRUE(tolerable_after(declaration(), servers.world()));
-  EXPECT_FALSE(tolerable_after(declaration(reads_a, "colour: red"), servers.world()));
-  World reading = servers.world();
+  EXPECT_TRUE(tolerable_after(declaration(), servers.dependencies()));
+  EXPECT_FALSE(tolerable_after(declaration(reads_a, "colour: red"), servers.dependencies()));
+  Dependencies reading = servers.dependencies();
   for (Send* send : {&reading.kubernetes, &reading.admin_api})
     *send = [real = *send](const client::Request& request) {
       return request.method == "GET" ? real(request) : client::Response{403};
@@ -293,16 +293,16 @@ TEST(Gateway, ARevocationIsAnnouncedAndRecordedBeforeAnyTokensSecretIsRead) {
   run(servers, declaration());
   std::string renamed = declaration();
   servers.declare(renamed.replace(renamed.find("name: one"), 9, "name: two"));
-  World world = servers.world();
+  Dependencies dependencies = servers.dependencies();
   std::vector<std::string> announced;
-  world.announce = [&](const Action& action, const std::string&) {
+  dependencies.announce = [&](const Action& action, const std::string&) {
     announced.push_back(action.subject.name + (works(servers) ? " works" : " is dead"));
   };
-  world.kubernetes = [&](const client::Request& request) {
+  dependencies.kubernetes = [&](const client::Request& request) {
     EXPECT_FALSE(request.target.ends_with("tempo-token-two") && works(servers));
     return servers.kubernetes(request);
   };
-  EXPECT_THAT(apply(servers.settings, built_in_policy(), world).problems, IsEmpty());
+  EXPECT_THAT(apply(servers.settings, built_in_policy(), dependencies).problems, IsEmpty());
   EXPECT_THAT(announced, ElementsAre("one works"));
   EXPECT_EQ(servers.stored[password_file]["metadata"]["annotations"]["tempo-admission.io/revoked"],
             "2030-01-01T00:00:00Z one: not declared\n");
@@ -312,13 +312,13 @@ TEST(Gateway, ADeadlineInTheMiddleOfARetryIsAsTolerableAsWhatWasRetried) {
   for (const std::string& failing : {token_secret, password_file}) {
     Servers servers(Backend::gateway);
     servers.declare(declaration());
-    World world = servers.world();
+    Dependencies dependencies = servers.dependencies();
     bool is_over = false;
-    world.kubernetes = [&](const client::Request& request) {
+    dependencies.kubernetes = [&](const client::Request& request) {
       is_over = is_over || (request.method != "GET" && request.target.starts_with(failing));
       return is_over ? client::Response{504} : servers.kubernetes(request);
     };
-    const Outcome outcome = apply(servers.settings, built_in_policy(), world);
+    const Outcome outcome = apply(servers.settings, built_in_policy(), dependencies);
     EXPECT_FALSE(outcome.could_read);
     EXPECT_EQ(std::ranges::all_of(outcome.problems, &Problem::is_tolerable),
               failing == token_secret);

@@ -9,9 +9,9 @@
 #include "servers.hpp"
 #include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/crypto/digest.hpp"
+#include "tempo_admission/provision/dependencies.hpp"
 #include "tempo_admission/provision/outcome.hpp"
 #include "tempo_admission/provision/provision.hpp"
-#include "tempo_admission/provision/world.hpp"
 
 namespace tempo_admission::provision::rotation_test {
 namespace {
@@ -52,7 +52,8 @@ struct Rotation : testing::Test {
   std::vector<std::string> run(const std::string& token) {
     declare(token);
     std::vector<std::string> problems;
-    for (const Problem& each : apply(servers.settings, built_in_policy(), servers.world()).problems)
+    for (const Problem& each :
+         apply(servers.settings, built_in_policy(), servers.dependencies()).problems)
       problems.push_back(each.message);
     return problems;
   }
@@ -88,13 +89,13 @@ TEST_F(Rotation, TheOldValueWorksUntilItsTime) {
 
 TEST_F(Rotation, TheSecretWorksAfterEveryRequest) {
   declare(rotation(2));
-  World world = servers.world();
-  world.kubernetes = [&](const client::Request& request) {
+  Dependencies dependencies = servers.dependencies();
+  dependencies.kubernetes = [&](const client::Request& request) {
     const auto answer = servers.kubernetes(request);
     EXPECT_TRUE(works(held()));
     return answer;
   };
-  EXPECT_THAT(apply(servers.settings, built_in_policy(), world).problems, IsEmpty());
+  EXPECT_THAT(apply(servers.settings, built_in_policy(), dependencies).problems, IsEmpty());
   EXPECT_NE(held(), first);
 }
 

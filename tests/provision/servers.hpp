@@ -13,8 +13,8 @@
 #include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/provision/dependencies.hpp"
 #include "tempo_admission/provision/outcome.hpp"
-#include "tempo_admission/provision/world.hpp"
 
 namespace tempo_admission::provision {
 
@@ -93,7 +93,7 @@ struct Servers {
   }
 
   // A world without delays, whose deadline passes after thirty pauses.
-  World world() {
+  Dependencies dependencies() {
     return {.kubernetes = [this](const client::Request& request) { return kubernetes(request); },
             .admin_api = [this](const client::Request& request) { return admin_api(request); },
             .now = [this] { return now; },

@@ -18,7 +18,7 @@ struct Place {
 };
 
 // What is missing decides which findings still hold.
-enum class Lack : std::uint8_t {
+enum class GapKind : std::uint8_t {
   file,      // a file that Tempo reads; it changes nothing in the others
   values,    // more settings, flags or the version: what seems absent may be there
   variable,  // the same, and the values that hold the variable are not known
@@ -32,7 +32,7 @@ enum class Renderer : std::uint8_t { helm, kustomize, compose };
 struct Gap {
   Place place;
   std::string reason;  // never quotes a value
-  Lack lack = Lack::values;
+  GapKind kind = GapKind::values;
   std::string variable = {};  // as it is written: "${NAME}"
   // Of a file that is not there: its path in the container, and "ConfigMap/NAME/KEY" or a path.
   std::string path = {};

@@ -31,14 +31,14 @@ namespace tempo_admission::check {
                                     const std::vector<NamedText>& texts);
 
 // All that a survey has found, and what the runs of its groups have added.
-struct Neighbourhood {
+struct LinkSources {
   std::span<const discovery::Installation> installations;
-  const discovery::Surroundings& surroundings;
-  const Frontages& of_releases;
+  const discovery::ExternalReferences& external_references;
+  const ServicesByRelease& of_releases;
 };
 
 // The addresses that lead to the installations, and the rings that may meet.
-[[nodiscard]] std::vector<discovery::Link> links_in(const Neighbourhood& all);
+[[nodiscard]] std::vector<discovery::Link> links_in(const LinkSources& all);
 
 // How installations fit their clients, their Services and other rings.
 [[nodiscard]] CheckReport check_links(const policy::Policy& policy, const CheckOptions& options,

@@ -56,7 +56,7 @@ struct Plan : Rendered {
 
   std::vector<discovery::Installation> installations;
   std::vector<Group> groups;
-  discovery::Surroundings surroundings;
+  discovery::ExternalReferences surroundings;
   std::set<std::string> wanted;  // as in discovery::Survey
   // What is known without judging: the installations that no chart makes, and what is not judged.
   CheckReport report;

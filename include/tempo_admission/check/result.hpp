@@ -204,18 +204,18 @@ struct CheckReport {
   std::optional<std::size_t> old = {};  // findings that --base has left out; of the last part
 };
 
-// What releases show to their neighbours. That is known only when their charts have been applied.
-using Frontages = std::map<const discovery::Installation*, discovery::Frontage>;
+// The Services of a release are known only when its chart has been applied.
+using ServicesByRelease = std::map<const discovery::Installation*, discovery::ExposedServices>;
 
 // All that a check of some texts gives.
 struct CheckRun {
   CheckReport report;
   std::vector<Endpoint> endpoints;
-  std::vector<std::string> failures;   // "FILE: why it could not be judged"
-  std::vector<std::string> notes;      // what was assumed about the texts
-  std::vector<std::string> fix_notes;  // what fix_all() corrected, and what it left
-  std::vector<Installed> parts = {};   // of the installations, if they were asked for
-  Frontages frontages = {};            // of the releases among the options' installations
+  std::vector<std::string> failures;        // "FILE: why it could not be judged"
+  std::vector<std::string> notes;           // what was assumed about the texts
+  std::vector<std::string> fix_notes;       // what fix_all() corrected, and what it left
+  std::vector<Installed> parts = {};        // of the installations, if they were asked for
+  ServicesByRelease exposed_services = {};  // of the releases among the options' installations
 };
 
 struct Summary {

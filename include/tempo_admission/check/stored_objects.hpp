@@ -125,8 +125,8 @@ class StoredObjects {
   std::map<std::string, Namespace, std::less<>> namespaces_;
   std::set<std::string> mounted_;  // the files of the objects that Tempo containers mount
   std::map<std::string, NotJudgedObject> not_judged_;  // by file and key
-  std::vector<discovery::Frontage> frontages_;
-  discovery::Surroundings surroundings_{.is_one_cluster = true};
+  std::vector<discovery::ExposedServices> exposed_services_;
+  discovery::ExternalReferences external_references_{.is_one_cluster = true};
   StoredReport stored_;
 };
 

@@ -77,7 +77,7 @@ struct Mount {
 };
 
 // A container that runs Tempo.
-struct Reader {
+struct WorkloadContainer {
   Place place;
   std::string image = {};
   std::string tag = {};         // empty unless it is a version
@@ -143,8 +143,8 @@ struct Installation {
   std::string resource_kind = {};  // for tempo-operator: TempoStack or TempoMonolithic
   // The tag of the readers' image, or what a comment says; empty: the chart decides, or nobody.
   std::string tempo_version = {};
-  std::optional<Release> release = {};  // then the chart makes readers and files
-  std::vector<Reader> readers = {};     // none of a file that nothing refers to
+  std::optional<Release> release = {};          // then the chart makes readers and files
+  std::vector<WorkloadContainer> readers = {};  // none of a file that nothing refers to
   std::vector<TempoFile> files = {};
   bool needs_rendering = false;  // it is a release of a chart whose templates are not known
   bool is_rendered = false;      // Helm's output is judged in its place, apart from its values
@@ -155,8 +155,9 @@ struct Installation {
   std::string config = {};  // the text of the tempo.yaml that its readers have; may be unknown
   bool is_config_secret = false;
   std::string overrides = {};  // the text of the file that it names; empty if unknown or secret
-  // That of a release has only a door with the release's name, until frontage_of() completes it.
-  Frontage frontage = {};
+  // That of a release has only an endpoint with the release's name, until services_of_release()
+  // completes it.
+  ExposedServices exposed = {};
   std::string render = {};  // the place of the render that made it, or that is judged in its place
   std::vector<MountedLimits> mounted_limits = {};  // tempo.yaml says which of them is read
 };

@@ -20,12 +20,12 @@ struct MadeRelease {
   const helm::TenantFiles& made;
 };
 
-// Completes the frontage of a release with the Services and the tempo.yaml that its chart makes.
-// `documents` are those that the values borrow from.
-[[nodiscard]] Frontage frontage_of(const MadeRelease& release, Documents& documents);
+// Completes the exposed Services of a release with the Services and the tempo.yaml that its chart
+// makes. `documents` are those that the values borrow from.
+[[nodiscard]] ExposedServices services_of_release(const MadeRelease& release, Documents& documents);
 
 // The addresses that lead to these installations, and the rings that may meet.
-[[nodiscard]] std::vector<Link> links_between(std::span<const Frontage> frontages,
-                                              const Surroundings& surroundings);
+[[nodiscard]] std::vector<Link> links_between(std::span<const ExposedServices> exposed_services,
+                                              const ExternalReferences& external_references);
 
 }  // namespace tempo_admission::discovery

@@ -17,7 +17,7 @@ namespace tempo_admission::discovery {
 // ring has no cluster label, unless a ring_flag gives it one. The last three are what a
 // remote_write may meet: a flag that may turn on the receiver of any Prometheus near it, a name
 // that leads to pods or to a service of Compose, and the Prometheus there.
-enum class Use : std::uint8_t {
+enum class AddressUse : std::uint8_t {
   query,
   otlp_grpc,
   otlp_http,
@@ -37,8 +37,8 @@ struct WriteReceiver {
   bool has_prefix = false;         // its paths may start with more than "/api"
 };
 
-struct Mention {
-  Use use = Use::query;
+struct AddressReference {
+  AddressUse use = AddressUse::query;
   Place place;  // with the namespace in which the name is looked up
   std::uint32_t column = 1;
   std::string name = {};        // the first label of the host; empty if it cannot be a Service
@@ -54,7 +54,7 @@ struct Mention {
 };
 
 // A Service of Kubernetes or of Compose, in front of one container of Tempo or of Prometheus.
-struct Door {
+struct ServiceEndpoint {
   enum class Kind : std::uint8_t { cluster_ip, of_chart, headless, compose };
   Kind kind = Kind::cluster_ip;
   std::string name = {};
@@ -63,25 +63,25 @@ struct Door {
   std::int64_t pods = 1;
   // The rest describes the installation.
   Place place = {};
-  bool is_known = false;                     // false: what is missing may change anything here
-  std::map<std::int64_t, Use> listens = {};  // by port, as far as it is known
+  bool is_known = false;  // false: what is missing may change anything here
+  std::map<std::int64_t, AddressUse> listens = {};  // by port, as far as it is known
   bool needs_tenant = false;
-  std::map<Use, bool> has_tls = {};  // of Tempo's receivers, as far as it is known
-  WriteReceiver receiver = {};       // of a Prometheus
+  std::map<AddressUse, bool> has_tls = {};  // of Tempo's receivers, as far as it is known
+  WriteReceiver receiver = {};              // of a Prometheus
 };
 
-// What an installation shows to its neighbours.
-struct Frontage {
+// The Services of an installation, and the addresses in its own configuration.
+struct ExposedServices {
   Place place = {};
-  std::vector<Door> doors = {};
-  std::vector<Mention> addresses = {};  // its own, and its ring if that has no label
-  bool is_known = false;                // nothing that is missing may change its tempo.yaml
-  bool is_output = false;               // it is read from what a tool has rendered
+  std::vector<ServiceEndpoint> endpoints = {};
+  std::vector<AddressReference> addresses = {};  // its own, and its ring if that has no label
+  bool is_known = false;   // nothing that is missing may change its tempo.yaml
+  bool is_output = false;  // it is read from what a tool has rendered
 };
 
-// What the files say apart from their installations.
-struct Surroundings {
-  std::vector<Mention> mentions = {};
+// The addresses in files that belong to no installation, such as those of clients.
+struct ExternalReferences {
+  std::vector<AddressReference> mentions = {};
   // By file or directory: the directories of the Compose files that mount it.
   std::map<std::string, std::set<std::string>> mounted = {};
   bool is_one_cluster = false;  // the files stand for stored objects, which have no lines
@@ -89,8 +89,8 @@ struct Surroundings {
 
 // An address with all that it may lead to, or a ring with the place of another one.
 struct Link {
-  Mention mention;
-  std::vector<Door> doors;  // never empty
+  AddressReference reference;
+  std::vector<ServiceEndpoint> endpoints;  // never empty
 };
 
 }  // namespace tempo_admission::discovery

@@ -15,7 +15,7 @@ struct Survey {
   std::vector<Installation> installations;
   std::vector<Gap> unread;  // files that look like Tempo's and belong to no installation
   std::vector<Render> renders = {};
-  Surroundings surroundings = {};
+  ExternalReferences external_references = {};
   // Hidden files that references lead to, and that were not given. They need not exist.
   std::set<std::string> wanted = {};
 };

@@ -38,7 +38,7 @@ check::CheckRun check_group(const CheckCommand& command, const policy::Policy& p
 
 std::size_t count_clients(const Inputs& inputs, std::span<const discovery::Link> links) {
   std::set<std::string> waiting = inputs.possible_clients;
-  for (const discovery::Link& link : links) waiting.erase(link.mention.place.file);
+  for (const discovery::Link& link : links) waiting.erase(link.reference.place.file);
   return inputs.possible_clients.size() - waiting.size();
 }
 
@@ -50,7 +50,7 @@ CheckedLinks check_inputs(const CheckCommand& command, const policy::Policy& pol
   asked.options.wants_parts = state != nullptr;
   const check::Plan& plan = inputs.plan;
   GitIgnore git;
-  check::Frontages of_releases;
+  check::ServicesByRelease of_releases;
   auto group = plan.groups.begin();
   work_in_order(
       plan.groups.size(), threads_of(command),
@@ -58,13 +58,13 @@ CheckedLinks check_inputs(const CheckCommand& command, const policy::Policy& pol
         return check_group(asked, policy, inputs, plan.groups[index], git);
       },
       [&](check::CheckRun run) {
-        of_releases.merge(run.frontages);
+        of_releases.merge(run.exposed_services);
         if (state != nullptr) state->add(run, *group);
         if (group->is_rendered) check::trace(plan, reader_of(inputs), run);
         take(std::move(run), *group++);
       });
   const auto links = check::links_in({.installations = plan.installations,
-                                      .surroundings = plan.surroundings,
+                                      .external_references = plan.surroundings,
                                       .of_releases = of_releases});
   return {in_users_files(check::check_links(policy, command.options, links), inputs),
           count_clients(inputs, links)};

@@ -191,7 +191,7 @@ std::vector<Gap> missing_bases(const CheckCommand& command, const FoundFiles& fo
     gaps.push_back({.place = {file.name},
                     .reason = "builds on files outside the given paths; give all of these:" +
                               as_arguments(paths),
-                    .lack = Lack::file});
+                    .kind = GapKind::file});
   }
   return gaps;
 }

@@ -10,8 +10,8 @@
 #include "app/provision/provision_output.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
+#include "tempo_admission/provision/dependencies.hpp"
 #include "tempo_admission/provision/outcome.hpp"
-#include "tempo_admission/provision/world.hpp"
 
 namespace tempo_admission::app {
 namespace {

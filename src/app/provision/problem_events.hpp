@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/provision/dependencies.hpp"
 #include "tempo_admission/provision/outcome.hpp"
-#include "tempo_admission/provision/world.hpp"
 
 namespace tempo_admission::app {
 

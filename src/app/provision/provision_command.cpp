@@ -24,9 +24,9 @@
 #include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/provision/dependencies.hpp"
 #include "tempo_admission/provision/outcome.hpp"
 #include "tempo_admission/provision/provision.hpp"
-#include "tempo_admission/provision/world.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::app {
@@ -130,7 +130,7 @@ int run_with(const ProvisionCommand& command, const policy::Policy& policy,
   auto cluster = kubectl ? client::ApiServer::open(access) : tl::unexpected(kubectl.error());
   if (!cluster) return report_failure(cluster.error());
 
-  const provision::World world{
+  const provision::Dependencies dependencies{
       .kubernetes =
           [&](client::Request request) {
             return cluster->send(std::move(request), end_of_request(deadline));
@@ -141,8 +141,9 @@ int run_with(const ProvisionCommand& command, const policy::Policy& policy,
       .audit = log_action,
       .waiting = command.applies ? log_waiting : note_waiting,
       .announce = log_announcement};
-  const auto outcome = command.applies ? provision::apply(command.settings, policy, world)
-                                       : provision::plan(command.settings, policy, world, proposal);
+  const auto outcome = command.applies
+                           ? provision::apply(command.settings, policy, dependencies)
+                           : provision::plan(command.settings, policy, dependencies, proposal);
   if (is_lenient_run(command)) write_problem_events(outcome.problems, command.settings, *cluster);
   if (command.applies)
     log_outcome(outcome);

@@ -7,7 +7,7 @@
 #include "app/command.hpp"
 #include "app/flag_values.hpp"
 #include "app/manual/help.hpp"
-#include "tempo_admission/provision/world.hpp"
+#include "tempo_admission/provision/dependencies.hpp"
 
 namespace tempo_admission::app {
 namespace {

@@ -27,7 +27,7 @@ void note_unpinned_images(const CheckOptions& options, const ReportFor& report_f
         return result.tempo_runs == false && is_read(result);
       });
     };
-    const discovery::Reader* reader = unpinned_reader(*one);
+    const discovery::WorkloadContainer* reader = unpinned_reader(*one);
     const auto result = std::ranges::find_if(report.results, is_read);
     if (reader == nullptr || options.tempo.version || result == report.results.end()) continue;
     const std::span minors(tempo::known_versions.begin(),

@@ -34,19 +34,19 @@ bool is_set_by_gap(const Diagnostic& what, const Answer& answer, Gaps gaps) {
   const bool is_about_block = what.code == code::config_dies_on_null.code;
   return std::ranges::any_of(gaps, [&](const Gap& gap) {
     const std::string& path = gap.only_value;
-    return gap.lack == Lack::values && !path.empty() &&
+    return gap.kind == GapKind::values && !path.empty() &&
            key.ends_with('.' + (is_about_block ? path.substr(0, path.rfind('.')) : path));
   });
 }
 
 // Values may move beside one unknown value, unless the edit writes each key of its path.
 bool may_clash(const Gap& gap, const Edit& edit) {
-  if (gap.lack == Lack::file) return false;
+  if (gap.kind == GapKind::file) return false;
   const auto path = names_in_path(gap.only_value);
   const auto is_written = [&](std::string_view key) {
     return edit.replacement.find(key) != std::string::npos;
   };
-  return gap.lack == Lack::patch || std::ranges::all_of(path, is_written);
+  return gap.kind == GapKind::patch || std::ranges::all_of(path, is_written);
 }
 
 // A finding that moves values keeps its edit if no gap can be at their new place.
@@ -103,11 +103,11 @@ void forget_variables(Answer& answer, Gaps gaps) {
 }
 
 void soften(CheckResult& result, Gaps gaps) {
-  const auto worst = gaps.empty() ? Lack::file : std::ranges::max(gaps, {}, &Gap::lack).lack;
-  if (worst == Lack::file) return;
+  const auto worst = gaps.empty() ? GapKind::file : std::ranges::max(gaps, {}, &Gap::kind).kind;
+  if (worst == GapKind::file) return;
   for (ReportedFinding& found : result.findings) {
     const Diagnostic& what = found.finding.what;
-    if (worst == Lack::patch || what.severity == Severity::warning || is_about_absence(what))
+    if (worst == GapKind::patch || what.severity == Severity::warning || is_about_absence(what))
       demote_for(gaps, found);
   }
   const auto stops_tempo = [](const ReportedFinding& found) {

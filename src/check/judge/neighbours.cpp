@@ -23,129 +23,133 @@
 namespace tempo_admission::check {
 namespace {
 
-using discovery::Door;
+using discovery::AddressUse;
 using discovery::Link;
-using discovery::Use;
+using discovery::ServiceEndpoint;
 using Mismatch = std::optional<Diagnostic>;
 
-std::string loss_of(Use use) {
-  return use == Use::query ? "every query fails" : "no trace arrives";
+std::string loss_of(AddressUse use) {
+  return use == AddressUse::query ? "every query fails" : "no trace arrives";
 }
 
-// The port of the door that leads to where Tempo listens for this; 0 if none is known.
-std::int64_t port_for(Use use, const Door& door) {
-  for (const auto& [port, target] : door.targets)
-    if (door.listens.contains(target) && door.listens.at(target) == use) return port;
+// The port of the endpoint that leads to where Tempo listens for this; 0 if none is known.
+std::int64_t port_for(AddressUse use, const ServiceEndpoint& endpoint) {
+  for (const auto& [port, target] : endpoint.targets)
+    if (endpoint.listens.contains(target) && endpoint.listens.at(target) == use) return port;
   return 0;
 }
 
 // A chart's Services have more ports than are known here. A port that leads to none of Tempo's may
 // be a proxy's, or is the subject of config/closed-port.
-bool is_wrong(std::int64_t port, Use use, const Door& door) {
-  if (const auto target = door.targets.find(port); target != door.targets.end())
-    return door.listens.contains(target->second) && door.listens.at(target->second) != use;
-  if (door.kind == Door::Kind::of_chart)
+bool is_wrong(std::int64_t port, AddressUse use, const ServiceEndpoint& endpoint) {
+  if (const auto target = endpoint.targets.find(port); target != endpoint.targets.end())
+    return endpoint.listens.contains(target->second) && endpoint.listens.at(target->second) != use;
+  if (endpoint.kind == ServiceEndpoint::Kind::of_chart)
     return std::set<std::int64_t>{80, 3100, 3200, 4317, 4318}.contains(port);
-  return door.kind == Door::Kind::cluster_ip || port_for(use, door) > 0;
+  return endpoint.kind == ServiceEndpoint::Kind::cluster_ip || port_for(use, endpoint) > 0;
 }
 
-Mismatch check_port(const Link& link, const Door& door) {
+Mismatch check_port(const Link& link, const ServiceEndpoint& endpoint) {
   constexpr auto subjects = std::to_array({"queries", "OTLP over gRPC", "OTLP over HTTP"});
-  const auto [use, port] = std::tie(link.mention.use, link.mention.port);
-  if (use > Use::otlp_http || port == 0 || !is_wrong(port, use, door)) return {};
+  const auto [use, port] = std::tie(link.reference.use, link.reference.port);
+  if (use > AddressUse::otlp_http || port == 0 || !is_wrong(port, use, endpoint)) return {};
   const std::string subject = subjects.at(static_cast<std::size_t>(use));
   auto hint = "name a Service and a port that lead to where Tempo listens for " + subject;
-  if (door.kind == Door::Kind::of_chart && use != Use::query)
+  if (endpoint.kind == ServiceEndpoint::Kind::of_chart && use != AddressUse::query)
     hint = std::string("send to the distributor, with traces.otlp.") +
-           (use == Use::otlp_grpc ? "grpc" : "http") + ".enabled: true in Tempo's values";
-  if (const auto right = port_for(use, door)) hint = "write port " + std::to_string(right);
+           (use == AddressUse::otlp_grpc ? "grpc" : "http") + ".enabled: true in Tempo's values";
+  if (const auto right = port_for(use, endpoint)) hint = "write port " + std::to_string(right);
   return diagnostic(code::manifest_client_port, {},
-                    in_quotes(door.name) + " does not take " + subject + " on port " +
+                    in_quotes(endpoint.name) + " does not take " + subject + " on port " +
                         std::to_string(port) + ": " + loss_of(use),
                     hint);
 }
 
-Mismatch check_tenant(const Link& link, const Door& door) {
-  const discovery::Mention& client = link.mention;
-  const auto target = door.targets.find(client.port);
-  const bool has_proxy = target != door.targets.end() && target->second == 0;
-  if (client.use > Use::otlp_http || !door.needs_tenant || client.may_name_tenant || has_proxy)
+Mismatch check_tenant(const Link& link, const ServiceEndpoint& endpoint) {
+  const discovery::AddressReference& client = link.reference;
+  const auto target = endpoint.targets.find(client.port);
+  const bool has_proxy = target != endpoint.targets.end() && target->second == 0;
+  if (client.use > AddressUse::otlp_http || !endpoint.needs_tenant || client.may_name_tenant ||
+      has_proxy)
     return {};
   return diagnostic(code::manifest_client_without_tenant, {},
-                    "no tenant is sent to " + in_quotes(door.name) +
+                    "no tenant is sent to " + in_quotes(endpoint.name) +
                         ", which has multitenancy: " + loss_of(client.use),
-                    client.use == Use::query
+                    client.use == AddressUse::query
                         ? "add jsonData: {httpHeaderName1: X-Scope-OrgID} and secureJsonData: "
                           "{httpHeaderValue1: TENANT} to the data source"
                         : "add headers: {X-Scope-OrgID: TENANT} to the exporter");
 }
 
 // A port that leads elsewhere may be a proxy's.
-Mismatch check_tls(const Link& link, const Door& door) {
-  const discovery::Mention& client = link.mention;
-  const auto target = door.targets.find(client.port);
-  const auto has_tls = door.has_tls.find(client.use);
-  if (!client.uses_tls || target == door.targets.end() || has_tls == door.has_tls.end() ||
-      !door.listens.contains(target->second) || door.listens.at(target->second) != client.use ||
-      *client.uses_tls == has_tls->second)
+Mismatch check_tls(const Link& link, const ServiceEndpoint& endpoint) {
+  const discovery::AddressReference& client = link.reference;
+  const auto target = endpoint.targets.find(client.port);
+  const auto has_tls = endpoint.has_tls.find(client.use);
+  if (!client.uses_tls || target == endpoint.targets.end() || has_tls == endpoint.has_tls.end() ||
+      !endpoint.listens.contains(target->second) ||
+      endpoint.listens.at(target->second) != client.use || *client.uses_tls == has_tls->second)
     return {};
-  const bool is_grpc = client.use == Use::otlp_grpc;
+  const bool is_grpc = client.use == AddressUse::otlp_grpc;
   if (has_tls->second)
     return diagnostic(code::manifest_client_tls, {},
-                      in_quotes(door.name) +
+                      in_quotes(endpoint.name) +
                           " takes only TLS, and the exporter uses none: " + loss_of(client.use),
                       std::string(is_grpc ? "remove insecure: true" : "write https://") +
                           ", and name the certificate's authority in tls.ca_file");
   return diagnostic(
       code::manifest_client_tls, {},
-      "the exporter starts TLS, and " + in_quotes(door.name) + " has none: " + loss_of(client.use),
+      "the exporter starts TLS, and " + in_quotes(endpoint.name) +
+          " has none: " + loss_of(client.use),
       is_grpc ? "give the exporter only tls: {insecure: true}, and no https://" : "write http://");
 }
 
-Mismatch check_write_receiver(const Link& link, const Door& door) {
-  if (link.mention.use != Use::remote_write || door.receiver.how_to_enable.empty()) return {};
+Mismatch check_write_receiver(const Link& link, const ServiceEndpoint& endpoint) {
+  if (link.reference.use != AddressUse::remote_write || endpoint.receiver.how_to_enable.empty())
+    return {};
   return diagnostic(
       code::manifest_remote_write, {},
-      "Prometheus " + in_quotes(door.name) + " does not take remote writes: no metric arrives",
-      door.receiver.how_to_enable);
+      "Prometheus " + in_quotes(endpoint.name) + " does not take remote writes: no metric arrives",
+      endpoint.receiver.how_to_enable);
 }
 
 // Prometheus redirects a path that has a slash at its end.
-Mismatch check_write_path(const Link& link, const Door& door) {
-  const std::string& path = link.mention.path;
-  if (link.mention.use != Use::remote_write || path.find_first_of("${") != std::string::npos)
+Mismatch check_write_path(const Link& link, const ServiceEndpoint& endpoint) {
+  const std::string& path = link.reference.path;
+  if (link.reference.use != AddressUse::remote_write ||
+      path.find_first_of("${") != std::string::npos)
     return {};
   const auto is_right = [&](const char* right) {
-    return door.receiver.has_prefix ? path.ends_with(right) : path == right;
+    return endpoint.receiver.has_prefix ? path.ends_with(right) : path == right;
   };
   if (is_right("/api/v1/write") || is_right("/api/v1/write/")) return {};
   return diagnostic(
       code::manifest_remote_write, {},
-      "Prometheus " + in_quotes(door.name) + " takes no writes at this path: no metric arrives",
-      door.receiver.has_prefix ? "write its route prefix and then /api/v1/write"
-                               : "write the path /api/v1/write");
+      "Prometheus " + in_quotes(endpoint.name) + " takes no writes at this path: no metric arrives",
+      endpoint.receiver.has_prefix ? "write its route prefix and then /api/v1/write"
+                                   : "write the path /api/v1/write");
 }
 
-Mismatch check_headless(const Link& link, const Door& door) {
-  const Use use = link.mention.use;
+Mismatch check_headless(const Link& link, const ServiceEndpoint& endpoint) {
+  const AddressUse use = link.reference.use;
   std::int64_t pods = 0;
-  for (const Door& one : link.doors) pods += one.pods;
-  if ((use != Use::frontends && use != Use::members) || door.kind >= Door::Kind::headless ||
-      pods < 2)
+  for (const ServiceEndpoint& one : link.endpoints) pods += one.pods;
+  if ((use != AddressUse::frontends && use != AddressUse::members) ||
+      endpoint.kind >= ServiceEndpoint::Kind::headless || pods < 2)
     return {};
   return diagnostic(
       code::manifest_not_headless, {},
-      "Service " + in_quotes(door.name) + " is not headless: " +
-          (use == Use::members ? "pods join one member by chance, and the ring may split"
-                               : "queries hang at the frontends that no querier reaches"),
-      door.kind == Door::Kind::of_chart
+      "Service " + in_quotes(endpoint.name) + " is not headless: " +
+          (use == AddressUse::members ? "pods join one member by chance, and the ring may split"
+                                      : "queries hang at the frontends that no querier reaches"),
+      endpoint.kind == ServiceEndpoint::Kind::of_chart
           ? "remove this setting: the chart's default names a headless Service"
           : "name a Service of the same pods that has clusterIP: None and "
             "publishNotReadyAddresses: true");
 }
 
-Mismatch check_ring(const Link& link, const Door& other) {
-  if (link.mention.use != Use::ring) return {};
+Mismatch check_ring(const Link& link, const ServiceEndpoint& other) {
+  if (link.reference.use != AddressUse::ring) return {};
   return diagnostic(code::manifest_unlabelled_ring, {},
                     "neither this ring nor that of " + other.name +
                         " has a cluster_label: they merge when a pod reuses an IP address",
@@ -164,9 +168,11 @@ std::vector<Diagnostic> mismatches_of(const Link& link) {
   std::vector<Diagnostic> all;
   for (const auto rule : {check_port, check_tenant, check_tls, check_write_receiver,
                           check_write_path, check_headless, check_ring}) {
-    const auto holds = [&](const Door& door) { return door.is_known && rule(link, door); };
-    if (std::ranges::all_of(link.doors, holds))
-      all.push_back(rule(link, link.doors.front()).value_or(Diagnostic()));
+    const auto holds = [&](const ServiceEndpoint& endpoint) {
+      return endpoint.is_known && rule(link, endpoint);
+    };
+    if (std::ranges::all_of(link.endpoints, holds))
+      all.push_back(rule(link, link.endpoints.front()).value_or(Diagnostic()));
   }
   return all;
 }
@@ -175,17 +181,17 @@ void judge_links(std::span<const Link> links, const std::string& namespace_name,
                  const policy::FindingCollector& collector, CheckReport& report) {
   std::set<std::tuple<std::string, Position, std::string>> said;  // overlays share their base
   for (const Link& link : links) {
-    const auto& [file, line, unused] = link.mention.place;
-    const Position position{line, std::max(link.mention.column, 1U)};
+    const auto& [file, line, unused] = link.reference.place;
+    const Position position{line, std::max(link.reference.column, 1U)};
     CheckResult result;
     for (Diagnostic& what : mismatches_of(link)) {
       if (!said.emplace(file, position, subject_of(what)).second) continue;
       what.position = position;
       what.offending_value =
-          link.mention.name + ':' + std::to_string(link.mention.port) + link.mention.path;
+          link.reference.name + ':' + std::to_string(link.reference.port) + link.reference.path;
       collector.add({.finding = {"check", policy::Mode::warn, {}, std::move(what)},
                      .in_file = position,
-                     .installations = {link.doors.front().place.text()}},
+                     .installations = {link.endpoints.front().place.text()}},
                     result);
     }
     if (result.findings.empty() && result.suppressed.empty()) continue;

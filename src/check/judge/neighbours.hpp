@@ -11,7 +11,7 @@
 
 namespace tempo_admission::check {
 
-// What is wrong with every door of the link. The findings have no position.
+// What is wrong with every endpoint of the link. The findings have no position.
 [[nodiscard]] std::vector<Diagnostic> mismatches_of(const discovery::Link& link);
 
 // Adds a result for each place with a finding. None has an excerpt or repeats an address, because

@@ -58,12 +58,13 @@ policy::Finding finding_of(Diagnostic what, std::string key) {
 
 // Whether the configuration has the name of one of its Services as a host.
 bool is_named_in(const std::string& config, const Installed& tempo) {
-  return std::ranges::any_of(tempo.installation.frontage.doors, [&](const discovery::Door& door) {
-    return std::ranges::any_of(std::string_view(" /\""), [&](char before) {
-      return config.find(before + door.name + '.') != std::string::npos ||
-             config.find(before + door.name + ':') != std::string::npos;
-    });
-  });
+  return std::ranges::any_of(
+      tempo.installation.exposed.endpoints, [&](const discovery::ServiceEndpoint& endpoint) {
+        return std::ranges::any_of(std::string_view(" /\""), [&](char before) {
+          return config.find(before + endpoint.name + '.') != std::string::npos ||
+                 config.find(before + endpoint.name + ':') != std::string::npos;
+        });
+      });
 }
 
 // Leaves those with the trait, unless none has it.

@@ -20,9 +20,9 @@ namespace {
 struct UnknownLimits {
   explicit UnknownLimits(std::span<const Gap> gaps) {
     for (const Gap& gap : gaps) {
-      if (gap.lack == Lack::file) continue;
+      if (gap.kind == GapKind::file) continue;
       policy::UnknownValue value(gap.only_value);
-      if (gap.lack == Lack::patch || gap.only_value.empty() || !value.is_understood()) {
+      if (gap.kind == GapKind::patch || gap.only_value.empty() || !value.is_understood()) {
         are_all = true;
         continue;
       }

@@ -110,7 +110,7 @@ void move_to_container(const View& view, ReportedFinding& found) {
     const auto name = go_flag_name(argument);
     return !name.empty() && name.substr(0, name.find(' ')) == go_flag_name(what.path);
   };
-  for (const discovery::Reader& reader : view.installations.front()->readers) {
+  for (const discovery::WorkloadContainer& reader : view.installations.front()->readers) {
     const auto probe = reader.probe_places.find(what.path);
     const bool has_probe = probe != reader.probe_places.end();
     if (!has_probe && std::ranges::none_of(reader.process.arguments, is_the_flag)) continue;

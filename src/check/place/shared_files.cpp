@@ -42,7 +42,7 @@ struct Editor {
 
 Editor editor_of(const PlacedView& placed) {
   Editor editor{placed};
-  if (std::ranges::count(placed.view->gaps, Lack::patch, &Gap::lack) > 0)
+  if (std::ranges::count(placed.view->gaps, GapKind::patch, &Gap::kind) > 0)
     editor.tempo.insert("patched");
   for (const CheckResult& result : placed.results) {
     if (!result.tempo_version.empty())

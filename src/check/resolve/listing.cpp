@@ -11,8 +11,8 @@
 
 namespace tempo_admission::check {
 
-const discovery::Reader* unpinned_reader(const discovery::Installation& installation) {
-  for (const discovery::Reader& reader : installation.readers) {
+const discovery::WorkloadContainer* unpinned_reader(const discovery::Installation& installation) {
+  for (const discovery::WorkloadContainer& reader : installation.readers) {
     const auto name = reader.image.substr(reader.image.rfind('/') + 1);
     if (name == "tempo" || name == "tempo:latest")
       return installation.tempo_version.empty() ? &reader : nullptr;

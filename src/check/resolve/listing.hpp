@@ -10,7 +10,8 @@
 namespace tempo_admission::check {
 
 // A container whose image has the tag `latest` or none; null if a tag or comment gives a version.
-[[nodiscard]] const discovery::Reader* unpinned_reader(const discovery::Installation& installation);
+[[nodiscard]] const discovery::WorkloadContainer* unpinned_reader(
+    const discovery::Installation& installation);
 
 // True if the result is about a file of the installation. A release has all that is judged with it.
 [[nodiscard]] bool reads(const discovery::Installation& installation, const CheckResult& result);

@@ -30,7 +30,7 @@ using policy::TextFormat;
 policy::Setup common_setup(const Installation& installation) {
   policy::Setup setup{.image_tag = installation.tempo_version, .gaps = installation.gaps};
   if (!installation.config.empty()) {
-    const auto is_about_file = [](const Gap& gap) { return gap.lack == Lack::file; };
+    const auto is_about_file = [](const Gap& gap) { return gap.kind == GapKind::file; };
     setup.texts.push_back(
         {.format = TextFormat::config,
          .bytes = installation.config,
@@ -40,7 +40,7 @@ policy::Setup common_setup(const Installation& installation) {
   if (!installation.overrides.empty() && !is_encrypted(installation.overrides))
     setup.texts.push_back({.format = TextFormat::overrides, .bytes = installation.overrides});
   if (installation.has_variables) setup.likely_expand_env = true;
-  for (const discovery::Reader& reader : installation.readers)
+  for (const discovery::WorkloadContainer& reader : installation.readers)
     if (!reader.process.enables("config.verify"))  // that one starts no module
       setup.containers.push_back(reader.process);
   return setup;
@@ -51,7 +51,7 @@ std::vector<policy::Setup> setups_of(const Installation& installation) {
   const policy::Setup common = common_setup(installation);
   if (installation.readers.empty()) return {common};
   std::map<std::pair<bool, bool>, policy::Setup> by_flags;
-  for (const discovery::Reader& reader : installation.readers) {
+  for (const discovery::WorkloadContainer& reader : installation.readers) {
     const bool expands = reader.process.enables("config.expand-env");
     const auto target = reader.process.value_of("target");
     const bool has_target = !target.empty() && target.find('$') == target.npos;

@@ -82,7 +82,7 @@ void note_lines(const yaml::Value& value, const discovery::Documents& documents,
 
 // A parameter whose value is not known still replaces the one that is written.
 void forget_replaced(const Gap& gap, const std::string& subchart, yaml::Value& values) {
-  if (gap.lack != Lack::values || gap.only_value.empty()) return;
+  if (gap.kind != GapKind::values || gap.only_value.empty()) return;
   const std::string path = subchart.empty() ? gap.only_value : subchart + '.' + gap.only_value;
   const auto names = names_in_path(path);
   yaml::Value* holder = &values;
@@ -202,7 +202,7 @@ void ValuesResolver::apply_chart(const Installation& installation, bool is_share
   helm::ReleaseValues& values = read_.merged.emplace_back(std::move(merged.values));
   // Values that a search finds on their own may be one file of several.
   const bool may_be_a_layer = options_.is_search && installation.tool == discovery::Tool::values;
-  const auto is_about_file = [](const Gap& gap) { return gap.lack == Lack::file; };
+  const auto is_about_file = [](const Gap& gap) { return gap.kind == GapKind::file; };
   values.release.is_complete = std::ranges::all_of(view.gaps, is_about_file) && !may_be_a_layer;
   for (const Gap& gap : view.gaps) forget_replaced(gap, values.release.subchart, values.merged);
   values.start = read_.documents.position(installation.place.file, installation.place.line);
@@ -213,11 +213,12 @@ void ValuesResolver::apply_chart(const Installation& installation, bool is_share
   helm::TenantFiles& made = read_.made.emplace_back(helm::tenant_files(
       values, read_.documents.texts(), settings_for(installation, values.merged)));
   if (merged.is_enabled && !options_.installations.empty())
-    known_.frontages[&installation] = discovery::frontage_of({.installation = installation,
-                                                              .values = values,
-                                                              .gaps_of_values = merged.gaps,
-                                                              .made = made},
-                                                             read_.documents);
+    known_.exposed_services[&installation] =
+        discovery::services_of_release({.installation = installation,
+                                        .values = values,
+                                        .gaps_of_values = merged.gaps,
+                                        .made = made},
+                                       read_.documents);
   all.push_back({std::move(view), &made});
 }
 
@@ -346,7 +347,7 @@ void ValuesResolver::list(const View& view, const helm::TenantFiles& made) {
     gaps.push_back({{},
                     "its chart is a guess, so its keys are not checked; pass --chart, or add a "
                     "comment such as '# tempo-admission/chart: tempo@2.2.4'",
-                    Lack::file});
+                    GapKind::file});
   list_installation(*view.installations.front(), gaps, options_.namespace_name, report);
   ListedInstallation& listed = report.installations.back();
   if (!made.unread.empty()) listed.is_complete = false;

@@ -4,7 +4,7 @@
 #include <set>
 #include <string>
 #include <string_view>
-#include "discovery/installations/found.hpp"
+#include "discovery/installations/draft.hpp"
 #include "discovery/installations/scopes.hpp"
 #include "discovery/text/file_names.hpp"
 #include "discovery/text/repository.hpp"
@@ -33,8 +33,8 @@ void add_lines_of_env(const std::string& file, Repository& repository, helm::Env
 }
 
 // The `envs` of the generators that a kustomization has for this store.
-void add_generated_env(const std::string& kustomization, const Store& store, Repository& repository,
-                       helm::Environment& data) {
+void add_generated_env(const std::string& kustomization, const ConfigObject& store,
+                       Repository& repository, helm::Environment& data) {
   const char* list = store.name.starts_with("Secret/") ? "secretGenerator" : "configMapGenerator";
   for (const Value& generator : items_at(repository.documents.top_of(kustomization), list)) {
     if (text_at(generator, "name") != name_of(store.name)) continue;
@@ -69,7 +69,7 @@ std::set<std::string> objects_of_env(const Release& release, Documents& document
 
 }  // namespace
 
-helm::Environment data_of_store(const Store* store, Repository& repository) {
+helm::Environment data_of_store(const ConfigObject* store, Repository& repository) {
   if (store == nullptr) return helm::unknown_data();
   helm::Environment data;
   // The entries of a store lack what `envs` gives it, which is why it has a gap there.
@@ -86,13 +86,13 @@ helm::Environment data_of_store(const Store* store, Repository& repository) {
   return data;
 }
 
-void add_data_of_stores(Found& found, const Scopes& scopes, Repository& repository) {
+void add_data_of_stores(InstallationDraft& found, const Scopes& scopes, Repository& repository) {
   Installation& one = found.installation;
   if (!found.is_tempos || !one.release || !one.recipe) return;
   Origin from{.place = one.place};
   from.place.namespace_name = one.recipe->namespace_name;
   for (const std::string& object : objects_of_env(*one.release, repository.documents))
-    if (const Store* store = scopes.store(object, from, *found.scope))
+    if (const ConfigObject* store = scopes.store(object, from, *found.scope))
       one.release->objects[object] = data_of_store(store, repository);
 }
 

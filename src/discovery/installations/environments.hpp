@@ -1,7 +1,7 @@
 // The variables that a container can take from a ConfigMap or Secret.
 #pragma once
 
-#include "discovery/installations/found.hpp"
+#include "discovery/installations/draft.hpp"
 #include "discovery/installations/scopes.hpp"
 #include "discovery/text/repository.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
@@ -10,9 +10,9 @@
 namespace tempo_admission::discovery {
 
 // Returns fingerprints by the keys of the store, which is null if it is not among the files.
-[[nodiscard]] helm::Environment data_of_store(const Store* store, Repository& repository);
+[[nodiscard]] helm::Environment data_of_store(const ConfigObject* store, Repository& repository);
 
 // Gives a release of one of Tempo's charts the data of the stores that its values refer to.
-void add_data_of_stores(Found& found, const Scopes& scopes, Repository& repository);
+void add_data_of_stores(InstallationDraft& found, const Scopes& scopes, Repository& repository);
 
 }  // namespace tempo_admission::discovery

@@ -107,12 +107,12 @@ std::optional<Gap> leftover_in(const std::string& file, const Repository& reposi
   if (const auto line = line_with_tempo(text))
     return Gap{{file, *line},
                "names Tempo's chart or image in a way that is not followed; check what it deploys",
-               Lack::file};
+               GapKind::file};
   if (facts.file.empty() || facts.has_commands || !has_values_of_tempo(once.top_of(file)))
     return std::nullopt;
   return Gap{{file},
              "looks like Helm values for Tempo, but no release that uses them was found",
-             Lack::file};
+             GapKind::file};
 }
 
 // The search has read every YAML file that is not hidden, and has facts of those that say "tempo".
@@ -124,7 +124,7 @@ bool is_ruled_out(const std::string& file, const Repository& repository) {
 void add_files_of(const Installation& one, std::set<std::string>& files) {
   files.insert(one.place.file);
   for (const TempoFile& file : one.files) files.insert(file.file);
-  for (const Reader& reader : one.readers) files.insert(reader.place.file);
+  for (const WorkloadContainer& reader : one.readers) files.insert(reader.place.file);
   if (one.build) files.insert(one.build->files.begin(), one.build->files.end());
 }
 

@@ -46,7 +46,7 @@ void add_items(const Value& values, std::string_view list, std::vector<const Val
 
 std::vector<Mount> mounts_of(const Installation& one, Documents& documents) {
   std::vector<Mount> mounts;
-  for (const Reader& reader : one.readers) append(mounts, reader.mounts);
+  for (const WorkloadContainer& reader : one.readers) append(mounts, reader.mounts);
   if (!has_in_values(one, {"extraVolumeMounts"}, documents)) return mounts;
   const Value values = merge_values(*one.release, documents).values.merged;
   std::vector<const Value*> volumes;

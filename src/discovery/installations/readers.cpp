@@ -11,8 +11,8 @@
 #include <tuple>
 #include <utility>
 #include <vector>
+#include "discovery/installations/draft.hpp"
 #include "discovery/installations/environments.hpp"
-#include "discovery/installations/found.hpp"
 #include "discovery/installations/scopes.hpp"
 #include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
@@ -32,10 +32,10 @@ namespace tempo_admission::discovery {
 namespace {
 
 // What a path in a container leads to: a file, the text of an entry, or neither.
-struct Mounted {
+struct MountedFile {
   std::string source = {};  // as the container names it, whether or not it is there
   std::string file = {};
-  const Store* store = nullptr;
+  const ConfigObject* store = nullptr;
   const Entry* entry = nullptr;
 
   explicit operator bool() const { return !file.empty() || entry != nullptr; }
@@ -51,11 +51,11 @@ std::optional<std::string> source_of(const Mount& mount, std::string_view path) 
   return mount.source.empty() ? std::string(path) : mount.source + '/' + std::string(path);
 }
 
-Gap missing_file(const Place& place, const std::string& path, const Mounted& mounted) {
-  if (path.empty()) return {place, "its command is not understood", Lack::file};
+Gap missing_file(const Place& place, const std::string& path, const MountedFile& mounted) {
+  if (path.empty()) return {place, "its command is not understood", GapKind::file};
   return {.place = place,
           .reason = "Tempo reads " + in_quotes(path) + ", which is not among the checked files",
-          .lack = Lack::file,
+          .kind = GapKind::file,
           .path = path,
           .source = mounted.source};
 }
@@ -82,18 +82,18 @@ class ServicePorts {
   }
 
   // Adds the ports to which these Services lead to `ports`.
-  [[nodiscard]] std::vector<Door> of(const Container& container, const Scope& scope,
-                                     std::vector<ExposedPort>& ports) const {
-    if (container.tool == Tool::compose) return {{Door::Kind::compose, container.name}};
-    std::vector<Door> doors;
+  [[nodiscard]] std::vector<ServiceEndpoint> of(const Container& container, const Scope& scope,
+                                                std::vector<ExposedPort>& ports) const {
+    if (container.tool == Tool::compose) return {{ServiceEndpoint::Kind::compose, container.name}};
+    std::vector<ServiceEndpoint> endpoints;
     for (const std::string& name : names_that_may_select(container, scope)) {
       const Service* service = services_.at(&scope).find(name, container.origin.place);
       if (service == nullptr || !std::ranges::includes(container.labels, service->selector))
         continue;
       if (!scope.root && has_nearer_twin(container, service->origin.place)) continue;
-      doors.push_back(door_of(*service, name, container, ports));
+      endpoints.push_back(endpoint_of(*service, name, container, ports));
     }
-    return doors;
+    return endpoints;
   }
 
   // The Services that select by at least one of the container's labels.
@@ -107,21 +107,23 @@ class ServicePorts {
   }
 
   // Adds the container's ports to which the Service leads to `ports`.
-  [[nodiscard]] static Door door_of(const Service& service, const std::string& name,
-                                    const Container& container, std::vector<ExposedPort>& ports) {
-    Door door{.kind = service.is_headless ? Door::Kind::headless : Door::Kind::cluster_ip,
-              .name = service.origin.prefix + name + service.origin.suffix,
-              .namespace_name = service.origin.place.namespace_name,
-              .pods = container.reader.process.replicas.value_or(1)};
+  [[nodiscard]] static ServiceEndpoint endpoint_of(const Service& service, const std::string& name,
+                                                   const Container& container,
+                                                   std::vector<ExposedPort>& ports) {
+    ServiceEndpoint endpoint{.kind = service.is_headless ? ServiceEndpoint::Kind::headless
+                                                         : ServiceEndpoint::Kind::cluster_ip,
+                             .name = service.origin.prefix + name + service.origin.suffix,
+                             .namespace_name = service.origin.place.namespace_name,
+                             .pods = container.reader.process.replicas.value_or(1)};
     std::set<std::int64_t> reached;
     for (const auto& [port, target] : service.targets) {
       const auto own_number = static_cast<std::int64_t>(index_of(port).value_or(0));
       const auto target_number = number_of(target, container);
-      door.targets[own_number] = target_number;
+      endpoint.targets[own_number] = target_number;
       if (target_number != 0) reached.insert(target_number);
     }
     for (const auto number : reached) ports.push_back({number, "Service " + in_quotes(name)});
-    return door;
+    return endpoint;
   }
 
   // Whether a file outside of kustomize that is closer to the place defines the same workload.
@@ -141,7 +143,7 @@ class ServicePorts {
 
 // The containers that share a tempo.yaml.
 struct Tempo {
-  Found found;
+  InstallationDraft found;
   std::vector<const Container*> containers = {};
 };
 
@@ -150,7 +152,7 @@ class ReaderSurvey {
   ReaderSurvey(const Scopes& scopes, Repository& repository, std::set<std::string>& used)
       : scopes_(scopes), repository_(repository), ports_(scopes), used_(used) {}
 
-  std::vector<Found> run() {
+  std::vector<InstallationDraft> run() {
     scopes_.for_each(&Declarations::containers,
                      [this](auto& one, auto& scope) { add_container(one, one.origin, scope); });
     scopes_.for_each(&Declarations::stores, [this](auto& one, auto& scope) {
@@ -158,16 +160,16 @@ class ReaderSurvey {
     });
     scopes_.for_each(&Declarations::stores,
                      [this](auto& one, auto& scope) { add_unread(one, scope); });
-    std::vector<Found> found;
+    std::vector<InstallationDraft> found;
     for (Tempo& tempo : tempos_) found.push_back(std::move(tempo.found));
     return found;
   }
 
  private:
   // `source` is a key of the mount's object, or without an object a path among the files.
-  [[nodiscard]] Mounted mounted_from(const Mount& mount, const std::string& source,
-                                     const Origin& origin, const Scope& scope) const {
-    Mounted mounted{.source = mount.object + '/' + source};
+  [[nodiscard]] MountedFile mounted_from(const Mount& mount, const std::string& source,
+                                         const Origin& origin, const Scope& scope) const {
+    MountedFile mounted{.source = mount.object + '/' + source};
     if (mount.object.empty()) mounted.file = repository_.names.from(source, "");
     mounted.store = scopes_.store(mount.object, origin, scope);
     mounted.entry = find_entry(mounted.store, source);
@@ -179,12 +181,12 @@ class ReaderSurvey {
   }
 
   // The deepest mount counts. A projected volume has several at one path.
-  [[nodiscard]] Mounted find_mounted(const Container& container, std::string_view path,
-                                     const Origin& origin, const Scope& scope) const {
+  [[nodiscard]] MountedFile find_mounted(const Container& container, std::string_view path,
+                                         const Origin& origin, const Scope& scope) const {
     const auto absolute = shortest_path(
         '/' + (path.starts_with('/') ? "" : container.reader.process.directory + '/') +
         std::string(path));
-    Mounted best{.source = absolute};
+    MountedFile best{.source = absolute};
     std::size_t depth = 0;
     for (const Mount& mount : container.reader.mounts) {
       const auto source = source_of(mount, absolute);
@@ -197,7 +199,7 @@ class ReaderSurvey {
   }
 
   // Every mounted object gets the flags, whichever of its keys the policy selects.
-  void add_store(const Store& store, Installation& installation) {
+  void add_store(const ConfigObject& store, Installation& installation) {
     used_stores_.insert(&store);
     for (const Entry& entry : store.entries) {
       TempoFile file = entry.written;
@@ -211,7 +213,8 @@ class ReaderSurvey {
     }
   }
 
-  void add_gaps_of_store(const Mounted& mounted, const Place& place, Installation& installation) {
+  void add_gaps_of_store(const MountedFile& mounted, const Place& place,
+                         Installation& installation) {
     const Origin& origin = mounted.store->origin;
     append(installation.gaps, origin.gaps);
     const bool has_variables =
@@ -221,11 +224,11 @@ class ReaderSurvey {
       installation.gaps.push_back(
           {.place = place,
            .reason = "Flux fills in its variables; check what flux build prints",
-           .lack = Lack::variable,
+           .kind = GapKind::variable,
            .variable = "${"});
   }
 
-  void add_file(const Mounted& mounted, Content kind, Installation& installation) {
+  void add_file(const MountedFile& mounted, Content kind, Installation& installation) {
     TempoFile file = mounted.entry != nullptr ? mounted.entry->written : TempoFile();
     if (!mounted.file.empty()) file.file = mounted.file;
     file.kind = kind;
@@ -238,7 +241,7 @@ class ReaderSurvey {
     used_.insert(mounted.file);
     const auto add_unread_text = [&](const char* reason) {
       installation.gaps.push_back(
-          {.place = place, .reason = reason, .lack = Lack::file, .is_unread_text = true});
+          {.place = place, .reason = reason, .kind = GapKind::file, .is_unread_text = true});
     };
     if (repository_.facts_of(mounted.file).content == Content::unrendered)
       add_unread_text("is a template; render it first");
@@ -248,11 +251,11 @@ class ReaderSurvey {
       installation.files.push_back(std::move(file));
   }
 
-  void add_other_files(Tempo& tempo, const Mounted& config, const Origin& origin) {
+  void add_other_files(Tempo& tempo, const MountedFile& config, const Origin& origin) {
     Installation& installation = tempo.found.installation;
     const Container& container = *tempo.containers.back();
     for (const Mount& mount : container.reader.mounts) {
-      if (const Store* store = scopes_.store(mount.object, origin, *tempo.found.scope))
+      if (const ConfigObject* store = scopes_.store(mount.object, origin, *tempo.found.scope))
         add_store(*store, installation);
       if (!tempo.found.scope->root) by_store_.add(mount.object, container.origin.place, tempo);
     }
@@ -269,7 +272,7 @@ class ReaderSurvey {
   void add_overrides(Tempo& tempo, const std::string& path, const Origin& origin) {
     Installation& installation = tempo.found.installation;
     const Container& container = *tempo.containers.back();
-    const Mounted overrides = find_mounted(container, path, origin, *tempo.found.scope);
+    const MountedFile overrides = find_mounted(container, path, origin, *tempo.found.scope);
     const auto is_unmounted = [&](const Gap& gap) { return gap.source == path; };
     const bool is_first =
         tempo.containers.size() == 1 ||
@@ -283,19 +286,19 @@ class ReaderSurvey {
   }
 
   // Without kustomize, a workload that several files define is that of several clusters.
-  [[nodiscard]] Mounted find_config(const Container& container, const Origin& origin,
-                                    const Scope& scope) const {
+  [[nodiscard]] MountedFile find_config(const Container& container, const Origin& origin,
+                                        const Scope& scope) const {
     const auto path = container.reader.process.value_of("config.file");
     if (path.empty()) return {};
-    Mounted config = find_mounted(container, path, origin, scope);
+    MountedFile config = find_mounted(container, path, origin, scope);
     const bool is_others = !scope.root && &origin == &container.origin && config.store != nullptr &&
                            ports_.has_nearer_twin(container, config.store->origin.place);
-    return is_others ? Mounted{.source = config.source} : config;
+    return is_others ? MountedFile{.source = config.source} : config;
   }
 
   // Each Compose file and each variant runs its own Tempo. Workloads that lack their file are taken
   // for one if they are in one directory.
-  Tempo& tempo_of(const Container& container, const Mounted& config, const Origin& origin,
+  Tempo& tempo_of(const Container& container, const MountedFile& config, const Origin& origin,
                   const Scope& scope) {
     std::string where(config ? "" : directory_of(origin.place.file));
     if (&origin != &container.origin || container.tool == Tool::compose) where = origin.place.file;
@@ -324,7 +327,7 @@ class ReaderSurvey {
 
   // `origin` is where the names of objects are looked up from.
   void add_container(const Container& container, const Origin& origin, const Scope& scope) {
-    const Mounted config = find_config(container, origin, scope);
+    const MountedFile config = find_config(container, origin, scope);
     const bool reads_config = config.file.empty()
                                   ? config.entry && config.entry->is_config
                                   : repository_.facts_of(config.file).content == Content::config;
@@ -332,9 +335,9 @@ class ReaderSurvey {
     Tempo& tempo = tempo_of(container, config, origin, scope);
     Installation& installation = tempo.found.installation;
     tempo.containers.push_back(&container);
-    Reader& reader = installation.readers.emplace_back(container.reader);
+    WorkloadContainer& reader = installation.readers.emplace_back(container.reader);
     reader.process.environment.merge(environment_in_pod(container, origin, scope));
-    append(tempo.found.doors, ports_.of(container, scope, reader.process.ports));
+    append(tempo.found.endpoints, ports_.of(container, scope, reader.process.ports));
     if (config)
       tempo.found.config =
           config.file.empty() ? config.entry->layer.address.below("0") : Address{config.file};
@@ -349,7 +352,7 @@ class ReaderSurvey {
   }
 
   // Without kustomize, each cluster's directory may have its own ConfigMap for the same workloads.
-  void add_variant(const Store& store) {
+  void add_variant(const ConfigObject& store) {
     const Tempo* base =
         used_stores_.contains(&store) ? nullptr : by_store_.find(store.name, store.origin.place);
     if (base == nullptr) return;
@@ -357,7 +360,7 @@ class ReaderSurvey {
       add_container(*container, store.origin, scopes_.all().back());
   }
 
-  void add_unread(const Store& store, const Scope& scope) {
+  void add_unread(const ConfigObject& store, const Scope& scope) {
     if (used_stores_.contains(&store)) return;
     const Place& place = store.origin.place;
     Tempo* tempo = by_release_[&scope].find(store.release, place);
@@ -379,7 +382,7 @@ class ReaderSurvey {
     return repository_.documents.text(file).value_or("");
   }
 
-  [[nodiscard]] std::string_view text_of(const Mounted& mounted) const {
+  [[nodiscard]] std::string_view text_of(const MountedFile& mounted) const {
     return mounted.file.empty() ? std::string_view(mounted.entry->text) : text_of(mounted.file);
   }
 
@@ -387,7 +390,7 @@ class ReaderSurvey {
   Repository& repository_;
   ServicePorts ports_;
   std::set<std::string>& used_;
-  std::set<const Store*> used_stores_;
+  std::set<const ConfigObject*> used_stores_;
   std::deque<Tempo> tempos_;
   // By scope, the place of the lookup or the Compose file, the source of tempo.yaml and the tag.
   std::map<std::tuple<const Scope*, std::string, const void*, std::string, std::string>,
@@ -399,8 +402,8 @@ class ReaderSurvey {
 
 }  // namespace
 
-std::vector<Found> containers_with_files(const Scopes& scopes, Repository& repository,
-                                         std::set<std::string>& used) {
+std::vector<InstallationDraft> containers_with_files(const Scopes& scopes, Repository& repository,
+                                                     std::set<std::string>& used) {
   return ReaderSurvey(scopes, repository, used).run();
 }
 

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <utility>
 #include <vector>
-#include "discovery/installations/found.hpp"
+#include "discovery/installations/draft.hpp"
 #include "discovery/installations/scopes.hpp"
 #include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
@@ -67,7 +67,7 @@ class Resolver {
         charts_(local_charts(repository)),
         used_(used) {}
 
-  std::vector<Found> run() {
+  std::vector<InstallationDraft> run() {
     if (std::ranges::any_of(repository_.facts, &FileFacts::has_post_build))
       undeployed_ = std::make_shared<const Variables>(Variables{.has_braces = true});
     note_named_entries();
@@ -81,7 +81,7 @@ class Resolver {
                      [this](auto& one, auto& scope) { add_unused_values(one, scope); });
     for (const FileFacts& facts : repository_.facts) add_environment(facts);
     add_charts_alone();
-    for (Found& one : found_) note_possible_installers(one.installation);
+    for (InstallationDraft& one : found_) note_possible_installers(one.installation);
     for (const FileFacts& facts : repository_.facts) add_sibling(facts);
     return std::move(found_);
   }
@@ -151,7 +151,7 @@ class Resolver {
     return recipe;
   }
 
-  void choose_chart(const Declared& declared, Found& found) const {
+  void choose_chart(const Declared& declared, InstallationDraft& found) const {
     const ReleaseReference& reference = declared.chart ? *declared.chart : *declared.own;
     Release& release = *found.installation.release;
     release.chart = chart_of(reference, *declared.scope, found.installation.gaps);
@@ -167,7 +167,7 @@ class Resolver {
 
   // Anybody may choose the name of a directory or an object, so "tempo" does not say which of
   // Tempo's charts it is.
-  static void guess_chart(const ReleaseReference& reference, Found& found) {
+  static void guess_chart(const ReleaseReference& reference, InstallationDraft& found) {
     Release& release = *found.installation.release;
     const auto name = reference.source + reference.directory;
     release.is_chart_unknown = !says_tempo(name + ' ' + reference.name);
@@ -186,15 +186,15 @@ class Resolver {
   }
 
   // `origin` is where the names of objects are looked up from.
-  Found resolve(const Declared& declared, const Origin& origin) {
+  InstallationDraft resolve(const Declared& declared, const Origin& origin) {
     const ReleaseReference& own = *declared.own;
-    Found found{{.place = origin.changed_at.value_or(origin.place),
-                 .tool = own.tool,
-                 .name = own.name,
-                 .release = Release(),
-                 .recipe = recipe_of(declared),
-                 .build = own.origin.build},
-                declared.scope};
+    InstallationDraft found{{.place = origin.changed_at.value_or(origin.place),
+                             .tool = own.tool,
+                             .name = own.name,
+                             .release = Release(),
+                             .recipe = recipe_of(declared),
+                             .build = own.origin.build},
+                            declared.scope};
     choose_chart(declared, found);
     found.installation.release->name = name_in_helm(own);
     if (declared.chart) add_layers(*declared.chart, {}, origin, found);
@@ -227,7 +227,7 @@ class Resolver {
   }
 
   void add_layers(const ReleaseReference& reference, std::string_view chart_file,
-                  const Origin& origin, Found& found) {
+                  const Origin& origin, InstallationDraft& found) {
     if (reference.has_tempo_values) found.is_tempos = true;
     const std::string& subchart = found.installation.release->subchart;
     for (Gap gap : reference.origin.gaps) {
@@ -242,7 +242,8 @@ class Resolver {
         found.installation.release->layers.push_back(std::move(layer));
       } else if (named.by == By::entry) {
         const auto slash = named.name.rfind('/');
-        const Store* store = scopes_.store(named.name.substr(0, slash), origin, *found.scope);
+        const ConfigObject* store =
+            scopes_.store(named.name.substr(0, slash), origin, *found.scope);
         is_there = store &&
                    add_entry(*store, find_entry(store, named.name.substr(slash + 1)), layer, found);
       } else {
@@ -260,7 +261,7 @@ class Resolver {
     }
   }
 
-  bool add_file(const std::string& file, Layer layer, Found& found) {
+  bool add_file(const std::string& file, Layer layer, InstallationDraft& found) {
     if (file.empty()) return false;
     Release& release = *found.installation.release;
     layer.address = {file};
@@ -272,7 +273,8 @@ class Resolver {
     return true;
   }
 
-  bool add_entry(const Store& store, const Entry* entry, Layer layer, Found& found) {
+  bool add_entry(const ConfigObject& store, const Entry* entry, Layer layer,
+                 InstallationDraft& found) {
     if (entry == nullptr) return false;
     Installation& installation = found.installation;
     used_entries_.insert(entry);
@@ -296,7 +298,7 @@ class Resolver {
       return;
     const Declared* base =
         patch.name.empty() ? nullptr : by_name_.find(patch.name, patch.origin.place);
-    Found& found =
+    InstallationDraft& found =
         found_.emplace_back(resolve(base ? *base : Declared{&patch, &scope}, patch.origin));
     found.installation.gaps.push_back(
         {patch.origin.place, base
@@ -310,16 +312,16 @@ class Resolver {
   }
 
   // Without kustomize, each cluster's directory may have its own ConfigMap for one release.
-  void add_variant(const Store& store) {
+  void add_variant(const ConfigObject& store) {
     const auto is_used = [this](const Entry& entry) { return used_entries_.contains(&entry); };
     const Declared* base = by_store_.find(store.name, store.origin.place);
     if (base != nullptr && std::ranges::none_of(store.entries, is_used)) {
-      Found found = resolve(*base, store.origin);
+      InstallationDraft found = resolve(*base, store.origin);
       if (std::ranges::any_of(store.entries, is_used)) found_.push_back(std::move(found));
     }
   }
 
-  void add_unused_values(const Store& store, const Scope& scope) {
+  void add_unused_values(const ConfigObject& store, const Scope& scope) {
     if (!scope.root) add_variant(store);
     for (const Entry& entry : store.entries) {
       // An overlay has replaced these values, or has taken them from its release.
@@ -329,12 +331,12 @@ class Resolver {
       if (used_entries_.contains(&entry) || is_dropped || !are_values ||
           !entry.generated_from.empty())
         continue;
-      Found found{{.place = store.origin.place,
-                   .tool = Tool::values,
-                   .name = std::string(name_of(store.name)),
-                   .release = Release()},
-                  &scope,
-                  false};
+      InstallationDraft found{{.place = store.origin.place,
+                               .tool = Tool::values,
+                               .name = std::string(name_of(store.name)),
+                               .release = Release()},
+                              &scope,
+                              false};
       add_entry(store, &entry, {}, found);
       found_.push_back(std::move(found));
     }
@@ -393,14 +395,15 @@ class Resolver {
                                (release.subchart.empty() && has_values_for(values, "tempo"))))
       return;
     release.layers.clear();
-    Found found{{.place = {values.file},
-                 .tool = Tool::values,
-                 .name = std::string(name_of(values.file)),
-                 .release = std::move(release),
-                 .gaps = {{{values.file},
-                           "no Helm release refers to this file; it is judged with the chart of "
-                           "the other values in its directory"}}},
-                &unbuilt_};
+    InstallationDraft found{
+        {.place = {values.file},
+         .tool = Tool::values,
+         .name = std::string(name_of(values.file)),
+         .release = std::move(release),
+         .gaps = {{{values.file},
+                   "no Helm release refers to this file; it is judged with the chart of "
+                   "the other values in its directory"}}},
+        &unbuilt_};
     add_file(values.file, {}, found_.emplace_back(std::move(found)));
   }
 
@@ -423,13 +426,13 @@ class Resolver {
   std::set<const Entry*> used_entries_;
   std::set<std::string> named_entries_;  // by any release or patch, as it is written
   std::map<std::string, Release, std::less<>> by_directory_;  // of their values files
-  std::vector<Found> found_;
+  std::vector<InstallationDraft> found_;
 };
 
 }  // namespace
 
-std::vector<Found> releases_in(const Scopes& scopes, Repository& repository,
-                               std::set<std::string>& used) {
+std::vector<InstallationDraft> releases_in(const Scopes& scopes, Repository& repository,
+                                           std::set<std::string>& used) {
   return Resolver(scopes, repository, used).run();
 }
 

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <utility>
 #include <vector>
-#include "discovery/installations/found.hpp"
+#include "discovery/installations/draft.hpp"
 #include "discovery/installations/scopes.hpp"
 #include "discovery/installations/tool_runs.hpp"
 #include "discovery/text/file_names.hpp"
@@ -67,7 +67,7 @@ OwnCharts own_charts(std::span<const Gap> unread, Repository& repository) {
 
 // As for an umbrella chart, values.yaml is deployed on its own if only tests override it.
 void add_environments(const std::string& chart, std::set<std::string> files,
-                      const Repository& repository, std::vector<Found>& found) {
+                      const Repository& repository, std::vector<InstallationDraft>& found) {
   const std::string directory(directory_of(chart));
   for (const std::string_view file : repository.names.below(directory + "values"))
     if (file.ends_with(".yaml") || file.ends_with(".yml")) files.emplace(file);
@@ -86,8 +86,9 @@ void add_environments(const std::string& chart, std::set<std::string> files,
 }
 
 // A subchart is rendered by its parent, and a chart on its own only if no release installs it.
-void add_own_charts(OwnCharts& charts, const Repository& repository, std::vector<Found>& found) {
-  for (Found& one : found) {
+void add_own_charts(OwnCharts& charts, const Repository& repository,
+                    std::vector<InstallationDraft>& found) {
+  for (InstallationDraft& one : found) {
     const auto& gaps = one.installation.gaps;
     const auto parent = std::ranges::find(gaps, std::optional(Renderer::helm), &Gap::closed_by);
     if (parent == gaps.end() || one.installation.tool > Tool::chart ||
@@ -97,7 +98,7 @@ void add_own_charts(OwnCharts& charts, const Repository& repository, std::vector
     one.installation.recipe.reset();
   }
   OwnCharts alone = charts;
-  for (Found& one : found) {
+  for (InstallationDraft& one : found) {
     const auto& recipe = one.installation.recipe;
     if (!recipe || !charts.contains(recipe->chart_file)) continue;
     alone.erase(recipe->chart_file);
@@ -141,7 +142,7 @@ bool needs_build(const Installation& one) {
 Gap not_run(Place place, const std::string& tool, const std::string& command) {
   return {std::move(place),
           "--render does not run " + tool + "; run: " + command + " | tempo-admission check -",
-          Lack::file};
+          GapKind::file};
 }
 
 Gap not_run_by_helmfile(const Place& place) {
@@ -215,7 +216,7 @@ std::map<RenderKey, Render> renders_for(std::span<Installation> all, const OwnCh
   const auto keep = [&](Installation& one, const RenderKey& key, const Result<bool>& added,
                         Render& render) {
     if (!added)
-      one.gaps.push_back({one.place, "not rendered: " + added.error().message, Lack::file});
+      one.gaps.push_back({one.place, "not rendered: " + added.error().message, GapKind::file});
     if (added.value_or(false)) renders.try_emplace(key, std::move(render));
   };
   for (Installation& one : all) {
@@ -255,13 +256,13 @@ std::string shell_word(std::string_view path) {
   return quoted_for_shell(start + std::string(path), "/.-_:");
 }
 
-void conclude_with_renders(std::vector<Found> found, const Scopes& scopes,
+void conclude_with_renders(std::vector<InstallationDraft> found, const Scopes& scopes,
                            const std::string& namespace_name, Repository& repository,
                            Survey& result) {
   OwnCharts charts = own_charts(result.unread, repository);
   add_own_charts(charts, repository, found);
   InflatedCharts inflated;
-  for (Found& one : found) {
+  for (InstallationDraft& one : found) {
     Installation& installation = one.installation;
     if (installation.recipe) complete_recipe(installation);
     if (installation.recipe && is_kustomization(installation.recipe->place.file))

@@ -66,7 +66,7 @@ void Scopes::add_unbuilt(Repository& repository) {
   scope.declared.push_back(&others);
 }
 
-const Entry* find_entry(const Store* store, std::string_view key) {
+const Entry* find_entry(const ConfigObject* store, std::string_view key) {
   if (store == nullptr) return nullptr;
   const auto found = std::ranges::find_if(
       store->entries, [key](auto& one) { return one.key == key && !one.is_replaced; });

@@ -46,8 +46,8 @@ class Scopes {
 
   // `name` is "KIND/NAME". An object of another scope counts if the own one has none, unless that
   // scope is only another overlay of the same base.
-  [[nodiscard]] const Store* store(const std::string& name, const Origin& from,
-                                   const Scope& scope) const {
+  [[nodiscard]] const ConfigObject* store(const std::string& name, const Origin& from,
+                                          const Scope& scope) const {
     return stores_.find(name, from, scope);
   }
   [[nodiscard]] const ChartSource* source(const std::string& name, const Origin& from,
@@ -93,11 +93,11 @@ class Scopes {
   std::vector<Gap> unfollowed_;
   std::deque<Declarations> made_;
   std::deque<Scope> scopes_;
-  Index<Store> stores_;
+  Index<ConfigObject> stores_;
   Index<ChartSource> sources_;
 };
 
 // The entry with this key; null if there is none, or no store.
-[[nodiscard]] const Entry* find_entry(const Store* store, std::string_view key);
+[[nodiscard]] const Entry* find_entry(const ConfigObject* store, std::string_view key);
 
 }  // namespace tempo_admission::discovery

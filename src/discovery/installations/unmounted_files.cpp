@@ -6,7 +6,7 @@
 #include <tuple>
 #include <utility>
 #include <vector>
-#include "discovery/installations/found.hpp"
+#include "discovery/installations/draft.hpp"
 #include "discovery/installations/scopes.hpp"
 #include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
@@ -19,13 +19,13 @@ namespace {
 
 // A file that nothing refers to, or a key of a ConfigMap that nothing mounts.
 struct UnmountedFile {
-  Found* owner = nullptr;
+  InstallationDraft* owner = nullptr;
   TempoFile file;
   std::string_view name;
   std::string_view text;
 };
 
-std::vector<UnmountedFile> unmounted_files_of(Found& found, Documents& documents) {
+std::vector<UnmountedFile> unmounted_files_of(InstallationDraft& found, Documents& documents) {
   const Installation& one = found.installation;
   if (one.tool == Tool::config || one.tool == Tool::overrides)
     return {{&found, one.files.front(), name_of(one.place.file),
@@ -74,7 +74,7 @@ class OverridesIndex {
   // The build of kustomize, the namespace, the release's labels and the file's name.
   using Key = std::tuple<const Scope*, std::string, std::string, std::string>;
 
-  static Key key_of(const Found& owner, std::string_view name) {
+  static Key key_of(const InstallationDraft& owner, std::string_view name) {
     const bool is_built = owner.scope != nullptr && owner.scope->root;
     return {is_built ? owner.scope : nullptr, owner.installation.place.namespace_name,
             owner.unmounted != nullptr ? owner.unmounted->release : "", std::string(name)};
@@ -96,10 +96,10 @@ void put_beside(const UnmountedFile& config, const UnmountedFile& overrides, Con
 
 // Returns the owner of the file that Tempo reads, or null. A release's tenants that its tempo.yaml
 // does not name are checked against it all the same, which reports them.
-Found* pair_with_overrides(const UnmountedFile& config, const OverridesIndex& index) {
+InstallationDraft* pair_with_overrides(const UnmountedFile& config, const OverridesIndex& index) {
   const std::string path = overrides_path_in(config.text);
   const UnmountedFile* named = index.find(config, name_of(path));
-  const Store* store = config.owner->unmounted;
+  const ConfigObject* store = config.owner->unmounted;
   const bool is_of_release = store != nullptr && !store->release.empty();
   const UnmountedFile* other =
       named == nullptr && is_of_release ? index.find(config, "overrides.yaml") : named;
@@ -110,21 +110,21 @@ Found* pair_with_overrides(const UnmountedFile& config, const OverridesIndex& in
 
 }  // namespace
 
-void pair_unmounted_files(std::vector<Found>& found, Documents& documents) {
+void pair_unmounted_files(std::vector<InstallationDraft>& found, Documents& documents) {
   std::vector<UnmountedFile> configs;
   OverridesIndex index;
-  for (Found& one : found)
+  for (InstallationDraft& one : found)
     for (const UnmountedFile& file : unmounted_files_of(one, documents)) {
       if (file.file.kind == Content::config)
         configs.push_back(file);
       else
         index.add(file);
     }
-  std::set<const Found*> merged;
+  std::set<const InstallationDraft*> merged;
   for (const UnmountedFile& config : configs) merged.insert(pair_with_overrides(config, index));
   for (const UnmountedFile& config : configs) merged.erase(config.owner);
-  std::vector<Found> kept;
-  for (Found& one : found) {
+  std::vector<InstallationDraft> kept;
+  for (InstallationDraft& one : found) {
     const bool is_of_other_product = one.unmounted != nullptr && !one.is_tempos;
     if (!merged.contains(&one) && !is_of_other_product) kept.push_back(std::move(one));
   }

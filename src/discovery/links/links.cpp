@@ -14,7 +14,7 @@
 #include <tuple>
 #include <utility>
 #include <vector>
-#include "discovery/installations/found.hpp"
+#include "discovery/installations/draft.hpp"
 #include "discovery/installations/scopes.hpp"
 #include "discovery/links/clusters.hpp"
 #include "discovery/links/write_targets.hpp"
@@ -39,61 +39,64 @@ auto around(const std::multimap<std::string, Item>& all, const std::string& key)
                                std::ranges::next(at, neighbours, all.end()));
 }
 
-bool names_service(const Mention& mention, const Door& door) {
-  const std::string& space = mention.place.namespace_name;
-  return door.name == mention.name && door.kind != Door::Kind::compose &&
-         (space == door.namespace_name || space.empty() ||
-          (door.namespace_name.empty() && !mention.may_be_outside));
+bool names_service(const AddressReference& reference, const ServiceEndpoint& endpoint) {
+  const std::string& space = reference.place.namespace_name;
+  return endpoint.name == reference.name && endpoint.kind != ServiceEndpoint::Kind::compose &&
+         (space == endpoint.namespace_name || space.empty() ||
+          (endpoint.namespace_name.empty() && !reference.may_be_outside));
 }
 
-bool is_in_project(const Mention& mention, const Door& door,
+bool is_in_project(const AddressReference& reference, const ServiceEndpoint& endpoint,
                    const std::set<std::string>& projects) {
-  return door.name == mention.name && door.kind == Door::Kind::compose &&
-         projects.contains(std::string(directory_of(door.place.file)));
+  return endpoint.name == reference.name && endpoint.kind == ServiceEndpoint::Kind::compose &&
+         projects.contains(std::string(directory_of(endpoint.place.file)));
 }
 
 class Linker {
  public:
-  explicit Linker(const Surroundings& surroundings)
-      : surroundings_(surroundings), write_targets_(surroundings) {}
+  explicit Linker(const ExternalReferences& external_references)
+      : external_references_(external_references), write_targets_(external_references) {}
 
-  // The frontage must outlive this.
-  void add(const Frontage& frontage) {
-    for (const Mention& own : frontage.addresses) {
-      Link link{.mention = own, .doors = frontage.doors};
-      std::erase_if(link.doors, [&](const Door& door) { return !names_service(own, door); });
-      if (own.use == Use::remote_write) {
-        link.doors = write_targets_.doors_for(own, frontage.place.file);
-        for (Door& door : link.doors) door.place = frontage.place;
+  // The exposed Services must outlive this.
+  void add(const ExposedServices& exposed) {
+    for (const AddressReference& own : exposed.addresses) {
+      Link link{.reference = own, .endpoints = exposed.endpoints};
+      std::erase_if(link.endpoints,
+                    [&](const ServiceEndpoint& endpoint) { return !names_service(own, endpoint); });
+      if (own.use == AddressUse::remote_write) {
+        link.endpoints = write_targets_.endpoints_for(own, exposed.place.file);
+        for (ServiceEndpoint& endpoint : link.endpoints) endpoint.place = exposed.place;
       }
-      if (own.use == Use::ring)
-        rings_.emplace(frontage.place.file,
-                       Ring{.mention = own,
-                            .name = name_of_place(frontage.is_output ? frontage.place : own.place),
-                            .tempo = frontage.place});
-      else if (!link.doors.empty())
+      if (own.use == AddressUse::ring)
+        rings_.emplace(exposed.place.file,
+                       Ring{.reference = own,
+                            .name = name_of_place(exposed.is_output ? exposed.place : own.place),
+                            .tempo = exposed.place});
+      else if (!link.endpoints.empty())
         links_.push_back(std::move(link));
     }
-    for (const Door& door : frontage.doors)
-      doors_.emplace(door.name + ' ' + door.place.file, &door);
+    for (const ServiceEndpoint& endpoint : exposed.endpoints)
+      endpoints_.emplace(endpoint.name + ' ' + endpoint.place.file, &endpoint);
   }
 
-  // The nearest doors count. A file that Compose mounts reaches only the services of that project.
-  void add(const Mention& mention) {
-    const std::string& file = mention.place.file;
-    const auto projects = mention.is_in_cluster ? std::set<std::string>() : projects_of(file);
-    if (mention.use == Use::ring && projects.empty())
-      rings_.emplace(file, Ring{.mention = mention, .name = name_of_place(mention.place)});
-    has_ring_flag_ |= mention.use == Use::ring_flag;
-    if (mention.use >= Use::ring) return;
-    std::map<std::tuple<std::size_t, bool, bool>, std::vector<Door>> by_closeness;
-    for (const auto& [key, door] : around(doors_, mention.name + ' ' + file)) {
-      const std::string& home = door->place.file;
-      if (projects.empty() ? names_service(mention, *door) && !are_apart(file, home)
-                           : is_in_project(mention, *door, projects))
-        by_closeness[{closeness(home, file), home == file, door->is_known}].push_back(*door);
+  // The nearest endpoints count. A file that Compose mounts reaches only the services of that
+  // project.
+  void add(const AddressReference& reference) {
+    const std::string& file = reference.place.file;
+    const auto projects = reference.is_in_cluster ? std::set<std::string>() : projects_of(file);
+    if (reference.use == AddressUse::ring && projects.empty())
+      rings_.emplace(file, Ring{.reference = reference, .name = name_of_place(reference.place)});
+    has_ring_flag_ |= reference.use == AddressUse::ring_flag;
+    if (reference.use >= AddressUse::ring) return;
+    std::map<std::tuple<std::size_t, bool, bool>, std::vector<ServiceEndpoint>> by_closeness;
+    for (const auto& [key, endpoint] : around(endpoints_, reference.name + ' ' + file)) {
+      const std::string& home = endpoint->place.file;
+      if (projects.empty() ? names_service(reference, *endpoint) && !are_apart(file, home)
+                           : is_in_project(reference, *endpoint, projects))
+        by_closeness[{closeness(home, file), home == file, endpoint->is_known}].push_back(
+            *endpoint);
     }
-    if (!by_closeness.empty()) links_.push_back({mention, by_closeness.rbegin()->second});
+    if (!by_closeness.empty()) links_.push_back({reference, by_closeness.rbegin()->second});
   }
 
   // Tempos that join the same name are one ring, or the same one in several clusters.
@@ -103,7 +106,7 @@ class Linker {
       for (const auto& [home, other] : around(rings_, file)) {
         if (are_apart(file, home) || (other.tempo && !is_second(ring, other))) continue;
         links_.push_back(
-            {ring.mention, {{.name = other.name, .place = *ring.tempo, .is_known = true}}});
+            {ring.reference, {{.name = other.name, .place = *ring.tempo, .is_known = true}}});
         break;
       }
     }
@@ -112,47 +115,49 @@ class Linker {
 
  private:
   struct Ring {
-    Mention mention;
+    AddressReference reference;
     std::string name;                 // where the user finds it
     std::optional<Place> tempo = {};  // nullopt: it is Loki's or Mimir's
   };
 
   [[nodiscard]] std::string name_of_place(const Place& place) const {
-    return surroundings_.is_one_cluster ? place.file : place.text();
+    return external_references_.is_one_cluster ? place.file : place.text();
   }
 
   [[nodiscard]] bool are_apart(std::string_view file, std::string_view other) const {
-    return !surroundings_.is_one_cluster && are_of_two_clusters(file, other);
+    return !external_references_.is_one_cluster && are_of_two_clusters(file, other);
   }
 
   [[nodiscard]] bool is_second(const Ring& a, const Ring& b) const {
     const auto& [one, other] = std::tie(a.tempo->namespace_name, b.tempo->namespace_name);
-    if (a.mention.name != b.mention.name) return true;
+    if (a.reference.name != b.reference.name) return true;
     if (one == other || one.empty() || other.empty()) return false;
-    return surroundings_.is_one_cluster || are_on_one_path(a.tempo->file, b.tempo->file);
+    return external_references_.is_one_cluster || are_on_one_path(a.tempo->file, b.tempo->file);
   }
 
   // The directories of the Compose files that mount the file.
   [[nodiscard]] std::set<std::string> projects_of(std::string_view file) const {
-    const auto& mounted = surroundings_.mounted;
+    const auto& mounted = external_references_.mounted;
     for (; !file.empty(); file = parent_of(file))
       if (const auto found = mounted.find(shortest_path(file)); found != mounted.end())
         return found->second;
     return {};
   }
 
-  const Surroundings& surroundings_;
+  const ExternalReferences& external_references_;
   WriteTargets write_targets_;
-  std::multimap<std::string, const Door*> doors_;  // by "NAME FILE"
-  std::multimap<std::string, Ring> rings_;         // by file
+  std::multimap<std::string, const ServiceEndpoint*> endpoints_;  // by "NAME FILE"
+  std::multimap<std::string, Ring> rings_;                        // by file
   bool has_ring_flag_ = false;
   std::vector<Link> links_;
 };
 
-void add_project(const std::string& file, Documents& documents, Surroundings& surroundings) {
+void add_project(const std::string& file, Documents& documents,
+                 ExternalReferences& external_references) {
   const std::string directory(directory_of(file));
   const auto mount = [&](const std::string& path) {
-    if (!path.empty()) surroundings.mounted[shortest_path(directory + path)].insert(directory);
+    if (!path.empty())
+      external_references.mounted[shortest_path(directory + path)].insert(directory);
   };
   mount(std::string(name_of(file)));
   const Value& project = documents.top_of(file);
@@ -163,40 +168,40 @@ void add_project(const std::string& file, Documents& documents, Surroundings& su
         mount(text.substr(0, text.find(':')));
 }
 
-void add_frontages(std::vector<Found>& found, const Repository& repository) {
+void add_exposed_services(std::vector<InstallationDraft>& found, const Repository& repository) {
   Documents documents;  // forgotten after the installations of each file
   std::string file;
-  for (Found& one : found) {
+  for (InstallationDraft& one : found) {
     if (std::exchange(file, one.declared.file) != one.declared.file)
       documents = repository.documents.without_files();
-    one.installation.frontage = frontage_as_written(one, documents);
+    one.installation.exposed = services_as_written(one, documents);
   }
 }
 
 }  // namespace
 
-void conclude(std::vector<Found> found, const Scopes& scopes, Repository& repository,
+void conclude(std::vector<InstallationDraft> found, const Scopes& scopes, Repository& repository,
               Survey& result) {
   finish(found, repository, result.unread);
   std::set<std::string> replaced;  // files with a text for which an overlay has another
-  scopes.for_each(&Declarations::stores, [&](const Store& store, const Scope&) {
+  scopes.for_each(&Declarations::stores, [&](const ConfigObject& store, const Scope&) {
     for (const Entry& entry : store.entries)
       if (entry.is_replaced) replaced.insert({entry.place.file, repository.source_of(entry)});
   });
   for (const FileFacts& facts : repository.facts) {
-    if (facts.is_compose) add_project(facts.file, repository.documents, result.surroundings);
+    if (facts.is_compose) add_project(facts.file, repository.documents, result.external_references);
     if (!replaced.contains(facts.file))
-      std::ranges::copy(facts.mentions, std::back_inserter(result.surroundings.mentions));
+      std::ranges::copy(facts.references, std::back_inserter(result.external_references.mentions));
   }
-  add_frontages(found, repository);
-  for (Found& one : found) result.installations.push_back(std::move(one.installation));
+  add_exposed_services(found, repository);
+  for (InstallationDraft& one : found) result.installations.push_back(std::move(one.installation));
 }
 
-std::vector<Link> links_between(std::span<const Frontage> frontages,
-                                const Surroundings& surroundings) {
-  Linker linker(surroundings);
-  for (const Frontage& frontage : frontages) linker.add(frontage);
-  for (const Mention& mention : surroundings.mentions) linker.add(mention);
+std::vector<Link> links_between(std::span<const ExposedServices> exposed_services,
+                                const ExternalReferences& external_references) {
+  Linker linker(external_references);
+  for (const ExposedServices& exposed : exposed_services) linker.add(exposed);
+  for (const AddressReference& reference : external_references.mentions) linker.add(reference);
   return std::move(linker).links();
 }
 

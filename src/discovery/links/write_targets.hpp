@@ -11,21 +11,22 @@ namespace tempo_admission::discovery {
 // Borrows the surroundings.
 class WriteTargets {
  public:
-  explicit WriteTargets(const Surroundings& surroundings);
+  explicit WriteTargets(const ExternalReferences& external_references);
 
   // One for each Prometheus behind the nearest Services of that name; none if the files have none.
   // `home` is the file that declares the Tempo.
-  [[nodiscard]] std::vector<Door> doors_for(const Mention& write, const std::string& home) const;
+  [[nodiscard]] std::vector<ServiceEndpoint> endpoints_for(const AddressReference& write,
+                                                           const std::string& home) const;
 
  private:
-  [[nodiscard]] bool may_meet(const Mention& write, const std::string& home,
-                              const Mention& other) const;
-  [[nodiscard]] bool may_be_patched(const Mention& write, const std::string& home) const;
+  [[nodiscard]] bool may_meet(const AddressReference& write, const std::string& home,
+                              const AddressReference& other) const;
+  [[nodiscard]] bool may_be_patched(const AddressReference& write, const std::string& home) const;
 
   bool is_one_cluster_;
-  std::multimap<std::string, const Mention*> services_;  // by name
-  std::vector<const Mention*> servers_;
-  std::vector<const Mention*> flags_;
+  std::multimap<std::string, const AddressReference*> services_;  // by name
+  std::vector<const AddressReference*> servers_;
+  std::vector<const AddressReference*> flags_;
 };
 
 }  // namespace tempo_admission::discovery

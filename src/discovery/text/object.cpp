@@ -69,7 +69,7 @@ void note_unknown_keys(const Value& mapping, const std::string& prefix, std::str
     if (is_patch && !may_change_tempo(member.value)) continue;
     const bool may_change_anything = is_patch || is_listed(path, keys_of_programs);
     gaps.push_back(unfollowed(documents.place(member), path,
-                              may_change_anything ? Lack::patch : Lack::values));
+                              may_change_anything ? GapKind::patch : GapKind::values));
   }
 }
 
@@ -89,9 +89,9 @@ std::string release_label_of(const Value& object) {
   return name.empty() || instance.empty() ? "" : name + '/' + instance;
 }
 
-Gap unfollowed(Place place, std::string_view key, Lack lack) {
+Gap unfollowed(Place place, std::string_view key, GapKind kind) {
   return {std::move(place), in_quotes(key) + " is not followed, and may change Tempo's settings",
-          lack};
+          kind};
 }
 
 std::string value_set_by(std::string_view parameter) {
@@ -105,7 +105,7 @@ std::string within_subchart(const std::string& path, const std::string& subchart
 }
 
 bool may_change_tempo(const Value& patch) {
-  return mentions(patch, {"ConfigMap", ".yaml", "image", "args", "command", "configMap"});
+  return references(patch, {"ConfigMap", ".yaml", "image", "args", "command", "configMap"});
 }
 
 void note_unknown_keys(const Value& mapping, std::string_view known, const Documents& documents,

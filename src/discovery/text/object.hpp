@@ -46,7 +46,7 @@ struct Object {
 [[nodiscard]] bool may_change_tempo(const Value& patch);
 
 // The gap that a key or a flag leaves which is not understood.
-[[nodiscard]] Gap unfollowed(Place place, std::string_view key, Lack lack = Lack::values);
+[[nodiscard]] Gap unfollowed(Place place, std::string_view key, GapKind kind = GapKind::values);
 
 // Gap::only_value for the name of a parameter: "a.b" of "a.b" and of "a.b[0].c". Empty if the name
 // has a variable.
@@ -81,7 +81,7 @@ void set_chart_name(const std::string& name, ReleaseReference& release);
 // Adds the releases and chart sources of a document.
 void add_references(const Object& object, Documents& documents, Declarations& declared);
 
-[[nodiscard]] Store store_of(const Object& object, Documents& documents);
+[[nodiscard]] ConfigObject store_of(const Object& object, Documents& documents);
 
 struct Generated {
   Object object;

@@ -23,7 +23,7 @@ class Repository {
       : facts(examined), names(std::move(files)), documents(parsed) {
     for (const FileFacts& one : facts) {
       by_file_.emplace(one.file, &one);
-      for (const Store& store : one.declared.stores)
+      for (const ConfigObject& store : one.declared.stores)
         stores.add(store.name, store.origin.place, store);
     }
   }
@@ -53,7 +53,7 @@ class Repository {
   std::span<const FileFacts> facts;
   FileNames names;
   Documents& documents;
-  Nearest<const Store> stores;  // as they are written
+  Nearest<const ConfigObject> stores;  // as they are written
 
  private:
   std::map<std::string_view, const FileFacts*> by_file_;

@@ -119,11 +119,11 @@ Expanded expand(std::string_view text, const Variables& variables) {
 
 Gap variable_gap(Place place, const std::string& variable) {
   if (!variable.starts_with('$'))
-    return {std::move(place), "is a template; render it first", Lack::variable, variable};
+    return {std::move(place), "is a template; render it first", GapKind::variable, variable};
   const auto start = std::min(variable.find_first_not_of("${( "), variable.size());
   const auto name = variable.substr(start, variable.find_first_of(":=+?/\"' }()", start) - start);
   return {std::move(place), "the value of " + in_quotes(name) + " is not in these files",
-          Lack::variable, variable};
+          GapKind::variable, variable};
 }
 
 }  // namespace tempo_admission::discovery

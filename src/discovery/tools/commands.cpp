@@ -151,8 +151,8 @@ class HelmCommand {
     } else if (is_listed(flag, "--set --set-string")) {
       for (const auto& assignment : assignments_in(value)) add_parameter(flag, assignment);
     } else {
-      const Lack lack = flag == "--post-renderer" ? Lack::patch : Lack::values;
-      release_.origin.gaps.push_back(unfollowed(release_.origin.place, flag, lack));
+      const GapKind kind = flag == "--post-renderer" ? GapKind::patch : GapKind::values;
+      release_.origin.gaps.push_back(unfollowed(release_.origin.place, flag, kind));
       if (flag.starts_with("--set-") && assignments_in(value).size() == 1)
         release_.origin.gaps.back().only_value = value_set_by(value.substr(0, value.find('=')));
     }

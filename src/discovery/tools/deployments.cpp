@@ -24,7 +24,7 @@
 namespace tempo_admission::discovery {
 namespace {
 
-void define_all(const Store& store, Documents& documents, Variables& variables) {
+void define_all(const ConfigObject& store, Documents& documents, Variables& variables) {
   for (auto entry = store.entries.rbegin(); entry != store.entries.rend(); ++entry) {
     const Value* written =
         entry->layer.address.document ? documents.find(entry->layer.address) : nullptr;
@@ -46,7 +46,7 @@ bool add_source(const Value& source, std::span<const Object> beside, const Place
     define_all(store_of(*own, repository.documents), repository.documents, variables);
     return own->origin.gaps.empty();
   }
-  if (const Store* nearest = repository.stores.find(kind + '/' + name, root))
+  if (const ConfigObject* nearest = repository.stores.find(kind + '/' + name, root))
     define_all(*nearest, repository.documents, variables);
   return false;
 }

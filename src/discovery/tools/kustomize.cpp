@@ -232,7 +232,7 @@ class Builder {
   void build_cut_off(const std::string& file) {
     gap_above_root_ = Gap{.place = {file},
                           .reason = "the kustomizations that include this one are not followed",
-                          .lack = Lack::patch};
+                          .kind = GapKind::patch};
     build_root(file);
     gap_above_root_.reset();
   }
@@ -243,7 +243,7 @@ class Builder {
   // The objects that are missing cannot carry a gap, so the root of the build gets one.
   void note_unfollowed(const std::string& reason) {
     if (stopped_roots_.insert(root_.text()).second)
-      builds_.unfollowed.push_back({.place = root_, .reason = reason, .lack = Lack::file});
+      builds_.unfollowed.push_back({.place = root_, .reason = reason, .kind = GapKind::file});
   }
 
   void note_limit() {
@@ -256,7 +256,7 @@ class Builder {
   bool enter(const std::string& file, std::vector<Object>& objects) {
     const bool is_allowed = is_within_limits();
     if (is_allowed && active_.insert(file).second) return true;
-    add_gap({{file}, "is part of a cycle, or of too many kustomizations", Lack::patch}, objects);
+    add_gap({{file}, "is part of a cycle, or of too many kustomizations", GapKind::patch}, objects);
     if (!relevant_.contains(file)) return false;
     if (!is_allowed) {
       note_limit();
@@ -288,7 +288,7 @@ class Builder {
     if (tree != nullptr)
       customize(*tree, file, own);
     else
-      add_gap({{file}, "is not a valid kustomization", Lack::patch}, own);
+      add_gap({{file}, "is not a valid kustomization", GapKind::patch}, own);
     append(objects, own);
     active_.erase(file);
   }
@@ -311,7 +311,7 @@ class Builder {
     for (const Value& item : items_at(*options, "components")) {
       const auto component = resolve(directory, text_at(item, ""));
       if (component.empty())
-        add_gap({documents_.place(item), "this component is not among the files", Lack::patch},
+        add_gap({documents_.place(item), "this component is not among the files", GapKind::patch},
                 objects);
       else
         include(component, objects);

@@ -13,7 +13,7 @@
 #include <vector>
 #include "discovery/text/object.hpp"
 #include "discovery/text/trees.hpp"
-#include "discovery/tools/mentions.hpp"
+#include "discovery/tools/client_addresses.hpp"
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/yaml/value.hpp"
@@ -55,7 +55,7 @@ bool may_enable_receiver(const Value& value) {
 
 // Without a route prefix, the path of the external URL is one.
 bool may_have_prefix(const Value& value) {
-  return mentions(value, {"route-prefix", "external-url", "routePrefix", "prefixURL", "baseURL"});
+  return references(value, {"route-prefix", "external-url", "routePrefix", "prefixURL", "baseURL"});
 }
 
 bool is_prometheus_image(std::string_view image) {
@@ -99,35 +99,38 @@ std::string port_label(std::string_view name_or_number) {
 
 class PrometheusReader {
  public:
-  PrometheusReader(const Value& document, Documents& documents, std::vector<Mention>& found)
+  PrometheusReader(const Value& document, Documents& documents,
+                   std::vector<AddressReference>& found)
       : document_(document), documents_(documents), found_(found) {}
 
   // What is not understood, and names the receiver, may be a patch or values for any Prometheus.
   void read() {
     if (!is_object(document_) && !members_at(document_, "services").empty()) {
       for (const Member& service : members_at(document_, "services"))
-        if (!read_compose(service) && may_enable_receiver(service.value)) add(Use::receiver_flag);
+        if (!read_compose(service) && may_enable_receiver(service.value))
+          add(AddressUse::receiver_flag);
       return;
     }
     const auto kind = text_at(document_, "kind");
     if (kind == "Service") return read_service();
     if (kind == "CustomResourceDefinition") return;
     const bool is_read = kind == "Prometheus" ? read_resource() : read_pod() || read_release();
-    if (!is_read && may_enable_receiver(document_)) add(Use::receiver_flag);
+    if (!is_read && may_enable_receiver(document_)) add(AddressUse::receiver_flag);
   }
 
  private:
-  Mention& add(Use use, std::set<std::string> labels = {}) {
-    Mention& added = found_.emplace_back(Mention{.use = use,
-                                                 .place = documents_.place(document_),
-                                                 .is_in_cluster = is_object(document_),
-                                                 .labels = std::move(labels)});
+  AddressReference& add(AddressUse use, std::set<std::string> labels = {}) {
+    AddressReference& added =
+        found_.emplace_back(AddressReference{.use = use,
+                                             .place = documents_.place(document_),
+                                             .is_in_cluster = is_object(document_),
+                                             .labels = std::move(labels)});
     added.place.namespace_name = target_namespace(document_);
     return added;
   }
 
   void add_name(std::string name, std::int64_t port, std::set<std::string> labels) {
-    Mention& service = add(Use::service, std::move(labels));
+    AddressReference& service = add(AddressUse::service, std::move(labels));
     service.name = std::move(name);
     service.port = port;
   }
@@ -138,7 +141,7 @@ class PrometheusReader {
         has_any_path(service.value, {"entrypoint", "extends", "build"}))
       return false;
     const std::set labels = {"service " + service.key};
-    add(Use::prometheus, labels).receiver =
+    add(AddressUse::prometheus, labels).receiver =
         receiver_of(image, find_member(service.value, "command"));
     for (const auto& name :
          std::set{service.key, text_or(service.value, "container_name", service.key)})
@@ -172,14 +175,15 @@ class PrometheusReader {
       for (const Value& port : items_at(container, "ports"))
         labels.insert(
             {port_label(text_at(port, "name")), port_label(text_at(port, "containerPort"))});
-      add(Use::prometheus, labels).receiver = receiver_of(image, find_member(container, "args"));
+      add(AddressUse::prometheus, labels).receiver =
+          receiver_of(image, find_member(container, "args"));
       return true;
     }
     return false;
   }
 
   void add_deployed(const Value& settings, std::set<std::string> labels, std::string_view hint) {
-    add(Use::prometheus, std::move(labels)).receiver = {
+    add(AddressUse::prometheus, std::move(labels)).receiver = {
         .how_to_enable = std::string(may_enable_receiver(settings) ? "" : hint),
         .has_prefix = may_have_prefix(settings)};
   }
@@ -223,7 +227,7 @@ class PrometheusReader {
 
   const Value& document_;
   Documents& documents_;
-  std::vector<Mention>& found_;
+  std::vector<AddressReference>& found_;
 };
 
 }  // namespace
@@ -234,7 +238,8 @@ bool may_concern_prometheus(std::string_view text) {
              "prometheus-stack", ": prometheus", "9090", receiver_feature, "RemoteWriteReceiver"});
 }
 
-void add_prometheus(const Value& document, Documents& documents, std::vector<Mention>& found) {
+void add_prometheus(const Value& document, Documents& documents,
+                    std::vector<AddressReference>& found) {
   if (!document.members.empty() || !document.items.empty())
     PrometheusReader(document, documents, found).read();
 }

@@ -193,7 +193,7 @@ class ReferenceReader {
         {documents_.place(mapping),
          "the ApplicationSet's template is not evaluated for this element, and may change Tempo's "
          "settings",
-         std::ranges::max_element(gaps, {}, &Gap::lack)->lack});
+         std::ranges::max_element(gaps, {}, &Gap::kind)->kind});
   }
 
   void add_release(const Value& mapping, const ToolRow& row) {
@@ -207,7 +207,7 @@ class ReferenceReader {
                                text_of(*object_.tree, "spec.destination.namespace");
     add_gaps_of_keys(mapping, row, release.origin);
     for (const auto& [path, word] : row.outer)
-      if (const Value* outer = find_cell(*object_.tree, path); outer && mentions(*outer, {word}))
+      if (const Value* outer = find_cell(*object_.tree, path); outer && references(*outer, {word}))
         release.origin.gaps.push_back(unfollowed(documents_.place(*outer), path));
     if (row.tool == Tool::umbrella_chart) {
       release.subchart = text_or(mapping, "alias", release.name);

@@ -66,7 +66,7 @@ Entry entry_of(const Object& object, std::string_view section, const Member& mem
 
 // Adds the texts of the object's manifests that it does not have in the end.
 void add_replaced(const Object& object, const std::string& section, Documents& documents,
-                  Store& store) {
+                  ConfigObject& store) {
   const Value* data = find_member(*object.tree, section);
   for (const Object::Manifest& manifest : object.manifests) {
     if (manifest.tree == object.tree) continue;
@@ -119,11 +119,11 @@ std::vector<Entry> generated_entries(const Object& object) {
 
 }  // namespace
 
-Store store_of(const Object& object, Documents& documents) {
-  Store store{.origin = object.origin,
-              .name = object.kind + '/' + object.name,
-              .release = release_label_of(*object.tree),
-              .entries = generated_entries(object)};
+ConfigObject store_of(const Object& object, Documents& documents) {
+  ConfigObject store{.origin = object.origin,
+                     .name = object.kind + '/' + object.name,
+                     .release = release_label_of(*object.tree),
+                     .entries = generated_entries(object)};
   for (const char* section : {"stringData", "data", "binaryData"}) {
     for (const Member& member : members_at(*object.tree, section))
       store.entries.push_back(entry_of(object, section, member, documents));

@@ -238,8 +238,9 @@ class HelmResource {
   }
 
   void add_gap(std::uint32_t line, const std::string& key) {
-    release_.origin.gaps.push_back(unfollowed({release_.origin.place.file, line}, key,
-                                              key == "postrender" ? Lack::patch : Lack::values));
+    release_.origin.gaps.push_back(
+        unfollowed({release_.origin.place.file, line}, key,
+                   key == "postrender" ? GapKind::patch : GapKind::values));
   }
 
   const Module& module_;

@@ -113,7 +113,7 @@ void note_for_charts(std::string_view name, const Gap& gap, std::vector<Object>&
 
 Gap change_of_chart(Place place) {
   return {std::move(place), "changes what the chart renders; check what kustomize build prints",
-          Lack::patch};
+          GapKind::patch};
 }
 
 // An item of `images`: a mapping, or "NAME=NEW:TAG" of Argo CD.
@@ -220,7 +220,7 @@ class Transformer {
     if (patched == nullptr)
       return object.origin.gaps.push_back(
           {place, "this patch cannot be read or applied; check what kustomize build prints",
-           Lack::patch});
+           GapKind::patch});
     used_.insert(at.file);
     object.tree = patched;
     object.address.steps.push_back({{}, std::make_shared<const Address>(at)});
@@ -232,7 +232,7 @@ class Transformer {
     for (Entry& entry : object.generated)
       entry.is_replaced |=
           std::ranges::count(members_at(*patch, "data"), entry.key, &Member::key) > 0 ||
-          (patch->kind == NodeKind::sequence && mentions(*patch, {"/data/" + entry.key}));
+          (patch->kind == NodeKind::sequence && references(*patch, {"/data/" + entry.key}));
     // Only the files that tempo-operator makes of a resource as it is written are judged.
     if (object.kind.starts_with("Tempo"))
       object.origin.gaps.push_back(unfollowed(place, "patches"));
@@ -280,7 +280,7 @@ class Transformer {
 
   void set_images(const Value& change) {
     const Place place = documents_.place(change);
-    if (mentions(change, {"tempo"})) note_for_charts("tempo", change_of_chart(place), objects_);
+    if (references(change, {"tempo"})) note_for_charts("tempo", change_of_chart(place), objects_);
     for (Object& object : objects_) {
       if (!is_listed(object.kind,
                      "Deployment StatefulSet DaemonSet ReplicaSet Pod Job CronJob Rollout"))
@@ -307,7 +307,7 @@ class Transformer {
       };
       if ((!path.empty() && in_file == nullptr) ||
           std::ranges::any_of(items_at(written, "targets"), is_hit))
-        object.origin.gaps.push_back(unfollowed(place, "replacements", Lack::patch));
+        object.origin.gaps.push_back(unfollowed(place, "replacements", GapKind::patch));
     }
   }
 

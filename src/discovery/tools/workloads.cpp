@@ -69,7 +69,8 @@ std::string storage_of(const Value& mount, const Value& owner, const Object& wor
 }
 
 // The kubelet mounts the volumes that it fills with keys read-only, whatever the mount says.
-void add_mount(const Value& mount, const Value& owner, const Object& workload, Reader& reader) {
+void add_mount(const Value& mount, const Value& owner, const Object& workload,
+               WorkloadContainer& reader) {
   using Is = FileSystem::Is;
   Is is = text_at(mount, "readOnly") == "true" ? Is::read_only : Is::writable;
   for (const Value& volume : items_at(owner, "spec.volumes")) {
@@ -121,7 +122,7 @@ std::vector<std::string> command_of(const Value& container, const Variables& of_
 }
 
 // A hook gets the place of `lifecycle`.
-void add_probes(const Value& container, const Documents& documents, Reader& reader) {
+void add_probes(const Value& container, const Documents& documents, WorkloadContainer& reader) {
   for (const std::string_view key : helm::probe_keys)
     helm::add_probe(container, std::string(key), reader.process.probes);
   for (const Probe& probe : reader.process.probes)
@@ -217,7 +218,7 @@ bool describe_process(Container& container, std::string_view name, std::string i
   const auto program = name_of(image_name(image));
   if (is_listed(program, "tempo-query tempo-cli tempo-vulture tempo-operator")) return false;
   container.is_evident = is_tempos_image(image) || name == "tempo";
-  Reader& reader = container.reader;
+  WorkloadContainer& reader = container.reader;
   reader.process.arguments = words = without_shell(std::move(words));
   reader.process.has_own_image = program != "tempo";
   const bool is_wrapped_tempo = is_tempos_image(image) && starts_other_program(words);
@@ -226,7 +227,7 @@ bool describe_process(Container& container, std::string_view name, std::string i
   if (std::ranges::any_of(words, hides_flags))
     gaps.push_back({reader.place,
                     "the container's command has a variable, which may expand to any flag",
-                    Lack::variable, "${"});
+                    GapKind::variable, "${"});
   if (const auto at = image.find('$', image.rfind('/') + 1); at != image.npos)
     gaps.push_back(variable_gap(reader.place, image.substr(at)));
   auto tag = tag_of_image(image);

@@ -16,11 +16,11 @@ namespace tempo_admission::server {
 class Bell {
  public:
   Bell(const Executor& executor, Clock::time_point deadline) : timer_(executor, deadline) {
-    rope_->timer = &timer_;
+    state_->timer = &timer_;
   }
   ~Bell() {
-    const std::lock_guard lock(rope_->mutex);
-    rope_->timer = nullptr;
+    const std::lock_guard lock(state_->mutex);
+    state_->timer = nullptr;
   }
   Bell(const Bell&) = delete;
   Bell& operator=(const Bell&) = delete;
@@ -28,12 +28,12 @@ class Bell {
   // Any thread may call the result, even after the bell and its worker are gone. Call wait() before
   // the worker runs anything else, or a ring may be missed.
   [[nodiscard]] std::function<void()> ringer() {
-    return [rope = rope_, executor = timer_.get_executor()] {
+    return [state = state_, executor = timer_.get_executor()] {
       // While the bell exists, so does the worker's context.
-      const std::lock_guard lock(rope->mutex);
-      if (rope->timer == nullptr) return;
-      net::post(executor, [rope] {
-        if (rope->timer != nullptr) rope->timer->cancel();
+      const std::lock_guard lock(state->mutex);
+      if (state->timer == nullptr) return;
+      net::post(executor, [state] {
+        if (state->timer != nullptr) state->timer->cancel();
       });
     };
   }
@@ -47,13 +47,13 @@ class Bell {
 
  private:
   // Only the worker's thread writes `timer`, so that thread reads it without the lock.
-  struct Rope {
+  struct State {
     std::mutex mutex;
     Timer* timer = nullptr;
   };
 
   Timer timer_;
-  std::shared_ptr<Rope> rope_ = std::make_shared<Rope>();
+  std::shared_ptr<State> state_ = std::make_shared<State>();
 };
 
 }  // namespace tempo_admission::server

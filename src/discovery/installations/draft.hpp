@@ -19,50 +19,55 @@ namespace tempo_admission::discovery {
 [[nodiscard]] inline Gap unknown_chart_gap(Place place) {
   return {.place = std::move(place),
           .reason = "its chart or its values cannot be read; render it first, with helm template",
-          .lack = Lack::file,
+          .kind = GapKind::file,
           .is_of_unknown_chart = true};
 }
 
-struct Found {
+struct InstallationDraft {
   Installation installation;
   const Scope* scope = nullptr;
   bool is_tempos = true;  // by its chart, or by settings that only Tempo has
-  std::vector<Door> doors = {};
-  Address config = {};               // of the tempo.yaml of its readers
-  Place declared = {};               // its place before finish()
-  const Store* unmounted = nullptr;  // the ConfigMap that it stands for, if no container reads it
+  std::vector<ServiceEndpoint> endpoints = {};
+  Address config = {};  // of the tempo.yaml of its readers
+  Place declared = {};  // its place before finish()
+  const ConfigObject* unmounted =
+      nullptr;  // the ConfigMap that it stands for, if no container reads it
 };
 
 // Containers of one version that share a tempo.yaml are one installation. So is a ConfigMap with
 // Tempo's label and files that no container reads. Adds the files that they read to `used`.
-[[nodiscard]] std::vector<Found> containers_with_files(const Scopes& scopes, Repository& repository,
-                                                       std::set<std::string>& used);
+[[nodiscard]] std::vector<InstallationDraft> containers_with_files(const Scopes& scopes,
+                                                                   Repository& repository,
+                                                                   std::set<std::string>& used);
 
 // The releases of all charts. Values that nothing refers to make one more release of the chart that
 // they are most likely for. Reads no values, and adds the files that hold them to `used`.
-[[nodiscard]] std::vector<Found> releases_in(const Scopes& scopes, Repository& repository,
-                                             std::set<std::string>& used);
+[[nodiscard]] std::vector<InstallationDraft> releases_in(const Scopes& scopes,
+                                                         Repository& repository,
+                                                         std::set<std::string>& used);
 
 // Gives each tempo.yaml that no container reads the overrides file that it names, if exactly one of
 // that name is in its release and on its path. That file is then no installation of its own.
-void pair_unmounted_files(std::vector<Found>& found, Documents& documents);
+void pair_unmounted_files(std::vector<InstallationDraft>& found, Documents& documents);
 
 // Applies the comments that correct a guess, keeps Tempo's installations, gives each its place and
 // notes unknown charts. A comment that is for none is added to `unread`.
-void finish(std::vector<Found>& found, const Repository& repository, std::vector<Gap>& unread);
+void finish(std::vector<InstallationDraft>& found, const Repository& repository,
+            std::vector<Gap>& unread);
 
-// Describes the installation in each of its doors. A release gets only one bare door, because no
-// chart is applied here.
-[[nodiscard]] Frontage frontage_as_written(const Found& found, Documents& documents);
+// Describes the installation in each of its endpoints. A release gets only one bare endpoint,
+// because no chart is applied here.
+[[nodiscard]] ExposedServices services_as_written(const InstallationDraft& found,
+                                                  Documents& documents);
 
-// Finishes the installations and adds them to `result`, with their frontages and the addresses in
-// all files.
-void conclude(std::vector<Found> found, const Scopes& scopes, Repository& repository,
+// Finishes the installations and adds them to `result`, with their exposed Services and the
+// addresses in all files.
+void conclude(std::vector<InstallationDraft> found, const Scopes& scopes, Repository& repository,
               Survey& result);
 
 // As conclude(), but a chart of the user's own that has Tempo is an installation, too. One that
 // cannot be rendered gets a gap that says why, or what to run instead.
-void conclude_with_renders(std::vector<Found> found, const Scopes& scopes,
+void conclude_with_renders(std::vector<InstallationDraft> found, const Scopes& scopes,
                            const std::string& namespace_name, Repository& repository,
                            Survey& result);
 

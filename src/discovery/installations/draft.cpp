@@ -1,4 +1,4 @@
-#include "discovery/installations/found.hpp"
+#include "discovery/installations/draft.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -21,7 +21,7 @@
 namespace tempo_admission::discovery {
 namespace {
 
-void correct(Found& found, const Correction& comment, const std::string& file) {
+void correct(InstallationDraft& found, const Correction& comment, const std::string& file) {
   Installation& installation = found.installation;
   const auto at = comment.value.find('@');
   const auto chart = comment.value.substr(0, at);
@@ -33,7 +33,7 @@ void correct(Found& found, const Correction& comment, const std::string& file) {
     found.is_tempos = true;
   } else if (comment.key == "tempo-version" && tempo::parse_version(comment.value)) {
     installation.tempo_version = comment.value;
-    for (Reader& reader : installation.readers) {
+    for (WorkloadContainer& reader : installation.readers) {
       reader.tag = comment.value;
       std::erase_if(installation.gaps, [&](const Gap& gap) {
         return !gap.variable.empty() && reader.image.ends_with(gap.variable);
@@ -47,22 +47,23 @@ void correct(Found& found, const Correction& comment, const std::string& file) {
   }
 }
 
-std::vector<std::string> files_read_by(const Found& found) {
+std::vector<std::string> files_read_by(const InstallationDraft& found) {
   const Installation& one = found.installation;
   auto files = one.release ? files_of(*one.release) : std::vector<std::string>();
   for (const TempoFile& file : one.files) files.push_back(file.file);
-  for (const Reader& reader : one.readers) files.push_back(reader.place.file);
+  for (const WorkloadContainer& reader : one.readers) files.push_back(reader.place.file);
   if (found.scope != nullptr && found.scope->root) files.push_back(found.scope->root->file);
   return files;
 }
 
 // A comment is for the next installation that its file declares, or else for the last one. In a
 // file that declares none, it is for all that read the file.
-void apply_corrections(const Repository& repository, std::vector<Found>& all,
+void apply_corrections(const Repository& repository, std::vector<InstallationDraft>& all,
                        std::vector<Gap>& unread) {
-  std::map<std::string, std::multimap<std::uint32_t, Found*>> declaring;  // by file and line
-  std::map<std::string, std::set<Found*>> reading;
-  for (Found& one : all) {
+  std::map<std::string, std::multimap<std::uint32_t, InstallationDraft*>>
+      declaring;  // by file and line
+  std::map<std::string, std::set<InstallationDraft*>> reading;
+  for (InstallationDraft& one : all) {
     declaring[one.installation.place.file].emplace(one.installation.place.line, &one);
     for (const std::string& file : files_read_by(one)) reading[file].insert(&one);
   }
@@ -73,11 +74,11 @@ void apply_corrections(const Repository& repository, std::vector<Found>& all,
       const auto meant = own.empty()
                              ? reading[facts.file]
                              : std::set{(next == own.end() ? std::prev(next) : next)->second};
-      for (Found* one : meant) correct(*one, comment, facts.file);
+      for (InstallationDraft* one : meant) correct(*one, comment, facts.file);
       if (meant.empty())
         unread.push_back({{facts.file, comment.line},
                           "no installation reads the file with this comment",
-                          Lack::file});
+                          GapKind::file});
     }
   }
 }
@@ -106,12 +107,14 @@ void describe_chart(Installation& installation) {
 }  // namespace
 
 // Two clusters that deploy one directory are told apart by their own kustomizations.
-void finish(std::vector<Found>& found, const Repository& repository, std::vector<Gap>& unread) {
+void finish(std::vector<InstallationDraft>& found, const Repository& repository,
+            std::vector<Gap>& unread) {
   apply_corrections(repository, found, unread);
-  std::erase_if(found, [](const Found& one) { return !one.is_tempos; });
+  std::erase_if(found, [](const InstallationDraft& one) { return !one.is_tempos; });
   std::map<std::string, std::set<const Scope*>> scopes;  // by place
-  for (const Found& one : found) scopes[one.installation.place.text()].insert(one.scope);
-  for (Found& one : found) {
+  for (const InstallationDraft& one : found)
+    scopes[one.installation.place.text()].insert(one.scope);
+  for (InstallationDraft& one : found) {
     Installation& installation = one.installation;
     one.declared = installation.place;
     if (scopes[installation.place.text()].size() > 1 && one.scope && one.scope->root)

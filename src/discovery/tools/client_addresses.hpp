@@ -10,11 +10,13 @@
 
 namespace tempo_admission::discovery {
 
-[[nodiscard]] std::vector<Mention> mentions_in(const std::string& file, Documents& documents);
+[[nodiscard]] std::vector<AddressReference> addresses_in(const std::string& file,
+                                                         Documents& documents);
 
 // `namespace_name` is that of whoever uses the address.
-[[nodiscard]] Mention mention_of(Use use, const yaml::Value& address, std::string namespace_name,
-                                 const Documents& documents);
+[[nodiscard]] AddressReference address_reference_of(AddressUse use, const yaml::Value& address,
+                                                    std::string namespace_name,
+                                                    const Documents& documents);
 
 // Where the object is, or where it deploys to; empty if it does not say.
 [[nodiscard]] std::string target_namespace(const yaml::Value& object);

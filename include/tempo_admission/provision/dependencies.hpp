@@ -33,7 +33,7 @@ struct Proposal {
 using Send = std::function<Result<client::Response, client::Failure>(client::Request)>;
 
 // Everything that a run takes from outside.
-struct World {
+struct Dependencies {
   Send kubernetes;
   Send admin_api;  // only for that back end
   std::function<std::chrono::sys_seconds()> now;

@@ -1,4 +1,4 @@
-#include "discovery/tools/mentions.hpp"
+#include "discovery/tools/client_addresses.hpp"
 
 #include <re2/re2.h>
 
@@ -22,7 +22,7 @@ namespace {
 
 constexpr int max_nested_strings = 3;  // a file in values in a ConfigMap
 
-bool may_have_mentions(std::string_view text) {
+bool may_have_addresses(std::string_view text) {
   return has_any_word(text, {"atasource", "ataSource", "exporters", "join_members"});
 }
 
@@ -48,9 +48,10 @@ bool is_in_pipeline(const Value& collector, const std::string& exporter) {
 
 // Over HTTP, the scheme decides. Over gRPC, "http://" does not turn TLS off: only `insecure`
 // without an authority does. Source: the Collector's configgrpc and configtls.
-std::optional<bool> exporter_uses_tls(Use use, const Value& exporter, const std::string& address) {
+std::optional<bool> exporter_uses_tls(AddressUse use, const Value& exporter,
+                                      const std::string& address) {
   if (address.starts_with("https://")) return true;
-  if (use == Use::otlp_http)
+  if (use == AddressUse::otlp_http)
     return address.starts_with("http://") ? std::optional(false) : std::nullopt;
   if (has_any_path(exporter, {"tls.ca_file", "tls.ca_pem"})) return true;
   const auto insecure =
@@ -60,32 +61,34 @@ std::optional<bool> exporter_uses_tls(Use use, const Value& exporter, const std:
   return is_off ? std::optional(true) : std::nullopt;
 }
 
-struct MentionReader {
+struct AddressReader {
   Documents& documents;
   const Value& object;
-  std::vector<Mention>& found;
+  std::vector<AddressReference>& found;
 
   // Without pipelines in the `file`, another layer of values may have more settings of the client.
-  void add_client(Use use, const Value& client, std::string_view key, const Value& file) const {
+  void add_client(AddressUse use, const Value& client, std::string_view key,
+                  const Value& file) const {
     const Value* address = find_member(client, key);
     if (address == nullptr) return;
-    Mention mention = mention_of(use, *address, target_namespace(object), documents);
-    mention.is_in_cluster = mention.is_in_cluster || is_object(object);
-    mention.may_name_tenant = may_name_tenant(client);
+    AddressReference reference =
+        address_reference_of(use, *address, target_namespace(object), documents);
+    reference.is_in_cluster = reference.is_in_cluster || is_object(object);
+    reference.may_name_tenant = may_name_tenant(client);
     if (!members_at(file, "service.pipelines").empty())
-      mention.uses_tls = exporter_uses_tls(use, client, lower_case(text_at(*address, "")));
-    if (!mention.name.empty()) found.push_back(std::move(mention));
+      reference.uses_tls = exporter_uses_tls(use, client, lower_case(text_at(*address, "")));
+    if (!reference.name.empty()) found.push_back(std::move(reference));
   }
 
   void add_clients(const Value& value) const {
-    if (text_at(value, "type") == "tempo") add_client(Use::query, value, "url", value);
+    if (text_at(value, "type") == "tempo") add_client(AddressUse::query, value, "url", value);
     for (const Member& one : members_at(value, "exporters")) {
       const auto type = one.key.substr(0, one.key.find('/'));
       if (!is_in_pipeline(value, one.key)) continue;
       if (is_listed(type, "otlp otlp_grpc"))
-        add_client(Use::otlp_grpc, one.value, "endpoint", value);
+        add_client(AddressUse::otlp_grpc, one.value, "endpoint", value);
       if (is_listed(type, "otlphttp otlp_http"))
-        add_client(Use::otlp_http, one.value,
+        add_client(AddressUse::otlp_http, one.value,
                    find_member(one.value, "traces_endpoint") ? "traces_endpoint" : "endpoint",
                    value);
     }
@@ -96,7 +99,7 @@ struct MentionReader {
     for (const Value& item : value.items) visit(item, depth);
     for (const Member& member : value.members) visit(member.value, depth);
     const auto* text = std::get_if<std::string>(&value.scalar);
-    if (text == nullptr || depth == max_nested_strings || !may_have_mentions(*text)) return;
+    if (text == nullptr || depth == max_nested_strings || !may_have_addresses(*text)) return;
     if (const Documents::Parsed& inner = documents.inside(value))
       for (const Value& document : *inner) visit_document(document, depth + 1);
   }
@@ -105,7 +108,7 @@ struct MentionReader {
   void visit_document(const Value& document, int depth) const {
     const Value* ring = unlabelled_ring(document);
     if (ring && (find_member(document, "schema_config") || find_member(document, "blocks_storage")))
-      found.push_back(mention_of(Use::ring, *ring, {}, documents));
+      found.push_back(address_reference_of(AddressUse::ring, *ring, {}, documents));
     visit(document, depth);
   }
 };
@@ -113,24 +116,24 @@ struct MentionReader {
 }  // namespace
 
 // Sources: Kubernetes' "DNS for Services and Pods", gRPC's naming.md, and dskit's dns/provider.go.
-Mention mention_of(Use use, const Value& address, std::string namespace_name,
-                   const Documents& documents) {
+AddressReference address_reference_of(AddressUse use, const Value& address,
+                                      std::string namespace_name, const Documents& documents) {
   static const RE2 form(
       R"((?:(https?)://(?:[^/]*@)?|dns:///|dns[a-z]*\+(?:_[\w-]+\._tcp\.)?)?([\w-]+))"
       R"((?:\.([\w-]+)(\.svc(?:\.cluster\.local\.?)?)?)?(?::(\d{1,5}))?(?:(/[^?#]*).*)?)");
-  Mention mention{use, documents.place(address), documents.position(address).column};
+  AddressReference reference{use, documents.place(address), documents.position(address).column};
   std::string scheme;
   std::string space;
   std::string domain;
   std::string port;
-  RE2::FullMatch(lower_case(text_at(address, "")), form, &scheme, &mention.name, &space, &domain,
-                 &port, &mention.path);
+  RE2::FullMatch(lower_case(text_at(address, "")), form, &scheme, &reference.name, &space, &domain,
+                 &port, &reference.path);
   if (port.empty() && !scheme.empty()) port = scheme == "http" ? "80" : "443";
-  mention.port = static_cast<std::int64_t>(index_of(port).value_or(0));
-  mention.is_in_cluster = !space.empty();
-  mention.may_be_outside = !space.empty() && domain.empty();
-  mention.place.namespace_name = space.empty() ? std::move(namespace_name) : space;
-  return mention;
+  reference.port = static_cast<std::int64_t>(index_of(port).value_or(0));
+  reference.is_in_cluster = !space.empty();
+  reference.may_be_outside = !space.empty() && domain.empty();
+  reference.place.namespace_name = space.empty() ? std::move(namespace_name) : space;
+  return reference;
 }
 
 std::string target_namespace(const Value& object) {
@@ -145,13 +148,14 @@ const Value* unlabelled_ring(const Value& config) {
   return text_at(*members, "").empty() ? nullptr : members;
 }
 
-std::vector<Mention> mentions_in(const std::string& file, Documents& documents) {
-  std::vector<Mention> found;
+std::vector<AddressReference> addresses_in(const std::string& file, Documents& documents) {
+  std::vector<AddressReference> found;
   const auto text = documents.text(file).value_or("");
-  if (has_any_word(text, {"-memberlist.cluster-label"})) found.push_back({Use::ring_flag, {file}});
-  if (may_have_mentions(text))
+  if (has_any_word(text, {"-memberlist.cluster-label"}))
+    found.push_back({AddressUse::ring_flag, {file}});
+  if (may_have_addresses(text))
     for (const Object& object : objects_of(file, documents))
-      MentionReader{documents, *object.tree, found}.visit_document(*object.tree, 0);
+      AddressReader{documents, *object.tree, found}.visit_document(*object.tree, 0);
   if (may_concern_prometheus(text))
     for (const Object& object : objects_of(file, documents))
       add_prometheus(*object.tree, documents, found);
