@@ -31,16 +31,15 @@ add_room(check
     input/manifests.cpp
     input/request_reader.cpp
     input/strings_only.cpp
-    installed.cpp
     json_conversion.cpp
     judge/chart_config.cpp
     judge/gaps.cpp
+    judge/input_checker.cpp
     judge/judge.cpp
     judge/neighbours.cpp
-    judge/object.cpp
+    judge/object_evaluator.cpp
     judge/offending_values.cpp
     judge/open_gateways.cpp
-    judge/reading.cpp
     judge/scraped_twice.cpp
     judge/tenants_twice.cpp
     judge/unfinished_fixes.cpp
@@ -60,6 +59,7 @@ add_room(check
     place/trace.cpp
     plan.cpp
     rendered.cpp
+    resolved_installation.cpp
     resolve/listing.cpp
     resolve/loose_file.cpp
     resolve/made_files.cpp

@@ -55,7 +55,7 @@ CheckRun finished(CheckRun run, const CheckOptions& options) {
   return run;
 }
 
-// Of values that the user has named, each file is looked at, too.
+// Also checks each `--values` file alone, to find errors that a later file hides.
 CheckRun check_with_layers(const policy::Policy& policy, const CheckOptions& options,
                            std::vector<NamedText> texts) {
   if (options.input != InputKind::helm_values || !options.installations.empty())
@@ -100,7 +100,7 @@ CheckRun check_all(const policy::Policy& policy, const CheckOptions& options,
 
 CheckRun resolve_all(const policy::Policy& policy, const CheckOptions& options,
                      std::vector<NamedText> texts) {
-  Resolved resolved = resolve(policy, options, std::move(texts));
+  ResolvedInputs resolved = resolve(policy, options, std::move(texts));
   resolved.known.parts = installed_parts(policy, resolved);
   return std::move(resolved.known);
 }

@@ -15,7 +15,7 @@ namespace tempo_admission::check {
 
 CheckRun check_texts(const policy::Policy& policy, const CheckOptions& options,
                      std::vector<NamedText> texts) {
-  const Resolved resolved = resolve(policy, options, std::move(texts));
+  const ResolvedInputs resolved = resolve(policy, options, std::move(texts));
   CheckRun run = place(judge(policy, options, resolved));
   if (options.wants_parts) run.parts = installed_parts(policy, resolved);
   return run;

@@ -9,8 +9,8 @@
 #include <string>
 #include <utility>
 #include <vector>
-#include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
@@ -18,7 +18,7 @@ namespace tempo_admission::check {
 
 // The files at one time. The functions take names below its top directory.
 struct State {
-  Assembled installed;
+  ResolvedInstallations installed;
   std::set<std::string> unjudged = {};  // files with something of Tempo's that was not judged
   // The name of a file below the top directory, which is the same in both states.
   std::function<std::string(const std::string&)> name_of = [](const auto& file) { return file; };
@@ -27,14 +27,15 @@ struct State {
 };
 
 // One of them is null for an installation that is new, or gone. Borrows from the states.
-struct Pairing {
-  const Installed* before = nullptr;
-  const Installed* after = nullptr;
+struct InstallationPair {
+  const ResolvedInstallation* before = nullptr;
+  const ResolvedInstallation* after = nullptr;
 };
 
 // Follows each installation through moved files and renamed folders, in time linear in their
 // number. One that an overlay has split off is paired with the one that it was a part of.
-[[nodiscard]] std::vector<Pairing> pair_installations(const State& before, const State& after);
+[[nodiscard]] std::vector<InstallationPair> pair_installations(const State& before,
+                                                               const State& after);
 
 // Whether the caller also reports the errors of the new files.
 enum class Errors : bool { reported, hidden };
@@ -52,7 +53,7 @@ struct Comparison {
 // each installation that has a finding.
 [[nodiscard]] Comparison compare(const policy::Policy& policy, const CheckOptions& options,
                                  const State& before, const State& after,
-                                 const std::vector<Pairing>& pairs, Errors errors);
+                                 const std::vector<InstallationPair>& pairs, Errors errors);
 
 // Reports the traces that the upgrade of the options loses. `after` was resolved with these
 // options, and `before` without an upgrade.

@@ -16,7 +16,7 @@
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/check/endpoints.hpp"
-#include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/helm/release.hpp"
@@ -211,11 +211,11 @@ using ServicesByRelease = std::map<const discovery::Installation*, discovery::Ex
 struct CheckRun {
   CheckReport report;
   std::vector<Endpoint> endpoints;
-  std::vector<std::string> failures;        // "FILE: why it could not be judged"
-  std::vector<std::string> notes;           // what was assumed about the texts
-  std::vector<std::string> fix_notes;       // what fix_all() corrected, and what it left
-  std::vector<Installed> parts = {};        // of the installations, if they were asked for
-  ServicesByRelease exposed_services = {};  // of the releases among the options' installations
+  std::vector<std::string> failures;             // "FILE: why it could not be judged"
+  std::vector<std::string> notes;                // what was assumed about the texts
+  std::vector<std::string> fix_notes;            // what fix_all() corrected, and what it left
+  std::vector<ResolvedInstallation> parts = {};  // of the installations, if they were asked for
+  ServicesByRelease exposed_services = {};       // of the releases among the options' installations
 };
 
 struct Summary {

@@ -14,8 +14,8 @@
 
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/result.hpp"
-#include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
@@ -66,7 +66,7 @@ struct StoredReport {
   CheckReport report;
   std::map<std::string, ObjectReference> references;  // by the file of a result
   std::vector<std::string> failures;                  // why an object could not be judged
-  std::vector<Installed> parts;  // of the installations, if the options ask for them
+  std::vector<ResolvedInstallation> parts;  // of the installations, if the options ask for them
 };
 
 class StoredObjects {

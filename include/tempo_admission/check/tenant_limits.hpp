@@ -14,7 +14,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tempo_admission/base/gap.hpp"
-#include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
@@ -38,7 +38,7 @@ struct Limit {
 }
 using Limits = std::map<std::string, Limit, std::less<>>;  // by path
 
-struct InstalledTenants {
+struct TenantLimits {
   discovery::Installation installation;
   std::set<std::string> notes = {};                   // why something is unknown
   std::map<std::string, Limits> tenants = {};         // what each block sets; "*" is for all others
@@ -47,8 +47,8 @@ struct InstalledTenants {
 };
 
 // A value is known only if all versions and charts that may run agree on it.
-[[nodiscard]] std::vector<InstalledTenants> tenant_limits(const policy::Policy& policy,
-                                                          const policy::Terms& terms,
-                                                          const Assembled& all);
+[[nodiscard]] std::vector<TenantLimits> tenant_limits(const policy::Policy& policy,
+                                                      const policy::Terms& terms,
+                                                      const ResolvedInstallations& all);
 
 }  // namespace tempo_admission::check

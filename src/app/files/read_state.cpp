@@ -9,9 +9,9 @@
 #include "app/files/input_groups.hpp"
 #include "app/files/ordered_work.hpp"
 #include "tempo_admission/check/check.hpp"
-#include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/plan.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -49,7 +49,7 @@ void StateReader::add(check::CheckRun& run, const check::Group& group) {
   // What a chart has made of a Secret's values is as secret.
   const auto made = plan_.rendered.find(group.files.front());
   const bool has_secrets = made != plan_.rendered.end() && made->second.render.has_secrets;
-  for (check::Installed& part : std::exchange(run.parts, {})) {
+  for (check::ResolvedInstallation& part : std::exchange(run.parts, {})) {
     for (policy::Text& text : part.setup.texts) text.is_secret |= has_secrets;
     parts_.push_back(std::move(part));
   }
@@ -59,7 +59,7 @@ void StateReader::add(check::CheckRun& run, const check::Group& group) {
 }
 
 ReadState StateReader::finish(const policy::Policy& policy, const check::CheckOptions& options) && {
-  read_.state.installed = check::assemble(policy, options.tempo, std::move(parts_));
+  read_.state.installed = check::join_parts(policy, options.tempo, std::move(parts_));
   return std::move(read_);
 }
 

@@ -29,7 +29,7 @@ class StateReader {
 
  private:
   const check::Plan& plan_;
-  std::vector<check::Installed> parts_;
+  std::vector<check::ResolvedInstallation> parts_;
   ReadState read_;
 };
 

@@ -72,7 +72,7 @@ void OldFindings::add(const CheckReport& of_base) {
     had_[name_of(gap.file, Side::base, {identity_of_gap(gap, tree_.prefix())})].insert("");
 }
 
-void OldFindings::follow(const std::vector<check::Pairing>& pairs,
+void OldFindings::follow(const std::vector<check::InstallationPair>& pairs,
                          check::WebhookRefusals refusals) {
   refusals_ = std::move(refusals);
   for (const auto& [before, after] : pairs) {

@@ -26,7 +26,7 @@ class OldFindings {
   void add(const CheckReport& of_base);
   // Says which installation of the base each of today's is, and which errors are reported however
   // old they are. Call it after the last add().
-  void follow(const std::vector<check::Pairing>& pairs, check::WebhookRefusals refusals);
+  void follow(const std::vector<check::InstallationPair>& pairs, check::WebhookRefusals refusals);
 
   // Each old finding excuses one that is equal, in the same installation. A result that had only
   // such findings goes with them.

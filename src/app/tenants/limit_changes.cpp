@@ -17,7 +17,7 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/comparison.hpp"
-#include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/tenant_limits.hpp"
 #include "tempo_admission/policy/loss.hpp"
@@ -26,7 +26,7 @@
 namespace tempo_admission::app {
 namespace {
 
-using check::InstalledTenants;
+using check::TenantLimits;
 using Facts = nlohmann::ordered_json;
 
 constexpr std::string_view retention_field = "compaction.block_retention";
@@ -59,7 +59,7 @@ Losers losers_in(const CheckReport& report) {
   return losers;
 }
 
-bool is_known(const InstalledTenants& one) {
+bool is_known(const TenantLimits& one) {
   return std::ranges::any_of(one.omitted, [](const auto& field) {
     return field.second.from != check::Limit::From::unknown;
   });
@@ -71,7 +71,7 @@ class LimitChanges {
       : command_(command), losers_(std::move(losers)) {}
 
   // One of them is null for an installation that is new, or gone.
-  void add(const InstalledTenants* before, const InstalledTenants* after) {
+  void add(const TenantLimits* before, const TenantLimits* after) {
     if (before == nullptr) return add_whole(*after, "the installation is new");
     if (after == nullptr)
       return add_whole(*before, "the installation is gone", command_.base + '/');
@@ -80,7 +80,7 @@ class LimitChanges {
       return add_whole(*after, is_known(*after) ? "the limits of the base are not known"
                                                 : "the limits are not known");
     std::set<std::string> names;
-    for (const InstalledTenants* one : {before, after})
+    for (const TenantLimits* one : {before, after})
       for (const std::string& name : names_in(*one, command_))
         if (names.insert(name).second) add_tenant(*before, *after, name);
   }
@@ -94,7 +94,7 @@ class LimitChanges {
 
  private:
   // What both states lack is said once.
-  void print_notes_of(const InstalledTenants& before, const InstalledTenants& after) const {
+  void print_notes_of(const TenantLimits& before, const TenantLimits& after) const {
     for (const std::string& note : before.notes)
       if (!after.notes.contains(note))
         print_warnings({command_.base + '/' + before.installation.place.text() + ": " + note});
@@ -102,14 +102,13 @@ class LimitChanges {
       print_warnings({after.installation.place.text() + ": " + note});
   }
 
-  void add_whole(const InstalledTenants& one, const char* message,
-                 const std::string& directory = {}) {
+  void add_whole(const TenantLimits& one, const char* message, const std::string& directory = {}) {
     const auto place = directory + one.installation.place.text();
     changes_.push_back({{"installation", place}, {"deletes", false}, {"message", message}});
   }
 
   // Without multitenancy, the row "*" is that of the one tenant.
-  [[nodiscard]] bool loses_traces(const InstalledTenants& before, const InstalledTenants& after,
+  [[nodiscard]] bool loses_traces(const TenantLimits& before, const TenantLimits& after,
                                   const std::string& name) const {
     const auto found = losers_.find(after.installation.place.text());
     if (found == losers_.end()) return false;
@@ -120,8 +119,7 @@ class LimitChanges {
            (!has_block && (names.contains("*") || names.contains("single-tenant")));
   }
 
-  void add_tenant(const InstalledTenants& before, const InstalledTenants& after,
-                  const std::string& name) {
+  void add_tenant(const TenantLimits& before, const TenantLimits& after, const std::string& name) {
     for (const auto& [path, omitted] : after.omitted) {
       if (!before.omitted.contains(path)) continue;
       const check::Limit& old = limit_in(before, name, path);
@@ -197,12 +195,12 @@ int print_changes(const policy::Policy& policy, const check::State& before,
   const auto old = check::tenant_limits(policy, command.options.tempo, before.installed);
   const auto now = check::tenant_limits(policy, command.options.tempo, after.installed);
   // The limits are in the order of the installations.
-  const auto limits_of = [](const check::Installed* one, const check::State& state,
+  const auto limits_of = [](const check::ResolvedInstallation* one, const check::State& state,
                             const auto& all) {
     return one == nullptr ? nullptr : all.data() + (one - state.installed.tempos.data());
   };
   LimitChanges changed(command, losers_in(report));
-  for (const check::Pairing& pair : pairs)
+  for (const check::InstallationPair& pair : pairs)
     changed.add(limits_of(pair.before, before, old), limits_of(pair.after, after, now));
 
   const std::vector<Facts> losses = facts_of_losses(report);

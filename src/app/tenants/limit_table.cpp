@@ -24,8 +24,8 @@
 namespace tempo_admission::app {
 namespace {
 
-using check::InstalledTenants;
 using check::Limit;
+using check::TenantLimits;
 
 // The columns of the table, and their fields.
 const Lines main_titles = {"rate", "burst", "live traces", "trace size", "retention", "processors"};
@@ -51,14 +51,14 @@ std::string limit_json(const std::string& path, const Limit& limit) {
 }
 
 // It is printed tenant by tenant, and a value that the tenant before has too is not encoded again.
-void print_json(const std::vector<InstalledTenants>& all, const TenantsCommand& command) {
+void print_json(const std::vector<TenantLimits>& all, const TenantsCommand& command) {
   TextBuffer out;
   JsonWriter json(out);
   json.begin_object();
   if (const auto settings = settings_as_json(command.settings); !settings.is_null())
     json.key("settings").raw(one_line_of(settings));
   json.begin_list("installations");
-  for (const InstalledTenants& one : all) {
+  for (const TenantLimits& one : all) {
     const auto& [file, line, unused] = one.installation.place;
     json.begin_object().text("name", one.installation.name).text("file", file).number("line", line);
     json.key("notes").raw(one_line_of(one.notes)).begin_list("tenants");
@@ -108,7 +108,7 @@ std::string cell_of(const Limit& limit) {
   return limit.lost.empty() ? limit.text : limit.text + " (lost: " + limit.lost + ')';
 }
 
-std::string tokens_cell(const InstalledTenants& one, const std::string& name) {
+std::string tokens_cell(const TenantLimits& one, const std::string& name) {
   if (!one.tokens.contains(name)) return name == "*" ? "none" : "not declared";
   Lines texts;
   for (const auto& token : one.tokens.at(name))
@@ -117,7 +117,7 @@ std::string tokens_cell(const InstalledTenants& one, const std::string& name) {
   return texts.empty() ? "none" : joined(texts);
 }
 
-void print_tables(const InstalledTenants& one, const TenantsCommand& command) {
+void print_tables(const TenantLimits& one, const TenantsCommand& command) {
   print_item("### ", one.installation.place.text() + ' ' + one.installation.name, command);
   for (const std::string& note : one.notes) print_item("- ", "note: " + note, command);
   std::vector<Lines> rows = {{"tenant"}}, fields = {{"field", "value", "from", "place"}};
@@ -140,13 +140,13 @@ void print_tables(const InstalledTenants& one, const TenantsCommand& command) {
 
 }  // namespace
 
-const Limit& limit_in(const InstalledTenants& one, const std::string& name, std::string_view path) {
+const Limit& limit_in(const TenantLimits& one, const std::string& name, std::string_view path) {
   const auto& block = one.tenants.at(one.tenants.contains(name) ? name : "*");
   const auto own = block.find(path);
   return (own != block.end() ? own : one.omitted.find(path))->second;
 }
 
-Lines names_in(const InstalledTenants& one, const TenantsCommand& command) {
+Lines names_in(const TenantLimits& one, const TenantsCommand& command) {
   Lines names;
   for (const auto& [name, block] : one.tenants) names.push_back(name);
   for (const auto& [name, tokens] : one.tokens)
@@ -164,9 +164,9 @@ std::string title_of_field(const std::string& path) {
   return column < std::ssize(main_titles) ? main_titles[static_cast<std::size_t>(column)] : path;
 }
 
-void print_limits(const std::vector<InstalledTenants>& all, const TenantsCommand& command) {
+void print_limits(const std::vector<TenantLimits>& all, const TenantsCommand& command) {
   if (command.format == ReportFormat::json) return print_json(all, command);
-  for (const InstalledTenants& one : all) print_tables(one, command);
+  for (const TenantLimits& one : all) print_tables(one, command);
 }
 
 }  // namespace tempo_admission::app

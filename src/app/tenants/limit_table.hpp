@@ -10,11 +10,11 @@
 namespace tempo_admission::app {
 
 // The limit of a tenant, whether or not it has a block.
-[[nodiscard]] const check::Limit& limit_in(const check::InstalledTenants& one,
-                                           const std::string& name, std::string_view path);
+[[nodiscard]] const check::Limit& limit_in(const check::TenantLimits& one, const std::string& name,
+                                           std::string_view path);
 
 // The tenants that have a block or are declared, with "*" last; or the one that the command names.
-[[nodiscard]] std::vector<std::string> names_in(const check::InstalledTenants& one,
+[[nodiscard]] std::vector<std::string> names_in(const check::TenantLimits& one,
                                                 const TenantsCommand& command);
 
 // The heading of the field's column, or else its path.
@@ -23,6 +23,6 @@ namespace tempo_admission::app {
 // One line; in Markdown, it starts with the mark.
 void print_item(const char* mark, const std::string& text, const TenantsCommand& command);
 
-void print_limits(const std::vector<check::InstalledTenants>& all, const TenantsCommand& command);
+void print_limits(const std::vector<check::TenantLimits>& all, const TenantsCommand& command);
 
 }  // namespace tempo_admission::app

@@ -23,7 +23,7 @@
 #include "app/tenants/limit_table.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/check/comparison.hpp"
-#include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/tenant_limits.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -41,7 +41,7 @@ Result<check::State, Lines> read_cluster(const TenantsCommand& command, const Re
   auto scanned = scan_cluster(*api, scan, policy);
   if (!scanned.failures.empty()) return tl::unexpected(std::move(scanned.failures));
   return check::State{
-      check::assemble(policy.policy, command.options.tempo, std::move(scanned.parts))};
+      check::join_parts(policy.policy, command.options.tempo, std::move(scanned.parts))};
 }
 
 Result<check::State, Lines> read_files(const CheckCommand& command, const policy::Policy& policy) {

@@ -16,8 +16,8 @@
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/check/check.hpp"
 #include "tempo_admission/check/comparison.hpp"
-#include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
@@ -49,8 +49,8 @@ std::optional<CheckRun> check_resource(const Rollout& rollout, const policy::Pol
 CheckReport changes_between(const Rollout& rollout, const policy::Policy& policy, CheckRun before,
                             CheckRun after) {
   const CheckOptions options = rollout.options();
-  const State old{assemble(policy, options.tempo, std::move(before.parts))};
-  const State now{assemble(policy, options.tempo, std::move(after.parts))};
+  const State old{join_parts(policy, options.tempo, std::move(before.parts))};
+  const State now{join_parts(policy, options.tempo, std::move(after.parts))};
   // An error that is only a warning stops nothing, so it must not hide a loss.
   const Errors errors =
       rollout.rule.mode == policy::Mode::enforce ? Errors::reported : Errors::hidden;
@@ -65,8 +65,8 @@ std::set<std::string> findings_in(const CheckReport& report) {
   return all;
 }
 
-// The engine has weighed these. A loss keeps its own mode, and an error that the stored resource
-// has too is only a warning, so that it never blocks another change.
+// The policy has been applied to these. A loss keeps its own mode, and an error that the stored
+// resource has too is only a warning, so that it never blocks another change.
 void take_findings(CheckReport report, const std::set<std::string>& old, Rollout& rollout) {
   const auto in_review = [&](policy::Finding found) {
     if (old.contains(policy::identity_across_states(found.what))) lower_to_warning(found.what);

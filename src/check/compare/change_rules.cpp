@@ -9,8 +9,8 @@
 #include <vector>
 #include "check/input/creation.hpp"
 #include "tempo_admission/catalog/findings.hpp"
-#include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
@@ -31,7 +31,7 @@ std::string without_tenants(const TextSource& source, const policy::Text& text) 
 }
 
 // As JSON; empty if it is deleted, and nullopt if it is not known what is there now.
-std::optional<std::string> object_after(const TextSource& stored, const Installed* after,
+std::optional<std::string> object_after(const TextSource& stored, const ResolvedInstallation* after,
                                         policy::TextFormat format) {
   if (after == nullptr) return "";
   if (const TextSource* written = holder_in(after, format)) return written->object;
@@ -42,7 +42,7 @@ std::optional<std::string> object_after(const TextSource& stored, const Installe
 
 }  // namespace
 
-const TextSource* holder_in(const Installed* one, policy::TextFormat format) {
+const TextSource* holder_in(const ResolvedInstallation* one, policy::TextFormat format) {
   for (std::size_t i = 0; one != nullptr && i < one->sources.size(); ++i)
     if (one->setup.texts[i].format == format && !one->sources[i].object.empty())
       return &one->sources[i];
@@ -50,8 +50,8 @@ const TextSource* holder_in(const Installed* one, policy::TextFormat format) {
 }
 
 policy::Decision decide_update(const policy::Policy& policy, const CheckOptions& options,
-                               const Installed& before, const Installed* after,
-                               policy::TextFormat format) {
+                               const ResolvedInstallation& before,
+                               const ResolvedInstallation* after, policy::TextFormat format) {
   const TextSource* stored = holder_in(&before, format);
   if (stored == nullptr) return {};
   const auto new_object = object_after(*stored, after, format);

@@ -1,8 +1,8 @@
 // Asks the policy about the update that the webhook would get for a changed file.
 #pragma once
 
-#include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/text_format.hpp"
@@ -10,12 +10,15 @@
 namespace tempo_admission::check {
 
 // Null if no ConfigMap holds such a text or stands for it, or if `one` is null.
-[[nodiscard]] const TextSource* holder_in(const Installed* one, policy::TextFormat format);
+[[nodiscard]] const TextSource* holder_in(const ResolvedInstallation* one,
+                                          policy::TextFormat format);
 
 // The decision is empty if the file does not change, or is not known. Without `after`, the
 // ConfigMap is deleted.
 [[nodiscard]] policy::Decision decide_update(const policy::Policy& policy,
-                                             const CheckOptions& options, const Installed& before,
-                                             const Installed* after, policy::TextFormat format);
+                                             const CheckOptions& options,
+                                             const ResolvedInstallation& before,
+                                             const ResolvedInstallation* after,
+                                             policy::TextFormat format);
 
 }  // namespace tempo_admission::check

@@ -13,8 +13,8 @@
 #include "check/resolve/loose_file.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/catalog/findings.hpp"
-#include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/helm/charts.hpp"
@@ -32,7 +32,7 @@ namespace {
 
 using policy::TextFormat;
 
-CheckResult result_for(const Installed& one, const CheckOptions& options) {
+CheckResult result_for(const ResolvedInstallation& one, const CheckOptions& options) {
   const discovery::Installation& found = one.installation;
   const std::string space = one.namespace_name();
   CheckResult result;
@@ -47,19 +47,19 @@ CheckResult result_for(const Installed& one, const CheckOptions& options) {
 }
 
 // Helm renders a release without a namespace into "default", so that name excludes no confirmation.
-std::string namespace_for_confirmations(const Installed& one) {
+std::string namespace_for_confirmations(const ResolvedInstallation& one) {
   const std::string space = one.namespace_name();
   return space == "default" ? "" : space;
 }
 
-bool changes_namespace(const Pairing& pair) {
+bool changes_namespace(const InstallationPair& pair) {
   const std::string before = pair.before->namespace_name();
   const std::string after = pair.after->namespace_name();
   return !before.empty() && !after.empty() && before != after;
 }
 
 // Its files come from our records of the chart, and not from Helm.
-bool is_made_of_values(const Installed& one) {
+bool is_made_of_values(const ResolvedInstallation& one) {
   return one.installation.release && !one.installation.is_rendered;
 }
 
@@ -68,12 +68,12 @@ std::string_view writer_of(const discovery::Installation& installation) {
   return helm::base_name(installation.chart.name);
 }
 
-bool has_secret(const Installed& one) {
+bool has_secret(const ResolvedInstallation& one) {
   return std::ranges::any_of(one.setup.texts, &policy::Text::is_secret);
 }
 
 // `text` is the one of the installation that the finding's position is in; it may be null.
-ReportedFinding in_its_file(policy::Finding finding, const Installed& one,
+ReportedFinding in_its_file(policy::Finding finding, const ResolvedInstallation& one,
                             const policy::Text* text) {
   ReportedFinding found{.finding = std::move(finding)};
   if (text == nullptr) return found;
@@ -88,14 +88,15 @@ ReportedFinding in_its_file(policy::Finding finding, const Installed& one,
   return found;
 }
 
-class Comparer {
+class InstallationComparer {
  public:
-  Comparer(const policy::Policy& policy, const CheckOptions& options, Errors errors)
+  InstallationComparer(const policy::Policy& policy, const CheckOptions& options, Errors errors)
       : policy_(policy), options_(options), errors_(errors) {}
 
   // `before` is the setup of pair.before, with its version.
-  void add_losses(const Pairing& pair, const policy::Setup& before, CheckResult& result) const {
-    const Installed& one = *pair.after;
+  void add_losses(const InstallationPair& pair, const policy::Setup& before,
+                  CheckResult& result) const {
+    const ResolvedInstallation& one = *pair.after;
     const policy::Setup after = setup_with_version(policy_, options_.tempo, one);
     std::string space = namespace_for_confirmations(one);
     if (space.empty() && options_.names_namespace()) space = options_.namespace_name;
@@ -118,10 +119,10 @@ class Comparer {
   }
 
   // Reports what the rules about changes find in the update of one file.
-  void add_refused_changes(const Pairing& pair, TextFormat format, CheckResult& result) {
+  void add_refused_changes(const InstallationPair& pair, TextFormat format, CheckResult& result) {
     policy::Decision decision = decide_update(policy_, options_, *pair.before, pair.after, format);
     note_refusals(pair, format, decision);
-    const Installed& one = pair.after != nullptr ? *pair.after : *pair.before;
+    const ResolvedInstallation& one = pair.after != nullptr ? *pair.after : *pair.before;
     const policy::Text* text = pair.after != nullptr ? one.setup.text(format) : nullptr;
     const auto placed = [&](policy::Finding& finding) {
       if (has_secret(one)) policy::forget_values(finding.what);
@@ -137,7 +138,8 @@ class Comparer {
   }
 
   // No webhook sees a file that is in no ConfigMap.
-  void note_refusals(const Pairing& pair, TextFormat format, const policy::Decision& update) {
+  void note_refusals(const InstallationPair& pair, TextFormat format,
+                     const policy::Decision& update) {
     const TextSource* source = holder_in(pair.after, format);
     if (source == nullptr || source->holder.is == policy::Holder::Is::file) return;
     for (const policy::Finding& finding : update.findings)
@@ -167,7 +169,7 @@ class Comparer {
                 result);
   }
 
-  [[nodiscard]] CheckResult of_pair(const Pairing& pair) {
+  [[nodiscard]] CheckResult of_pair(const InstallationPair& pair) {
     CheckResult result = result_for(pair.after != nullptr ? *pair.after : *pair.before, options_);
     if (pair.after == nullptr)
       add_unknown(
@@ -212,11 +214,11 @@ bool keep_if_found(CheckResult result, CheckReport& report) {
 }  // namespace
 
 Comparison compare(const policy::Policy& policy, const CheckOptions& options, const State& before,
-                   const State& after, const std::vector<Pairing>& pairs, Errors errors) {
-  Comparer comparer(policy, options, errors);
+                   const State& after, const std::vector<InstallationPair>& pairs, Errors errors) {
+  InstallationComparer comparer(policy, options, errors);
   CheckReport report;
   std::set<std::string> reported;  // files
-  for (const Pairing& pair : pairs)
+  for (const InstallationPair& pair : pairs)
     if (pair.before != nullptr && keep_if_found(comparer.of_pair(pair), report) && pair.after)
       reported.merge(files_behind(*pair.after));
   for (const std::string& file : unjudged_changes(before, after))
@@ -226,7 +228,7 @@ Comparison compare(const policy::Policy& policy, const CheckOptions& options, co
                   .name_of = before.name_of};
   const State now{.installed = {.tempos = after.installed.declarations, .declarations = {}},
                   .name_of = after.name_of};
-  for (const Pairing& pair : pair_installations(old, now)) {
+  for (const InstallationPair& pair : pair_installations(old, now)) {
     if (pair.before == nullptr) continue;
     CheckResult result = result_for(pair.after != nullptr ? *pair.after : *pair.before, options);
     comparer.add_refused_changes(pair, TextFormat::declared_tenants, result);
@@ -237,9 +239,9 @@ Comparison compare(const policy::Policy& policy, const CheckOptions& options, co
 
 CheckReport compare_upgrade(const policy::Policy& policy, const CheckOptions& options,
                             const State& before, const State& after) {
-  const Comparer comparer(policy, options, Errors::reported);
+  const InstallationComparer comparer(policy, options, Errors::reported);
   CheckReport report;
-  for (const Pairing& pair : pair_installations(before, after)) {
+  for (const InstallationPair& pair : pair_installations(before, after)) {
     if (pair.before == nullptr || pair.after == nullptr) continue;
     policy::Setup today = pair.before->setup;
     const auto running = upgrade_start(options, {today.image_tag}).version;

@@ -4,18 +4,19 @@
 #include <utility>
 #include <vector>
 #include "tempo_admission/check/comparison.hpp"
-#include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::check {
 
 bool edits_may_lose_traces(const policy::Policy& policy, const CheckOptions& options,
-                           std::vector<Installed> before, std::vector<Installed> after) {
-  const State old{assemble(policy, options.tempo, std::move(before))};
-  const State now{assemble(policy, options.tempo, std::move(after))};
-  return std::ranges::any_of(pair_installations(old, now), [&](const Pairing& pair) {
+                           std::vector<ResolvedInstallation> before,
+                           std::vector<ResolvedInstallation> after) {
+  const State old{join_parts(policy, options.tempo, std::move(before))};
+  const State now{join_parts(policy, options.tempo, std::move(after))};
+  return std::ranges::any_of(pair_installations(old, now), [&](const InstallationPair& pair) {
     if (pair.before == nullptr || pair.after == nullptr) return false;
     return may_lose_traces(policy,
                            {.before = setup_with_version(policy, options.tempo, *pair.before),

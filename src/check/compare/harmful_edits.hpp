@@ -2,15 +2,15 @@
 #pragma once
 
 #include <vector>
-#include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::check {
 
 // The parts are those of the same files before and after the edits.
 [[nodiscard]] bool edits_may_lose_traces(const policy::Policy& policy, const CheckOptions& options,
-                                         std::vector<Installed> before,
-                                         std::vector<Installed> after);
+                                         std::vector<ResolvedInstallation> before,
+                                         std::vector<ResolvedInstallation> after);
 
 }  // namespace tempo_admission::check

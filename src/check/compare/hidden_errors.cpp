@@ -58,7 +58,7 @@ std::vector<CheckResult> unknown_errors(const CheckOptions& options,
 
 // The verdict is about the merged values, which Tempo reads without this error.
 ReportedFinding as_hidden(ReportedFinding found, const std::string& file) {
-  demote(found);
+  downgrade(found);
   found.finding.what.message.insert(0, "hidden by a later values file: ");
   found.file = file;
   return found;

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 #include "tempo_admission/check/comparison.hpp"
-#include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/layers.hpp"
 #include "tempo_admission/policy/setup.hpp"
@@ -18,7 +18,7 @@ namespace tempo_admission::check {
 namespace {
 
 struct Candidate {
-  const Installed* installed = nullptr;
+  const ResolvedInstallation* installed = nullptr;
   std::string file;                // below the top directory
   std::string identity;            // its namespace and name
   std::vector<std::string> files;  // that it is made of
@@ -30,7 +30,7 @@ struct Candidate {
 
 std::vector<Candidate> candidates_in(const State& state) {
   std::vector<Candidate> all;
-  for (const Installed& one : state.installed.tempos) {
+  for (const ResolvedInstallation& one : state.installed.tempos) {
     const discovery::Installation& found = one.installation;
     Candidate& own = all.emplace_back(Candidate{.installed = &one,
                                                 .file = state.name_of(found.place.file),
@@ -83,7 +83,7 @@ constexpr auto traits = std::to_array<Trait>({
 enum class Ties : bool { none, in_order };
 
 void pair_by(Trait trait, Ties ties, std::vector<Candidate>& old, std::vector<Candidate>& now,
-             std::vector<Pairing>& pairs) {
+             std::vector<InstallationPair>& pairs) {
   std::map<std::string, std::pair<std::vector<Candidate*>, std::vector<Candidate*>>> alike;
   for (Candidate& one : old)
     if (!one.is_paired) alike[trait(one)].first.push_back(&one);
@@ -100,7 +100,7 @@ void pair_by(Trait trait, Ties ties, std::vector<Candidate>& old, std::vector<Ca
 }
 
 // By file and identity, the first installation that is made of that file.
-using FileUsers = std::map<std::pair<std::string, std::string>, const Installed*>;
+using FileUsers = std::map<std::pair<std::string, std::string>, const ResolvedInstallation*>;
 
 FileUsers users_of_files(const std::vector<Candidate>& all) {
   FileUsers users;
@@ -112,7 +112,8 @@ FileUsers users_of_files(const std::vector<Candidate>& all) {
 
 // Overlays that change nothing are one installation with their base. So one that has no partner may
 // be in the other state all the same, if its directory is.
-const Installed* relative_of(const Candidate& one, const FileUsers& users, const State& other) {
+const ResolvedInstallation* relative_of(const Candidate& one, const FileUsers& users,
+                                        const State& other) {
   if (!other.has_directory || !other.has_directory(one.directory())) return nullptr;
   for (const std::string& file : one.files)
     if (const auto user = users.find({file, one.identity}); user != users.end())
@@ -126,19 +127,19 @@ bool is_mounted_in(const State& state, const Candidate& limits) {
     return mounted.config_map == limits.installed->config_map() &&
            state.name_of(mounted.release.file) == limits.file;
   };
-  return std::ranges::any_of(state.installed.tempos, [&](const Installed& one) {
+  return std::ranges::any_of(state.installed.tempos, [&](const ResolvedInstallation& one) {
     return std::ranges::any_of(one.installation.mounted_limits, are_these);
   });
 }
 
 }  // namespace
 
-std::vector<Pairing> pair_installations(const State& before, const State& after) {
+std::vector<InstallationPair> pair_installations(const State& before, const State& after) {
   std::vector<Candidate> old = candidates_in(before);
   std::vector<Candidate> now = candidates_in(after);
   const FileUsers old_users = users_of_files(old);
   const FileUsers new_users = users_of_files(now);
-  std::vector<Pairing> pairs;
+  std::vector<InstallationPair> pairs;
   pair_by(traits.front(), Ties::in_order, old, now, pairs);
   for (const Trait trait : std::span(traits).subspan(1))
     pair_by(trait, Ties::none, old, now, pairs);

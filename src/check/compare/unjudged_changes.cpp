@@ -14,7 +14,7 @@
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/check/comparison.hpp"
-#include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/layers.hpp"
 #include "tempo_admission/policy/unknown_values.hpp"
@@ -32,7 +32,7 @@ std::vector<std::string> deciding_lines(std::string_view text) {
 }
 
 // Nothing that it runs with was read: its chart is somebody's own, or its files are elsewhere.
-bool is_unread(const Installed& one) {
+bool is_unread(const ResolvedInstallation& one) {
   return one.setup.texts.empty();
 }
 
@@ -40,7 +40,7 @@ bool is_unread(const Installed& one) {
 std::map<std::string, std::string> unjudged_files(const State& state) {
   std::map<std::string, std::string> files;
   for (const std::string& file : state.unjudged) files.emplace(state.name_of(file), file);
-  for (const Installed& one : state.installed.tempos) {
+  for (const ResolvedInstallation& one : state.installed.tempos) {
     if (one.setup.gaps.empty()) continue;
     for (const Gap& gap : one.setup.gaps)
       if (gap.is_unread_text) files.emplace(state.name_of(gap.place.file), gap.place.file);
@@ -54,7 +54,7 @@ std::map<std::string, std::string> unjudged_files(const State& state) {
 
 }  // namespace
 
-std::set<std::string> files_behind(const Installed& one) {
+std::set<std::string> files_behind(const ResolvedInstallation& one) {
   const discovery::Installation& found = one.installation;
   std::set<std::string> files{found.place.file};
   if (found.release)

@@ -6,12 +6,12 @@
 #include <string>
 #include <vector>
 #include "tempo_admission/check/comparison.hpp"
-#include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 
 namespace tempo_admission::check {
 
 // The files that the installation is declared in, and those of its values.
-[[nodiscard]] std::set<std::string> files_behind(const Installed& one);
+[[nodiscard]] std::set<std::string> files_behind(const ResolvedInstallation& one);
 
 // The files of both states that are not judged, and in which a line about retention, storage or
 // multitenancy differs. The names are those of `after`.

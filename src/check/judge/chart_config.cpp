@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 #include "check/judge/gaps.hpp"
-#include "check/judge/judged.hpp"
-#include "check/judge/object.hpp"
+#include "check/judge/object_evaluator.hpp"
+#include "check/judge/unplaced_results.hpp"
 #include "check/judge/upgrade_start.hpp"
 #include "check/resolve/made_files.hpp"
 #include "check/resolve/resolved.hpp"
@@ -87,13 +87,13 @@ bool counts_in_chart(const Diagnostic& what, const CheckOptions& options, tempo:
   return file.is_whole || (runs_chart && what.code == code::config_broken_ring.code);
 }
 
-// What one version of Tempo says.
-struct Opinion {
-  Answer answer;
+// The findings in a chart's tempo.yaml for one version of Tempo.
+struct VersionResult {
+  InputResult checked;
   bool loads = false;  // the whole file, so that its rules could run
 
   [[nodiscard]] const std::vector<ReportedFinding>& findings() const {
-    return answer.result.findings;
+    return checked.result.findings;
   }
 };
 
@@ -105,10 +105,11 @@ void mark_as_charts(Diagnostic& what) {
 }
 
 // Leaves the findings that the values cause. Tempo's verdict goes with an error that is left out.
-Opinion opinion_of(Answer answer, const CheckOptions& options, tempo::Version version) {
-  const TenantFile& file = *answer.form;
+VersionResult result_for_version(InputResult checked, const CheckOptions& options,
+                                 tempo::Version version) {
+  const TenantFile& file = *checked.rendered_config;
   const LineIndex text(file.text);
-  CheckResult& result = answer.result;
+  CheckResult& result = checked.result;
   const bool loads = result.tempo_accepts.value_or(true);
   const auto counts = [&](const Diagnostic& what) {
     return is_certain(what, file, text) &&
@@ -128,19 +129,19 @@ Opinion opinion_of(Answer answer, const CheckOptions& options, tempo::Version ve
                 [&](const SuppressedReport& one) { return !counts(one.reported.finding.what); });
   result.suppressed_count = result.suppressed.size();
   if (!has_verdict) result.tempo_accepts = result.tempo_runs = std::nullopt;
-  return {std::move(answer), loads};
+  return {std::move(checked), loads};
 }
 
 // A version that refuses only the chart's own fields comes last. Fewer refusals are better, and
 // then those deeper in the file: that version knows more of it.
-auto rank_of(const Opinion& opinion) {
+auto rank_of(const VersionResult& of_version) {
   std::ptrdiff_t refusals = 0;
   std::ptrdiff_t depth = 0;
-  for (const ReportedFinding& found : opinion.findings()) {
+  for (const ReportedFinding& found : of_version.findings()) {
     if (found.finding.what.tempo_rejects) ++refusals;
     depth += std::ranges::count(found.finding.what.path, '.');
   }
-  return std::tuple(!opinion.loads && refusals == 0, refusals, -depth);
+  return std::tuple(!of_version.loads && refusals == 0, refusals, -depth);
 }
 
 // Releases of a chart write a value at different places, so a finding is known by the key of the
@@ -155,19 +156,20 @@ std::pair<std::string, Position> cause_of(const ReportedFinding& found, const Te
 
 // Where several versions may run, the values are refused only if all refuse them. Other findings
 // need the vote of every version that loads the file.
-Answer agreed(std::vector<Opinion> opinions) {
-  if (opinions.size() == 1) return std::move(opinions.front().answer);
-  std::ranges::reverse(opinions);
-  Answer best = std::ranges::min_element(opinions, {}, rank_of)->answer;
+InputResult agreed(std::vector<VersionResult> by_version) {
+  if (by_version.size() == 1) return std::move(by_version.front().checked);
+  std::ranges::reverse(by_version);
+  InputResult best = std::ranges::min_element(by_version, {}, rank_of)->checked;
   std::erase_if(best.result.findings, [&](const ReportedFinding& found) {
-    const auto cause = cause_of(found, *best.form);
-    const auto objects = [&](const Opinion& other) {
+    const auto cause = cause_of(found, *best.rendered_config);
+    const auto objects = [&](const VersionResult& other) {
       const auto is_same = [&](const ReportedFinding& one) {
-        return one.finding.what.code == cause.first && cause_of(one, *other.answer.form) == cause;
+        return one.finding.what.code == cause.first &&
+               cause_of(one, *other.checked.rendered_config) == cause;
       };
       return other.loads && std::ranges::none_of(other.findings(), is_same);
     };
-    return std::ranges::any_of(opinions, objects);
+    return std::ranges::any_of(by_version, objects);
   });
   return best;
 }
@@ -179,26 +181,26 @@ bool is_in_users_text(const Diagnostic& what, const TenantFile& file) {
          (file.origin && what.position.known() && file.origin->in_file(what.position));
 }
 
-Result<Answer> judge_chart_config(const policy::Policy& policy, const CheckOptions& options,
-                                  const Reading& reading, Asker& asker) {
-  policy::Setup setup = reading.setup;
-  Answer answer;
-  for (const auto& chosen : policy::config_versions(
-           policy, reading.setup, options.tempo, reading.holder.planned, reading.namespace_name)) {
-    std::vector<Opinion> opinions;
+Result<InputResult> judge_chart_config(const policy::Policy& policy, const CheckOptions& options,
+                                       const CheckInput& input, ObjectEvaluator& evaluator) {
+  policy::Setup setup = input.setup;
+  InputResult checked;
+  for (const auto& chosen : policy::config_versions(policy, input.setup, options.tempo,
+                                                    input.holder.planned, input.namespace_name)) {
+    std::vector<VersionResult> by_version;
     for (const policy::ChosenVersion& one : one_by_one(chosen)) {
-      const TenantFile& form = file_for(reading.subject->made, one.version);
+      const TenantFile& rendered_config = file_for(input.subject->made, one.version);
       setup.version = one;
-      auto asked = asker.about_file(reading, form.text, setup);
+      auto asked = evaluator.evaluate_file(input, rendered_config.text, setup);
       if (!asked) return asked;
-      asked->form = &form;
+      asked->rendered_config = &rendered_config;
       forget_variables(*asked, setup.gaps);
-      opinions.push_back(opinion_of(*std::move(asked), options, one.version));
+      by_version.push_back(result_for_version(*std::move(asked), options, one.version));
     }
-    answer = agreed(std::move(opinions));
-    if (!answer.result.findings.empty()) break;
+    checked = agreed(std::move(by_version));
+    if (!checked.result.findings.empty()) break;
   }
-  return answer;
+  return checked;
 }
 
 Diagnostics check_image(const TenantFile& file, const CheckResult& result) {

@@ -2,8 +2,8 @@
 // whichever release of the chart it is, and whatever the values that are not known.
 #pragma once
 
-#include "check/judge/judged.hpp"
-#include "check/judge/object.hpp"
+#include "check/judge/object_evaluator.hpp"
+#include "check/judge/unplaced_results.hpp"
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/result.hpp"
@@ -17,9 +17,10 @@ namespace tempo_admission::check {
 // False if the finding is about a field that the chart writes by itself.
 [[nodiscard]] bool is_in_users_text(const Diagnostic& what, const helm::TenantFile& file);
 
-[[nodiscard]] Result<Answer> judge_chart_config(const policy::Policy& policy,
-                                                const CheckOptions& options, const Reading& reading,
-                                                Asker& asker);
+[[nodiscard]] Result<InputResult> judge_chart_config(const policy::Policy& policy,
+                                                     const CheckOptions& options,
+                                                     const CheckInput& input,
+                                                     ObjectEvaluator& evaluator);
 
 // What is wrong with the image that the values choose. `result` is that of their tempo.yaml.
 [[nodiscard]] Diagnostics check_image(const helm::TenantFile& file, const CheckResult& result);

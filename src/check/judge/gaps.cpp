@@ -8,7 +8,7 @@
 #include <string_view>
 #include <utility>
 #include <vector>
-#include "check/judge/judged.hpp"
+#include "check/judge/unplaced_results.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/line_index.hpp"
@@ -28,9 +28,11 @@ bool has_variable(std::string_view text, Gaps gaps) {
 
 // Whether the finding is about the field that a parameter of unknown value sets, or says that a
 // block around that field is empty.
-bool is_set_by_gap(const Diagnostic& what, const Answer& answer, Gaps gaps) {
-  if (gaps.empty() || what.path.empty() || !answer.form || !answer.form->key_of) return false;
-  const std::string key = '.' + answer.form->key_of(what.path).path;
+bool is_set_by_gap(const Diagnostic& what, const InputResult& checked, Gaps gaps) {
+  if (gaps.empty() || what.path.empty() || !checked.rendered_config ||
+      !checked.rendered_config->key_of)
+    return false;
+  const std::string key = '.' + checked.rendered_config->key_of(what.path).path;
   const bool is_about_block = what.code == code::config_dies_on_null.code;
   return std::ranges::any_of(gaps, [&](const Gap& gap) {
     const std::string& path = gap.only_value;
@@ -50,12 +52,12 @@ bool may_clash(const Gap& gap, const Edit& edit) {
 }
 
 // A finding that moves values keeps its edit if no gap can be at their new place.
-void demote_for(Gaps gaps, ReportedFinding& found) {
+void downgrade_for(Gaps gaps, ReportedFinding& found) {
   Diagnostic& what = found.finding.what;
   const bool is_move = what.code == code::values_ignored_key.code;
   auto edits = std::move(what.edits);
   auto reason = std::move(what.no_edits_because);
-  demote(found);
+  downgrade(found);
   if (!is_move) return;
   const auto clashes = [&](const Gap& gap) { return may_clash(gap, edits.front()); };
   if (edits.empty())
@@ -72,7 +74,7 @@ bool is_about_absence(const Diagnostic& what) {
   return what.cause == Cause::missing || catalog_row(what).is_about_absence;
 }
 
-void demote(ReportedFinding& found) {
+void downgrade(ReportedFinding& found) {
   Diagnostic& what = found.finding.what;
   if (what.stops_tempo()) found.may_stop_tempo = true;
   if (what.tempo_rejects) found.may_be_rejected = true;
@@ -83,32 +85,32 @@ void demote(ReportedFinding& found) {
   if (auto& omitted = found.finding.omitted) omitted->warnings += std::exchange(omitted->errors, 0);
 }
 
-void forget_variables(Answer& answer, Gaps gaps) {
-  CheckResult& result = answer.result;
+void forget_variables(InputResult& checked, Gaps gaps) {
+  CheckResult& result = checked.result;
   std::erase_if(result.findings, [&](const ReportedFinding& found) {
-    return is_set_by_gap(found.finding.what, answer, gaps);
+    return is_set_by_gap(found.finding.what, checked, gaps);
   });
   if (std::ranges::all_of(gaps, &std::string::empty, &Gap::variable)) return;
   std::map<std::string, LineIndex> texts;  // by key
   for (ReportedFinding& found : std::exchange(result.findings, {})) {
     const policy::Finding& finding = found.finding;
     const LineIndex& lines =
-        texts.try_emplace(finding.key, answer.texts[finding.key]).first->second;
+        texts.try_emplace(finding.key, checked.texts[finding.key]).first->second;
     const auto rest =
         finding.what.position.known() ? lines.rest_of_line(finding.what.position) : "";
     if (has_variable(rest.substr(0, rest.find(": ")), gaps)) continue;
-    if (has_variable(rest, gaps)) demote(found);
+    if (has_variable(rest, gaps)) downgrade(found);
     result.findings.push_back(std::move(found));
   }
 }
 
-void soften(CheckResult& result, Gaps gaps) {
+void downgrade_uncertain(CheckResult& result, Gaps gaps) {
   const auto worst = gaps.empty() ? GapKind::file : std::ranges::max(gaps, {}, &Gap::kind).kind;
   if (worst == GapKind::file) return;
   for (ReportedFinding& found : result.findings) {
     const Diagnostic& what = found.finding.what;
     if (worst == GapKind::patch || what.severity == Severity::warning || is_about_absence(what))
-      demote_for(gaps, found);
+      downgrade_for(gaps, found);
   }
   const auto stops_tempo = [](const ReportedFinding& found) {
     return found.finding.what.stops_tempo();

@@ -7,12 +7,12 @@
 #include <utility>
 #include <vector>
 #include "check/input/subject.hpp"
-#include "check/judge/judged.hpp"
+#include "check/judge/input_checker.hpp"
 #include "check/judge/open_gateways.hpp"
-#include "check/judge/reading.hpp"
 #include "check/judge/scraped_twice.hpp"
 #include "check/judge/tenants_twice.hpp"
 #include "check/judge/unfinished_fixes.hpp"
+#include "check/judge/unplaced_results.hpp"
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/result.hpp"
@@ -24,45 +24,46 @@
 namespace tempo_admission::check {
 namespace {
 
-std::vector<CheckResult*> results_of(std::span<Verdict> verdicts) {
+std::vector<CheckResult*> results_of(std::span<BatchResult> batch_results) {
   std::vector<CheckResult*> results;
-  for (Verdict& verdict : verdicts)
-    for (Judgement& judgement : verdict.judgements)
-      for (Answer& answer : judgement.answers) results.push_back(&answer.result);
+  for (BatchResult& batch_result : batch_results)
+    for (GroupResult& group_result : batch_result.group_results)
+      for (InputResult& checked : group_result.input_results) results.push_back(&checked.result);
   return results;
 }
 
-void add_failure(const Source& source, const Subject& subject, const Error& error,
+void add_failure(const SourceText& source, const Subject& subject, const Error& error,
                  std::vector<std::string>& failures) {
   const Place place = source.place_of(subject.line);
   std::string line = (subject.is_object() ? place.text() : place.file) + ": " + error.message;
   if (std::ranges::count(failures, line) == 0) failures.push_back(std::move(line));
 }
 
-Verdict judge_batch(const Batch& batch, ReadingJudge& judge, CheckRun& run) {
-  Verdict verdict{.batch = &batch};
+BatchResult judge_batch(const Batch& batch, InputChecker& judge, CheckRun& run) {
+  BatchResult batch_result{.batch = &batch};
   const std::size_t failures_before = run.failures.size();
-  for (const View& view : batch.views) {
-    Judgement& judgement = verdict.judgements.emplace_back(Judgement{.view = &view});
-    for (const Reading& reading : view.readings) {
-      auto answer = judge.judge(reading, view);
-      if (!answer)
-        add_failure(*batch.source, *reading.subject, answer.error(), run.failures);
-      else if (*answer)
-        judgement.answers.push_back(**std::move(answer));
+  for (const InputGroup& group : batch.groups) {
+    GroupResult& group_result =
+        batch_result.group_results.emplace_back(GroupResult{.group = &group});
+    for (const CheckInput& input : group.inputs) {
+      auto checked = judge.judge(input, group);
+      if (!checked)
+        add_failure(*batch.source, *input.subject, checked.error(), run.failures);
+      else if (*checked)
+        group_result.input_results.push_back(**std::move(checked));
     }
   }
   const bool is_one_object = batch.of == Batch::Of::object || batch.of == Batch::Of::config;
   if (is_one_object && run.failures.size() == failures_before) ++run.report.objects;
-  return verdict;
+  return batch_result;
 }
 
-// Each comment belongs to the nearest result above it. `verdicts` are those of one file. It may
-// be read both as objects and as values, and each reading reports its own comments.
-void note_comments_of_file(const Batch& first, std::span<Verdict> verdicts,
+// Each comment belongs to the nearest result above it. The results are those of one file. It may
+// be read both as objects and as values, and each of the two reports its own comments.
+void note_comments_of_file(const Batch& first, std::span<BatchResult> batch_results,
                            const policy::FindingCollector& collector) {
-  const Source& file = *first.source;
-  const std::vector<CheckResult*> results = results_of(verdicts);
+  const SourceText& file = *first.source;
+  const std::vector<CheckResult*> results = results_of(batch_results);
   if (results.empty()) return;
   for (const ReportedFinding& found : unfinished_fixes(file.lines)) {
     if (is_about_values(found, file.lines) != (first.of == Batch::Of::values)) continue;
@@ -75,31 +76,33 @@ void note_comments_of_file(const Batch& first, std::span<Verdict> verdicts,
 }
 
 // The resources of tempo-operator follow the objects of their file.
-void note_unfinished_fixes(std::span<Verdict> verdicts, const policy::FindingCollector& collector) {
-  while (!verdicts.empty()) {
-    const Batch& first = *verdicts.front().batch;
-    const auto end = std::ranges::find_if(verdicts, [&](const Verdict& one) {
+void note_unfinished_fixes(std::span<BatchResult> batch_results,
+                           const policy::FindingCollector& collector) {
+  while (!batch_results.empty()) {
+    const Batch& first = *batch_results.front().batch;
+    const auto end = std::ranges::find_if(batch_results, [&](const BatchResult& one) {
       return one.batch->source != first.source && one.batch->of != Batch::Of::resources;
     });
-    note_comments_of_file(first, {verdicts.begin(), end}, collector);
-    verdicts = {end, verdicts.end()};
+    note_comments_of_file(first, {batch_results.begin(), end}, collector);
+    batch_results = {end, batch_results.end()};
   }
 }
 
 }  // namespace
 
-Judged judge(const policy::Policy& policy, const CheckOptions& options, const Resolved& resolved) {
-  Judged judged{.verdicts = {}, .run = resolved.known};
-  ReadingJudge readings(policy, options, OpenGateways(policy, options, resolved));
+UnplacedResults judge(const policy::Policy& policy, const CheckOptions& options,
+                      const ResolvedInputs& resolved) {
+  UnplacedResults judged{.batch_results = {}, .run = resolved.known};
+  InputChecker checker(policy, options, OpenGateways(policy, options, resolved));
   for (const Batch& batch : resolved.batches)
-    judged.verdicts.push_back(judge_batch(batch, readings, judged.run));
+    judged.batch_results.push_back(judge_batch(batch, checker, judged.run));
 
   const policy::FindingCollector collector(policy.model(), options.now);
-  note_unfinished_fixes(judged.verdicts, collector);
-  judged.run.endpoints = readings.stored().endpoints();
-  note_double_scrapes(judged.run.endpoints, results_of(judged.verdicts), collector);
+  note_unfinished_fixes(judged.batch_results, collector);
+  judged.run.endpoints = checker.stored().endpoints();
+  note_double_scrapes(judged.run.endpoints, results_of(judged.batch_results), collector);
   for (const TenantTwice& twice : tenants_twice(policy, resolved.batches))
-    for (CheckResult* result : results_of({&judged.verdicts[twice.batch], 1}))
+    for (CheckResult* result : results_of({&judged.batch_results[twice.batch], 1}))
       collector.add({twice.finding}, *result);
   return judged;
 }

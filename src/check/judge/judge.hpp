@@ -2,14 +2,14 @@
 // one object, which the webhook runs too; this folder adds those that need more than it can see.
 #pragma once
 
-#include "check/judge/judged.hpp"
+#include "check/judge/unplaced_results.hpp"
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::check {
 
-[[nodiscard]] Judged judge(const policy::Policy& policy, const CheckOptions& options,
-                           const Resolved& resolved);
+[[nodiscard]] UnplacedResults judge(const policy::Policy& policy, const CheckOptions& options,
+                                    const ResolvedInputs& resolved);
 
 }  // namespace tempo_admission::check

@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 #include <string_view>
-#include "check/judge/judged.hpp"
+#include "check/judge/unplaced_results.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/line_index.hpp"
@@ -32,13 +32,13 @@ std::string_view leading_scalar(std::string_view line) {
 
 }  // namespace
 
-void note_offending_values(Answer& answer) {
+void note_offending_values(InputResult& checked) {
   std::map<std::string, LineIndex> texts;  // by key
-  for (ReportedFinding& found : answer.result.findings) {
+  for (ReportedFinding& found : checked.result.findings) {
     const std::string& key = found.finding.key;
     Diagnostic& what = found.finding.what;
     if (key.empty() || !what.position.known() || !what.offending_value.empty()) continue;
-    const LineIndex& lines = texts.try_emplace(key, answer.texts[key]).first->second;
+    const LineIndex& lines = texts.try_emplace(key, checked.texts[key]).first->second;
     what.offending_value = leading_scalar(lines.rest_of_line(what.position));
   }
 }

@@ -1,11 +1,11 @@
 // Notes in findings which value they are about.
 #pragma once
 
-#include "check/judge/judged.hpp"
+#include "check/judge/unplaced_results.hpp"
 
 namespace tempo_admission::check {
 
 // Gives each finding without an offending value the scalar at its position, if there is one.
-void note_offending_values(Answer& answer);
+void note_offending_values(InputResult& checked);
 
 }  // namespace tempo_admission::check

@@ -13,8 +13,8 @@
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
-#include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/helm/password_secret.hpp"
@@ -57,7 +57,7 @@ policy::Finding finding_of(Diagnostic what, std::string key) {
 }
 
 // Whether the configuration has the name of one of its Services as a host.
-bool is_named_in(const std::string& config, const Installed& tempo) {
+bool is_named_in(const std::string& config, const ResolvedInstallation& tempo) {
   return std::ranges::any_of(
       tempo.installation.exposed.endpoints, [&](const discovery::ServiceEndpoint& endpoint) {
         return std::ranges::any_of(std::string_view(" /\""), [&](char before) {
@@ -68,9 +68,9 @@ bool is_named_in(const std::string& config, const Installed& tempo) {
 }
 
 // Leaves those with the trait, unless none has it.
-void prefer(std::vector<const Installed*>& tempos, const auto& has_trait) {
+void prefer(std::vector<const ResolvedInstallation*>& tempos, const auto& has_trait) {
   if (std::ranges::any_of(tempos, has_trait))
-    std::erase_if(tempos, [&](const Installed* one) { return !has_trait(one); });
+    std::erase_if(tempos, [&](const ResolvedInstallation* one) { return !has_trait(one); });
 }
 
 Diagnostic without_multitenancy(const std::string& missing) {
@@ -109,7 +109,7 @@ bool is_our_gateway(const kube::Object& config_map) {
 }
 
 OpenGateways::OpenGateways(const policy::Policy& policy, const CheckOptions& options,
-                           const Resolved& resolved)
+                           const ResolvedInputs& resolved)
     : policy_(policy), options_(options), resolved_(resolved) {
   for (const Subject& subject : resolved.subjects) {
     const Creation* const creation = creation_that_says(subject, helm::tokens_password_secret);
@@ -121,14 +121,14 @@ OpenGateways::OpenGateways(const policy::Policy& policy, const CheckOptions& opt
   }
 }
 
-GatewayFindings OpenGateways::check(const Subject& subject, const View& view) {
+GatewayFindings OpenGateways::check(const Subject& subject, const InputGroup& group) {
   if (subject.made.empty() || subject.made.front().kind != helm::TenantFile::Kind::gateway)
     return check_config_map(subject);
   const helm::TenantFile& gateway = subject.made.front();
   Tempos behind = tempos_behind(gateway.text);
-  std::erase_if(behind, [&](const Installed* one) {
-    return !view.installations.empty() &&
-           one->installation.place != view.installations.front()->place;
+  std::erase_if(behind, [&](const ResolvedInstallation* one) {
+    return !group.installations.empty() &&
+           one->installation.place != group.installations.front()->place;
   });
   GatewayFindings found;
   for (Diagnostic& what : check_multitenancy(behind)) {
@@ -150,11 +150,11 @@ GatewayFindings OpenGateways::check_config_map(const Subject& subject) {
   if (!object.data().contains(nginx_key) || !helm::is_our_gateway(config, passwords)) return {};
 
   Tempos behind = tempos_behind(config);
-  std::erase_if(behind, [&](const Installed* one) {
+  std::erase_if(behind, [&](const ResolvedInstallation* one) {
     const std::string space = one->namespace_name();
     return !space.empty() && space != creation->namespace_name;
   });
-  prefer(behind, [&](const Installed* one) { return is_named_in(config, *one); });
+  prefer(behind, [&](const ResolvedInstallation* one) { return is_named_in(config, *one); });
   GatewayFindings found{.texts = {{nginx_key, config}}};
   for (const Diagnostics& some : {helm::check_gateway(config), check_multitenancy(behind)})
     for (const Diagnostic& what : some) found.findings.push_back(finding_of(what, nginx_key));
@@ -166,14 +166,14 @@ GatewayFindings OpenGateways::check_config_map(const Subject& subject) {
 OpenGateways::Tempos OpenGateways::tempos_behind(const std::string& nginx_config) {
   if (!helm::has_gateway_rules(nginx_config)) return {};
   if (!tempos_) {
-    std::vector<Installed> parts = installed_parts(policy_, resolved_);
+    std::vector<ResolvedInstallation> parts = installed_parts(policy_, resolved_);
     // Containers are known even if none of their files is.
     for (const discovery::Installation* one : options_.installations)
       if (!one->readers.empty()) parts.push_back({*one});
-    tempos_ = assemble(policy_, options_.tempo, std::move(parts)).tempos;
+    tempos_ = join_parts(policy_, options_.tempo, std::move(parts)).tempos;
   }
   Tempos all;
-  for (const Installed& one : *tempos_)
+  for (const ResolvedInstallation& one : *tempos_)
     if (!one.installation.readers.empty() || one.setup.text(policy::TextFormat::config) != nullptr)
       all.push_back(&one);
   return all;
@@ -183,7 +183,7 @@ OpenGateways::Tempos OpenGateways::tempos_behind(const std::string& nginx_config
 Diagnostics OpenGateways::check_multitenancy(const Tempos& behind) const {
   std::optional<std::string> missing;
   bool has_any = false;
-  for (const Installed* one : behind) {
+  for (const ResolvedInstallation* one : behind) {
     const auto tenancy =
         policy::multitenancy_of(policy_, setup_with_version(policy_, options_.tempo, *one));
     has_any |= tenancy.is_on;

@@ -12,8 +12,8 @@
 #include "check/input/subject.hpp"
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
-#include "tempo_admission/check/installed.hpp"
 #include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -34,14 +34,15 @@ struct GatewayFindings {
 // Borrows all that it is given. Not thread-safe.
 class OpenGateways {
  public:
-  OpenGateways(const policy::Policy& policy, const CheckOptions& options, const Resolved& resolved);
+  OpenGateways(const policy::Policy& policy, const CheckOptions& options,
+               const ResolvedInputs& resolved);
 
   // None unless the subject is a gateway of ours. Of one in Helm values, the findings about its own
   // lines are left out, because the subject has them.
-  [[nodiscard]] GatewayFindings check(const Subject& subject, const View& view);
+  [[nodiscard]] GatewayFindings check(const Subject& subject, const InputGroup& group);
 
  private:
-  using Tempos = std::vector<const Installed*>;
+  using Tempos = std::vector<const ResolvedInstallation*>;
 
   [[nodiscard]] GatewayFindings check_config_map(const Subject& subject);
   [[nodiscard]] Tempos tempos_behind(const std::string& nginx_config);
@@ -49,9 +50,9 @@ class OpenGateways {
 
   const policy::Policy& policy_;
   const CheckOptions& options_;
-  const Resolved& resolved_;
+  const ResolvedInputs& resolved_;
   std::set<std::pair<std::string, std::string>> beside_tokens_;  // namespaces and names
-  std::optional<std::vector<Installed>> tempos_;                 // assembled for the first gateway
+  std::optional<std::vector<ResolvedInstallation>> tempos_;      // assembled for the first gateway
 };
 
 }  // namespace tempo_admission::check

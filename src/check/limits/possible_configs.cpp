@@ -29,7 +29,8 @@ const tempo::Setting& retention_for(const tempo::Tenant* block, const tempo::Ret
 
 }  // namespace
 
-PossibleConfigs::PossibleConfigs(const Installed& installed, tempo::ConfigSettings process,
+PossibleConfigs::PossibleConfigs(const ResolvedInstallation& installed,
+                                 tempo::ConfigSettings process,
                                  const std::vector<tempo::Version>& versions)
     : installed_(installed), process_(std::move(process)) {
   const bool is_of_operator = installed.installation.tool == discovery::Tool::tempo_operator;

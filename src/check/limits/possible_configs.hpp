@@ -7,7 +7,7 @@
 #include <span>
 #include <string_view>
 #include <vector>
-#include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/tenant_limits.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
@@ -25,7 +25,7 @@ namespace tempo_admission::check {
 class PossibleConfigs {
  public:
   // `versions` are those that may run, ascending.
-  PossibleConfigs(const Installed& installed, tempo::ConfigSettings process,
+  PossibleConfigs(const ResolvedInstallation& installed, tempo::ConfigSettings process,
                   const std::vector<tempo::Version>& versions);
   PossibleConfigs(const PossibleConfigs&) = delete;
   PossibleConfigs& operator=(const PossibleConfigs&) = delete;
@@ -55,7 +55,7 @@ class PossibleConfigs {
   [[nodiscard]] Limit limit_in(const Possible& one, const tempo::Tenant* block,
                                std::string_view path) const;
 
-  const Installed& installed_;
+  const ResolvedInstallation& installed_;
   tempo::ConfigSettings process_;
   std::vector<const tempo::Text*> config_texts_;    // whole alternatives
   std::vector<const tempo::Text*> operator_parts_;  // of one tempo.yaml; a later one wins

@@ -58,7 +58,7 @@ Limit limit_if_omitted(Limit omitted, const Limit& without_block) {
 }
 
 void add_shared_limits(const PossibleConfigs& configs, const UnknownLimits& unknown,
-                       InstalledTenants& table) {
+                       TenantLimits& table) {
   const tempo::Tenant empty_block{};
   const tempo::OverridesJudgement& file = configs.overrides();
   for (const std::string_view known : tempo::known_fields()) {
@@ -123,8 +123,8 @@ std::set<std::string> notes_on(const policy::ChosenVersion& chosen, const Possib
   return notes;
 }
 
-InstalledTenants limits_of_installation(const policy::Policy& policy, const policy::Terms& terms,
-                                        const Installed& one) {
+TenantLimits limits_of_installation(const policy::Policy& policy, const policy::Terms& terms,
+                                    const ResolvedInstallation& one) {
   const policy::ChosenVersion chosen = setup_with_version(policy, terms, one).version.value();
   std::vector<tempo::Version> versions = chosen.others;
   versions.push_back(chosen.version);
@@ -136,7 +136,7 @@ InstalledTenants limits_of_installation(const policy::Policy& policy, const poli
   const PossibleConfigs configs(one, process, versions);
   unknown.are_all |= configs.has_several_overrides();
 
-  InstalledTenants table{one.installation, notes_on(chosen, configs, unknown)};
+  TenantLimits table{one.installation, notes_on(chosen, configs, unknown)};
   for (const Gap& gap : one.setup.gaps) table.notes.insert(gap.reason);
   unknown.are_all |= !configs.does_tempo_run();
   add_shared_limits(configs, unknown, table);
@@ -146,10 +146,10 @@ InstalledTenants limits_of_installation(const policy::Policy& policy, const poli
 }
 
 // A declaration does not name its Tempo, so the nearest one gets it.
-void add_tokens(const Installed& found, std::vector<InstalledTenants>& all) {
+void add_tokens(const ResolvedInstallation& found, std::vector<TenantLimits>& all) {
   auto declared = tempo::read_written_objects(
       {{found.sources.front().key, found.setup.texts.front().bytes}}, {});
-  const auto closeness = [&file = found.installation.place.file](const InstalledTenants& one) {
+  const auto closeness = [&file = found.installation.place.file](const TenantLimits& one) {
     return discovery::closeness(one.installation.place.file, file);
   };
   auto& tokens = std::ranges::max_element(all, {}, closeness)->tokens;
@@ -169,12 +169,12 @@ void add_tokens(const Installed& found, std::vector<InstalledTenants>& all) {
 
 }  // namespace
 
-std::vector<InstalledTenants> tenant_limits(const policy::Policy& policy,
-                                            const policy::Terms& terms, const Assembled& all) {
-  std::vector<InstalledTenants> tenants;
-  for (const Installed& one : all.tempos)
+std::vector<TenantLimits> tenant_limits(const policy::Policy& policy, const policy::Terms& terms,
+                                        const ResolvedInstallations& all) {
+  std::vector<TenantLimits> tenants;
+  for (const ResolvedInstallation& one : all.tempos)
     tenants.push_back(limits_of_installation(policy, terms, one));
-  for (const Installed& declaration : all.declarations) add_tokens(declaration, tenants);
+  for (const ResolvedInstallation& declaration : all.declarations) add_tokens(declaration, tenants);
   return tenants;
 }
 

@@ -10,7 +10,7 @@
 #include <vector>
 #include "check/input/annotation_place.hpp"
 #include "check/judge/chart_config.hpp"
-#include "check/judge/judged.hpp"
+#include "check/judge/unplaced_results.hpp"
 #include "check/place/chart_words.hpp"
 #include "check/place/shared_files.hpp"
 #include "check/place/source_map.hpp"
@@ -34,15 +34,16 @@ void take_place(ReportedFinding located, ReportedFinding& found) {
   found = std::move(located);
 }
 
-// Gives the findings of one answer their lines in its source.
-class AnswerPlacer {
+// Gives the findings of one result their lines in its source.
+class FindingPlacer {
  public:
-  AnswerPlacer(Answer& answer, const View& view, const Source& source)
-      : answer_(answer), view_(view), map_(subject_, origins_, source.lines) {
-    if (form_ == nullptr) return;
+  FindingPlacer(InputResult& checked, const InputGroup& group, const SourceText& source)
+      : checked_(checked), group_(group), map_(subject_, origins_, source.lines) {
+    if (rendered_config_ == nullptr) return;
     origins_.clear();
-    if (form_->origin) origins_[std::get<LooseFile>(subject_.asked).key] = *form_->origin;
-    advice_ = helm::advice_on_chart(form_->tempo.chart, answer.result.tempo_version);
+    if (rendered_config_->origin)
+      origins_[std::get<LooseFile>(subject_.asked).key] = *rendered_config_->origin;
+    advice_ = helm::advice_on_chart(rendered_config_->tempo.chart, checked.result.tempo_version);
   }
 
   void place(ReportedFinding& found) {
@@ -50,40 +51,41 @@ class AnswerPlacer {
     if (found.in_file) return;  // the rule has read the file itself
     if (finding.key.empty() && (finding.what.position.known() || !subject_.is_object()))
       take_place(map_.in_file(std::move(finding)), found);
-    else if (form_ != nullptr)
+    else if (rendered_config_ != nullptr)
       place_in_values(found);
     else
-      take_place(map_.locate(finding, answer_.texts[finding.key]), found);
-    if (answer_.result.kind == "Secret" && !found.finding.key.empty()) found.excerpt = {};
-    if (view_.made != nullptr && !subject_.made.empty()) reword(found);
+      take_place(map_.locate(finding, checked_.texts[finding.key]), found);
+    if (checked_.result.kind == "Secret" && !found.finding.key.empty()) found.excerpt = {};
+    if (group_.made != nullptr && !subject_.made.empty()) reword(found);
   }
 
  private:
   void place_in_values(ReportedFinding& found) {
     policy::Finding& finding = found.finding;
-    if (is_in_users_text(finding.what, *form_)) {
-      take_place(map_.locate(std::move(finding), form_->text), found);
+    if (is_in_users_text(finding.what, *rendered_config_)) {
+      take_place(map_.locate(std::move(finding), rendered_config_->text), found);
     } else {
-      move_to_key(found, *form_, advice_);
+      move_to_key(found, *rendered_config_, advice_);
       take_place(map_.in_file(std::move(finding)), found);
     }
-    adapt_hint(found, *form_);
+    adapt_hint(found, *rendered_config_);
   }
 
   void reword(ReportedFinding& found) const {
-    const auto& configs = view_.made->configs;
+    const auto& configs = group_.made->configs;
     if (!subject_.made.back().config_map.empty()) word_for_limits(found);
     if (subject_.made.back().kind == helm::TenantFile::Kind::declared_tenants)
       word_for_declaration(found);
-    if (view_.installations.empty()) return word_for_operator(found, subject_.made.back().kind);
+    if (group_.installations.empty()) return word_for_operator(found, subject_.made.back().kind);
     const bool has_keys = configs.size() == 1 && configs.front().back().key_of;
-    if (form_ == nullptr && has_keys) name_keys(found.finding.what, configs.front().back());
+    if (rendered_config_ == nullptr && has_keys)
+      name_keys(found.finding.what, configs.front().back());
   }
 
-  Answer& answer_;
-  const View& view_;
-  const Subject& subject_ = *answer_.reading->subject;
-  const helm::TenantFile* form_ = answer_.form;
+  InputResult& checked_;
+  const InputGroup& group_;
+  const Subject& subject_ = *checked_.input->subject;
+  const helm::TenantFile* rendered_config_ = checked_.rendered_config;
   SourceMap::Origins origins_ = subject_.origins;
   SourceMap map_;
   std::string advice_;
@@ -101,16 +103,16 @@ void add_patch_edits(const Subject& subject, CheckResult& result) {
 
 // The rules know only Tempo's files. A finding about a flag or a probe, which is its path, moves to
 // the first workload or service that has it: to the line of the probe, if it is one.
-void move_to_container(const View& view, ReportedFinding& found) {
+void move_to_container(const InputGroup& group, ReportedFinding& found) {
   const Diagnostic& what = found.finding.what;
   const bool is_about_container = what.code == code::manifest_unknown_flag.code ||
                                   what.code == code::manifest_health_check.code;
-  if (!is_about_container || view.installations.empty()) return;
+  if (!is_about_container || group.installations.empty()) return;
   const auto is_the_flag = [&](std::string_view argument) {
     const auto name = go_flag_name(argument);
     return !name.empty() && name.substr(0, name.find(' ')) == go_flag_name(what.path);
   };
-  for (const discovery::WorkloadContainer& reader : view.installations.front()->readers) {
+  for (const discovery::WorkloadContainer& reader : group.installations.front()->readers) {
     const auto probe = reader.probe_places.find(what.path);
     const bool has_probe = probe != reader.probe_places.end();
     if (!has_probe && std::ranges::none_of(reader.process.arguments, is_the_flag)) continue;
@@ -122,7 +124,7 @@ void move_to_container(const View& view, ReportedFinding& found) {
   }
 }
 
-void move_to_files(const Source& source, CheckResult& result) {
+void move_to_files(const SourceText& source, CheckResult& result) {
   result.file = source.file;
   if (source.parts) source.parts->locate(result);
   for_each_finding(result, [&](ReportedFinding& found) {
@@ -144,48 +146,48 @@ void merge_equal_findings(CheckResult& result) {
 }
 
 // A file that any installation makes a Secret of is a secret for all.
-bool is_secret(const Batch& batch, const View& view) {
-  return batch.of == Batch::Of::values ? view.is_secret
-                                       : std::ranges::any_of(batch.views, &View::is_secret);
+bool is_secret(const Batch& batch, const InputGroup& group) {
+  return batch.of == Batch::Of::values ? group.is_secret
+                                       : std::ranges::any_of(batch.groups, &InputGroup::is_secret);
 }
 
-CheckResult placed(Answer answer, const View& view, const Batch& batch) {
-  CheckResult& result = answer.result;
-  AnswerPlacer placer(answer, view, *batch.source);
+CheckResult placed(InputResult checked, const InputGroup& group, const Batch& batch) {
+  CheckResult& result = checked.result;
+  FindingPlacer placer(checked, group, *batch.source);
   for_each_finding(result, [&](ReportedFinding& found) { placer.place(found); });
-  if (answer.form != nullptr)
+  if (checked.rendered_config != nullptr)
     std::ranges::stable_sort(result.findings, {}, &ReportedFinding::in_file);
-  const auto made = answer.reading->subject->made;
+  const auto made = checked.input->subject->made;
   if (!made.empty() && (made.back().kind == helm::TenantFile::Kind::declared_tenants ||
                         !made.back().config_map.empty()))
     merge_equal_findings(result);
-  add_patch_edits(*answer.reading->subject, result);
+  add_patch_edits(*checked.input->subject, result);
   move_to_files(*batch.source, result);
-  for_each_finding(result, [&](ReportedFinding& found) { move_to_container(view, found); });
-  if (is_secret(batch, view)) hide_values(result);
+  for_each_finding(result, [&](ReportedFinding& found) { move_to_container(group, found); });
+  if (is_secret(batch, group)) hide_values(result);
   return std::move(result);
 }
 
-std::vector<CheckResult> results_in_files(Verdict verdict) {
-  const Batch& batch = *verdict.batch;
-  std::vector<PlacedView> views;
-  for (Judgement& judgement : verdict.judgements) {
-    if (judgement.answers.empty() && batch.of == Batch::Of::object) continue;
-    PlacedView& own = views.emplace_back(PlacedView{.view = judgement.view});
-    for (Answer& answer : judgement.answers)
-      own.results.push_back(placed(std::move(answer), *judgement.view, batch));
+std::vector<CheckResult> results_in_files(BatchResult batch_result) {
+  const Batch& batch = *batch_result.batch;
+  std::vector<PlacedGroup> groups;
+  for (GroupResult& group_result : batch_result.group_results) {
+    if (group_result.input_results.empty() && batch.of == Batch::Of::object) continue;
+    PlacedGroup& own = groups.emplace_back(PlacedGroup{.group = group_result.group});
+    for (InputResult& checked : group_result.input_results)
+      own.results.push_back(placed(std::move(checked), *group_result.group, batch));
   }
-  if (batch.of != Batch::Of::object || views.size() < 2) return combined(std::move(views));
-  return {as_one_result(std::move(views))};
+  if (batch.of != Batch::Of::object || groups.size() < 2) return combined(std::move(groups));
+  return {as_one_result(std::move(groups))};
 }
 
 }  // namespace
 
-CheckRun place(Judged judged) {
+CheckRun place(UnplacedResults judged) {
   CheckReport& report = judged.run.report;
-  for (Verdict& verdict : judged.verdicts) {
-    const bool are_objects = verdict.batch->of == Batch::Of::values;
-    std::vector<CheckResult> results = results_in_files(std::move(verdict));
+  for (BatchResult& batch_result : judged.batch_results) {
+    const bool are_objects = batch_result.batch->of == Batch::Of::values;
+    std::vector<CheckResult> results = results_in_files(std::move(batch_result));
     if (are_objects) report.objects += results.size();
     std::ranges::move(results, std::back_inserter(report.results));
   }

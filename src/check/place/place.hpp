@@ -2,11 +2,11 @@
 // the edits. It changes no verdict.
 #pragma once
 
-#include "check/judge/judged.hpp"
+#include "check/judge/unplaced_results.hpp"
 #include "tempo_admission/check/result.hpp"
 
 namespace tempo_admission::check {
 
-[[nodiscard]] CheckRun place(Judged judged);
+[[nodiscard]] CheckRun place(UnplacedResults judged);
 
 }  // namespace tempo_admission::check

@@ -32,17 +32,17 @@ EditName edit_name(const CheckResult& result, const ReportedFinding& found) {
   return {file_of(result, found), first.begin, first.end, written};
 }
 
-// Two views of one Tempo differ only in values that one of them overrides, which an edit
+// Two groups of one Tempo differ only in values that one of them overrides, which an edit
 // leaves as they are. Their defaults may differ, too.
-struct Editor {
-  const PlacedView& placed;
+struct GroupEdits {
+  const PlacedGroup& placed;
   std::set<std::string> tempo = {};
   std::set<EditName> edits = {};
 };
 
-Editor editor_of(const PlacedView& placed) {
-  Editor editor{placed};
-  if (std::ranges::count(placed.view->gaps, GapKind::patch, &Gap::kind) > 0)
+GroupEdits edits_of_group(const PlacedGroup& placed) {
+  GroupEdits editor{placed};
+  if (std::ranges::count(placed.group->gaps, GapKind::patch, &Gap::kind) > 0)
     editor.tempo.insert("patched");
   for (const CheckResult& result : placed.results) {
     if (!result.tempo_version.empty())
@@ -56,26 +56,26 @@ Editor editor_of(const PlacedView& placed) {
 }
 
 // True if another Tempo reads the line, and does not make this edit.
-bool objects_to(const Editor& other, const EditName& edit, const ReportedFinding& found,
-                const Editor& own) {
+bool conflicts_with(const GroupEdits& other, const EditName& edit, const ReportedFinding& found,
+                    const GroupEdits& own) {
   const bool is_default = found.finding.what.code == code::configmap_defaults_lost.code;
   // Two releases of a chart may install one Tempo, and the edit of a key may start at any line.
   const bool is_of_chart = found.finding.what.code == code::values_ignored_key.code;
   const Position at = is_of_chart ? found.in_file.value_or(Position()) : std::get<1>(edit);
-  const auto& lines = other.placed.view->lines;
+  const auto& lines = other.placed.group->lines;
   return (is_default || is_of_chart || other.tempo != own.tempo) && !other.edits.contains(edit) &&
          (!lines || lines->contains({std::get<0>(edit), at.line}));
 }
 
-void withhold_unshared_edits(std::vector<PlacedView>& views) {
-  std::vector<Editor> editors;
-  for (const PlacedView& one : views) editors.push_back(editor_of(one));
-  for (std::size_t i = 0; i < views.size(); ++i) {
-    for (CheckResult& result : views[i].results) {
+void withhold_unshared_edits(std::vector<PlacedGroup>& groups) {
+  std::vector<GroupEdits> editors;
+  for (const PlacedGroup& one : groups) editors.push_back(edits_of_group(one));
+  for (std::size_t i = 0; i < groups.size(); ++i) {
+    for (CheckResult& result : groups[i].results) {
       for (ReportedFinding& found : result.findings) {
         if (!found.is_fixable()) continue;
-        const auto objects = [&, edit = edit_name(result, found)](const Editor& other) {
-          return objects_to(other, edit, found, editors[i]);
+        const auto objects = [&, edit = edit_name(result, found)](const GroupEdits& other) {
+          return conflicts_with(other, edit, found, editors[i]);
         };
         if (std::ranges::none_of(editors, objects)) continue;
         found.finding.what.edits.clear();
@@ -87,25 +87,25 @@ void withhold_unshared_edits(std::vector<PlacedView>& views) {
   }
 }
 
-void name_installations(const PlacedView& placed, ReportedFinding& found) {
-  for (const discovery::Installation* one : placed.view->installations)
+void name_installations(const PlacedGroup& placed, ReportedFinding& found) {
+  for (const discovery::Installation* one : placed.group->installations)
     if (found.installations.empty() || found.installations.back() != one->place.text())
       found.installations.push_back(one->place.text());
 }
 
 }  // namespace
 
-std::vector<CheckResult> combined(std::vector<PlacedView> views) {
-  if (views.size() == 1 && views.front().view->installations.size() <= 1)
-    return std::move(views.front().results);
-  withhold_unshared_edits(views);
+std::vector<CheckResult> combined(std::vector<PlacedGroup> groups) {
+  if (groups.size() == 1 && groups.front().group->installations.size() <= 1)
+    return std::move(groups.front().results);
+  withhold_unshared_edits(groups);
   std::set<const discovery::Installation*> all;
-  for (const PlacedView& one : views)
-    all.insert(one.view->installations.begin(), one.view->installations.end());
+  for (const PlacedGroup& one : groups)
+    all.insert(one.group->installations.begin(), one.group->installations.end());
   std::vector<CheckResult> results;
   using Name = std::tuple<std::string, Position, std::string, std::string, std::string, Severity>;
   std::map<Name, std::pair<std::size_t, std::size_t>> known;  // numbers of result and finding
-  for (PlacedView& placed : views) {
+  for (PlacedGroup& placed : groups) {
     for (CheckResult& own : placed.results) {
       auto findings = std::exchange(own.findings, {});
       CheckResult& result = results.emplace_back(std::move(own));
@@ -129,9 +129,9 @@ std::vector<CheckResult> combined(std::vector<PlacedView> views) {
   return results;
 }
 
-CheckResult as_one_result(std::vector<PlacedView> views) {
-  CheckResult all = views.front().results.front();
-  for (const PlacedView& placed : views) {
+CheckResult as_one_result(std::vector<PlacedGroup> groups) {
+  CheckResult all = groups.front().results.front();
+  for (const PlacedGroup& placed : groups) {
     const CheckResult& one = placed.results.front();
     if (one.tempo_version.empty()) continue;
     if (all.tempo_accepts != false && all.tempo_runs != false) {
@@ -148,7 +148,7 @@ CheckResult as_one_result(std::vector<PlacedView> views) {
     if (!one.older_release.empty()) all.older_release = one.older_release;
   }
   all.findings.clear();
-  for (CheckResult& one : combined(std::move(views)))
+  for (CheckResult& one : combined(std::move(groups)))
     std::ranges::move(one.findings, std::back_inserter(all.findings));
   return all;
 }

@@ -9,20 +9,20 @@
 
 namespace tempo_admission::check {
 
-// The results of one view, with their places in the files.
-struct PlacedView {
-  const View* view = nullptr;
+// The results of one group, with their places in the files.
+struct PlacedGroup {
+  const InputGroup* group = nullptr;
   std::vector<CheckResult> results = {};
 };
 
 // Each finding is kept once, with the installations that have it; a result that has only findings
 // of earlier ones is left out. An edit stays only if every other Tempo that reads its line makes it
 // too.
-[[nodiscard]] std::vector<CheckResult> combined(std::vector<PlacedView> views);
+[[nodiscard]] std::vector<CheckResult> combined(std::vector<PlacedGroup> groups);
 
-// The same for views with one result each, of the same object. The result names the version that
+// The same for groups with one result each, of the same object. The result names the version that
 // refuses the object.
-[[nodiscard]] CheckResult as_one_result(std::vector<PlacedView> views);
+[[nodiscard]] CheckResult as_one_result(std::vector<PlacedGroup> groups);
 
 // Of a Secret, reports may say where something is wrong, but not what is written there.
 void hide_values(CheckResult& result);

@@ -28,8 +28,8 @@ using helm::TenantFile;
 using policy::TextFormat;
 
 // `forms` are those of one file; the last one has what Helm changes.
-Subject subject_of_forms(std::span<const TenantFile> forms, const CheckOptions& options) {
-  const TenantFile& file = forms.back();
+Subject subject_of_renderings(std::span<const TenantFile> renderings, const CheckOptions& options) {
+  const TenantFile& file = renderings.back();
   return {
       .line = file.position.line,
       .asked = Remark(),
@@ -37,7 +37,7 @@ Subject subject_of_forms(std::span<const TenantFile> forms, const CheckOptions& 
       .name = file.path,
       .namespace_name = file.namespace_name.empty() ? options.namespace_name : file.namespace_name,
       .changes = file.changes,
-      .made = forms};
+      .made = renderings};
 }
 
 policy::Setup setup_of_tenants(const TenantFile& file, const helm::TenantFiles& made) {
@@ -80,15 +80,15 @@ policy::Setup setup_of_config(const TenantFile& file, const helm::TenantFiles& m
 class MadeFiles {
  public:
   MadeFiles(const helm::TenantFiles& made, const policy::Policy& policy,
-            const CheckOptions& options, Resolved& resolved, View& view)
-      : made_(made), policy_(policy), options_(options), resolved_(resolved), view_(view) {}
+            const CheckOptions& options, ResolvedInputs& resolved, InputGroup& group)
+      : made_(made), policy_(policy), options_(options), resolved_(resolved), group_(group) {}
 
   void add_all() {
-    view_.made = &made_;
+    group_.made = &made_;
     for (const TenantFile& file : made_.files) add_file({&file, 1});
-    for (const helm::PossibleConfigs& forms : made_.configs) add_file(forms);
+    for (const helm::PossibleConfigs& renderings : made_.configs) add_file(renderings);
     for (const TenantFile& gateway : made_.gateways) {
-      Subject subject = subject_of_forms({&gateway, 1}, options_);
+      Subject subject = subject_of_renderings({&gateway, 1}, options_);
       subject.is_listed_if_clean = false;
       add(std::move(subject));
     }
@@ -96,21 +96,21 @@ class MadeFiles {
   }
 
  private:
-  Reading& add(Subject subject) {
-    Reading& reading = view_.readings.emplace_back();
-    reading.subject = &resolved_.subjects.emplace_back(std::move(subject));
-    reading.setup.gaps = view_.gaps;
-    const auto* release = view_.installations.empty() ? nullptr : view_.installations.front();
+  CheckInput& add(Subject subject) {
+    CheckInput& input = group_.inputs.emplace_back();
+    input.subject = &resolved_.subjects.emplace_back(std::move(subject));
+    input.setup.gaps = group_.gaps;
+    const auto* release = group_.installations.empty() ? nullptr : group_.installations.front();
     if (release != nullptr && release->recipe)
-      reading.namespace_name = release->recipe->namespace_name;
-    return reading;
+      input.namespace_name = release->recipe->namespace_name;
+    return input;
   }
 
-  void add_file(std::span<const TenantFile> forms) {
-    const TenantFile& file = forms.back();
+  void add_file(std::span<const TenantFile> renderings) {
+    const TenantFile& file = renderings.back();
     const TextFormat format = format_of(file);
     const LooseFile loose = loose_file(policy_, format, file.text);
-    Subject subject = subject_of_forms(forms, options_);
+    Subject subject = subject_of_renderings(renderings, options_);
     subject.asked = loose;
     if (file.origin) subject.origins[loose.key] = *file.origin;
     if (format == TextFormat::overrides) refuse_too_many_tenants(file, subject);
@@ -128,25 +128,25 @@ class MadeFiles {
   // Beside tenants or gaps, a tempo.yaml that the values leave as it is says nothing.
   [[nodiscard]] bool is_worth_listing(const TenantFile& config) const {
     if (config.kind != TenantFile::Kind::config) return false;
-    return config.origin || config.is_written || (made_.files.empty() && view_.gaps.empty());
+    return config.origin || config.is_written || (made_.files.empty() && group_.gaps.empty());
   }
 
-  void describe_reader(const TenantFile& file, const LooseFile& loose, Reading& reading) const {
+  void describe_reader(const TenantFile& file, const LooseFile& loose, CheckInput& input) const {
     const bool is_config = loose.format == TextFormat::config;
-    reading.setup = is_config ? setup_of_config(file, made_) : setup_of_tenants(file, made_);
-    reading.setup.image_tag = file.tempo.image_tag;
-    reading.setup.version_label = deciding_label(file);
-    reading.setup.gaps = view_.gaps;
+    input.setup = is_config ? setup_of_config(file, made_) : setup_of_tenants(file, made_);
+    input.setup.image_tag = file.tempo.image_tag;
+    input.setup.version_label = deciding_label(file);
+    input.setup.gaps = group_.gaps;
     const bool is_in_config_map = !is_config || file.is_config_map;
-    reading.holder = {
+    input.holder = {
         .is = is_in_config_map ? policy::Holder::Is::config_map_to_be : policy::Holder::Is::file,
         .keys = {{loose.format, loose.key}},
-        .has_namespace = !reading.namespace_name.empty() || !file.namespace_name.empty() ||
+        .has_namespace = !input.namespace_name.empty() || !file.namespace_name.empty() ||
                          options_.names_namespace(),
         .planned = file.object};
     const bool is_known = !is_config || (file.is_exact && file.kind == TenantFile::Kind::config);
     if (!file.chart.empty() && !file.tempo.label.empty() && is_known && is_in_config_map)
-      reading.seen_by_webhook = {.version_label = file.tempo.label};
+      input.seen_by_webhook = {.version_label = file.tempo.label};
   }
 
   void add_object(const helm::ExtraObject& object) {
@@ -159,8 +159,8 @@ class MadeFiles {
   const helm::TenantFiles& made_;
   const policy::Policy& policy_;
   const CheckOptions& options_;
-  Resolved& resolved_;
-  View& view_;
+  ResolvedInputs& resolved_;
+  InputGroup& group_;
 };
 
 }  // namespace
@@ -177,24 +177,24 @@ std::string deciding_label(const TenantFile& file) {
 }
 
 void add_made_files(const helm::TenantFiles& made, const policy::Policy& policy,
-                    const CheckOptions& options, Resolved& resolved, View& view) {
-  MadeFiles(made, policy, options, resolved, view).add_all();
+                    const CheckOptions& options, ResolvedInputs& resolved, InputGroup& group) {
+  MadeFiles(made, policy, options, resolved, group).add_all();
 }
 
 void add_remarks_on_values(const helm::TenantFiles& made, const CheckOptions& options,
-                           Resolved& resolved, View& view) {
+                           ResolvedInputs& resolved, InputGroup& group) {
   const auto add = [&](const TenantFile& file) {
-    Subject subject = subject_of_forms({&file, 1}, options);
+    Subject subject = subject_of_renderings({&file, 1}, options);
     // Helm has rendered the values, whatever our records of the chart say.
     std::erase_if(subject.changes, [](const Diagnostic& change) {
       return change.code == code::values_not_rendered.code;
     });
     if (subject.changes.empty()) return;
-    view.readings.push_back({.subject = &resolved.subjects.emplace_back(std::move(subject)),
-                             .setup = {.gaps = view.gaps}});
+    group.inputs.push_back({.subject = &resolved.subjects.emplace_back(std::move(subject)),
+                            .setup = {.gaps = group.gaps}});
   };
   for (const TenantFile& file : made.files) add(file);
-  for (const helm::PossibleConfigs& forms : made.configs) add(forms.back());
+  for (const helm::PossibleConfigs& renderings : made.configs) add(renderings.back());
 }
 
 }  // namespace tempo_admission::check

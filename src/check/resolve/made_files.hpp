@@ -17,13 +17,13 @@ namespace tempo_admission::check {
 // or if the image's tag names the version, which wins.
 [[nodiscard]] std::string deciding_label(const helm::TenantFile& file);
 
-// Adds a reading of each file to the view, which borrows `made` from then on.
+// Adds an input of each file to the group, which borrows `made` from then on.
 void add_made_files(const helm::TenantFiles& made, const policy::Policy& policy,
-                    const CheckOptions& options, Resolved& resolved, View& view);
+                    const CheckOptions& options, ResolvedInputs& resolved, InputGroup& group);
 
 // For a release whose real output is judged: adds only what Helm does to the values on the way,
 // which no output shows.
 void add_remarks_on_values(const helm::TenantFiles& made, const CheckOptions& options,
-                           Resolved& resolved, View& view);
+                           ResolvedInputs& resolved, InputGroup& group);
 
 }  // namespace tempo_admission::check

@@ -11,7 +11,7 @@
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
-#include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/helm/rendering.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
@@ -24,11 +24,11 @@ using helm::TenantFile;
 struct RenderedLimits {
   MadeRelease* release = nullptr;
   TenantFile file;
-  std::set<std::pair<std::string, std::uint32_t>> lines = {};  // as a view has them
+  std::set<std::pair<std::string, std::uint32_t>> lines = {};  // as a group has them
   bool is_read = false;
 };
 
-std::vector<RenderedLimits> take_limits(std::span<MadeRelease> releases, const Source& source) {
+std::vector<RenderedLimits> take_limits(std::span<MadeRelease> releases, const SourceText& source) {
   std::vector<RenderedLimits> all;
   for (MadeRelease& release : releases) {
     auto& files = release.made->files;
@@ -68,13 +68,13 @@ void add_to_reader(const RenderedLimits& limits, const std::string& path, MadeRe
   file.mounted_at = path;
   reader.made->files.push_back(std::move(file));
   if (limits.release == &reader) return;
-  View& own = limits.release->view;
-  View& view = reader.view;
-  view.gaps.insert(view.gaps.end(), own.gaps.begin(), own.gaps.end());
-  view.is_secret |= own.is_secret;
-  if (!view.lines || !own.lines) return;
+  InputGroup& own = limits.release->group;
+  InputGroup& group = reader.group;
+  group.gaps.insert(group.gaps.end(), own.gaps.begin(), own.gaps.end());
+  group.is_secret |= own.is_secret;
+  if (!group.lines || !own.lines) return;
   // Only the reader has a say in edits of these lines.
-  view.lines->insert(limits.lines.begin(), limits.lines.end());
+  group.lines->insert(limits.lines.begin(), limits.lines.end());
   for (const auto& line : limits.lines) own.lines->erase(line);
 }
 
@@ -97,15 +97,15 @@ void read_mounted(const discovery::MountedLimits& mounted, RenderedLimits& limit
 
 }  // namespace
 
-void move_limits_to_readers(std::span<MadeRelease> releases, const Source& source) {
+void move_limits_to_readers(std::span<MadeRelease> releases, const SourceText& source) {
   std::vector<RenderedLimits> all = take_limits(releases, source);
   for (MadeRelease& reader : releases) {
-    const discovery::Installation& tempo = *reader.view.installations.front();
+    const discovery::Installation& tempo = *reader.group.installations.front();
     if (tempo.is_rendered || reader.made->configs.size() != 1) continue;
     for (const discovery::MountedLimits& mounted : tempo.mounted_limits) {
       const auto limits = std::ranges::find_if(all, [&](const RenderedLimits& one) {
         return one.file.config_map == mounted.config_map &&
-               one.release->view.installations.front()->place == mounted.release;
+               one.release->group.installations.front()->place == mounted.release;
       });
       if (limits != all.end()) read_mounted(mounted, *limits, reader);
     }

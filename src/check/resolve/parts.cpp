@@ -14,7 +14,7 @@
 #include "check/resolve/made_files.hpp"
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/base/words.hpp"
-#include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/kube/object.hpp"
@@ -32,7 +32,7 @@ using discovery::Installation;
 using helm::TenantFile;
 using policy::TextFormat;
 
-// One text for one reading, before it is known whose it is.
+// One text for one input, before it is known whose it is.
 struct ReadText {
   policy::Text text;
   TextSource source;
@@ -41,7 +41,7 @@ struct ReadText {
 };
 
 // nullopt if the user has written the file, or if the chart's Tempo is not known.
-std::optional<tempo::Version> tempo_of_form(const TenantFile& file) {
+std::optional<tempo::Version> tempo_of_rendering(const TenantFile& file) {
   const auto of_chart = tempo::parse_version(file.tempo.of_chart);
   if (file.is_written || !of_chart) return std::nullopt;
   return of_chart->version;
@@ -77,37 +77,37 @@ class PartCollector {
  public:
   explicit PartCollector(const policy::Policy& policy) : policy_(policy) {}
 
-  void add(const Source& source, const View& view) {
-    if (view.made != nullptr) return add_made(source, view);
-    for (const Reading& reading : view.readings) {
-      if (const auto* file = std::get_if<LooseFile>(&reading.subject->asked))
-        add_loose(source, view, reading, *file);
-      else if (reading.subject->is_object() && !reading.is_encrypted)
-        add_config_map(reading, view);
+  void add(const SourceText& source, const InputGroup& group) {
+    if (group.made != nullptr) return add_made(source, group);
+    for (const CheckInput& input : group.inputs) {
+      if (const auto* file = std::get_if<LooseFile>(&input.subject->asked))
+        add_loose(source, group, input, *file);
+      else if (input.subject->is_object() && !input.is_encrypted)
+        add_config_map(input, group);
     }
   }
 
-  std::vector<Installed> take() && { return std::move(parts_); }
+  std::vector<ResolvedInstallation> take() && { return std::move(parts_); }
 
  private:
-  void add_loose(const Source& source, const View& view, const Reading& reading,
+  void add_loose(const SourceText& source, const InputGroup& group, const CheckInput& input,
                  const LooseFile& file) {
     ReadText read{.text = {.format = file.format, .bytes = std::string(file.text)},
                   .source = {.key = source.file, .files = {{0, source.file}}},
-                  .setup = reading.setup};
-    add_stand_in(reading, read.source);
-    add_read(read, {{source.file}}, view);
+                  .setup = input.setup};
+    add_stand_in(input, read.source);
+    add_read(read, {{source.file}}, group);
   }
 
-  static void add_stand_in(const Reading& reading, TextSource& source) {
-    const auto* file = std::get_if<LooseFile>(&reading.subject->asked);
+  static void add_stand_in(const CheckInput& input, TextSource& source) {
+    const auto* file = std::get_if<LooseFile>(&input.subject->asked);
     if (file == nullptr) return;
-    source.object = stand_in_for(*reading.subject, file->text).object;
-    source.holder = reading.holder;
+    source.object = stand_in_for(*input.subject, file->text).object;
+    source.holder = input.holder;
   }
 
   void add_part(Installation installation, ReadText text) {
-    Installed& part = parts_.emplace_back(Installed{std::move(installation)});
+    ResolvedInstallation& part = parts_.emplace_back(ResolvedInstallation{std::move(installation)});
     text.setup.texts.clear();
     text.setup.gaps = std::move(part.setup.gaps);
     part.setup = std::move(text.setup);
@@ -115,10 +115,10 @@ class PartCollector {
   }
 
   // For each installation that reads the text; if there is none, for `alone`.
-  void add_read(const ReadText& text, const Installation& alone, const View& view) {
-    if (view.installations.empty() || text.text.format == TextFormat::declared_tenants)
+  void add_read(const ReadText& text, const Installation& alone, const InputGroup& group) {
+    if (group.installations.empty() || text.text.format == TextFormat::declared_tenants)
       return add_part(alone, text);
-    for (const Installation* one : view.installations) {
+    for (const Installation* one : group.installations) {
       if (is_read_by(*one, text, alone.place.file))
         add_part(*one, text);
       else if (one->readers.empty())
@@ -127,40 +127,40 @@ class PartCollector {
   }
 
   // The keys that hold this kind of file, if rules judge them.
-  [[nodiscard]] std::vector<std::string> keys_of(const Reading& reading, TextFormat format) const {
+  [[nodiscard]] std::vector<std::string> keys_of(const CheckInput& input, TextFormat format) const {
     std::vector<std::string> keys = policy::keys_for(policy_, format);
-    if (const auto mounted = reading.holder.keys.find(format); mounted != reading.holder.keys.end())
+    if (const auto mounted = input.holder.keys.find(format); mounted != input.holder.keys.end())
       keys = {mounted->second};
     return keys;
   }
 
-  void add_config_map(const Reading& reading, const View& view) {
-    const Subject& subject = *reading.subject;
+  void add_config_map(const CheckInput& input, const InputGroup& group) {
+    const Subject& subject = *input.subject;
     const auto request = reader_.read(subject);
     if (!request || !request->is_core("ConfigMap")) return;
     const kube::StringMap& labels = request->object.labels();
     Installation alone{{subject.file, subject.line, std::string(request->namespace_name)}};
     alone.name = labels.find("app.kubernetes.io/instance").value_or("");
-    policy::Setup setup = reading.setup;
+    policy::Setup setup = input.setup;
     if (setup.image_tag.empty()) setup.image_tag = labels.find(kube::version_label).value_or("");
     for (const std::string& key :
-         judged_keys(policy_, {.request = *request, .holder = reading.holder})) {
+         judged_keys(policy_, {.request = *request, .holder = input.holder})) {
       const auto bytes = request->object.data().find(key);
       for (const auto format :
            {TextFormat::overrides, TextFormat::config, TextFormat::declared_tenants})
-        if (bytes && is_one_of(key, keys_of(reading, format))) {
-          ReadText text = text_in_object(reading, {format, std::string(*bytes)}, key, setup);
+        if (bytes && is_one_of(key, keys_of(input, format))) {
+          ReadText text = text_in_object(input, {format, std::string(*bytes)}, key, setup);
           text.source.holder.planned = metadata_of(request->object, key);
-          add_read(text, alone, view);
+          add_read(text, alone, group);
         }
     }
   }
 
   // A text that cannot be mapped to its manifest counts as a file below it.
-  static ReadText text_in_object(const Reading& reading, policy::Text text, const std::string& key,
+  static ReadText text_in_object(const CheckInput& input, policy::Text text, const std::string& key,
                                  policy::Setup setup) {
-    const Subject& subject = *reading.subject;
-    TextSource source{.key = key, .files = {{0, subject.file}}, .holder = reading.holder};
+    const Subject& subject = *input.subject;
+    TextSource source{.key = key, .files = {{0, subject.file}}, .holder = input.holder};
     std::string object;
     if (const auto* creation = std::get_if<Creation>(&subject.asked)) {
       source.object = creation->object;
@@ -173,42 +173,44 @@ class PartCollector {
     return {std::move(text), std::move(source), std::move(setup), std::move(object)};
   }
 
-  void add_made(const Source& source, const View& view) {
-    Installation known = view.installations.empty() ? Installation() : *view.installations.front();
-    known.gaps = view.gaps;
-    for (const helm::UnreadValue& one : view.made->unread)
+  void add_made(const SourceText& source, const InputGroup& group) {
+    Installation known =
+        group.installations.empty() ? Installation() : *group.installations.front();
+    known.gaps = group.gaps;
+    for (const helm::UnreadValue& one : group.made->unread)
       known.gaps.push_back({{}, one.path + ": " + one.reason});
-    if (known.chart.name.empty() && !view.made->configs.empty())
-      known.chart.name = view.made->configs.back().back().tempo.chart;
-    if (!view.made->is_only_tenants_chart()) parts_.push_back({known});
-    for (const TenantFile& file : view.made->implied) add_made_file(source, view, known, file);
-    for (const helm::PossibleConfigs& forms : view.made->configs)
-      for (const TenantFile& form : forms) add_made_file(source, view, known, form);
-    for (const TenantFile& file : view.made->files) add_made_file(source, view, known, file);
+    if (known.chart.name.empty() && !group.made->configs.empty())
+      known.chart.name = group.made->configs.back().back().tempo.chart;
+    if (!group.made->is_only_tenants_chart()) parts_.push_back({known});
+    for (const TenantFile& file : group.made->implied) add_made_file(source, group, known, file);
+    for (const helm::PossibleConfigs& renderings : group.made->configs)
+      for (const TenantFile& rendered_config : renderings)
+        add_made_file(source, group, known, rendered_config);
+    for (const TenantFile& file : group.made->files) add_made_file(source, group, known, file);
   }
 
-  void add_made_file(const Source& source, const View& view, Installation installation,
+  void add_made_file(const SourceText& source, const InputGroup& group, Installation installation,
                      const TenantFile& file) {
     if (!reaches_tempo(file)) return;
-    if (view.installations.empty()) installation.place = source.place_of(file.position.line);
-    if (view.is_secret) installation.gaps.push_back({{}, "values are in a Secret"});
+    if (group.installations.empty()) installation.place = source.place_of(file.position.line);
+    if (group.is_secret) installation.gaps.push_back({{}, "values are in a Secret"});
     if (file.kind == TenantFile::Kind::config && !file.is_exact && !file.chart.empty())
       installation.gaps.push_back({{}, "the chart's tempo.yaml is not known"});
     const std::string label = deciding_label(file);
     ReadText text{.text = {.format = format_of(file),
                            .bytes = file.text,
-                           .is_secret = view.is_secret,
+                           .is_secret = group.is_secret,
                            .is_whole = file.kind != TenantFile::Kind::config_part,
                            .origin = file.origin,
                            .is_written = file.is_written,
-                           .made_for = tempo_of_form(file)},
+                           .made_for = tempo_of_rendering(file)},
                   .source = source_of_made(file),
                   .setup = {.image_tag = label.empty() ? file.tempo.image_tag : label,
                             .likely_expand_env = file.tempo.some_expand_env,
                             .containers = file.tempo.containers,
                             .bundled_store = file.tempo.bundled_store}};
-    for (const Reading& reading : view.readings)
-      if (reading.subject->made.data() == &file) add_stand_in(reading, text.source);
+    for (const CheckInput& input : group.inputs)
+      if (input.subject->made.data() == &file) add_stand_in(input, text.source);
     for (const JoinedFiles::File& part : source.parts->files())
       text.source.files[part.lines_before] = part.name;
     add_part(std::move(installation), std::move(text));
@@ -216,15 +218,16 @@ class PartCollector {
 
   const policy::Policy& policy_;
   RequestReader reader_;
-  std::vector<Installed> parts_;
+  std::vector<ResolvedInstallation> parts_;
 };
 
 }  // namespace
 
-std::vector<Installed> installed_parts(const policy::Policy& policy, const Resolved& resolved) {
+std::vector<ResolvedInstallation> installed_parts(const policy::Policy& policy,
+                                                  const ResolvedInputs& resolved) {
   PartCollector collector(policy);
   for (const Batch& batch : resolved.batches)
-    for (const View& view : batch.views) collector.add(*batch.source, view);
+    for (const InputGroup& group : batch.groups) collector.add(*batch.source, group);
   return std::move(collector).take();
 }
 

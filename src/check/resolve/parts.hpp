@@ -3,13 +3,13 @@
 
 #include <vector>
 #include "check/resolve/resolved.hpp"
-#include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::check {
 
 // Each part has at most one text. They borrow nothing.
-[[nodiscard]] std::vector<Installed> installed_parts(const policy::Policy& policy,
-                                                     const Resolved& resolved);
+[[nodiscard]] std::vector<ResolvedInstallation> installed_parts(const policy::Policy& policy,
+                                                                const ResolvedInputs& resolved);
 
 }  // namespace tempo_admission::check

@@ -46,7 +46,7 @@ std::map<ReleaseName, std::vector<ReleaseFile>> files_by_release(
     const kube::AdmissionRequest request = request_of(*creation, *json);
     const auto instance = request.object.labels().find("app.kubernetes.io/instance");
     if (!instance) continue;
-    const policy::Holder& holder = batches[number].views.front().readings.front().holder;
+    const policy::Holder& holder = batches[number].groups.front().inputs.front().holder;
     for (const std::string& key : judged_keys(policy, {.request = request, .holder = holder})) {
       const auto text = request.object.data().find(key);
       if (!text || !is_one_of(key, keys)) continue;

@@ -32,7 +32,7 @@ bool is_manifest(const std::string& text) {
 
 class Resolver {
  public:
-  Resolver(const policy::Policy& policy, const CheckOptions& options, Resolved& resolved)
+  Resolver(const policy::Policy& policy, const CheckOptions& options, ResolvedInputs& resolved)
       : policy_(policy), options_(options), setups_(policy, options), resolved_(resolved) {}
 
   void add_manifests(std::vector<NamedText> texts) {
@@ -59,17 +59,17 @@ class Resolver {
 
   void note_unjudged_parts() {
     for (Batch& batch : resolved_.batches)
-      for (View& view : batch.views)
-        for (Reading& reading : view.readings) note_unjudged_parts(*batch.source, reading);
+      for (InputGroup& group : batch.groups)
+        for (CheckInput& input : group.inputs) note_unjudged_parts(*batch.source, input);
   }
 
  private:
-  // Where several Tempos read a subject, the first reading speaks for all.
-  void note_unjudged_parts(const Source& source, Reading& reading) {
-    if (!reading.subject->is_object()) return;
-    UnjudgedParts found = unjudged_parts(policy_, reading, options_.tempo, reader_);
-    reading.is_encrypted = found.is_encrypted;
-    if (std::exchange(last_noted_, reading.subject) == reading.subject) return;
+  // Where several Tempos read a subject, the first input speaks for all.
+  void note_unjudged_parts(const SourceText& source, CheckInput& input) {
+    if (!input.subject->is_object()) return;
+    UnjudgedParts found = unjudged_parts(policy_, input, options_.tempo, reader_);
+    input.is_encrypted = found.is_encrypted;
+    if (std::exchange(last_noted_, input.subject) == input.subject) return;
     for (NotJudgedObject& part : found.parts) {
       const Place place = source.place_of(part.line);
       part.file = place.file;
@@ -78,11 +78,11 @@ class Resolver {
     }
   }
 
-  const Source& keep(NamedText text) {
+  const SourceText& keep(NamedText text) {
     return resolved_.sources.emplace_back(std::move(text.file), std::move(text.text));
   }
 
-  void add_manifest_file(const Source& source) {
+  void add_manifest_file(const SourceText& source) {
     auto subjects = read_manifests(source.text, source.lines, options_.namespace_name,
                                    options_.is_search ? Strays::skipped : Strays::refused);
     if (!subjects) return known_.failures.push_back(describe(source.file, subjects.error()));
@@ -94,7 +94,7 @@ class Resolver {
       resolve_resources(policy_, options_, {source.file, source.text}, resolved_);
   }
 
-  void add_own_file(TextFormat format, const Source& source) {
+  void add_own_file(TextFormat format, const SourceText& source) {
     const LooseFile file = loose_file(policy_, format, source.text);
     ++known_.report.files;
     const bool is_config = format == TextFormat::config;
@@ -109,24 +109,24 @@ class Resolver {
                     .origins = {{file.key, yaml::TextOrigin()}}};  // the file is the string
     Batch& batch =
         add_batch(is_config ? Batch::Of::config : Batch::Of::object, source, std::move(subject));
-    for (View& view : batch.views) hold_loosely(file, view.readings.front());
+    for (InputGroup& group : batch.groups) set_holder_of_file(file, group.inputs.front());
   }
 
-  void hold_loosely(const LooseFile& file, Reading& reading) const {
-    policy::Holder& holder = reading.holder;
+  void set_holder_of_file(const LooseFile& file, CheckInput& input) const {
+    policy::Holder& holder = input.holder;
     if (holder.is == policy::Holder::Is::object) holder.is = policy::Holder::Is::file;
     holder.keys = {{file.format, file.key}};
-    holder.has_namespace = !reading.namespace_name.empty() || options_.names_namespace();
+    holder.has_namespace = !input.namespace_name.empty() || options_.names_namespace();
     // Variables in a tempo.yaml that nothing is known to read are reported, not guessed at.
-    if (file.format == TextFormat::config && !reading.setup.likely_expand_env)
-      reading.setup.likely_expand_env = false;
+    if (file.format == TextFormat::config && !input.setup.likely_expand_env)
+      input.setup.likely_expand_env = false;
   }
 
-  Batch& add_batch(Batch::Of of, const Source& source, Subject subject) {
+  Batch& add_batch(Batch::Of of, const SourceText& source, Subject subject) {
     subject.file = source.file;
     const Subject& kept = resolved_.subjects.emplace_back(std::move(subject));
     return resolved_.batches.emplace_back(
-        Batch{.of = of, .source = &source, .views = setups_.views_of(kept)});
+        Batch{.of = of, .source = &source, .groups = setups_.groups_of(kept)});
   }
 
   // SOPS leaves keys, but nobody knows what their values will be. `name` is that of the result.
@@ -148,7 +148,7 @@ class Resolver {
   const policy::Policy& policy_;
   const CheckOptions& options_;
   const Setups setups_;
-  Resolved& resolved_;
+  ResolvedInputs& resolved_;
   CheckRun& known_ = resolved_.known;
   RequestReader reader_;
   const Subject* last_noted_ = nullptr;
@@ -156,9 +156,9 @@ class Resolver {
 
 }  // namespace
 
-Resolved resolve(const policy::Policy& policy, const CheckOptions& options,
-                 std::vector<NamedText> texts) {
-  Resolved resolved;
+ResolvedInputs resolve(const policy::Policy& policy, const CheckOptions& options,
+                       std::vector<NamedText> texts) {
+  ResolvedInputs resolved;
   Resolver resolver(policy, options, resolved);
   switch (options.input) {
     case InputKind::manifests:

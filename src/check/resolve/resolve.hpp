@@ -11,7 +11,7 @@ namespace tempo_admission::check {
 
 // Helm values are merged in their order; any other text stands for itself. The policy only says
 // under which keys objects hold Tempo's files, and whether namespaces matter.
-[[nodiscard]] Resolved resolve(const policy::Policy& policy, const CheckOptions& options,
-                               std::vector<NamedText> texts);
+[[nodiscard]] ResolvedInputs resolve(const policy::Policy& policy, const CheckOptions& options,
+                                     std::vector<NamedText> texts);
 
 }  // namespace tempo_admission::check

@@ -24,12 +24,12 @@
 namespace tempo_admission::check {
 
 // A text that positions refer to: one file, or all files of Helm values, one after the other.
-struct Source {
-  Source(std::string file_name, std::string content)
+struct SourceText {
+  SourceText(std::string file_name, std::string content)
       : file(std::move(file_name)), text(std::move(content)) {}
-  explicit Source(JoinedFiles joined) : text(joined.joined()), parts(std::move(joined)) {}
-  Source(const Source&) = delete;
-  Source& operator=(const Source&) = delete;
+  explicit SourceText(JoinedFiles joined) : text(joined.joined()), parts(std::move(joined)) {}
+  SourceText(const SourceText&) = delete;
+  SourceText& operator=(const SourceText&) = delete;
 
   // The file that has this line of the text, and its own number there.
   [[nodiscard]] Place place_of(std::uint32_t line) const {
@@ -45,8 +45,8 @@ struct Source {
   std::set<std::string> sealed;  // the parts of which no line is shown or edited
 };
 
-// A subject as one Tempo reads it.
-struct Reading {
+// An object or a file, with the setup of one Tempo that reads it.
+struct CheckInput {
   const Subject* subject = nullptr;
   policy::Setup setup = {};
   policy::Holder holder = {};
@@ -57,19 +57,19 @@ struct Reading {
   bool is_encrypted = false;            // where rules would read it
 };
 
-// What some installations read alike.
-struct View {
+// Installations that read some files with equal settings, so those files are checked once.
+struct InputGroup {
   // Several only if all are complete; none if nothing is known to read the subjects.
   std::vector<const discovery::Installation*> installations = {};
-  std::vector<Reading> readings = {};
+  std::vector<CheckInput> inputs = {};
   std::vector<Gap> gaps = {};
   const helm::TenantFiles* made = nullptr;  // what a chart or tempo-operator makes of the values
   bool is_secret = false;  // the subjects end up in a Secret, so none of their values is shown
-  // The files and lines whose values count in this view; nullopt: all.
+  // The files and lines whose values count in this group; nullopt: all.
   std::optional<std::set<std::pair<std::string, std::uint32_t>>> lines = {};
 };
 
-// The views of the same lines, whose equal findings are reported once.
+// The groups of the same lines, whose equal findings are reported once.
 struct Batch {
   enum class Of : std::uint8_t {
     object,    // or an overrides file: one result, however many Tempos read it
@@ -79,14 +79,14 @@ struct Batch {
   };
 
   Of of = Of::object;
-  const Source* source = nullptr;
-  std::vector<View> views = {};
+  const SourceText* source = nullptr;
+  std::vector<InputGroup> groups = {};
 
-  // Of an object or a tempo.yaml, which is the same in all views.
-  [[nodiscard]] const Subject& subject() const { return *views.front().readings.front().subject; }
+  // Of an object or a tempo.yaml, which is the same in all groups.
+  [[nodiscard]] const Subject& subject() const { return *groups.front().inputs.front().subject; }
 };
 
-// What the files of charts borrow.
+// Owns the parsed values, from which the rendered files borrow.
 struct ReadValues {
   discovery::Documents documents;
   discovery::NamedValues named;
@@ -96,14 +96,14 @@ struct ReadValues {
 
 // Borrows the installations of the options. It can be moved, because the elements of a deque stay
 // where they are.
-struct Resolved {
-  Resolved() = default;
-  Resolved(Resolved&&) noexcept(false) = default;  // Moving a deque may allocate.
+struct ResolvedInputs {
+  ResolvedInputs() = default;
+  ResolvedInputs(ResolvedInputs&&) noexcept(false) = default;  // Moving a deque may allocate.
 
   std::vector<Batch> batches;
   CheckRun known;  // without results: what was read, assumed, and could not be followed
 
-  std::deque<Source> sources;
+  std::deque<SourceText> sources;
   std::deque<ReadValues> values;
   std::deque<Subject> subjects;
 };

@@ -64,49 +64,49 @@ std::vector<policy::Setup> setups_of(const Installation& installation) {
   return all;
 }
 
-// Notes in the view of a file or an object what the installation does with it.
-void add_use(const discovery::TempoFile& file, View& view) {
-  view.is_secret = file.is_secret;
-  view.readings.resize(1);
-  Reading& reading = view.readings.front();
+// Notes in the group of a file or an object what the installation does with it.
+void add_use(const discovery::TempoFile& file, InputGroup& group) {
+  group.is_secret = file.is_secret;
+  group.inputs.resize(1);
+  CheckInput& input = group.inputs.front();
   if (file.object.empty())
-    reading.holder.is =
+    input.holder.is =
         file.is_config_map ? policy::Holder::Is::config_map_to_be : policy::Holder::Is::file;
-  reading.setup.version_label = file.version_label;
-  if (file.is_labelled_tempo) reading.seen_by_webhook = {.version_label = file.version_label};
-  if (file.kind == Content::overrides) reading.holder.is_mounted = true;
+  input.setup.version_label = file.version_label;
+  if (file.is_labelled_tempo) input.seen_by_webhook = {.version_label = file.version_label};
+  if (file.kind == Content::overrides) input.holder.is_mounted = true;
   const auto format = file.kind == Content::config ? TextFormat::config : TextFormat::overrides;
   if (file.is_replaced)
-    reading.replaced.insert(file.key);
+    input.replaced.insert(file.key);
   else if (!file.key.empty())
-    reading.holder.keys[format] = file.key;
+    input.holder.keys[format] = file.key;
 }
 
 // Without a container, the policy's selectors and the object's own labels decide, as they do in the
 // webhook. Only the other file is known besides.
-void forget_container(View& view) {
-  Reading& reading = view.readings.front();
-  view.gaps.clear();
-  reading = {.setup = {.texts = std::move(reading.setup.texts)},
-             .namespace_name = std::move(reading.namespace_name)};
+void forget_container(InputGroup& group) {
+  CheckInput& input = group.inputs.front();
+  group.gaps.clear();
+  input = {.setup = {.texts = std::move(input.setup.texts)},
+           .namespace_name = std::move(input.namespace_name)};
 }
 
-bool read_alike(const View& a, const View& b) {
-  const Reading& x = a.readings.front();
-  const Reading& y = b.readings.front();
+bool read_alike(const InputGroup& a, const InputGroup& b) {
+  const CheckInput& x = a.inputs.front();
+  const CheckInput& y = b.inputs.front();
   return a.gaps.empty() && b.gaps.empty() && x.setup == y.setup && x.holder.keys == y.holder.keys &&
          x.replaced == y.replaced && x.namespace_name == y.namespace_name &&
          x.seen_by_webhook == y.seen_by_webhook;
 }
 
-void add_view(View view, std::vector<View>& views) {
-  const auto same =
-      std::ranges::find_if(views, [&](const View& other) { return read_alike(view, other); });
-  if (same == views.end()) return views.push_back(std::move(view));
-  same->installations.push_back(view.installations.front());
-  same->is_secret |= view.is_secret;
-  const auto holder = view.readings.front().holder.is;
-  if (holder == policy::Holder::Is::config_map_to_be) same->readings.front().holder.is = holder;
+void add_group(InputGroup group, std::vector<InputGroup>& groups) {
+  const auto same = std::ranges::find_if(
+      groups, [&](const InputGroup& other) { return read_alike(group, other); });
+  if (same == groups.end()) return groups.push_back(std::move(group));
+  same->installations.push_back(group.installations.front());
+  same->is_secret |= group.is_secret;
+  const auto holder = group.inputs.front().holder.is;
+  if (holder == policy::Holder::Is::config_map_to_be) same->inputs.front().holder.is = holder;
 }
 
 }  // namespace
@@ -117,41 +117,41 @@ Setups::Setups(const policy::Policy& policy, const CheckOptions& options)
 }
 
 void Setups::add(const Installation& installation, const CheckOptions& options) {
-  std::map<Name, View> uses;
+  std::map<Name, InputGroup> uses;
   for (const discovery::TempoFile& file : installation.files) {
     const bool takes_default = !file.object.empty() && file.namespace_name.empty();
     const std::string& space = takes_default ? options.namespace_name : file.namespace_name;
     add_use(file, uses[{file.file, file.object, space}]);
   }
   for (const policy::Setup& setup : setups_of(installation)) {
-    for (auto [name, view] : uses) {
-      view.installations = {&installation};
-      view.gaps = installation.gaps;
-      Reading& reading = view.readings.front();
-      std::string label = std::move(reading.setup.version_label);
-      reading.setup = setup;
-      reading.setup.version_label = std::move(label);
-      if (tells_namespaces_apart_) reading.namespace_name = installation.place.namespace_name;
-      const bool is_object = reading.holder.is == policy::Holder::Is::object;
-      if (is_object) reading.seen_by_webhook.emplace();
-      if (is_object && installation.readers.empty()) forget_container(view);
-      add_view(std::move(view), views_[name]);
+    for (auto [name, group] : uses) {
+      group.installations = {&installation};
+      group.gaps = installation.gaps;
+      CheckInput& input = group.inputs.front();
+      std::string label = std::move(input.setup.version_label);
+      input.setup = setup;
+      input.setup.version_label = std::move(label);
+      if (tells_namespaces_apart_) input.namespace_name = installation.place.namespace_name;
+      const bool is_object = input.holder.is == policy::Holder::Is::object;
+      if (is_object) input.seen_by_webhook.emplace();
+      if (is_object && installation.readers.empty()) forget_container(group);
+      add_group(std::move(group), groups_[name]);
     }
   }
 }
 
-std::vector<View> Setups::views_of(const Subject& subject) const {
+std::vector<InputGroup> Setups::groups_of(const Subject& subject) const {
   Name name{subject.file, {}, {}};
   if (const auto* creation = std::get_if<Creation>(&subject.asked))
     name = {subject.file, creation->kind + '/' + creation->name, creation->namespace_name};
-  const auto found = views_.find(name);
-  if (found == views_.end()) return {View{.readings = {{.subject = &subject}}}};
-  std::vector<View> views = found->second;
-  for (View& view : views) view.readings.front().subject = &subject;
-  std::ranges::stable_sort(views, std::greater(), [&](const View& view) {
-    return discovery::closeness(view.installations.front()->place.file, subject.file);
+  const auto found = groups_.find(name);
+  if (found == groups_.end()) return {InputGroup{.inputs = {{.subject = &subject}}}};
+  std::vector<InputGroup> groups = found->second;
+  for (InputGroup& group : groups) group.inputs.front().subject = &subject;
+  std::ranges::stable_sort(groups, std::greater(), [&](const InputGroup& group) {
+    return discovery::closeness(group.installations.front()->place.file, subject.file);
   });
-  return views;
+  return groups;
 }
 
 }  // namespace tempo_admission::check

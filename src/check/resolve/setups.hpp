@@ -19,9 +19,9 @@ class Setups {
   // Borrows the installations of the options.
   Setups(const policy::Policy& policy, const CheckOptions& options);
 
-  // Each view has one reading of the subject, and that of the nearest installation is first.
-  // Without an installation that reads it, there is one view in which nothing is known.
-  [[nodiscard]] std::vector<View> views_of(const Subject& subject) const;
+  // Each group has one input of the subject, and that of the nearest installation is first.
+  // Without an installation that reads it, there is one group in which nothing is known.
+  [[nodiscard]] std::vector<InputGroup> groups_of(const Subject& subject) const;
 
  private:
   // The file, "ConfigMap/NAME" and its namespace; the last two are empty for the file itself.
@@ -30,7 +30,7 @@ class Setups {
   void add(const discovery::Installation& installation, const CheckOptions& options);
 
   bool tells_namespaces_apart_;
-  std::map<Name, std::vector<View>> views_;
+  std::map<Name, std::vector<InputGroup>> groups_;
 };
 
 }  // namespace tempo_admission::check

@@ -77,13 +77,13 @@ bool is_labelled_tempo(const kube::Object& object) {
   return object.labels().find("app.kubernetes.io/name") == "tempo";
 }
 
-UnjudgedParts unjudged_parts(const policy::Policy& policy, const Reading& reading,
+UnjudgedParts unjudged_parts(const policy::Policy& policy, const CheckInput& input,
                              const policy::Terms& terms, RequestReader& reader) {
-  const Subject& subject = *reading.subject;
+  const Subject& subject = *input.subject;
   if (!may_have_unjudged_parts(subject)) return {};
   const auto request = reader.read(subject);
   if (!request) return {};  // the judge says why
-  const policy::Question question{.request = *request, .holder = reading.holder, .terms = terms};
+  const policy::Question question{.request = *request, .holder = input.holder, .terms = terms};
   if (has_encrypted_value(request->object.json()))
     if (auto parts = encrypted_parts_of(policy, question, subject.line); !parts.empty())
       return {.parts = std::move(parts), .is_encrypted = true};

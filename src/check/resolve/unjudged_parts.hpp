@@ -18,8 +18,8 @@ struct UnjudgedParts {
   bool is_encrypted = false;           // where rules would read it, so none of them is asked
 };
 
-// The reading's subject must be a creation or a review.
-[[nodiscard]] UnjudgedParts unjudged_parts(const policy::Policy& policy, const Reading& reading,
+// The input's subject must be a creation or a review.
+[[nodiscard]] UnjudgedParts unjudged_parts(const policy::Policy& policy, const CheckInput& input,
                                            const policy::Terms& terms, RequestReader& reader);
 
 }  // namespace tempo_admission::check

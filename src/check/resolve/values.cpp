@@ -67,16 +67,17 @@ JoinedFiles join(const std::vector<NamedText>& texts) {
 }
 
 // Notes where the keys and values are written, and the lines of strings that hold files.
-void note_lines(const yaml::Value& value, const discovery::Documents& documents, View& view) {
+void note_lines(const yaml::Value& value, const discovery::Documents& documents,
+                InputGroup& group) {
   const auto [file, first, unused] = documents.place(value);
   const auto* text = std::get_if<std::string>(&value.scalar);
   const auto more = static_cast<std::uint32_t>(text ? std::ranges::count(*text, '\n') : 0);
-  for (auto line = first; line <= first + more; ++line) view.lines->emplace(file, line);
-  for (const yaml::Value& item : value.items) note_lines(item, documents, view);
+  for (auto line = first; line <= first + more; ++line) group.lines->emplace(file, line);
+  for (const yaml::Value& item : value.items) note_lines(item, documents, group);
   for (const yaml::Member& member : value.members) {
     const Place key = documents.place(member);
-    view.lines->emplace(key.file, key.line);
-    note_lines(member.value, documents, view);
+    group.lines->emplace(key.file, key.line);
+    note_lines(member.value, documents, group);
   }
 }
 
@@ -99,7 +100,7 @@ void forget_replaced(const Gap& gap, const std::string& subchart, yaml::Value& v
 class ValuesResolver {
  public:
   ValuesResolver(const policy::Policy& policy, const CheckOptions& options,
-                 const std::vector<NamedText>& texts, Resolved& resolved)
+                 const std::vector<NamedText>& texts, ResolvedInputs& resolved)
       : policy_(policy),
         options_(options),
         resolved_(resolved),
@@ -115,7 +116,7 @@ class ValuesResolver {
   void add_releases();
   void add_resources();
   void finish(Batch::Of of) {
-    resolved_.batches.push_back({.of = of, .source = &source_, .views = std::move(views_)});
+    resolved_.batches.push_back({.of = of, .source = &source_, .groups = std::move(groups_)});
   }
 
  private:
@@ -125,26 +126,26 @@ class ValuesResolver {
                                             const yaml::Value& values) const;
   void apply_chart(const Installation& installation, bool is_shared, std::vector<MadeRelease>& all);
   void add_release(MadeRelease release);
-  void add_views(const View& empty, const helm::TenantFiles& made);
-  void add_not_judged(const helm::UnreadValue& value, const View& view);
+  void add_groups(const InputGroup& empty, const helm::TenantFiles& made);
+  void add_not_judged(const helm::UnreadValue& value, const InputGroup& group);
   void add_notes(const helm::TenantFiles& made);
-  void note_unread_chart(const View& view, const helm::TenantFiles& made);
+  void note_unread_chart(const InputGroup& group, const helm::TenantFiles& made);
   void note_assumed_tempo(const helm::TenantFiles& made);
   [[nodiscard]] bool is_chart_guessed(const Installation& installation,
                                       const helm::TenantFiles& made) const;
-  void list(const View& view, const helm::TenantFiles& made);
+  void list(const InputGroup& group, const helm::TenantFiles& made);
   void say_once(std::string text, std::vector<std::string>& list) {
     if (said_.insert(text).second) list.push_back(std::move(text));
   }
 
   const policy::Policy& policy_;
   const CheckOptions& options_;
-  Resolved& resolved_;
+  ResolvedInputs& resolved_;
   CheckRun& known_ = resolved_.known;
-  Source& source_;
+  SourceText& source_;
   const JoinedFiles& files_ = *source_.parts;
   ReadValues& read_;
-  std::vector<View> views_;
+  std::vector<InputGroup> groups_;
   std::set<std::string> said_;
   std::string why_empty_ = "no tenants in these values: nothing to judge";
 };
@@ -194,21 +195,21 @@ void ValuesResolver::apply_chart(const Installation& installation, bool is_share
                                  std::vector<MadeRelease>& all) {
   discovery::MergedValues merged = merge_values(*installation.release, read_.documents);
   for (std::string& failure : merged.failures) say_once(std::move(failure), known_.failures);
-  View view{.installations = {&installation},
-            .gaps = installation.gaps,
-            .is_secret = merged.values.is_secret};
-  std::ranges::copy(merged.gaps, std::back_inserter(view.gaps));
-  if (!merged.is_enabled && view.gaps.empty()) return;
+  InputGroup group{.installations = {&installation},
+                   .gaps = installation.gaps,
+                   .is_secret = merged.values.is_secret};
+  std::ranges::copy(merged.gaps, std::back_inserter(group.gaps));
+  if (!merged.is_enabled && group.gaps.empty()) return;
   helm::ReleaseValues& values = read_.merged.emplace_back(std::move(merged.values));
   // Values that a search finds on their own may be one file of several.
   const bool may_be_a_layer = options_.is_search && installation.tool == discovery::Tool::values;
   const auto is_about_file = [](const Gap& gap) { return gap.kind == GapKind::file; };
-  values.release.is_complete = std::ranges::all_of(view.gaps, is_about_file) && !may_be_a_layer;
-  for (const Gap& gap : view.gaps) forget_replaced(gap, values.release.subchart, values.merged);
+  values.release.is_complete = std::ranges::all_of(group.gaps, is_about_file) && !may_be_a_layer;
+  for (const Gap& gap : group.gaps) forget_replaced(gap, values.release.subchart, values.merged);
   values.start = read_.documents.position(installation.place.file, installation.place.line);
   if (is_shared) {
-    view.lines.emplace();
-    note_lines(values.merged, read_.documents, view);
+    group.lines.emplace();
+    note_lines(values.merged, read_.documents, group);
   }
   helm::TenantFiles& made = read_.made.emplace_back(helm::tenant_files(
       values, read_.documents.texts(), settings_for(installation, values.merged)));
@@ -219,27 +220,27 @@ void ValuesResolver::apply_chart(const Installation& installation, bool is_share
                                         .gaps_of_values = merged.gaps,
                                         .made = made},
                                        read_.documents);
-  all.push_back({std::move(view), &made});
+  all.push_back({std::move(group), &made});
 }
 
 void ValuesResolver::add_release(MadeRelease release) {
-  View& view = release.view;
+  InputGroup& group = release.group;
   const helm::TenantFiles& made = *release.made;
-  if (view.installations.front()->is_rendered) {
-    add_remarks_on_values(made, options_, resolved_, views_.emplace_back(std::move(view)));
+  if (group.installations.front()->is_rendered) {
+    add_remarks_on_values(made, options_, resolved_, groups_.emplace_back(std::move(group)));
     return;
   }
-  add_views(view, made);
+  add_groups(group, made);
   add_notes(made);
-  note_unread_chart(view, made);
+  note_unread_chart(group, made);
   note_assumed_tempo(made);
-  list(view, made);
+  list(group, made);
 }
 
 // Components with different images read the same files differently.
-void ValuesResolver::add_views(const View& empty, const helm::TenantFiles& made) {
+void ValuesResolver::add_groups(const InputGroup& empty, const helm::TenantFiles& made) {
   const auto add = [&](const helm::TenantFiles& files) {
-    add_made_files(files, policy_, options_, resolved_, views_.emplace_back(empty));
+    add_made_files(files, policy_, options_, resolved_, groups_.emplace_back(empty));
   };
   std::vector<helm::TenantFiles> by_image = helm::split_by_image(made);
   if (by_image.empty()) add(made);
@@ -265,14 +266,14 @@ void ValuesResolver::add_resources() {
   }
   if (made.implied.empty()) return;
   if (!made.files.empty()) why_empty_.clear();
-  add_views({}, made);
+  add_groups({}, made);
 }
 
-void ValuesResolver::add_not_judged(const helm::UnreadValue& value, const View& view) {
+void ValuesResolver::add_not_judged(const helm::UnreadValue& value, const InputGroup& group) {
   const Place place = source_.place_of(value.position.line);
   known_.report.not_judged.push_back({.file = place.file,
                                       .line = place.line,
-                                      .kind = view.is_secret ? "Secret" : "ConfigMap",
+                                      .kind = group.is_secret ? "Secret" : "ConfigMap",
                                       .namespace_name = options_.namespace_name,
                                       .name = value.path,
                                       .key = {},
@@ -300,8 +301,8 @@ void ValuesResolver::add_notes(const helm::TenantFiles& made) {
 }
 
 // A gap of the installation, or the warning about a later Tempo, says the same where there is one.
-void ValuesResolver::note_unread_chart(const View& view, const helm::TenantFiles& made) {
-  if (made.configs.empty() || !view.gaps.empty()) return;
+void ValuesResolver::note_unread_chart(const InputGroup& group, const helm::TenantFiles& made) {
+  if (made.configs.empty() || !group.gaps.empty()) return;
   const helm::TenantFile& config = made.configs.back().back();
   if (!helm::is_after_records(config.chart) || deciding_label(config).ends_with(tempo::or_later))
     return;
@@ -340,18 +341,18 @@ bool ValuesResolver::is_chart_guessed(const Installation& installation,
 }
 
 // The chart and the values say which Tempo it is.
-void ValuesResolver::list(const View& view, const helm::TenantFiles& made) {
+void ValuesResolver::list(const InputGroup& group, const helm::TenantFiles& made) {
   CheckReport& report = known_.report;
-  std::vector<Gap> gaps = view.gaps;
-  if (gaps.empty() && is_chart_guessed(*view.installations.front(), made))
+  std::vector<Gap> gaps = group.gaps;
+  if (gaps.empty() && is_chart_guessed(*group.installations.front(), made))
     gaps.push_back({{},
                     "its chart is a guess, so its keys are not checked; pass --chart, or add a "
                     "comment such as '# tempo-admission/chart: tempo@2.2.4'",
                     GapKind::file});
-  list_installation(*view.installations.front(), gaps, options_.namespace_name, report);
+  list_installation(*group.installations.front(), gaps, options_.namespace_name, report);
   ListedInstallation& listed = report.installations.back();
   if (!made.unread.empty()) listed.is_complete = false;
-  for (const helm::UnreadValue& value : made.unread) add_not_judged(value, view);
+  for (const helm::UnreadValue& value : made.unread) add_not_judged(value, group);
   if (made.configs.empty()) {
     if (options_.installations.empty() || made.has_tenants_chart) report.installations.pop_back();
     return;
@@ -364,14 +365,14 @@ void ValuesResolver::list(const View& view, const helm::TenantFiles& made) {
 }  // namespace
 
 void resolve_values(const policy::Policy& policy, const CheckOptions& options,
-                    const std::vector<NamedText>& values, Resolved& resolved) {
+                    const std::vector<NamedText>& values, ResolvedInputs& resolved) {
   ValuesResolver resolver(policy, options, values, resolved);
   resolver.add_releases();
   resolver.finish(Batch::Of::values);
 }
 
 void resolve_resources(const policy::Policy& policy, const CheckOptions& options,
-                       const NamedText& manifest, Resolved& resolved) {
+                       const NamedText& manifest, ResolvedInputs& resolved) {
   ValuesResolver resolver(policy, options, {manifest}, resolved);
   resolver.add_resources();
   resolver.finish(Batch::Of::resources);

@@ -12,7 +12,7 @@ namespace tempo_admission::check {
 
 // Adds one batch for all releases of the values, which are merged in their order.
 void resolve_values(const policy::Policy& policy, const CheckOptions& options,
-                    const std::vector<NamedText>& values, Resolved& resolved);
+                    const std::vector<NamedText>& values, ResolvedInputs& resolved);
 
 // Whether the text may have a TempoStack or TempoMonolithic.
 [[nodiscard]] inline bool mentions_operator(const std::string& text) {
@@ -21,6 +21,6 @@ void resolve_values(const policy::Policy& policy, const CheckOptions& options,
 
 // Adds a batch with the files that tempo-operator would write for the resources in a manifest.
 void resolve_resources(const policy::Policy& policy, const CheckOptions& options,
-                       const NamedText& manifest, Resolved& resolved);
+                       const NamedText& manifest, ResolvedInputs& resolved);
 
 }  // namespace tempo_admission::check

@@ -11,28 +11,30 @@
 
 namespace tempo_admission::check {
 
-// What is found in one reading. The position of a finding with a key is in the text of that key;
+// What is found in one input. The position of a finding with a key is in the text of that key;
 // that of one without is in the source.
-struct Answer {
-  const Reading* reading = nullptr;
+struct InputResult {
+  const CheckInput* input = nullptr;
   CheckResult result = {};
   std::map<std::string, std::string> texts = {};  // by key, of those that have findings
-  const helm::TenantFile* form = nullptr;  // of a chart's tempo.yaml, the one that was judged
+  const helm::TenantFile* rendered_config =
+      nullptr;  // of a chart's tempo.yaml, the one that was judged
 };
 
-struct Judgement {
-  const View* view = nullptr;
-  std::vector<Answer> answers = {};  // none for a subject that nobody has anything to say about
+struct GroupResult {
+  const InputGroup* group = nullptr;
+  std::vector<InputResult> input_results =
+      {};  // none for a subject that nobody has anything to say about
 };
 
-struct Verdict {
+struct BatchResult {
   const Batch* batch = nullptr;
-  std::vector<Judgement> judgements = {};  // one for each view
+  std::vector<GroupResult> group_results = {};  // one for each group
 };
 
 // Borrows what was resolved.
-struct Judged {
-  std::vector<Verdict> verdicts;
+struct UnplacedResults {
+  std::vector<BatchResult> batch_results;
   CheckRun run;  // all but the results
 };
 

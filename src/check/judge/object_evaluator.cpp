@@ -1,4 +1,4 @@
-#include "check/judge/object.hpp"
+#include "check/judge/object_evaluator.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -13,7 +13,7 @@
 #include "check/input/creation.hpp"
 #include "check/input/request_reader.hpp"
 #include "check/input/subject.hpp"
-#include "check/judge/judged.hpp"
+#include "check/judge/unplaced_results.hpp"
 #include "check/judge/upgrade_start.hpp"
 #include "check/resolve/loose_file.hpp"
 #include "check/resolve/resolved.hpp"
@@ -63,14 +63,14 @@ bool holds_files(const kube::AdmissionRequest& request) {
   return request.is_core("ConfigMap") || request.is_core("Secret");
 }
 
-Answer empty_answer(const Reading& reading, const kube::AdmissionRequest& request) {
-  Answer answer{.reading = &reading};
-  answer.result.line = reading.subject->line;
-  answer.result.written = reading.subject->written;
-  answer.result.kind = request.kind.kind;
-  answer.result.namespace_name = request.namespace_name;
-  answer.result.name = name_of(request);
-  return answer;
+InputResult empty_result(const CheckInput& input, const kube::AdmissionRequest& request) {
+  InputResult checked{.input = &input};
+  checked.result.line = input.subject->line;
+  checked.result.written = input.subject->written;
+  checked.result.kind = request.kind.kind;
+  checked.result.namespace_name = request.namespace_name;
+  checked.result.name = name_of(request);
+  return checked;
 }
 
 void describe_verdict(CheckResult& result, const policy::Decision& decision) {
@@ -111,12 +111,12 @@ void add_findings(CheckResult& result, policy::Decision decision) {
   result.suppressed_count = std::max(result.suppressed.size(), decision.suppressed_count);
 }
 
-void keep_texts(const kube::Object& object, Answer& answer) {
+void keep_texts(const kube::Object& object, InputResult& checked) {
   const auto keep = [&](const std::string& key) {
-    if (!key.empty()) answer.texts.try_emplace(key, object.data().find(key).value_or(""));
+    if (!key.empty()) checked.texts.try_emplace(key, object.data().find(key).value_or(""));
   };
-  for (const ReportedFinding& found : answer.result.findings) keep(found.finding.key);
-  for (const SuppressedReport& one : answer.result.suppressed) keep(one.reported.finding.key);
+  for (const ReportedFinding& found : checked.result.findings) keep(found.finding.key);
+  for (const SuppressedReport& one : checked.result.suppressed) keep(one.reported.finding.key);
 }
 
 // An overlay has another text for these keys, so nothing is said about the ones here.
@@ -139,64 +139,66 @@ bool makes_endpoints(const Creation* creation) {
 
 }  // namespace
 
-void Asker::ask(const Reading& reading, const policy::Question& question,
-                std::optional<Answer>& answer) {
+void ObjectEvaluator::evaluate(const CheckInput& input, const policy::Question& question,
+                               std::optional<InputResult>& checked) {
   UpgradeStart start = start_of(options_, question);
   policy::Terms terms = question.terms;
   terms.upgraded_from = start.version;
   kube::AdmissionRequest request = question.request;
-  if (!reading.namespace_name.empty()) request.namespace_name = reading.namespace_name;
+  if (!input.namespace_name.empty()) request.namespace_name = input.namespace_name;
   const policy::Question asked{.request = request,
                                .phase = question.phase,
                                .now = options_.now,
                                .setup = question.setup,
-                               .holder = reading.holder,
+                               .holder = input.holder,
                                .terms = terms};
   policy::Decision decision = policy::decide(policy_, asked);
   if (decision.rules.empty()) return;
-  forget_replaced(reading.replaced, decision);
-  if (!answer) {
-    answer = empty_answer(reading, question.request);
-    if (reading.subject->is_object()) answer->result.keys = policy::judged_keys(policy_, asked);
-    answer->result.upgraded_from = start.version;
-    answer->result.older_release = std::move(start.older_release);
+  forget_replaced(input.replaced, decision);
+  if (!checked) {
+    checked = empty_result(input, question.request);
+    if (input.subject->is_object()) checked->result.keys = policy::judged_keys(policy_, asked);
+    checked->result.upgraded_from = start.version;
+    checked->result.older_release = std::move(start.older_release);
   }
-  describe_verdict(answer->result, decision);
-  add_findings(answer->result, std::move(decision));
-  keep_texts(request.object, *answer);
+  describe_verdict(checked->result, decision);
+  add_findings(checked->result, std::move(decision));
+  keep_texts(request.object, *checked);
 }
 
 // A copy repeats an object of the same render, which is judged in its place.
-bool Asker::is_rendered_copy(const Reading& reading, const kube::AdmissionRequest& request) const {
-  return std::holds_alternative<Creation>(reading.subject->asked) &&
-         is_copy(policy_, {.request = request, .holder = reading.holder});
+bool ObjectEvaluator::is_rendered_copy(const CheckInput& input,
+                                       const kube::AdmissionRequest& request) const {
+  return std::holds_alternative<Creation>(input.subject->asked) &&
+         is_copy(policy_, {.request = request, .holder = input.holder});
 }
 
-Result<std::optional<Answer>> Asker::about_object(const Reading& reading, RenderedObjects& stored) {
-  const auto* creation = std::get_if<Creation>(&reading.subject->asked);
-  std::string json = creation ? creation->object : std::get<std::string>(reading.subject->asked);
-  std::optional<Answer> answer;
+Result<std::optional<InputResult>> ObjectEvaluator::evaluate_object(const CheckInput& input,
+                                                                    RenderedObjects& stored) {
+  const auto* creation = std::get_if<Creation>(&input.subject->asked);
+  std::string json = creation ? creation->object : std::get<std::string>(input.subject->asked);
+  std::optional<InputResult> checked;
   for (const kube::Phase phase : {kube::Phase::mutate, kube::Phase::validate}) {
     if (phase != options_.phase.value_or(phase)) continue;
     const auto request = creation ? reader_.read(*creation, json) : reader_.read_review(json);
     if (!request) return tl::unexpected(request.error());
-    if (is_rendered_copy(reading, *request)) break;
-    ask(reading,
-        {.request = *request, .phase = phase, .setup = reading.setup, .terms = options_.tempo},
-        answer);
+    if (is_rendered_copy(input, *request)) break;
+    evaluate(input,
+             {.request = *request, .phase = phase, .setup = input.setup, .terms = options_.tempo},
+             checked);
     // Files are judged the same way in both phases.
     if (holds_files(*request) || phase == kube::Phase::validate) break;
-    auto next = patched(*reading.subject, json, answer ? answer->result.patch : Patch());
+    auto next = patched(*input.subject, json, checked ? checked->result.patch : Patch());
     if (!next) return tl::unexpected(next.error());
     json = *std::move(next);
   }
   if (makes_endpoints(creation)) stored.add(std::move(json));
-  return answer;
+  return checked;
 }
 
-Result<Answer> Asker::about_file(const Reading& reading, std::string_view text,
-                                 const policy::Setup& setup) {
-  const Subject& subject = *reading.subject;
+Result<InputResult> ObjectEvaluator::evaluate_file(const CheckInput& input, std::string_view text,
+                                                   const policy::Setup& setup) {
+  const Subject& subject = *input.subject;
   const Creation creation = stand_in_for(subject, text);
   const auto request = reader_.read(creation, creation.object);
   if (!request) return tl::unexpected(request.error());
@@ -205,18 +207,18 @@ Result<Answer> Asker::about_file(const Reading& reading, std::string_view text,
   if (std::get<LooseFile>(subject.asked).format == policy::TextFormat::config &&
       !options_.is_review)
     terms.max_findings = tempo::no_findings_cap;
-  std::optional<Answer> answer;
-  ask(reading, {.request = *request, .setup = setup, .terms = terms}, answer);
-  return std::move(answer).value_or(empty_answer(reading, *request));
+  std::optional<InputResult> checked;
+  evaluate(input, {.request = *request, .setup = setup, .terms = terms}, checked);
+  return std::move(checked).value_or(empty_result(input, *request));
 }
 
-std::optional<Answer> Asker::without_rules(const Reading& reading) {
-  const auto request = reader_.read(*reading.subject);
+std::optional<InputResult> ObjectEvaluator::without_rules(const CheckInput& input) {
+  const auto request = reader_.read(*input.subject);
   if (!request) return std::nullopt;
   const bool may_be_tempos =
       discovery::says_tempo(request->name) || is_labelled_tempo(request->object);
   if (options_.is_search && !may_be_tempos) return std::nullopt;
-  return empty_answer(reading, *request);
+  return empty_result(input, *request);
 }
 
 }  // namespace tempo_admission::check

@@ -33,7 +33,7 @@ struct TextSource {
 // An installation, or the part of it that some files show. Several whole texts for tempo.yaml are
 // alternatives, one for each release that its chart may be. Without a text for the tenants, they
 // are not known.
-struct Installed {
+struct ResolvedInstallation {
   discovery::Installation installation;
   policy::Setup setup = {.gaps = installation.gaps};
   std::vector<TextSource> sources = {};  // one for each text of the setup
@@ -53,11 +53,13 @@ struct Installed {
 
 // Its setup, with the version that the first rule for its tempo.yaml chooses.
 [[nodiscard]] policy::Setup setup_with_version(const policy::Policy& policy,
-                                               const policy::Terms& terms, const Installed& one);
+                                               const policy::Terms& terms,
+                                               const ResolvedInstallation& one);
 
-struct Assembled {
-  std::vector<Installed> tempos;
-  std::vector<Installed> declarations;  // of tenants; they do not say which Tempo they are for
+struct ResolvedInstallations {
+  std::vector<ResolvedInstallation> tempos;
+  std::vector<ResolvedInstallation>
+      declarations;  // of tenants; they do not say which Tempo they are for
 };
 
 // The path from which a tempo.yaml reads its tenants: empty for none, and nullopt if the
@@ -65,7 +67,8 @@ struct Assembled {
 [[nodiscard]] std::optional<std::string> path_of_tenants(std::string_view config, bool expands_env);
 
 // Joins the parts of each installation. The survey has said which files belong together.
-[[nodiscard]] Assembled assemble(const policy::Policy& policy, const policy::Terms& terms,
-                                 std::vector<Installed> parts);
+[[nodiscard]] ResolvedInstallations join_parts(const policy::Policy& policy,
+                                               const policy::Terms& terms,
+                                               std::vector<ResolvedInstallation> parts);
 
 }  // namespace tempo_admission::check

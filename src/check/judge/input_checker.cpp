@@ -1,4 +1,4 @@
-#include "check/judge/reading.hpp"
+#include "check/judge/input_checker.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -9,9 +9,9 @@
 #include "check/input/subject.hpp"
 #include "check/judge/chart_config.hpp"
 #include "check/judge/gaps.hpp"
-#include "check/judge/judged.hpp"
 #include "check/judge/offending_values.hpp"
 #include "check/judge/open_gateways.hpp"
+#include "check/judge/unplaced_results.hpp"
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/result.hpp"
@@ -48,14 +48,15 @@ void set_mode(std::optional<policy::Mode> ceiling, CheckResult& result) {
 }
 
 // For a subject that no rule has seen.
-Answer answer_named(const Reading& reading, const std::string& name, const std::string& space) {
-  Answer answer{.reading = &reading};
-  answer.result.line = reading.subject->line;
-  answer.result.written = reading.subject->written;
-  answer.result.kind = "ConfigMap";
-  answer.result.name = name;
-  answer.result.namespace_name = space;
-  return answer;
+InputResult result_named(const CheckInput& input, const std::string& name,
+                         const std::string& space) {
+  InputResult checked{.input = &input};
+  checked.result.line = input.subject->line;
+  checked.result.written = input.subject->written;
+  checked.result.kind = "ConfigMap";
+  checked.result.name = name;
+  checked.result.namespace_name = space;
+  return checked;
 }
 
 // The API server refuses the object before any webhook is asked.
@@ -105,108 +106,112 @@ Diagnostic as_refusal_of_webhook(const CheckResult& of_tempo, const CheckResult&
 
 }  // namespace
 
-Result<std::optional<Answer>> ReadingJudge::judge(const Reading& reading, const View& view) {
-  const Subject& subject = *reading.subject;
-  auto asked = by_rules(reading);
+Result<std::optional<InputResult>> InputChecker::judge(const CheckInput& input,
+                                                       const InputGroup& group) {
+  const Subject& subject = *input.subject;
+  auto asked = by_rules(input);
   if (!asked) return asked;
-  std::optional<Answer>& answer = *asked;
-  if (answer) add_refusal_of_webhook(*answer);
-  if (!answer && !subject.refusals.empty()) answer = asker_.without_rules(reading);
-  if (answer) add_findings_of_subject(*answer);
-  add_findings_of_gateway(gateways_.check(subject, view), reading, answer);
-  if (answer) note_offending_values(*answer);
+  std::optional<InputResult>& checked = *asked;
+  if (checked) add_refusal_of_webhook(*checked);
+  if (!checked && !subject.refusals.empty()) checked = evaluator_.without_rules(input);
+  if (checked) add_findings_of_subject(*checked);
+  add_findings_of_gateway(gateways_.check(subject, group), input, checked);
+  if (checked) note_offending_values(*checked);
   const bool is_clean =
-      answer && answer->result.findings.empty() && answer->result.suppressed.empty();
-  if (is_clean && !subject.is_listed_if_clean) answer.reset();
+      checked && checked->result.findings.empty() && checked->result.suppressed.empty();
+  if (is_clean && !subject.is_listed_if_clean) checked.reset();
   return asked;
 }
 
-Result<std::optional<Answer>> ReadingJudge::by_rules(const Reading& reading) {
-  const Subject& subject = *reading.subject;
+Result<std::optional<InputResult>> InputChecker::by_rules(const CheckInput& input) {
+  const Subject& subject = *input.subject;
   if (std::holds_alternative<Remark>(subject.asked))
-    return answer_named(reading, subject.name, subject.namespace_name);
-  if (const auto* file = std::get_if<LooseFile>(&subject.asked)) return by_rules(reading, *file);
-  if (reading.is_encrypted) return std::nullopt;
-  auto answer = asker_.about_object(reading, stored_);
-  if (!answer) return failure("the webhook cannot process this object: " + answer.error().message);
-  if (*answer) {
-    forget_variables(**answer, reading.setup.gaps);
-    soften((*answer)->result, reading.setup.gaps);
+    return result_named(input, subject.name, subject.namespace_name);
+  if (const auto* file = std::get_if<LooseFile>(&subject.asked)) return by_rules(input, *file);
+  if (input.is_encrypted) return std::nullopt;
+  auto checked = evaluator_.evaluate_object(input, stored_);
+  if (!checked)
+    return failure("the webhook cannot process this object: " + checked.error().message);
+  if (*checked) {
+    forget_variables(**checked, input.setup.gaps);
+    downgrade_uncertain((*checked)->result, input.setup.gaps);
   }
-  return answer;
+  return checked;
 }
 
-Result<Answer> ReadingJudge::by_rules(const Reading& reading, const LooseFile& file) {
+Result<InputResult> InputChecker::by_rules(const CheckInput& input, const LooseFile& file) {
   if (auto ruled = require_rule(policy_, options_, file.format); !ruled)
     return tl::unexpected(ruled.error());
   const bool is_config = file.format == TextFormat::config;
-  const bool is_charts = is_config && !reading.subject->made.empty();
-  auto answer = is_charts ? judge_chart_config(policy_, options_, reading, asker_)
-                          : asker_.about_file(reading, file.text, reading.setup);
-  if (!answer) return failure("the webhook cannot process it: " + answer.error().message);
-  if (!reading.subject->made.empty()) answer->result.becomes = file.key;
-  if (!is_charts) forget_variables(*answer, reading.setup.gaps);
-  if (is_config) set_mode(options_.ceiling, answer->result);
-  soften(answer->result, reading.setup.gaps);
-  return answer;
+  const bool is_charts = is_config && !input.subject->made.empty();
+  auto checked = is_charts ? judge_chart_config(policy_, options_, input, evaluator_)
+                           : evaluator_.evaluate_file(input, file.text, input.setup);
+  if (!checked) return failure("the webhook cannot process it: " + checked.error().message);
+  if (!input.subject->made.empty()) checked->result.becomes = file.key;
+  if (!is_charts) forget_variables(*checked, input.setup.gaps);
+  if (is_config) set_mode(options_.ceiling, checked->result);
+  downgrade_uncertain(checked->result, input.setup.gaps);
+  return checked;
 }
 
 // The webhook sees neither image nor flags, so it may refuse what this Tempo loads.
-void ReadingJudge::add_refusal_of_webhook(Answer& answer) {
-  const Reading& reading = *answer.reading;
-  CheckResult& result = answer.result;
-  if (!reading.seen_by_webhook || !result.allowed() || options_.tempo.upgraded_from) return;
-  Reading blind = reading;
-  blind.setup = *reading.seen_by_webhook;
-  if (reading.subject->is_object()) blind.holder = {};
-  if (shares_config_map_with_config(*reading.subject)) blind.setup.texts = reading.setup.texts;
-  const auto* file = std::get_if<LooseFile>(&reading.subject->asked);
-  auto seen = file != nullptr
-                  ? asker_.about_file(blind, file->text, blind.setup).value_or(Answer())
-                  : asker_.about_object(blind, stored_).value_or(std::nullopt).value_or(Answer());
+void InputChecker::add_refusal_of_webhook(InputResult& checked) {
+  const CheckInput& input = *checked.input;
+  CheckResult& result = checked.result;
+  if (!input.seen_by_webhook || !result.allowed() || options_.tempo.upgraded_from) return;
+  CheckInput as_webhook = input;
+  as_webhook.setup = *input.seen_by_webhook;
+  if (input.subject->is_object()) as_webhook.holder = {};
+  if (shares_config_map_with_config(*input.subject)) as_webhook.setup.texts = input.setup.texts;
+  const auto* file = std::get_if<LooseFile>(&input.subject->asked);
+  auto seen = file != nullptr ? evaluator_.evaluate_file(as_webhook, file->text, as_webhook.setup)
+                                    .value_or(InputResult())
+                              : evaluator_.evaluate_object(as_webhook, stored_)
+                                    .value_or(std::nullopt)
+                                    .value_or(InputResult());
   // Nothing changes a stored text before the webhook has it.
-  const Gaps gaps = options_.tempo.is_stored ? Gaps() : Gaps(reading.setup.gaps);
+  const Gaps gaps = options_.tempo.is_stored ? Gaps() : Gaps(input.setup.gaps);
   forget_variables(seen, gaps);
-  soften(seen.result, gaps);
+  downgrade_uncertain(seen.result, gaps);
   // The first refusal that is not suppressed stands for the rest.
   for (ReportedFinding& refusal : seen.result.findings) {
     if (!policy::denies(refusal.finding)) continue;
     refusal.finding.what = as_refusal_of_webhook(result, seen.result, refusal.finding);
-    answer.texts.merge(seen.texts);
+    checked.texts.merge(seen.texts);
     if (collector_.add(std::move(refusal), result)) return;
   }
 }
 
-// Only a gateway in a ConfigMap can be without an answer so far.
-void ReadingJudge::add_findings_of_gateway(GatewayFindings found, const Reading& reading,
-                                           std::optional<Answer>& answer) const {
+// Only a gateway in a ConfigMap can be without a result so far.
+void InputChecker::add_findings_of_gateway(GatewayFindings found, const CheckInput& input,
+                                           std::optional<InputResult>& checked) const {
   if (found.findings.empty()) return;
-  if (!answer) {
-    const Creation& creation = std::get<Creation>(reading.subject->asked);
-    answer = answer_named(reading, creation.name, creation.namespace_name);
+  if (!checked) {
+    const Creation& creation = std::get<Creation>(input.subject->asked);
+    checked = result_named(input, creation.name, creation.namespace_name);
   }
-  answer->texts.merge(found.texts);
+  checked->texts.merge(found.texts);
   for (policy::Finding& finding : found.findings)
-    collector_.add({std::move(finding)}, answer->result);
+    collector_.add({std::move(finding)}, checked->result);
 }
 
 // Adds what is known before any rule is asked, whatever its mode.
-void ReadingJudge::add_findings_of_subject(Answer& answer) const {
-  const Subject& subject = *answer.reading->subject;
+void InputChecker::add_findings_of_subject(InputResult& checked) const {
+  const Subject& subject = *checked.input->subject;
   const auto add = [&](const char* rule, const Diagnostic& what) {
     const policy::Finding finding{
         .rule = rule, .mode = policy::Mode::enforce, .key = {}, .what = what};
-    return collector_.add({finding}, answer.result);
+    return collector_.add({finding}, checked.result);
   };
   for (const Diagnostic& change : subject.changes)
     add(change.code == code::manifest_open_gateway.code ? "check" : "helm", change);
-  if (answer.form != nullptr)
-    for (const Diagnostic& what : check_image(subject.made.back(), answer.result))
+  if (checked.rendered_config != nullptr)
+    for (const Diagnostic& what : check_image(subject.made.back(), checked.result))
       add("helm", what);
   for (const Diagnostic& refusal : subject.refusals)
-    if (add("kubernetes", refusal)) forget_verdict(answer.result);
+    if (add("kubernetes", refusal)) forget_verdict(checked.result);
   // Values that are not known may undo what Helm does to the others.
-  if (!subject.made.empty()) soften(answer.result, answer.reading->setup.gaps);
+  if (!subject.made.empty()) downgrade_uncertain(checked.result, checked.input->setup.gaps);
 }
 
 }  // namespace tempo_admission::check

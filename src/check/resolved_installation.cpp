@@ -1,4 +1,4 @@
-#include "tempo_admission/check/installed.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -32,14 +32,14 @@ namespace {
 
 using policy::TextFormat;
 
-bool has(const Installed& one, TextFormat format) {
+bool has(const ResolvedInstallation& one, TextFormat format) {
   return std::ranges::any_of(one.setup.texts, [format](const policy::Text& text) {
     return text.format == format && text.is_whole;
   });
 }
 
 // A chart of somebody else's, or a declaration, has neither texts nor containers.
-bool is_of_tempo(const Installed& part) {
+bool is_of_tempo(const ResolvedInstallation& part) {
   if (!part.setup.texts.empty()) return !has(part, TextFormat::declared_tenants);
   const discovery::Installation& one = part.installation;
   if (one.chart.name == helm::tenants_chart) return false;
@@ -57,7 +57,7 @@ void merge_flag(std::optional<bool>& joint, std::optional<bool> more) {
   if (more) joint = joint.value_or(false) || *more;
 }
 
-void merge_part(Installed part, Installed& whole) {
+void merge_part(ResolvedInstallation part, ResolvedInstallation& whole) {
   policy::Setup& setup = whole.setup;
   add_new(setup.gaps, part.setup.gaps);
   add_new(setup.containers, part.setup.containers);
@@ -70,11 +70,11 @@ void merge_part(Installed part, Installed& whole) {
       whole.add(std::move(part.setup.texts[i]), std::move(part.sources[i]));
 }
 
-std::size_t number_of(const Installed& one, TextFormat format) {
+std::size_t number_of(const ResolvedInstallation& one, TextFormat format) {
   return one.setup.number_of(*one.setup.text(format));
 }
 
-void remove_tenants(Installed& one) {
+void remove_tenants(ResolvedInstallation& one) {
   while (has(one, TextFormat::overrides)) {
     const auto at = static_cast<std::ptrdiff_t>(number_of(one, TextFormat::overrides));
     one.setup.texts.erase(one.setup.texts.begin() + at);
@@ -82,12 +82,13 @@ void remove_tenants(Installed& one) {
   }
 }
 
-void add_no_tenants(Installed& one) {
+void add_no_tenants(ResolvedInstallation& one) {
   one.add({.format = TextFormat::overrides, .bytes = "overrides: {}", .origin = {}}, {});
 }
 
 // As path_of_tenants(), for the newest tempo.yaml.
-std::optional<std::string> newest_path_of_tenants(const Installed& one, bool expands_env) {
+std::optional<std::string> newest_path_of_tenants(const ResolvedInstallation& one,
+                                                  bool expands_env) {
   const auto& texts = one.setup.texts;
   const auto config = std::find_if(texts.rbegin(), texts.rend(), [](const policy::Text& text) {
     return text.format == TextFormat::config && text.is_whole;
@@ -95,14 +96,14 @@ std::optional<std::string> newest_path_of_tenants(const Installed& one, bool exp
   return path_of_tenants(config->bytes, expands_env);
 }
 
-bool has_tenants_at(const std::string& path, const Installed& one) {
+bool has_tenants_at(const std::string& path, const ResolvedInstallation& one) {
   if (!has(one, TextFormat::overrides)) return false;
   const std::string& key = one.sources[number_of(one, TextFormat::overrides)].key;
   return !key.empty() && ('/' + path).ends_with('/' + key.substr(key.rfind('/') + 1));
 }
 
 // A ConfigMap or a chart may hold tenants that its tempo.yaml does not name.
-void keep_named_tenants(Installed& one, bool expands_env) {
+void keep_named_tenants(ResolvedInstallation& one, bool expands_env) {
   const auto path = newest_path_of_tenants(one, expands_env);
   if (!path) return remove_tenants(one);
   const bool is_of_chart = one.installation.release && is_one_of(*path, helm::overrides_paths);
@@ -110,24 +111,25 @@ void keep_named_tenants(Installed& one, bool expands_env) {
   if (!has(one, TextFormat::overrides) && (is_of_chart || path->empty())) add_no_tenants(one);
 }
 
-bool may_mount(const Installed& tempo, const Installed& limits) {
+bool may_mount(const ResolvedInstallation& tempo, const ResolvedInstallation& limits) {
   return std::ranges::count(tempo.installation.mounted_limits, limits.installation.place,
                             &discovery::MountedLimits::release) > 0;
 }
 
 // Where containers mount the limits of a release, the search has left a gap for their file. Returns
 // the one of `without_config` whose tenants it has taken, or null.
-const Installed* take_mounted_limits(Installed& one,
-                                     const std::vector<const Installed*>& without_config) {
+const ResolvedInstallation* take_mounted_limits(
+    ResolvedInstallation& one, const std::vector<const ResolvedInstallation*>& without_config) {
   auto& gaps = one.setup.gaps;
   const auto gap = std::ranges::find_if(
       gaps, [](const Gap& each) { return each.source.ends_with("/overrides.yaml"); });
   if (gap == gaps.end()) return nullptr;
-  std::vector<const Installed*> meant;
-  std::ranges::copy_if(without_config, std::back_inserter(meant), [&](const Installed* other) {
-    return gap->source == "ConfigMap/" + other->config_map() + "/overrides.yaml" &&
-           may_mount(one, *other);
-  });
+  std::vector<const ResolvedInstallation*> meant;
+  std::ranges::copy_if(
+      without_config, std::back_inserter(meant), [&](const ResolvedInstallation* other) {
+        return gap->source == "ConfigMap/" + other->config_map() + "/overrides.yaml" &&
+               may_mount(one, *other);
+      });
   if (meant.size() != 1) return nullptr;
   gaps.erase(gap);
   one.add(meant.front()->setup.texts.front(), meant.front()->sources.front());
@@ -135,19 +137,19 @@ const Installed* take_mounted_limits(Installed& one,
   return meant.front();
 }
 
-bool has_paired_tenants(const Installed& one) {
+bool has_paired_tenants(const ResolvedInstallation& one) {
   return std::ranges::count(one.installation.files, discovery::Content::overrides,
                             &discovery::TempoFile::kind) > 0;
 }
 
 // Its containers are all known, and none of them mounts such a file.
-bool reads_no_tenants(const Installed& one) {
+bool reads_no_tenants(const ResolvedInstallation& one) {
   return one.setup.gaps.empty() && !has(one, TextFormat::overrides) && !has_paired_tenants(one);
 }
 
 // The search knows the containers, and has read a tempo.yaml that is in a Secret or in a file that
 // was not resolved.
-void add_config_of_search(Installed& one) {
+void add_config_of_search(ResolvedInstallation& one) {
   const discovery::Installation& found = one.installation;
   if (one.setup.containers.empty())
     for (const discovery::WorkloadContainer& reader : found.readers)
@@ -158,25 +160,26 @@ void add_config_of_search(Installed& one) {
 }
 
 // An overrides file that a tempo.yaml has taken is no installation of its own.
-std::vector<Installed> with_their_tenants(const policy::Policy& policy, const policy::Terms& terms,
-                                          std::map<std::string, Installed> by_place) {
-  std::vector<const Installed*> without_config;
+std::vector<ResolvedInstallation> with_their_tenants(
+    const policy::Policy& policy, const policy::Terms& terms,
+    std::map<std::string, ResolvedInstallation> by_place) {
+  std::vector<const ResolvedInstallation*> without_config;
   for (auto& [place, one] : by_place) {
     add_config_of_search(one);
     if (!has(one, TextFormat::config)) without_config.push_back(&one);
   }
-  std::set<const Installed*> taken;
+  std::set<const ResolvedInstallation*> taken;
   for (auto& [place, one] : by_place) {
     if (!has(one, TextFormat::config)) continue;
     const bool expands = policy::expands_env(policy, one.setup, terms).value_or(false);
     if (one.installation.readers.empty() && !has_paired_tenants(one))
       keep_named_tenants(one, expands);
-    else if (const Installed* limits = take_mounted_limits(one, without_config))
+    else if (const ResolvedInstallation* limits = take_mounted_limits(one, without_config))
       taken.insert(limits);
     else if (reads_no_tenants(one))
       add_no_tenants(one);
   }
-  std::vector<Installed> all;
+  std::vector<ResolvedInstallation> all;
   for (auto& [place, one] : by_place)
     if (!taken.contains(&one)) all.push_back(std::move(one));
   return all;
@@ -200,18 +203,18 @@ Place TextSource::place_of(const policy::Text& text, Position position) const {
   return {file, at.line - lines_before};
 }
 
-void Installed::add(policy::Text text, TextSource source) {
+void ResolvedInstallation::add(policy::Text text, TextSource source) {
   setup.texts.push_back(std::move(text));
   sources.push_back(std::move(source));
 }
 
-std::string Installed::namespace_name() const {
+std::string ResolvedInstallation::namespace_name() const {
   return installation.recipe ? installation.recipe->namespace_name
                              : installation.place.namespace_name;
 }
 
 policy::Setup setup_with_version(const policy::Policy& policy, const policy::Terms& terms,
-                                 const Installed& one) {
+                                 const ResolvedInstallation& one) {
   policy::Setup setup = one.setup;
   kube::PlannedObject object;
   if (const policy::Text* config = one.setup.text(policy::TextFormat::config))
@@ -221,22 +224,23 @@ policy::Setup setup_with_version(const policy::Policy& policy, const policy::Ter
   return setup;
 }
 
-Assembled assemble(const policy::Policy& policy, const policy::Terms& terms,
-                   std::vector<Installed> parts) {
-  Assembled all;
-  std::map<std::string, Installed> by_place;
-  for (Installed& part : parts) {
+ResolvedInstallations join_parts(const policy::Policy& policy, const policy::Terms& terms,
+                                 std::vector<ResolvedInstallation> parts) {
+  ResolvedInstallations all;
+  std::map<std::string, ResolvedInstallation> by_place;
+  for (ResolvedInstallation& part : parts) {
     if (has(part, TextFormat::declared_tenants)) all.declarations.push_back(part);
     if (!is_of_tempo(part)) continue;
     const discovery::Installation& one = part.installation;
     const std::string place =
         one.place.text() + (one.readers.empty() ? part.config_map() : one.name);
     auto whole = by_place.find(place);
-    if (whole == by_place.end()) whole = by_place.emplace(place, Installed{one}).first;
+    if (whole == by_place.end()) whole = by_place.emplace(place, ResolvedInstallation{one}).first;
     merge_part(std::move(part), whole->second);
   }
   // Declared tenants are worth a table even where their Tempo is elsewhere.
-  if (by_place.empty() && !parts.empty()) by_place.emplace("", Installed{parts[0].installation});
+  if (by_place.empty() && !parts.empty())
+    by_place.emplace("", ResolvedInstallation{parts[0].installation});
   all.tempos = with_their_tenants(policy, terms, std::move(by_place));
   return all;
 }

@@ -1,10 +1,10 @@
-// Asks decide(), the function that the server calls, about one reading.
+// Asks decide(), the function that the server calls, about one input.
 #pragma once
 
 #include <optional>
 #include <string_view>
 #include "check/input/request_reader.hpp"
-#include "check/judge/judged.hpp"
+#include "check/judge/unplaced_results.hpp"
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/check/endpoints.hpp"
@@ -18,27 +18,28 @@ namespace tempo_admission::check {
 
 // Borrows the policy and the options. Not thread-safe. Its errors say why the server would not
 // answer 200.
-class Asker {
+class ObjectEvaluator {
  public:
-  Asker(const policy::Policy& policy, const CheckOptions& options)
+  ObjectEvaluator(const policy::Policy& policy, const CheckOptions& options)
       : policy_(policy), options_(options) {}
 
   // As an API server does: mutate, apply the patch, validate. nullopt if no rule selects the
   // object. A Service or ServiceMonitor is added to `stored` as it would be stored.
-  [[nodiscard]] Result<std::optional<Answer>> about_object(const Reading& reading,
-                                                           RenderedObjects& stored);
+  [[nodiscard]] Result<std::optional<InputResult>> evaluate_object(const CheckInput& input,
+                                                                   RenderedObjects& stored);
 
-  // About the ConfigMap that would hold the reading's file, with this text, for this setup.
-  [[nodiscard]] Result<Answer> about_file(const Reading& reading, std::string_view text,
-                                          const policy::Setup& setup);
+  // About the ConfigMap that would hold the input's file, with this text, for this setup.
+  [[nodiscard]] Result<InputResult> evaluate_file(const CheckInput& input, std::string_view text,
+                                                  const policy::Setup& setup);
 
-  // The answer for an object that no rule selects; nullopt if a search has no use for it.
-  [[nodiscard]] std::optional<Answer> without_rules(const Reading& reading);
+  // The result for an object that no rule selects; nullopt if a search has no use for it.
+  [[nodiscard]] std::optional<InputResult> without_rules(const CheckInput& input);
 
  private:
-  [[nodiscard]] bool is_rendered_copy(const Reading& reading,
+  [[nodiscard]] bool is_rendered_copy(const CheckInput& input,
                                       const kube::AdmissionRequest& request) const;
-  void ask(const Reading& reading, const policy::Question& question, std::optional<Answer>& answer);
+  void evaluate(const CheckInput& input, const policy::Question& question,
+                std::optional<InputResult>& checked);
 
   const policy::Policy& policy_;
   const CheckOptions& options_;
