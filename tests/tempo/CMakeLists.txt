@@ -43,6 +43,7 @@ add_room_test(tempo
     declared/secrets_test.cpp
     declared_examples_test.cpp
     edits_test.cpp
+    effective/effective_config_test.cpp
     env/env_findings_test.cpp
     env/env_output_test.cpp
     env/env_template_test.cpp
