@@ -1,6 +1,7 @@
 // The stages of one admission, under the built-in policy: decode, decide, encode, and all of them.
 //   admission_benchmark REVIEW.json... [options of Google Benchmark]
 #include <benchmark/benchmark.h>
+#include <nlohmann/json.hpp>
 
 #include "benchmarks.hpp"
 #include "tempo_admission/check/admit.hpp"
@@ -49,6 +50,18 @@ void measure_encode(benchmark::State& state, const Input& review) {
     benchmark::DoNotOptimize(kube::encode_review(request.review_version, response));
 }
 
+// These two are the least that nlohmann_json would take in place of `decode` and `encode`.
+void measure_nlohmann_parse(benchmark::State& state, const Input& review) {
+  for (auto _ : state) benchmark::DoNotOptimize(nlohmann::json::parse(review.json().bytes));
+}
+
+void measure_nlohmann_dump(benchmark::State& state, const Input& review) {
+  const auto answer = nlohmann::json::parse(
+      check::Admitter().admit(built_in(), kube::Phase::mutate, review.json()).body);
+  // The copy stands for building the tree.
+  for (auto _ : state) benchmark::DoNotOptimize(nlohmann::json(answer).dump());
+}
+
 void measure_admit(benchmark::State& state, const Input& review) {
   check::Admitter admitter;
   for (auto _ : state)
@@ -62,5 +75,7 @@ int main(int argc, char** argv) {
                                          {{"decode", measure_decode},
                                           {"decide", measure_decide},
                                           {"encode", measure_encode},
+                                          {"nlohmann-parse", measure_nlohmann_parse},
+                                          {"nlohmann-dump", measure_nlohmann_dump},
                                           {"admit", measure_admit}});
 }

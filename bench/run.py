@@ -56,6 +56,8 @@ def print_admission(build, directory):
                                          for stage in ("decode", "decide", "encode", "admit"))
         total = f"{admit[0]:,.2f} ({admit[1]:,.2f}..{admit[2]:,.2f})"
         say(f"  {file.stem:24}{file.stat().st_size:9,}{decode[0]:10,.2f}{decide[0]:10,.2f}{encode[0]:10,.2f}{total:>32}")
+        parse, dump = (took[f"nlohmann-{stage}/{file.stem}"][0] for stage in ("parse", "dump"))
+        say(f"    {'with nlohmann_json':31}{parse:10,.2f}{'':10}{dump:10,.2f}")
 
 
 def print_rollouts(build, directory):
