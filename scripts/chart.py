@@ -18,11 +18,12 @@ GENERATED = '    "policy.generated": {'
 def generated(program):
     """{path: text} of every generated file."""
     for_helm = {webhooks(program, "--policy", f"preset:{preset}", "--fail-closed", "--output", "helm", *STAND_INS)
-                for preset in PRESETS}
+                for preset in PRESETS if preset != "recommended"}  # _webhooks.tpl closes its webhooks for tempo.yaml
     if len(for_helm) > 1:
         raise SystemExit("the presets need different webhooks, and the chart has one file for all")
     texts = {CHART / "files" / "webhooks.yaml": for_helm.pop(),
              CHART / "files" / "policy.yaml": (POLICY / "presets" / "default.yaml").read_text(encoding="utf-8"),
+             CHART / "files" / "recommended.yaml": (POLICY / "presets" / "recommended.yaml").read_text(encoding="utf-8"),
              CHART / "values.schema.json": values_schema()}
     for name in ("dashboard.json", "prometheus-rules.yaml"):
         texts[CHART / "files" / name] = (ROOT / "manifests" / "monitoring" / name).read_text(encoding="utf-8")

@@ -16,7 +16,7 @@ readConfigMaps:
   egress: []
 
 policy:
-  # -- The built-in policy that the values below change: `default` or `scrape-gossip-ring`
+  # -- The built-in policy that the values below change: `default`, `recommended` or `scrape-gossip-ring`
   preset: default
   # -- [Refuse an update that loses stored traces](#refusing-updates-that-lose-traces), also in `tempo.yaml`; needs `mode: enforce`
   refuseLosses: false

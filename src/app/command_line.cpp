@@ -421,7 +421,7 @@ void add_policy(CLI::App& sub, std::optional<Command>& chosen) {
   command_of<PolicyPrintCommand>(add("default", "Print the built-in default policy"), chosen);
   CLI::App& printing = add("preset", "Print a built-in policy");
   auto& preset = command_of<PolicyPrintCommand>(printing, chosen).preset;
-  printing.add_option("NAME", preset, "Its name: default, scrape-gossip-ring")
+  printing.add_option("NAME", preset, "Its name: default, recommended, scrape-gossip-ring")
       ->required()
       ->type_name("");
   command_of<PolicySchemaCommand>(add("schema", "Print the JSON Schema of policy files"), chosen);

@@ -1,7 +1,7 @@
 embed_texts(
   OUT ${CMAKE_CURRENT_BINARY_DIR}/embedded_text.cpp
   NAMESPACE tempo_admission::policy
-  FILES presets/default.yaml presets/scrape-gossip-ring.yaml policy.schema.json
+  FILES presets/default.yaml presets/recommended.yaml presets/scrape-gossip-ring.yaml policy.schema.json
         lint/known_annotations.yaml)
 
 add_room(policy

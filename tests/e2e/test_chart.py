@@ -73,7 +73,7 @@ def test_chart_manifests_and_program_have_the_same_webhooks():
     assert webhooks(rendered(*GIVEN)) == printed() == webhooks(kustomized("audit-only"))
 
 
-@pytest.mark.parametrize("preset", ["default", "scrape-gossip-ring"])
+@pytest.mark.parametrize("preset", ["default", "recommended", "scrape-gossip-ring"])
 def test_webhooks_of_a_preset_are_for_the_releases_own_names(preset):
     objects = rendered(*GIVEN, "--set", f"policy.preset={preset}", release="a", namespace="b")
     expected = printed("--policy", f"preset:{preset}", "--service", "a-tempo-admission", "--namespace", "b")

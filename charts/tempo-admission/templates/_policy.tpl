@@ -81,14 +81,25 @@ write `severity: {change/loses-traces: error}` and `lossMode: enforce` in that f
 {{- end }}
 {{- end }}
 
+{{/* A preset as YAML; takes {root, name}. scrape-gossip-ring differs from the default only in annotations. */}}
+{{- define "tempo-admission.preset" -}}
+{{- $preset := .root.Files.Get "files/policy.yaml" | fromYaml }}
+{{- if eq (toString .name) "recommended" }}
+{{- $more := .root.Files.Get "files/recommended.yaml" | fromYaml }}
+{{- $_ := mergeOverwrite (first $preset.configs) (first $more.configs) }}
+{{- $_ := mergeOverwrite $preset (omit $more "configs") }}
+{{- end }}
+{{- toYaml $preset }}
+{{- end }}
+
 {{/*
-The policy as far as the chart needs it, as JSON: {extends, recognize, exempt, rules, rollouts, error}. The rules are merged as the program
-merges them, without those that are off, and have a `section` and a `mode`. The presets differ only in annotations, so
-files/policy.yaml stands for all. The chart cannot read policy.existingConfigMap.
+The policy as far as the chart needs it, as JSON: {extends, recognize, exempt, rules, rollouts, strictUpdates, refusesLosses, error}.
+The rules are merged as the program merges them, without those that are off, and have a `section` and a `mode`.
+The chart cannot read policy.existingConfigMap.
 */}}
 {{- define "tempo-admission.policy" -}}
 {{- $own := include "tempo-admission.policyText" . | default (printf "extends: %s" .Values.policy.preset) | fromYaml }}
-{{- $preset := ternary (.Files.Get "files/policy.yaml" | fromYaml) (dict "mode" "audit") (hasKey $own "extends") }}
+{{- $preset := ternary (include "tempo-admission.preset" (dict "root" . "name" $own.extends) | fromYaml) (dict "mode" "audit") (hasKey $own "extends") }}
 {{- $mode := dig "mode" $preset.mode $own | toString | replace "false" "off" }}
 {{- $rules := list }}
 {{- range $section := list "services" "tenants" "configs" }}
@@ -122,9 +133,13 @@ files/policy.yaml stands for all. The chart cannot read policy.existingConfigMap
 {{- $inherited = $mode }}
 {{- end }}
 {{- end }}
+{{- $operator := ternary (list $mode $preset.operatorMode) (list $inherited "warn") (hasKey $preset "operatorMode") }}
 {{- $rollouts := dict "workloads" (dig "workloadMode" $inherited $own | toString | replace "false" "off")
-      "operator" (dig "operatorMode" (include "tempo-admission.lowerMode" (list $inherited "warn")) $own | toString | replace "false" "off") }}
-{{- toJson (dict "extends" $own.extends "recognize" $recognize "exempt" $exempt "rules" $rules "rollouts" $rollouts "error" $own.Error) }}
+      "operator" (dig "operatorMode" (include "tempo-admission.lowerMode" $operator) $own | toString | replace "false" "off") }}
+{{- $severity := merge (ternary $own.severity dict (kindIs "map" $own.severity)) ($preset.severity | default dict) }}
+{{- $refusesLosses := and (eq (get $severity "change/loses-traces" | toString) "error") (eq (dig "lossMode" $mode $own | toString) "enforce") }}
+{{- toJson (dict "strictUpdates" (dig "strictUpdates" $preset.strictUpdates $own) "refusesLosses" $refusesLosses
+      "extends" $own.extends "recognize" $recognize "exempt" $exempt "rules" $rules "rollouts" $rollouts "error" $own.Error) }}
 {{- end }}
 
 {{/* The lower of a list of two modes. */}}

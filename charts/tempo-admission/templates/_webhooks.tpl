@@ -58,6 +58,9 @@ them into files/webhooks.yaml, with stand-ins for the Service's name and namespa
 {{- if and (hasPrefix "unlabelled." .name) (not $charts) }}
 {{- $_ := set . "matchConditions" (list (first .matchConditions) (last .matchConditions)) }}{{/* The middle one excludes the charts. */}}
 {{- end }}
+{{- if and $policy.strictUpdates (eq $phase "validating") (hasPrefix "config" .name) }}
+{{- $_ := set . "failurePolicy" "Fail" }}
+{{- end }}
 {{- if has (trimSuffix ".tempo-admission.io" .name) $needed }}
 {{- $kept = append $kept . }}
 {{- end }}

@@ -119,9 +119,9 @@ class Extension {
 };
 
 // nullopt if the mapping has no valid mode.
-std::optional<Mode> mode_in(const PolicyTree& mapping) {
+std::optional<Mode> mode_in(const PolicyTree& mapping, std::string_view key = "mode") {
   for (const Mode mode : {Mode::off, Mode::audit, Mode::warn, Mode::enforce})
-    if (mapping.text_of("mode") == to_string(mode)) return mode;
+    if (mapping.text_of(key) == to_string(mode)) return mode;
   return std::nullopt;
 }
 
@@ -129,6 +129,8 @@ std::optional<Mode> mode_in(const PolicyTree& mapping) {
 void cap_modes(PolicyTree& preset, const PolicyTree& file) {
   const auto ceiling = mode_in(file);
   if (!ceiling) return;
+  if (mode_in(preset, "operatorMode") > ceiling)
+    preset.find("operatorMode")->value = file.find("mode")->value;
   for (const auto name : rule_sections)
     if (auto* const section = preset.find(name))
       for (auto& rule : section->children)

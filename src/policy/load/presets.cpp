@@ -11,7 +11,8 @@ std::string_view embedded_text(std::string_view name);
 
 namespace {
 
-constexpr std::array<std::string_view, 2> built_in = {"default", "scrape-gossip-ring"};
+constexpr std::array<std::string_view, 3> built_in = {"default", "recommended",
+                                                      "scrape-gossip-ring"};
 
 }  // namespace
 

@@ -71,6 +71,8 @@ struct Model {
   std::map<std::string, Severity, std::less<>> severities;  // by finding code
   std::vector<Suppression> suppressions;
   Mode loss_mode = Mode::audit;  // of the findings about lost traces, under the ceiling
+  // A write is decided by the state that it leaves, although the next write may repair that.
+  bool has_strict_updates = false;
   std::vector<RetentionLimit> retention;
   std::vector<AnnotationRule> common_annotations;  // of every Service rule, after its own
   std::vector<ServiceRule> services;

@@ -46,7 +46,10 @@ std::vector<Webhook> webhooks_for(const Policy& policy) {
       else
         sum = needs;
     }
-    if (sum) webhooks.push_back(webhook_for(*sum));
+    if (!sum) continue;
+    webhooks.push_back(webhook_for(*sum));
+    const bool is_for_config = sum->webhook == &kind_of(TextFormat::config).webhook;
+    if (is_for_config && policy.model().has_strict_updates) webhooks.back().may_fail_closed = true;
   }
   return webhooks;
 }
