@@ -18,6 +18,8 @@ limits:
   otherTenants: {}
   # -- The version of Tempo for which the webhook checks the limits, such as `"2.10"`; default: what its policy says
   tempoVersion: ""
+  # -- The ConfigMap with the `tempo.yaml` that reads the limits. The webhook looks up there which retention a team falls back to
+  tempoConfigMap: tempo-config
 
 # -- `gateway` for the nginx gateway of open-source Tempo, or `admin-api` for Grafana Enterprise Traces
 backend: gateway

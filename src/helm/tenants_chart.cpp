@@ -213,10 +213,10 @@ class LimitsRenderer {
     for (const Member& setting : members_at(values_, "limits")) {
       if (is_one_of(setting.key, {"common", "otherTenants"})) {
         if (is_mapping(&setting) && setting.key == "common") lay_over(common_, passed(setting));
-      } else if (!is_one_of(setting.key, {"configMap", "tempoVersion"})) {
-        refuse(
-            setting, "unknown key " + in_quotes(setting.key) + " in 'limits'",
-            "use configMap, common, otherTenants or tempoVersion; limits for all go in 'common'");
+      } else if (!is_one_of(setting.key, {"configMap", "tempoConfigMap", "tempoVersion"})) {
+        refuse(setting, "unknown key " + in_quotes(setting.key) + " in 'limits'",
+               "use configMap, common, otherTenants, tempoConfigMap or tempoVersion; limits for "
+               "all go in 'common'");
       } else if (!is_text(&setting.value) && !is_null(setting.value)) {
         refuse(setting, in_quotes(setting.key) + " must be a string", "quote it");
       }

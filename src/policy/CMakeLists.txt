@@ -35,6 +35,7 @@ add_room(policy
     judge/held_files.cpp
     judge/kept_elsewhere.cpp
     judge/both_files.cpp
+    judge/change_record.cpp
     judge/config.cpp
     judge/config_beside.cpp
     judge/config_map.cpp
@@ -92,4 +93,4 @@ add_room(policy
     webhooks/webhooks_for.cpp
     tenants/limits_cost.cpp
   PUBLIC kube tempo
-  PRIVATE yaml PkgConfig::re2 PkgConfig::zlib)
+  PRIVATE crypto yaml PkgConfig::re2 PkgConfig::zlib)

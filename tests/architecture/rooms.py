@@ -14,7 +14,7 @@ MAY_INCLUDE = {
     "helm": {"helm", "kube", "yaml", "catalog", "base"},
     "discovery": {"discovery", "helm", "tempo", "kube", "yaml", "catalog", "base"},
     "tempo": {"tempo", "yaml", "catalog", "base"},
-    "policy": {"policy", "tempo", "kube", "yaml", "catalog", "base"},
+    "policy": {"policy", "crypto", "tempo", "kube", "yaml", "catalog", "base"},
     "check": {"check", "policy", "tempo", "discovery", "helm", "kube", "yaml", "catalog", "base"},
     "crypto": {"crypto", "base"},
     "server": {"server", "base"},
@@ -59,7 +59,7 @@ IMPURE_HEADERS = {
     "iostream", "latch", "mutex", "random", "semaphore", "shared_mutex", "stop_token", "syncstream", "thread",
 }
 IMPURE_WORDS = re.compile(
-    r"\b(?:(?:system|steady|high_resolution|utc|file)_clock|getenv|thread_local|fopen|freopen|std::(?:time|rand|system|"
+    r"\b(?:(?:system|steady|high_resolution|utc|file)_clock|getenv|random_hex|thread_local|fopen|freopen|std::(?:time|rand|system|"
     r"exit|quick_exit|printf|puts|cout|cerr|clog)|filesystem::(?!path\b)\w+)\b"
 )
 

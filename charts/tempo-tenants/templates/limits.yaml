@@ -21,6 +21,7 @@ metadata:
   annotations:
     # Tempo's pods do not start without it.
     helm.sh/resource-policy: keep
+    tempo-admission.io/tempo-config: {{ $limits.tempoConfigMap | default "tempo-config" | quote }}
 data:
   overrides.yaml: |
     {{- $overrides | nindent 4 }}

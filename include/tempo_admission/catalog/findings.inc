@@ -370,6 +370,8 @@ FINDING(configmap_leaves_rule, "configmap/leaves-rule", error,
 FINDING(configmap_bad_copy, "configmap/bad-copy", error,
         "a ConfigMap that is wrongly annotated as a preflight copy, or a change of that annotation",
         .cause = Cause::caller)
+FINDING(configmap_bad_record, "configmap/bad-record", error,
+        "a record of the last change that the webhook has not written", .cause = Cause::caller)
 FINDING(configmap_not_read, "configmap/not-read", warning,
         "a stored ConfigMap that the review needs could not be read")
 

@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 
+#include "tempo_admission/base/chart_paths.hpp"
 #include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
@@ -52,8 +53,7 @@ inline constexpr std::array<ChartKey, 13> chart_keys = {{
 }};
 
 // Where tempo-distributed and tempo mount the overrides file that they write.
-inline constexpr std::array overrides_paths = {"/runtime-config/overrides.yaml",
-                                               "/conf/overrides.yaml"};
+inline constexpr auto overrides_paths = overrides_paths_of_charts;
 
 // Our own chart. It is in the table without rows, and has no label.
 inline constexpr std::string_view tenants_chart = "tempo-tenants";

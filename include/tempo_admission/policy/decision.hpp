@@ -44,6 +44,7 @@ struct Finding {
   bool is_of_unlabelled = false;  // no mode would deny the object, because no rule selects it
   std::optional<Step> step = {};
   std::string confirmation = {};  // of a loss: the suppression that ends its hint
+  bool is_undo = false;           // of a loss: it only takes back what the last change gave
 };
 
 // A request is denied if and only if one of its findings denies.
@@ -104,6 +105,7 @@ struct Decision {
   VersionSource tempo_version_from = VersionSource::fallback;
   tempo::VersionSet loaded_by;      // if that is unknown: the versions known to load the files
   bool depends_on_version = false;  // something stops this Tempo that would not stop another
+  bool is_of_copy = false;          // the object is a preflight copy, which no Tempo reads
 };
 
 // Leaves nothing of what is in a Secret: the code's meaning replaces the message. The position

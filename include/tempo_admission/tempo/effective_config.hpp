@@ -97,6 +97,7 @@ class EffectiveConfig {
   [[nodiscard]] Setting from_file_or_default(std::string_view field) const;
 
   [[nodiscard]] Setting value_for_limit(const std::string& field) const;
+  [[nodiscard]] bool deletes_by_workers() const;
   void add_retention_of_process(Retentions& all) const;
   void add_blocks(Retentions& all) const;
   [[nodiscard]] std::string_view why_more_blocks(const Setting& path) const;

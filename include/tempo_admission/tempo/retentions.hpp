@@ -24,11 +24,14 @@ struct TenantBlock {
 struct Retentions {
   Setting of_process;  // 0 deletes every block
   Setting is_stopped;  // the process deletes nothing
-  // The retention of workers that an unknown flag may start, if the file has none for a compactor.
-  std::optional<Setting> of_possible_workers;
+  // What the file sets for the other one of compactor and workers, which Tempo 2.8 to 2.10 both
+  // load.
+  std::optional<Setting> of_idle_module;
+  bool may_idle_module_run = false;  // no flag is known, and the file may be meant for that module
   TenantBlock defaults;
   std::vector<TenantBlock> blocks;  // by name
-  Setting more_blocks;              // it is known if there are no others
+  Setting overrides_path;
+  Setting more_blocks;  // it is known if there are no others
 
   // Null if the tenant has none of its own.
   [[nodiscard]] const TenantBlock* block_of(std::string_view tenant) const;

@@ -24,9 +24,11 @@ std::size_t answer_number(std::optional<bool> answer) {
 // Counts an update once, in the last phase that it reaches.
 void count_losses(LabelledCounters<loss_labels>& losses, kube::Phase phase,
                   const policy::Decision& decision) {
-  if (phase == kube::Phase::mutate && decision.allowed) return;
+  if (decision.allowed && (phase == kube::Phase::mutate || decision.is_of_copy)) return;
   for (std::size_t index = 0; index < loss_codes.size(); ++index) {
-    const auto has_code = [&](const auto& found) { return found.what.code == loss_codes[index]; };
+    const auto has_code = [&](const auto& found) {
+      return found.what.code == loss_codes[index] && !found.is_undo;
+    };
     if (std::ranges::any_of(decision.findings, has_code)) losses.add(index, decision.allowed);
   }
 }

@@ -20,8 +20,12 @@ std::string_view what_is_missing(const Setting& before, const Setting& after) {
 }
 
 LossCause cause_in(Kind kind, const Setting& before, const Setting& after) {
-  return {
-      .kind = kind, .before = &before, .after = &after, .missing = what_is_missing(before, after)};
+  return {.kind = kind,
+          .before = &before,
+          .after = &after,
+          .missing = what_is_missing(before, after),
+          .is_unverifiable = before.has_variable || after.has_variable || kind == Kind::endpoint ||
+                             kind == Kind::volume};
 }
 
 bool may_get_shorter(const Setting& before, const Setting& after) {
@@ -113,14 +117,13 @@ class Comparison {
       compare_tenant({}, nullptr, nullptr);
     }
     compare_unseen_blocks();
-    compare_possible_workers();
+    compare_idle_module();
   }
 
-  void compare_possible_workers() {
-    if (!before_.of_possible_workers) return;
-    const Setting& before = *before_.of_possible_workers;
-    const Setting& after =
-        after_.of_possible_workers ? *after_.of_possible_workers : after_.of_process;
+  void compare_idle_module() {
+    if (!before_.may_idle_module_run) return;
+    const Setting& before = *before_.of_idle_module;
+    const Setting& after = after_.may_idle_module_run ? *after_.of_idle_module : after_.of_process;
     const auto is_reported = [&](const LossCause& cause) { return cause.after == &after; };
     if (!may_get_shorter(before, after) || std::ranges::any_of(causes_, is_reported)) return;
     causes_.emplace_back(cause_in(Kind::retention, before, after)).missing =
@@ -189,12 +192,20 @@ std::vector<LossCause> loss_causes_between(const RetentionAndStorage& before,
 }
 
 std::vector<LossCause> joined_with_neighbour(std::vector<LossCause> alone,
-                                             const std::vector<LossCause>& beside) {
+                                             const std::vector<LossCause>& beside,
+                                             NeighbourIs trust) {
   const auto affected_by = [](const LossCause& cause) {
     return std::tuple(cause.kind, cause.affects, cause.tenant);
   };
-  std::erase_if(alone, [](const LossCause& cause) { return !cause.is_certain(); });
   std::set<decltype(affected_by({}))> certain;
+  std::set<decltype(affected_by({}))> confirmed;
+  for (const LossCause& cause : beside) confirmed.insert(affected_by(cause));
+  std::erase_if(alone, [&](const LossCause& cause) {
+    const bool is_refuted = trust == NeighbourIs::guarded &&
+                            cause.affects == LossCause::Affects::others &&
+                            cause.changed_block.empty() && !confirmed.contains(affected_by(cause));
+    return cause.is_about_retention() && (!cause.is_certain() || is_refuted);
+  });
   for (const LossCause& cause : alone) certain.insert(affected_by(cause));
   for (const LossCause& cause : beside)
     if (!certain.contains(affected_by(cause))) alone.emplace_back(cause).rests_on_neighbour = true;

@@ -18,7 +18,8 @@ struct LossCause {
     endpoint,
     volume,
     bundled_store,
-    multitenancy
+    multitenancy,
+    overrides_path
   };
   // Whose retention it is, if that is not one tenant with a name.
   enum class Affects : std::uint8_t { tenant, others, blocks_without_retention };
@@ -27,6 +28,9 @@ struct LossCause {
   const Setting* before = nullptr;
   const Setting* after = nullptr;
   std::string_view missing = {};  // why the loss is not certain; empty if it is
+  // The change gives up a value for one that cannot be shown to be harmless. Strict updates ask for
+  // a confirmation then.
+  bool is_unverifiable = false;
   Affects affects = Affects::others;
   std::string_view tenant = {};
   // The block in the overrides file whose change causes it: the tenant's, or "*". Empty if the
@@ -36,6 +40,7 @@ struct LossCause {
   Position block_position = {};  // of the block that applies afterwards, if there is one
   // It is known only from another ConfigMap, which may be the next to change.
   bool rests_on_neighbour = false;
+  bool is_undo = false;  // it only takes back what the last change gave
   // What is from a fetched ConfigMap, and so must not be shown.
   struct Hidden {
     bool before = false;
@@ -43,6 +48,9 @@ struct LossCause {
     bool tenant = false;
   } hidden = {};
 
+  [[nodiscard]] bool is_about_retention() const {
+    return kind == Kind::retention || kind == Kind::unseen_blocks || kind == Kind::overrides_path;
+  }
   [[nodiscard]] bool is_certain() const { return missing.empty(); }
 };
 
@@ -50,10 +58,15 @@ struct LossCause {
 [[nodiscard]] std::vector<LossCause> loss_causes_between(const RetentionAndStorage& before,
                                                          const RetentionAndStorage& after);
 
-// Joins the causes that an object shows alone with those that it shows beside its neighbour. What
-// is certain alone stays so, whatever the neighbour says; the neighbour settles the rest.
+// Whether a later change of the neighbour is refused if it loses traces beside this object.
+enum class NeighbourIs : bool { unguarded, guarded };
+
+// Joins the causes that an object shows alone with those that it shows beside its neighbour, which
+// decides the uncertain ones. Only a guarded neighbour can show that no tenant gets a shortened
+// fallback.
 [[nodiscard]] std::vector<LossCause> joined_with_neighbour(std::vector<LossCause> alone,
-                                                           const std::vector<LossCause>& beside);
+                                                           const std::vector<LossCause>& beside,
+                                                           NeighbourIs trust);
 
 // For a change of which nothing is known. Borrows `unknown`, which says what is missing.
 [[nodiscard]] inline LossCause unknown_cause(LossCause::Kind kind, const Setting& unknown) {

@@ -93,6 +93,8 @@ std::string what_storage_does(const LossCause& cause) {
   switch (cause.kind) {
     case LossCause::Kind::unseen_blocks:
       return "the tenants' overrides may change";
+    case LossCause::Kind::overrides_path:
+      return "the path of the tenants' overrides changes";
     case LossCause::Kind::volume:
       return is_certain
                  ? "the volume that holds the traces is dropped; they are deleted with the pod"
@@ -151,6 +153,8 @@ std::string how_to_keep(const LossCause& cause, std::string_view writer) {
       return how_to_keep_retention(cause, writer);
     case LossCause::Kind::unseen_blocks:
       return "check that no tenant gets a shorter retention";
+    case LossCause::Kind::overrides_path:
+      return "keep the path, or compare both files with tempo-admission tenants --base";
     case LossCause::Kind::volume:
       return "keep the volume, or copy its blocks to the new place first";
     case LossCause::Kind::bundled_store:
@@ -195,7 +199,8 @@ std::string new_value_of(const LossCause& cause) {
     return after.is_on() ? "multitenant" : "single-tenant";
   if (cause.kind == LossCause::Kind::bundled_store) return "no-minio";
   if (cause.kind == LossCause::Kind::volume && after.text.empty()) return "no-volume";
-  return "storage-" + short_digest(std::string(after.field) + after.text);
+  return (cause.kind == LossCause::Kind::overrides_path ? "path-" : "storage-") +
+         short_digest(std::string(after.field) + after.text);
 }
 
 Diagnostic describe_loss(std::span<const LossCause> causes, std::string_view writer) {

@@ -53,14 +53,30 @@ bool is_for_tenant(const Suppression& one, const LossCause& cause) {
                              : is_one_of(cause.changed_block, one.tenants);
 }
 
+std::string name_of_write(const ChangeContext& context) {
+  constexpr std::size_t digits = 12;
+  return "write-" + context.digest_of_write.substr(0, digits);
+}
+
+bool confirms_write(const Suppression& one, const LossCause& cause, const ChangeContext& context) {
+  return !context.digest_of_write.empty() && one.new_value == name_of_write(context) &&
+         (one.tenants.empty() || is_one_of(cause.changed_block, one.tenants));
+}
+
+bool hides_block(const LossCause& cause) {
+  return cause.hidden.tenant && cause.changed_block == cause.tenant;
+}
+
 const Suppression* confirmation_of(const LossCause& cause, const Model& model,
                                    const ChangeContext& context) {
   for (const Suppression& one : model.suppressions) {
     if (one.code != code_of(cause) || one.has_expired(context.now)) continue;
     const bool is_here = one.namespaces.empty() || context.namespace_name.empty() ||
                          matches_any(one.namespaces, context.namespace_name);
-    if (is_here && is_for_tenant(one, cause) &&
-        (one.new_value.empty() || is_same_value(one.new_value, cause, new_value_of(cause))))
+    if (!is_here) continue;
+    const bool has_value =
+        one.new_value.empty() || is_same_value(one.new_value, cause, new_value_of(cause));
+    if ((has_value && is_for_tenant(one, cause)) || confirms_write(one, cause, context))
       return &one;
   }
   return nullptr;
@@ -77,12 +93,13 @@ std::string quoted_list(const std::vector<std::string_view>& names) {
 }
 
 // The entry of `suppressions` that confirms these causes, and no others.
-std::string confirmation_for(std::span<const LossCause> causes, const ChangeContext& context) {
+std::string confirmation_for(std::span<const LossCause> causes, const std::string& new_value,
+                             const ChangeContext& context) {
   std::vector<std::string_view> blocks;
   std::size_t bytes = 0;
   std::size_t left_out = 0;
   for (const LossCause& cause : causes) {
-    if (cause.changed_block.empty()) continue;
+    if (cause.changed_block.empty() || hides_block(cause)) continue;
     bytes += cause.changed_block.size() + std::string_view(R"("", )").size();
     if (bytes <= max_confirmed_bytes)
       blocks.push_back(cause.changed_block);
@@ -93,7 +110,7 @@ std::string confirmation_for(std::span<const LossCause> causes, const ChangeCont
   if (!context.namespace_name.empty())
     entry += ", namespaces: " + quoted_list({context.namespace_name});
   if (!blocks.empty()) entry += ", tenants: " + quoted_list(blocks);
-  entry += ", newValue: \"" + new_value_of(causes.front()) + '"';
+  entry += ", newValue: \"" + new_value + '"';
   if (context.now) {
     const auto last_day = std::chrono::floor<std::chrono::days>(*context.now) + time_to_confirm;
     entry += ", until: \"" + text_of_day(last_day) + '"';
@@ -116,7 +133,7 @@ bool hides_something(const LossCause& cause) {
 
 // The entry that confirms a cause has its new value, and the name of the changed block.
 bool hides_confirmation(const LossCause& cause) {
-  return cause.hidden.after || (cause.hidden.tenant && cause.changed_block == cause.tenant);
+  return cause.hidden.after || hides_block(cause);
 }
 
 // Uncertain causes are grouped by what is missing. A value that must not be shown is left out,
@@ -127,7 +144,7 @@ auto grouping_key(const LossCause& cause) {
                     cause.changed_block.empty(), is_certain ? cause.kind : LossCause::Kind::storage,
                     is_certain && !cause.hidden.before ? cause.before->number : 0,
                     cause.hidden.after ? "" : new_value_of(cause), cause.rests_on_neighbour,
-                    hides_confirmation(cause));
+                    hides_confirmation(cause), hides_block(cause), cause.is_undo);
 }
 
 std::vector<CauseGroup> in_groups(const std::vector<LossCause>& causes, const Model& model,
@@ -170,30 +187,57 @@ Diagnostic describe_group(const CauseGroup& group, std::string_view writer) {
                                                             : describe_loss(group.causes, writer);
 }
 
-// Without the neighbour the effect would not be known, so it is refused only if such changes are.
-bool only_warns_of(const CauseGroup& group, const Model& model) {
-  return std::ranges::all_of(group.causes, &LossCause::rests_on_neighbour) &&
-         FindingCollector(model, {}).severity_of(diagnostic(code::change_not_known, {}, "")) !=
-             Severity::error;
+bool is_error_in(const Model& model, const FindingInfo& info) {
+  return FindingCollector(model, {}).severity_of(diagnostic(info, {}, "")) == Severity::error;
+}
+
+// Without strict updates, the neighbour may be about to change too, so its word counts like a
+// change whose effect is not known.
+bool only_warns_of(const CauseGroup& group, const Model& model, const ChangeContext& context) {
+  const bool neighbour_counts =
+      model.has_strict_updates ? !context.is_dry_run : is_error_in(model, code::change_not_known);
+  return std::ranges::all_of(group.causes, [&](const LossCause& cause) {
+    return cause.is_undo || (cause.rests_on_neighbour && !neighbour_counts);
+  });
+}
+
+bool needs_confirmation(const CauseGroup& group, const Model& model) {
+  return model.has_strict_updates && is_error_in(model, code::change_loses_traces) &&
+         std::ranges::any_of(group.causes, &LossCause::is_unverifiable);
+}
+
+// Adds what else the writer can do, besides keeping the old value.
+void add_ways_on(const CauseGroup& group, const ChangeContext& context, Finding& finding) {
+  const LossCause& first = group.causes.front();
+  std::string& hint = finding.what.hint;
+  if (std::ranges::all_of(group.causes, &LossCause::is_undo)) {
+    hint = "this undoes the last change, so it needs no confirmation";
+    finding.is_undo = true;
+    return;
+  }
+  if (first.rests_on_neighbour && !context.neighbour.empty())
+    hint += "; or first write that retention into the ConfigMap " + in_quotes(context.neighbour);
+  const bool names_value = group.is_uniform && !hides_confirmation(first);
+  if (group.confirmed_by != nullptr || (!names_value && context.digest_of_write.empty())) return;
+  finding.confirmation = confirmation_for(
+      group.causes, names_value ? new_value_of(first) : name_of_write(context), context);
+  hint += or_confirm + finding.confirmation;
 }
 
 Loss loss_of(const CauseGroup& group, const Model& model, const ChangeContext& context) {
   const LossCause& first = group.causes.front();
   const bool is_secret = context.has_secret && first.kind == LossCause::Kind::retention;
-  Loss loss{
-      .finding = {.rule = {},
-                  .mode = model.loss_mode,
-                  .key = {},
-                  .what = is_secret ? describe_secret_retention(first)
-                                    : describe_group(group, context.writer)},
-      .handling = {.only_warns = only_warns_of(group, model), .confirmation = group.confirmed_by}};
-  Diagnostic& what = loss.finding.what;
+  Loss loss{.finding = {.rule = {},
+                        .mode = model.loss_mode,
+                        .key = {},
+                        .what = is_secret ? describe_secret_retention(first)
+                                          : describe_group(group, context.writer)},
+            .handling = {.only_warns = only_warns_of(group, model, context),
+                         .confirmation = group.confirmed_by}};
+  if (needs_confirmation(group, model)) loss.finding.what.severity = Severity::error;
   locate_loss(first, loss);
   if (is_secret) return loss;
-  if (group.is_uniform && group.confirmed_by == nullptr && !hides_confirmation(first)) {
-    loss.finding.confirmation = confirmation_for(group.causes, context);
-    what.hint += or_confirm + loss.finding.confirmation;
-  }
+  add_ways_on(group, context, loss.finding);
   for (const LossCause& cause : group.causes)
     if (cause.kind == LossCause::Kind::retention)
       loss.tenants.emplace_back(cause.tenant.empty() ? "*" : cause.tenant);
@@ -229,9 +273,10 @@ std::vector<Loss> losses_of(const Model& model, const ChangeContext& context,
   return losses;
 }
 
-void mark_uncertain(std::vector<LossCause>& causes, std::string_view why) {
+void allow_for_errors(std::vector<LossCause>& causes, const Model& model) {
+  if (is_error_in(model, code::change_loses_traces)) return;
   for (LossCause& cause : causes)
-    if (cause.is_certain()) cause.missing = why;
+    if (cause.is_certain()) cause.missing = new_file_is_refused;
 }
 
 }  // namespace tempo_admission::policy

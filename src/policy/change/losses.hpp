@@ -17,6 +17,10 @@ struct ChangeContext {
   std::string_view writer;          // as in a Change
   std::optional<std::chrono::sys_seconds> now;
   bool has_secret = false;  // the settings may come from one, so no tenant or duration is shown
+  // Names what the request writes. An entry with it confirms a loss whose values must not be shown.
+  std::string digest_of_write = {};
+  std::string_view neighbour = {};  // the name of that ConfigMap
+  bool is_dry_run = false;          // so the other objects of the same change are not stored yet
 };
 
 // The findings have the policy's mode for losses, and no rule or key yet.
@@ -28,7 +32,9 @@ inline constexpr const char* or_confirm = "; or confirm the change in the policy
 
 inline constexpr std::string_view new_file_is_refused = "Tempo does not load the new file as it is";
 
-// Makes each certain cause one that only may happen. `why` must outlive them.
-void mark_uncertain(std::vector<LossCause>& causes, std::string_view why);
+// Unless the policy refuses losses, those in a file that Tempo does not load are only possible
+// ones. A policy that does must refuse them now, because the update that corrects the file shows no
+// loss.
+void allow_for_errors(std::vector<LossCause>& causes, const Model& model);
 
 }  // namespace tempo_admission::policy

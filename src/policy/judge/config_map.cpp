@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "policy/judge/change_record.hpp"
 #include "policy/judge/config_map_text.hpp"
 #include "policy/judge/copies.hpp"
 #include "policy/judge/lost_traces.hpp"
@@ -308,11 +309,36 @@ void note_for_object(const Review& review, std::optional<Diagnostic> what, Decis
   findings.hand_over_suppressed(decision);
 }
 
+// A manifest that `check` reads has no user, and may be a copy of a stored object with its record.
+bool records_changes(const Review& review) {
+  const kube::AdmissionRequest& request = review.request;
+  const bool is_manifest = request.username.empty() && !request.old_object.present();
+  if (!review.model.has_strict_updates || review.model.loss_mode == Mode::off || !review.now ||
+      is_manifest || !request.is_core("ConfigMap"))
+    return false;
+  return has_selected_file(review, TextFormat::overrides) ||
+         has_selected_file(review, TextFormat::config);
+}
+
+void keep_record(const Review& review, Decision& decision) {
+  if (review.is_of_copy || decision.rules.empty()) return;
+  const bool is_enforced = review.model.loss_mode == Mode::enforce;
+  if (review.phase == kube::Phase::validate) {
+    if (is_enforced) note_for_object(review, review.history->check(), decision);
+  } else if (auto patch = review.history->patch()) {
+    (is_enforced ? decision.patch : decision.would_patch).push_back(*std::move(patch));
+  }
+}
+
 void judge_request(Review review, TextEffort& effort, Decision& decision) {
   std::optional<Neighbour> neighbour;
   if (const auto named = review.fetched.is_allowed ? neighbour_of(review) : std::nullopt)
     review.neighbour = &neighbour.emplace(review, *named);
+  std::optional<ChangeHistory> history;
+  if (records_changes(review)) review.history = &history.emplace(review);
   judge_readings(review, effort, decision);
+  if (history) keep_record(review, decision);
+  decision.is_of_copy = review.is_of_copy;
   if (neighbour) note_for_object(review, neighbour->remark(), decision);
   note_for_object(review, check_copy_mark(review), decision);
 }

@@ -12,9 +12,11 @@
 #include "policy/change/loss_causes.hpp"
 #include "policy/change/losses.hpp"
 #include "policy/change/retention_and_storage.hpp"
+#include "policy/judge/change_record.hpp"
 #include "policy/judge/config_map_text.hpp"
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/neighbour.hpp"
+#include "policy/judge/object_files.hpp"
 #include "policy/judge/readings.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/model/model.hpp"
@@ -35,12 +37,6 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Upper bounds of the instructions to read and compare the retention of one tenant, to look at each
-// of its fields, and to read tempo.yaml. A tenant that loses nothing takes about 900.
-constexpr std::uint64_t for_kept_tenant = 6000;
-constexpr std::uint64_t for_kept_field = 100;
-constexpr std::uint64_t for_effective_config = 2'000'000;
-
 ConfigMapUnderRule* first_for(TextFormat format, std::span<ConfigMapUnderRule* const> judged) {
   const auto found = std::ranges::find_if(judged, [format](const ConfigMapUnderRule* one) {
     return one->rule.format == format && (one->was_selected || one->is_unlabelled);
@@ -53,120 +49,6 @@ std::string_view chart_name_of(const kube::Object& object) {
   const std::string_view label = object.labels().find(helm_chart_label).value_or("");
   return label.substr(0, std::max<std::size_t>(label.find_first_of("0123456789"), 1) - 1);
 }
-
-// One of Tempo's two files, and how to read it.
-struct ObjectFile {
-  const TextRule* rule = nullptr;  // null: no rule is for it, so nothing is known of it
-  Readings* readings = nullptr;
-  const ChosenVersion* version = nullptr;
-  const ConfigMapText* text = nullptr;  // null: the object has none
-};
-
-// The first file of the rule that the object has.
-ObjectFile file_under(const ConfigMapUnderRule* judged, Readings& readings,
-                      ChosenVersion ConfigMapUnderRule::* version) {
-  if (judged == nullptr) return {};
-  ObjectFile file{&judged->rule, &readings, &(judged->*version)};
-  for (const std::string& key : judged->rule.keys) {
-    const auto& forms = readings.texts(key);
-    if (forms.empty()) continue;
-    file.text = &forms.front();
-    break;
-  }
-  return file;
-}
-
-// Tempo's files before or after the update.
-class ObjectFiles {
- public:
-  ObjectFiles(ObjectFile config, ObjectFile tenants) : config_(config), tenants_(tenants) {}
-
-  // The same with a file of another object.
-  [[nodiscard]] ObjectFiles beside(const ObjectFile& other) const {
-    return other.rule->format == TextFormat::config ? ObjectFiles(other, tenants_)
-                                                    : ObjectFiles(config_, other);
-  }
-
-  [[nodiscard]] bool has_config() const { return config_.text != nullptr; }
-
-  [[nodiscard]] bool is_same(const ObjectFiles& other) const {
-    const auto are_same = [](const ConfigMapText* a, const ConfigMapText* b) {
-      return a == nullptr || b == nullptr ? a == b : a->is_same(*b);
-    };
-    return are_same(config_.text, other.config_.text) &&
-           are_same(tenants_.text, other.tenants_.text) && chosen().is_same_release(other.chosen());
-  }
-
-  [[nodiscard]] bool is_unreadable() const {
-    return (has_config() && config() == nullptr) || !is_readable(tenants());
-  }
-
-  [[nodiscard]] bool is_refused() const {
-    return tenants().tempo_accepts == false || (has_config() && is_config_refused());
-  }
-
-  [[nodiscard]] std::uint64_t instructions(const Model& model) const {
-    std::uint64_t sum = has_config() ? for_effective_config : 0;
-    const std::uint64_t for_weighing = cost_of(model.suppressions);
-    for (const tempo::Tenant& tenant : tenants().tenants)
-      sum += for_kept_tenant + for_weighing +
-             (tenant.fields.size() + tenant.placeholders.size()) * for_kept_field;
-    return sum;
-  }
-
-  [[nodiscard]] RetentionAndStorage state() const {
-    tempo::ConfigSources files{.version = chosen().version,
-                               .why_no_layers = has_config()
-                                                    ? "the stored tempo.yaml cannot be read"
-                                                    : "tempo.yaml is in another object"};
-    if (const ReadConfig* read = has_config() ? config() : nullptr) {
-      files.layers = {read->layer()};
-      files.version = read->contents.version;
-    }
-    if (tenants_.rule != nullptr && is_readable(tenants())) {
-      files.overrides = &tenants();
-      files.overrides_name = key_of(TextFormat::overrides);
-    }
-    return retention_and_storage(std::move(files), unknown_setup);
-  }
-
-  [[nodiscard]] std::string_view key_of(TextFormat format) const {
-    const ObjectFile& file = format == TextFormat::config ? config_ : tenants_;
-    return file.text != nullptr ? file.text->key : file.rule->keys.front();
-  }
-
- private:
-  [[nodiscard]] const ChosenVersion& chosen() const {
-    return *(config_.rule != nullptr ? config_ : tenants_).version;
-  }
-
-  [[nodiscard]] bool is_config_refused() const {
-    return accepted_by_tempo(config_.readings->config(*config_.text, *config_.version)) == false;
-  }
-
-  // Null if nothing of it can be read.
-  [[nodiscard]] const ReadConfig* config() const {
-    if (config_.text->fault) return nullptr;
-    Readings& readings = *config_.readings;
-    const ReadConfig& read = readings.config_contents(*config_.text, *config_.version);
-    const bool is_empty = read.as_tenant.fields.empty() && read.as_tenant.placeholders.empty();
-    return readings.effort().is_spent() || (is_empty && is_config_refused()) ? nullptr : &read;
-  }
-
-  // Without the file, there are none.
-  [[nodiscard]] const tempo::OverridesJudgement& tenants() const {
-    static const auto none = [] {
-      tempo::OverridesJudgement empty;
-      empty.tempo_accepts = true;
-      return empty;
-    }();
-    if (tenants_.text == nullptr) return none;
-    return tenants_.readings->overrides(*tenants_.text, *tenants_.rule, *tenants_.version);
-  }
-
-  ObjectFile config_;
-  ObjectFile tenants_;
-};
 
 // What keeps traces before and after the update. Causes borrow from it, so it stays where it is.
 struct ComparedStates {
@@ -194,15 +76,69 @@ class UpdateComparison {
     if (!readings_.before.effort().spend(steps, "looking for lost traces"))
       return {unknown_cause(LossCause::Kind::unseen_blocks, unread_)};
     std::vector<LossCause> causes = loss_causes_between(alone_.before, alone_.after);
-    if (!std::ranges::all_of(causes, &LossCause::is_certain) && review_.neighbour != nullptr)
-      causes = with_neighbour(std::move(causes));
-    for (LossCause& cause : causes) cause.hidden = fetched_parts_of(cause);
+    const bool changes_path = add_changed_path(causes);
+    if (review_.history != nullptr && std::ranges::none_of(causes, &LossCause::is_about_retention))
+      review_.history->note_that_nothing_is_shortened();
+    if (!changes_path && may_neighbour_decide(causes)) causes = with_neighbour(std::move(causes));
+    for (LossCause& cause : causes) {
+      cause.hidden = fetched_parts_of(cause);
+      cause.is_unverifiable |= drops_retention_unseen(cause);
+      cause.is_undo = only_takes_back(cause);
+    }
     return causes;
   }
 
  private:
+  // No review shows which file is at the new path, because only the workloads have the mounts.
+  bool add_changed_path(std::vector<LossCause>& causes) const {
+    const Setting& before = alone_.before.overrides_path;
+    const Setting& after = alone_.after.overrides_path;
+    const bool is_stored_path_known = before.is_known() || before.has_variable;
+    if (!after_.has_config() || !is_stored_path_known || before.is_same(after)) return false;
+    const auto is_unseen = [](const LossCause& cause) {
+      return cause.kind == LossCause::Kind::unseen_blocks;
+    };
+    const bool has_unseen_blocks = std::erase_if(causes, is_unseen) > 0;
+    const bool only_switches_own_file =
+        !has_unseen_blocks && (before.text.empty() || after.text.empty());
+    if (only_switches_own_file) return false;
+    causes.push_back({.kind = LossCause::Kind::overrides_path,
+                      .before = &before,
+                      .after = &after,
+                      .missing = "the tenants may get shorter retentions",
+                      .is_unverifiable = true});
+    return true;
+  }
+
+  [[nodiscard]] bool may_neighbour_decide(const std::vector<LossCause>& causes) const {
+    const bool may_refute = review_.model.has_strict_updates && after_.has_config();
+    return review_.neighbour != nullptr && std::ranges::any_of(causes, [&](const LossCause& cause) {
+             return cause.is_about_retention() && (may_refute || !cause.is_certain());
+           });
+  }
+
+  // A known retention gives way to one in a ConfigMap that the webhook should have read, and could
+  // not.
+  [[nodiscard]] bool drops_retention_unseen(const LossCause& cause) const {
+    return review_.fetched.is_allowed && !review_.request.dry_run &&
+           cause.kind == LossCause::Kind::retention && cause.before->is_known();
+  }
+
+  // An undo is harmless for a tenant whose retention the object decides alone. For any other, the
+  // neighbour must not have taken something away since.
+  [[nodiscard]] bool only_takes_back(const LossCause& cause) const {
+    if (review_.history == nullptr || !review_.history->is_undo()) return false;
+    const bool has_all_files = after_.has_config() && alone_.after.more_blocks.is_known();
+    const bool is_in_own_block =
+        !after_.has_config() && cause.after->origin == Setting::Origin::tenant;
+    if (!cause.is_about_retention() || has_all_files || is_in_own_block) return true;
+    const Setting& path = (beside_ ? *beside_ : alone_).after.overrides_path;
+    return review_.history->is_neighbour_as_before() && review_.neighbour->is_paired_for(path);
+  }
+
   std::vector<LossCause> with_neighbour(std::vector<LossCause> alone) {
     Neighbour& neighbour = *review_.neighbour;
+    if (after_.has_config() && !neighbour.is_paired_for(alone_.after.overrides_path)) return alone;
     NeighbourFile& file = file_.emplace(review_, readings_.after);
     const ObjectFile other{&neighbour.rule, &file.readings, &file.version, file.text};
     const ObjectFiles before = before_.beside(other);
@@ -214,7 +150,10 @@ class UpdateComparison {
       return alone;
     }
     const ComparedStates& both = beside_.emplace(before, after);
-    return joined_with_neighbour(std::move(alone), loss_causes_between(both.before, both.after));
+    if (!neighbour.is_paired_for(both.after.overrides_path)) return alone;
+    return joined_with_neighbour(
+        std::move(alone), loss_causes_between(both.before, both.after),
+        review_.model.has_strict_updates ? NeighbourIs::guarded : NeighbourIs::unguarded);
   }
 
   [[nodiscard]] LossCause::Hidden fetched_parts_of(const LossCause& cause) const {
@@ -245,6 +184,16 @@ bool may_lose(const ObjectFiles& before, const ObjectFiles& after) {
          before.has_config() == after.has_config();
 }
 
+ChangeContext context_of(const Review& review) {
+  const kube::AdmissionRequest& request = review.request;
+  return {.namespace_name = request.namespace_name,
+          .writer = chart_name_of(request.object),
+          .now = review.now,
+          .digest_of_write = digest_of_files(request.object),
+          .neighbour = review.neighbour != nullptr ? std::string_view(review.neighbour->name) : "",
+          .is_dry_run = request.dry_run};
+}
+
 void add_loss(Loss loss, std::string_view key, ConfigMapUnderRule& judged) {
   Finding& finding = loss.finding;
   finding.rule = judged.rule.name;
@@ -273,10 +222,9 @@ void note_lost_traces(std::span<ConfigMapUnderRule* const> judged) {
   if (!may_lose(before, after)) return;
   UpdateComparison comparison(*any, before, after);
   std::vector<LossCause> causes = comparison.causes();
-  if (after.is_refused()) mark_uncertain(causes, new_file_is_refused);
-  const ChangeContext context{any->request.namespace_name, chart_name_of(any->request.object),
-                              any->review.now};
-  for (Loss& loss : losses_of(any->model, context, std::move(causes))) {
+  if (causes.empty()) return;
+  if (after.is_refused()) allow_for_errors(causes, any->model);
+  for (Loss& loss : losses_of(any->model, context_of(any->review), std::move(causes))) {
     ConfigMapUnderRule* own = loss.file == TextFormat::config ? of_config : of_tenants;
     if (own == nullptr) loss.finding.what.position = {};  // it is in the neighbour
     ConfigMapUnderRule& rule = own != nullptr ? *own : *any;

@@ -13,9 +13,12 @@
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
+#include "tempo_admission/base/chart_paths.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/names.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 
@@ -36,6 +39,25 @@ TextRule rule_for_neighbour(const Review& review, TextFormat format) {
   return joint;
 }
 
+// Source of the endings: values.yaml of tempo-distributed.
+std::optional<NeighbourName> name_beside(const Review& review, TextFormat wanted) {
+  std::string_view own = review.request.name;
+  const bool wants_config = wanted == TextFormat::config;
+  for (const auto& [config, overrides] : review.model.tempo.neighbours)
+    if (own == (wants_config ? overrides : config))
+      return NeighbourName{wants_config ? config : overrides, wanted, PairedBy::policy};
+  const auto named = review.request.object.annotations().find("tempo-admission.io/tempo-config");
+  if (wants_config && kube::is_dns_subdomain(named.value_or("")))
+    return NeighbourName{std::string(*named), wanted, PairedBy::annotation};
+  const std::string_view ending = wants_config ? "-runtime" : "-config";
+  if (!own.ends_with(ending)) return std::nullopt;
+  own.remove_suffix(ending.size());
+  return NeighbourName{std::string(own) + (wants_config ? "-config" : "-runtime"), wanted,
+                       PairedBy::chart_names};
+}
+
+}  // namespace
+
 bool has_selected_file(const Review& review, TextFormat format) {
   const kube::AdmissionRequest& request = review.request;
   const auto is_held = [&](const std::string& key) { return holds_key(request.object, key); };
@@ -44,19 +66,6 @@ bool has_selected_file(const Review& review, TextFormat format) {
            selects(rule.filter, request.object, request) && std::ranges::any_of(rule.keys, is_held);
   });
 }
-
-// Empty if it is not known. Source of the endings: values.yaml of tempo-distributed.
-std::string name_beside(std::string_view own, TextFormat wanted, const TempoSettings& settings) {
-  const bool wants_config = wanted == TextFormat::config;
-  for (const auto& [config, overrides] : settings.neighbours)
-    if (own == (wants_config ? overrides : config)) return wants_config ? config : overrides;
-  const std::string_view ending = wants_config ? "-runtime" : "-config";
-  if (!own.ends_with(ending)) return {};
-  own.remove_suffix(ending.size());
-  return std::string(own) + (wants_config ? "-config" : "-runtime");
-}
-
-}  // namespace
 
 std::optional<NeighbourName> neighbour_of(const Review& review) {
   const kube::AdmissionRequest& request = review.request;
@@ -67,13 +76,18 @@ std::optional<NeighbourName> neighbour_of(const Review& review) {
       request.operation == kube::Operation::update && review.model.loss_mode != Mode::off;
   const bool seeks_legacy = has_tenants && !review.model.tempo.legacy_overrides.has_value();
   if (!seeks_losses && !seeks_legacy) return std::nullopt;
-  const TextFormat format = has_tenants ? TextFormat::config : TextFormat::overrides;
-  const std::string name = name_beside(request.name, format, review.model.tempo);
-  return name.empty() ? std::nullopt : std::optional(NeighbourName{name, format});
+  return name_beside(review, has_tenants ? TextFormat::config : TextFormat::overrides);
+}
+
+bool Neighbour::is_paired_for(const tempo::Setting& path) const {
+  if (paired_by == PairedBy::policy) return true;
+  const bool is_of_chart = path.text.empty() || is_one_of(path.text, overrides_paths_of_charts);
+  return is_of_chart == (paired_by == PairedBy::chart_names);
 }
 
 Neighbour::Neighbour(const Review& review, const NeighbourName& named)
     : name(named.name),
+      paired_by(named.paired_by),
       stored(review.fetched, name),
       rule(rule_for_neighbour(review, named.format)),
       effort(review.model.text_steps / share_of_neighbour) {}

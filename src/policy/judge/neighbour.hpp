@@ -1,5 +1,4 @@
-// The stored ConfigMap with the other one of Tempo's two files. It may be the next object to
-// change, so it can lift a refusal and settle a doubt, but nothing is refused on its word alone.
+// The stored ConfigMap with the other one of Tempo's two files.
 #pragma once
 
 #include <optional>
@@ -17,13 +16,20 @@
 
 namespace tempo_admission::policy {
 
+// What says that the two ConfigMaps belong together.
+enum class PairedBy : std::uint8_t { policy, annotation, chart_names };
+
 struct NeighbourName {
   std::string name;
   TextFormat format = TextFormat::config;  // of the file that it has
+  PairedBy paired_by = PairedBy::policy;
 };
 
-// By tempo.neighbours of the policy, else by the names of tempo-distributed. nullopt if neither
-// says it, or if the review has no use for it.
+// Whether a rule selects a file of this kind in the new object.
+[[nodiscard]] bool has_selected_file(const Review& review, TextFormat format);
+
+// By tempo.neighbours of the policy, else by the annotation of tempo-tenants, else by the names of
+// tempo-distributed. nullopt if none says it, or if the review has no use for it.
 [[nodiscard]] std::optional<NeighbourName> neighbour_of(const Review& review);
 
 // It has a budget of its own, so that it cannot keep any rule from judging the review's object.
@@ -33,7 +39,11 @@ struct Neighbour {
   // configmap/not-read, if the review has missed the file.
   [[nodiscard]] std::optional<Diagnostic> remark() const;
 
+  // Whether a tempo.yaml with this path of the overrides reads the tenants of this pair, or none.
+  [[nodiscard]] bool is_paired_for(const tempo::Setting& path) const;
+
   std::string name;
+  PairedBy paired_by;
   FetchedObject stored;
   TextRule rule;  // has the format and the keys of its file
   Effort effort;

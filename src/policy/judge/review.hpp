@@ -12,13 +12,15 @@
 
 namespace tempo_admission::policy {
 
+class ChangeHistory;
 struct Neighbour;
 
 // Borrows the model, the rules and all that the question refers to.
 struct Review : Question {
   const Model& model;
   std::span<const TextRule> rules = model.texts;  // as they apply to the question's holder
-  Neighbour* neighbour = nullptr;  // null if none is known, or the server may not read it
+  Neighbour* neighbour = nullptr;    // null if none is known, or the server may not read it
+  ChangeHistory* history = nullptr;  // null unless changes of the object are recorded
   // The request is the one that a copy stands for, so its stored object is a fetched one.
   bool is_of_copy = false;
 

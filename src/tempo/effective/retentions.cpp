@@ -51,16 +51,23 @@ const Setting& Retentions::retention_with(const TenantBlock* own) const {
   return retention ? *retention : of_process;
 }
 
-// Tempo 2.8 to 2.10 can run the workers of 3.0 in place of the compactor, but only if a target asks
-// for them.
+// Tempo 2.8 to 2.10 can run the workers of 3.0 in place of the compactor, if a target asks for
+// them. tempo-distributed then still writes the compactor's block, and adds the scheduler's
+// address.
+bool EffectiveConfig::deletes_by_workers() const {
+  if (version() >= Version::v3_0 || runs(module::backend_worker)) return true;
+  const bool is_target_unknown = sources_.containers.empty() && !from_file("target");
+  return is_target_unknown && from_file(compactor_retention) &&
+         from_file("backend_worker.backend_scheduler_addr");
+}
+
 void EffectiveConfig::add_retention_of_process(Retentions& all) const {
-  if (version() >= Version::v3_0 || runs(module::backend_worker)) {
-    all.of_process = value(worker_retention);
-    return;
-  }
-  all.of_process = value(compactor_retention);
-  if (sources_.containers.empty() && all.of_process.origin == Setting::Origin::builtin)
-    all.of_possible_workers = from_file(worker_retention);
+  const bool by_workers = deletes_by_workers();
+  all.of_process = value(by_workers ? worker_retention : compactor_retention);
+  all.of_idle_module = from_file(by_workers ? compactor_retention : worker_retention);
+  all.may_idle_module_run = sources_.containers.empty() && all.of_idle_module &&
+                            (by_workers || all.of_process.origin == Setting::Origin::builtin);
+  if (by_workers) return;
   if (Setting stopped = value("compactor.disabled"); stopped.is_on()) {
     all.is_stopped = std::move(stopped);
     all.is_stopped.number = for_ever;
@@ -78,7 +85,7 @@ std::string_view EffectiveConfig::why_more_blocks(const Setting& path) const {
 }
 
 void EffectiveConfig::add_blocks(Retentions& all) const {
-  const Setting path = value(overrides_path_field);
+  const Setting& path = all.overrides_path = value(overrides_path_field);
   const bool is_mounted = sources_.overrides != nullptr && sources_.overrides_name.empty();
   const bool names_no_file = path.is_known() && path.text.empty();
   if (names_no_file && !is_mounted) return;
@@ -99,16 +106,17 @@ void EffectiveConfig::add_blocks(Retentions& all) const {
 Retentions EffectiveConfig::retentions() const {
   Retentions all;
   add_blocks(all);
+  add_retention_of_process(all);
   if (!has_config()) {
     const std::string why(doubt_about(compactor_retention));
     all.defaults.retention = Setting{.text = "of the defaults", .missing = why};
-    all.of_process = {.text = "of the process", .missing = why};
+    if (all.of_process.origin != Setting::Origin::flag)
+      all.of_process = {.text = "of the process", .missing = why};
     return all;
   }
   all.defaults.retention =
       retention_of_block(from_file("overrides.defaults.compaction.block_retention"),
                          from_file("overrides.defaults.compaction.compaction_disabled"), version());
-  add_retention_of_process(all);
   return all;
 }
 

@@ -62,7 +62,10 @@ Setting from_environment(std::string text, Position position, Containers contain
   }
   std::string missing = "the value comes from " + first_variable_in(text);
   text += values.empty() || !names_variables ? values + of_any_name : values;
-  return {.text = std::move(text), .missing = std::move(missing), .position = position};
+  return {.text = std::move(text),
+          .missing = std::move(missing),
+          .has_variable = true,
+          .position = position};
 }
 
 bool is_block_around(std::string_view block, std::string_view field) {

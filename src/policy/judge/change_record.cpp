@@ -1,0 +1,134 @@
+#include "policy/judge/change_record.hpp"
+
+#include <charconv>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include "policy/judge/neighbour.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/crypto/digest.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+constexpr const char* record_annotation = "tempo-admission.io/last-change";
+constexpr std::string_view unread_neighbour = "unread";
+constexpr std::chrono::hours time_to_undo{1};
+// Between the two phases of one request, and between the clocks of two pods.
+constexpr std::chrono::minutes max_clock_difference{2};
+
+std::string_view record_text_of(const kube::Object& object) {
+  return object.annotations().find(record_annotation).value_or("");
+}
+
+// "SECONDS.BEFORE.AFTER.NEIGHBOUR.change.keeps"
+std::string text_of_record(const ChangeRecord& record) {
+  return std::to_string(record.time.time_since_epoch().count()) + '.' + record.before + '.' +
+         record.after + '.' + record.neighbour + (record.is_undo ? ".undo" : ".change") +
+         (record.shortens_nothing ? ".keeps" : ".may-shorten");
+}
+
+// nullopt unless the object has a record of the change that led to the files with this digest.
+std::optional<ChangeRecord> record_of(const kube::Object& object, const std::string& digest) {
+  constexpr std::size_t max_bytes = 200;
+  constexpr std::size_t part_count = 6;
+  const auto parts = names_in_path(record_text_of(object).substr(0, max_bytes));
+  if (parts.size() != part_count || parts[2] != digest) return std::nullopt;
+  std::uint32_t seconds = 0;
+  std::from_chars(parts[0].data(), parts[0].data() + parts[0].size(), seconds);
+  return ChangeRecord{.time = std::chrono::sys_seconds(std::chrono::seconds(seconds)),
+                      .before = std::string(parts[1]),
+                      .after = digest,
+                      .neighbour = std::string(parts[3]),
+                      .is_undo = parts[4] == "undo",
+                      .shortens_nothing = parts[5] == "keeps"};
+}
+
+std::string digest_of_neighbour(const Neighbour* neighbour) {
+  const bool is_read = neighbour != nullptr &&
+                       (neighbour->stored.object().present() || neighbour->stored.is_absent());
+  return is_read ? digest_of_files(neighbour->stored.object()) : std::string(unread_neighbour);
+}
+
+}  // namespace
+
+// Helm trims the end of a manifest, so a file and its preflight copy may differ in their last line
+// breaks.
+std::string digest_of_files(const kube::Object& object) {
+  constexpr std::size_t digits = 32;
+  std::map<std::string_view, std::string_view> files;
+  for (const kube::StringMap& data : {object.data(), object.binary_data()})
+    for (const auto& [key, value] : data.entries()) files.emplace(key, value.string_or_empty());
+  std::string all;
+  const auto add = [&all](std::string_view part) {
+    all.append(std::to_string(part.size())).append(":").append(part);
+  };
+  add(object.labels().find(kube::version_label).value_or(""));
+  for (const auto& [key, text] : files) {
+    add(key);
+    add(text.substr(0, text.find_last_not_of(" \n") + 1));
+  }
+  return crypto::sha256_hex(all).substr(0, digits);
+}
+
+ChangeHistory::ChangeHistory(const Review& review) : review_(review) {
+  const kube::AdmissionRequest& request = review.request;
+  if (!request.old_object.present()) return;
+  neighbour_ = digest_of_neighbour(review.neighbour);
+  record_ = {.time = review.now.value(),
+             .before = digest_of_files(request.old_object),
+             .after = digest_of_files(request.object),
+             .neighbour = neighbour_};
+  const auto last = record_of(request.old_object, record_.before);
+  if (!last || last->is_undo || last->before != record_.after) return;
+  const auto age = record_.time - last->time;
+  record_.is_undo = age >= -max_clock_difference && age <= time_to_undo;
+  if (record_.is_undo) record_.neighbour = last->neighbour;
+}
+
+// An upgrade changes both ConfigMaps, so the neighbour may be one change further.
+bool ChangeHistory::is_neighbour_as_before() const {
+  if (neighbour_ == unread_neighbour) return false;
+  if (neighbour_ == record_.neighbour) return true;
+  const auto since = record_of(review_.neighbour->stored.object(), neighbour_);
+  if (!since || since->before != record_.neighbour) return false;
+  const bool restores_the_pair = since->is_undo && since->neighbour == record_.after;
+  return since->shortens_nothing || restores_the_pair;
+}
+
+// A patch removes nothing, so an empty record replaces one that came with a new object.
+std::optional<kube::PatchOp> ChangeHistory::patch() const {
+  const kube::Object& object = review_.request.object;
+  std::string right = changes_files() ? text_of_record(record_)
+                                      : std::string(record_text_of(review_.request.old_object));
+  if (record_text_of(object) == right) return std::nullopt;
+  std::string path = "/metadata/annotations";
+  if (!object.annotations().entries().is(kube::JsonType::object))
+    return kube::PatchOp{path, std::map<std::string, std::string>{{record_annotation, right}}};
+  kube::append_escaped_pointer(path += '/', record_annotation);
+  return kube::PatchOp{std::move(path), std::move(right)};
+}
+
+std::optional<Diagnostic> ChangeHistory::check() const {
+  const std::string_view text = record_text_of(review_.request.object);
+  if (text.empty() || text == record_text_of(review_.request.old_object)) return std::nullopt;
+  if (auto written = record_of(review_.request.object, record_.after); written && changes_files()) {
+    const bool is_recent = std::chrono::abs(written->time - record_.time) <= max_clock_difference;
+    written->time = record_.time;
+    // A record that knows no neighbour claims less.
+    if (written->neighbour == unread_neighbour) written->neighbour = record_.neighbour;
+    if (is_recent && text_of_record(*written) == text_of_record(record_)) return std::nullopt;
+  }
+  return diagnostic(
+      code::configmap_bad_record, {},
+      std::string("the annotation ") + record_annotation + " does not describe this write",
+      "remove it from the manifest if it is there, and write the ConfigMap again");
+}
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,134 @@
+// Tempo's two files as one side of an update has them, from the readings of its review.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+#include "policy/change/retention_and_storage.hpp"
+#include "policy/judge/config_map_under_rule.hpp"
+#include "policy/judge/readings.hpp"
+
+namespace tempo_admission::policy {
+
+// One of Tempo's two files, and how to read it.
+struct ObjectFile {
+  const TextRule* rule = nullptr;  // null: no rule is for it, so nothing is known of it
+  Readings* readings = nullptr;
+  const ChosenVersion* version = nullptr;
+  const ConfigMapText* text = nullptr;  // null: the object has none
+};
+
+// The first file of the rule that the object has.
+inline ObjectFile file_under(const ConfigMapUnderRule* judged, Readings& readings,
+                             ChosenVersion ConfigMapUnderRule::* version) {
+  if (judged == nullptr) return {};
+  ObjectFile file{&judged->rule, &readings, &(judged->*version)};
+  for (const std::string& key : judged->rule.keys) {
+    const auto& forms = readings.texts(key);
+    if (forms.empty()) continue;
+    file.text = &forms.front();
+    break;
+  }
+  return file;
+}
+
+// Tempo's files before or after the update.
+class ObjectFiles {
+ public:
+  ObjectFiles(ObjectFile config, ObjectFile tenants) : config_(config), tenants_(tenants) {}
+
+  // The same with a file of another object.
+  [[nodiscard]] ObjectFiles beside(const ObjectFile& other) const {
+    return other.rule->format == TextFormat::config ? ObjectFiles(other, tenants_)
+                                                    : ObjectFiles(config_, other);
+  }
+
+  [[nodiscard]] bool has_config() const { return config_.text != nullptr; }
+
+  [[nodiscard]] bool is_same(const ObjectFiles& other) const {
+    const auto are_same = [](const ConfigMapText* a, const ConfigMapText* b) {
+      return a == nullptr || b == nullptr ? a == b : a->is_same(*b);
+    };
+    return are_same(config_.text, other.config_.text) &&
+           are_same(tenants_.text, other.tenants_.text) && chosen().is_same_release(other.chosen());
+  }
+
+  [[nodiscard]] bool is_unreadable() const {
+    return (has_config() && config() == nullptr) || !is_readable(tenants());
+  }
+
+  [[nodiscard]] bool is_refused() const {
+    return tenants().tempo_accepts == false || (has_config() && is_config_refused());
+  }
+
+  [[nodiscard]] std::uint64_t instructions(const Model& model) const {
+    std::uint64_t sum = has_config() ? for_effective_config : 0;
+    const std::uint64_t for_weighing = cost_of(model.suppressions);
+    for (const tempo::Tenant& tenant : tenants().tenants)
+      sum += for_kept_tenant + for_weighing +
+             (tenant.fields.size() + tenant.placeholders.size()) * for_kept_field;
+    return sum;
+  }
+
+  [[nodiscard]] RetentionAndStorage state() const {
+    tempo::ConfigSources files{.version = chosen().version,
+                               .why_no_layers = has_config()
+                                                    ? "the stored tempo.yaml cannot be read"
+                                                    : "tempo.yaml is in another object"};
+    if (const ReadConfig* read = has_config() ? config() : nullptr) {
+      files.layers = {read->layer()};
+      files.version = read->contents.version;
+    }
+    if (tenants_.rule != nullptr && is_readable(tenants())) {
+      files.overrides = &tenants();
+      files.overrides_name = key_of(TextFormat::overrides);
+    }
+    return retention_and_storage(std::move(files), unknown_setup);
+  }
+
+  [[nodiscard]] std::string_view key_of(TextFormat format) const {
+    const ObjectFile& file = format == TextFormat::config ? config_ : tenants_;
+    return file.text != nullptr ? file.text->key : file.rule->keys.front();
+  }
+
+ private:
+  // Upper bounds of the instructions to read and compare the retention of one tenant, to look at
+  // each of its fields, and to read tempo.yaml. A tenant that loses nothing takes about 900.
+  static constexpr std::uint64_t for_kept_tenant = 6000;
+  static constexpr std::uint64_t for_kept_field = 100;
+  static constexpr std::uint64_t for_effective_config = 2'000'000;
+
+  [[nodiscard]] const ChosenVersion& chosen() const {
+    return *(config_.rule != nullptr ? config_ : tenants_).version;
+  }
+
+  [[nodiscard]] bool is_config_refused() const {
+    return accepted_by_tempo(config_.readings->config(*config_.text, *config_.version)) == false;
+  }
+
+  // Null if nothing of it can be read.
+  [[nodiscard]] const ReadConfig* config() const {
+    if (config_.text->fault) return nullptr;
+    Readings& readings = *config_.readings;
+    const ReadConfig& read = readings.config_contents(*config_.text, *config_.version);
+    const bool is_empty = read.as_tenant.fields.empty() && read.as_tenant.placeholders.empty();
+    return readings.effort().is_spent() || (is_empty && is_config_refused()) ? nullptr : &read;
+  }
+
+  // Without the file, there are none.
+  [[nodiscard]] const tempo::OverridesJudgement& tenants() const {
+    static const auto none = [] {
+      tempo::OverridesJudgement empty;
+      empty.tempo_accepts = true;
+      return empty;
+    }();
+    if (tenants_.text == nullptr) return none;
+    return tenants_.readings->overrides(*tenants_.text, *tenants_.rule, *tenants_.version);
+  }
+
+  ObjectFile config_;
+  ObjectFile tenants_;
+};
+
+}  // namespace tempo_admission::policy
