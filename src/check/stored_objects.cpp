@@ -34,12 +34,14 @@
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/assumptions.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/workload_change.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -326,18 +328,40 @@ void StoredObjects::note_missing(const Gap& gap, Namespace& objects) {
   const NotJudgedObject at = unseen_file(gap);
   const auto source = gap.source.substr(0, gap.source.rfind('/'));  // "ConfigMap/NAME"
   const bool exists = objects.contains(at.namespace_name + '/' + lower_case(source));
+  const auto why = source + (exists ? " has no key " + in_quotes(at.key) : " does not exist");
+  note_for_workload(gap.place,
+                    diagnostic(code::scan_missing_file, {}, why + ": new pods need " + gap.path,
+                               "create the file, or correct its path"),
+                    objects);
+}
+
+void StoredObjects::note_for_workload(const Place& place, Diagnostic what, Namespace& objects) {
+  const NotJudgedObject at = unseen_file({place, {}});
   auto& results = stored_.report.results;
   if (stored_.references.emplace(at.file, objects[at.file].reference).second) {
     CheckResult& workload = results.emplace_back();
     std::tie(workload.file, workload.kind, workload.namespace_name, workload.name) =
         std::tie(at.file, objects[at.file].kind->kind, at.namespace_name, at.name);
   }
-  const auto why = source + (exists ? " has no key " + in_quotes(at.key) : " does not exist");
-  auto what = diagnostic(code::scan_missing_file, {}, why + ": new pods need " + gap.path,
-                         "create the file, or correct its path");
   policy::FindingCollector(policy_.model(), options_.now)
       .add({{"scan", policy::Mode::audit, {}, std::move(what)}},
            *std::ranges::find(results, at.file, &CheckResult::file));
+}
+
+// A refused upgrade to Tempo 3 can leave the old compactor beside the new tempo.yaml.
+void StoredObjects::note_unread_retention(const discovery::Installation& one, Namespace& objects) {
+  if (options_.tempo.upgraded_from || one.config.find("backend_worker") == std::string::npos)
+    return;
+  policy::Setup setup{.texts = {{.bytes = one.config}}, .image_tag = one.tempo_version};
+  if (!one.overrides.empty()) setup.texts.push_back({policy::TextFormat::overrides, one.overrides});
+  setup.version = policy::config_versions(policy_, setup, options_.tempo).front();
+  if (setup.version->version >= tempo::Version::v3_0) return;
+  for (const discovery::WorkloadContainer& reader : one.readers) {
+    if (reader.process.replicas == 0) continue;
+    setup.containers = {reader.process};
+    if (auto what = check_unread_retention(policy_, setup, code::scan_unread_retention))
+      note_for_workload(reader.place, *std::move(what), objects);
+  }
 }
 
 void StoredObjects::judge_namespace(Namespace objects) {
@@ -349,6 +373,7 @@ void StoredObjects::judge_namespace(Namespace objects) {
   for (const discovery::Installation& one : survey.installations) {
     if (one.release) continue;
     installations.push_back(&one);
+    note_unread_retention(one, objects);
     exposed_services_.push_back(with_stored_files(one.exposed));
     if (options_.wants_parts) stored_.parts.push_back({one});
     stored_.report.installations.push_back({{file_of_text(one.place.file), one.place.line},

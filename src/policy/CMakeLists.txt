@@ -24,6 +24,7 @@ add_room(policy
     rollouts.cpp
     stored_declaration.cpp
     unknown_values.cpp
+    workload_change.cpp
     answer/denial.cpp
     tenants/field_limits.cpp
     load/findings.cpp

@@ -13,6 +13,7 @@
 #include "policy/change/losses.hpp"
 #include "policy/judge/readings.hpp"
 #include "policy/model/model.hpp"
+#include "policy/parsed_setup.hpp"
 #include "tempo_admission/policy/multitenancy.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
@@ -26,96 +27,6 @@
 
 namespace tempo_admission::policy {
 namespace {
-
-// The texts of a setup, as its Tempo reads them. Variables count as expanded, because somebody will
-// replace them. Borrows the setup.
-class ParsedSetup {
- public:
-  // A running Tempo may be older than its image says now, if that one refuses the files.
-  enum class Is : bool { running, planned };
-
-  ParsedSetup(const Model& model, const Setup& setup, Is is) : setup_(setup) {
-    const ChosenVersion& chosen = setup.version.value();
-    process_ = lenient_process(chosen, model);
-    version_ = chosen.version;
-    others_ = chosen.others;
-    for (const Text* text : config_texts()) read_config(*text, is);
-    const auto& texts = setup.texts;
-    const auto tenants = std::ranges::find(texts, TextFormat::overrides, &Text::format);
-    if (tenants != texts.end())
-      tenants_ = tempo::judge_overrides_of_any(tenants->bytes, {process_}, others_);
-  }
-
-  [[nodiscard]] bool is_unreadable() const {
-    return has_unreadable_config_ || (tenants_ && !is_readable(*tenants_));
-  }
-
-  [[nodiscard]] bool is_refused() const {
-    return has_refused_config_ || (tenants_ && tenants_->tempo_accepts == false);
-  }
-
-  [[nodiscard]] bool is_broken() const { return is_unreadable() || is_refused(); }
-
-  [[nodiscard]] RetentionAndStorage state() const {
-    tempo::ConfigSources files{.version = version_, .layers = layers_};
-    if (tenants_ && is_readable(*tenants_)) files.overrides = &*tenants_;
-    if (has_unreadable_config_) files.why_no_layers = "the earlier tempo.yaml cannot be read";
-    return retention_and_storage(std::move(files), setup_);
-  }
-
- private:
-  // The newest of the whole alternatives that this Tempo loads, else the newest; or else all parts.
-  [[nodiscard]] std::vector<const Text*> config_texts() const {
-    std::vector<const Text*> whole;
-    std::vector<const Text*> parts;
-    for (const Text& text : setup_.texts)
-      if (text.format == TextFormat::config) (text.is_whole ? whole : parts).push_back(&text);
-    if (whole.size() < 2) return whole.empty() ? parts : whole;
-    const auto loaded = std::find_if(whole.rbegin(), whole.rend(), [&](const Text* text) {
-      // Tempo 2.8 to 2.10 also load what a chart writes for Tempo 3, which has no compactor.
-      if (version_ < tempo::Version::v3_0 && text->made_for >= tempo::Version::v3_0) return false;
-      return !refuses(*text, others_);
-    });
-    return {loaded == whole.rend() ? whole.back() : *loaded};
-  }
-
-  // Nobody reads the findings here, and wording them is most of the work.
-  [[nodiscard]] bool refuses(const Text& text, const std::vector<tempo::Version>& others) const {
-    tempo::ConfigSettings settings{process_};
-    settings.max_diagnostics = 0;
-    return tempo::judge_config_of_any(text.bytes, settings, others).tempo_accepts == false;
-  }
-
-  void read_config(const Text& text, Is is) {
-    const tempo::ConfigSettings settings{process_};
-    std::vector<tempo::Version> others = others_;
-    bool is_refused = refuses(text, others);
-    if (is_refused && is == Is::running) {
-      others.assign(tempo::known_versions.begin(), tempo::known_versions.end());
-      std::erase_if(others, [&](tempo::Version one) { return one >= minor_of(settings.version); });
-      is_refused = refuses(text, others);
-    }
-    has_refused_config_ |= is_refused;
-    const tempo::ConfigContents& contents =
-        contents_.emplace_back(tempo::config_contents(text.bytes, settings, others));
-    if (is_refused && contents.fields.empty() && contents.placeholders.empty()) {
-      has_unreadable_config_ = true;
-      return;
-    }
-    version_ = contents.version;
-    layers_.push_back(layer_of(contents, &text));
-  }
-
-  const Setup& setup_;
-  tempo::TempoProcess process_;
-  std::vector<tempo::Version> others_;  // that may run as well
-  tempo::Version version_;              // that fits tempo.yaml best
-  std::deque<tempo::ConfigContents> contents_;
-  std::vector<tempo::ConfigLayer> layers_;
-  std::optional<tempo::OverridesJudgement> tenants_;
-  bool has_refused_config_ = false;
-  bool has_unreadable_config_ = false;
-};
 
 // A claim of the same name in another namespace is another volume.
 void leave_claims_behind(RetentionAndStorage& state) {

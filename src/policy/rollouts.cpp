@@ -49,6 +49,16 @@ std::optional<RuleHit> rollout_rule_for(const Policy& policy, const Question& qu
   return std::nullopt;
 }
 
+bool has_strict_updates(const Policy& policy) {
+  return policy.model().has_strict_updates;
+}
+
+bool checks_secrets(const Policy& policy) {
+  return std::ranges::any_of(policy.model().texts, [](const TextRule& rule) {
+    return rule.wants_secrets && rule.mode != Mode::off;
+  });
+}
+
 Budget budget_of(const Policy& policy) {
   return {.limits = policy.model().text_limits, .steps = policy.model().text_steps};
 }

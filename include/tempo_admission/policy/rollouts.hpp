@@ -41,6 +41,10 @@ inline constexpr auto rollout_kinds = std::to_array<RolloutKind>({
 // The verdict and the answer for findings that the policy has weighed already.
 [[nodiscard]] Decision concluded(const Policy& policy, const Question& question, Decision found);
 
+[[nodiscard]] bool has_strict_updates(const Policy& policy);
+// Whether some rule checks a tempo.yaml in a Secret.
+[[nodiscard]] bool checks_secrets(const Policy& policy);
+
 // What the files of one review may cost.
 struct Budget {
   yaml::Limits limits;

@@ -32,6 +32,7 @@ using discovery::Content;
 using discovery::Installation;
 
 constexpr std::string_view config_map_prefix = "ConfigMap/";
+constexpr std::string_view secret_prefix = "Secret/";
 constexpr const char* too_costly = "it is too large or too complex for the webhook";
 
 // "a" of "ConfigMap/a" and of "ConfigMap/a/KEY"; empty for other sources.
@@ -103,9 +104,27 @@ void add_gaps(const Installation& installation, const std::map<std::string, std:
     const std::string name = config_map_in(gap.source);
     if (const auto why = unread.find(name); why != unread.end())
       verdict.unread.insert(*why);
+    else if (gap.source.starts_with(secret_prefix))
+      verdict.secrets.insert(
+          gap.source.substr(secret_prefix.size(), gap.source.rfind('/') - secret_prefix.size()));
     else if (is_missing(installation, gap))
       verdict.stop_tempo.insert({name, {}, 0, code::scan_missing_file.code});
   }
+}
+
+std::vector<policy::Setup> setups_of_containers(const policy::Policy& policy,
+                                                const CheckOptions& options,
+                                                std::vector<ResolvedInstallation> parts) {
+  std::erase_if(parts, [](const auto& part) { return part.installation.readers.empty(); });
+  // Containers are known even if none of their files is.
+  for (const Installation* one : options.installations) parts.push_back({*one});
+  std::vector<policy::Setup> setups;
+  for (ResolvedInstallation& one : join_parts(policy, options.tempo, std::move(parts)).tempos) {
+    if (one.setup.image_tag.empty()) one.setup.image_tag = one.installation.tempo_version;
+    if (!one.setup.containers.empty())
+      setups.push_back(setup_with_version(policy, options.tempo, one));
+  }
+  return setups;
 }
 
 }  // namespace
@@ -147,9 +166,14 @@ MountedVerdict judge_mounted_files(const Rollout& rollout, const Workload& workl
   options.installations = borrowed;
   options.tempo.is_stored = true;
   steps /= 2 * std::max<std::uint64_t>(manifests.size() - 1, 1);
-  const CheckRun run =
+  options.wants_parts = true;
+  CheckRun run =
       check_all(policy::with_steps(rollout.policy, steps), options, texts_of(std::move(manifests)));
   for (const CheckResult& result : run.report.results) add_findings(result, installations, verdict);
+  for (const auto& [name, why] : verdict.unread)
+    if (policy::FetchedObject(rollout.question.fetched, name).is_absent())
+      verdict.absent.insert(name);
+  verdict.setups = setups_of_containers(rollout.policy, options, std::move(run.parts));
   return verdict;
 }
 

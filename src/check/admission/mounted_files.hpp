@@ -1,4 +1,4 @@
-// What the engine says about a workload together with the ConfigMaps that it mounts. No result
+// What the engine says about a workload together with the ConfigMaps that it mounts. No finding
 // holds a key or a value of theirs, so a caller cannot quote one by mistake.
 #pragma once
 
@@ -12,6 +12,7 @@
 
 #include "check/admission/rollout.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/policy/setup.hpp"
 
 namespace tempo_admission::check {
 
@@ -37,6 +38,14 @@ struct MountedVerdict {
   std::set<MountedFinding> others = {};
   // Why a ConfigMap with one of Tempo's files was not read, by its name.
   std::map<std::string, std::string> unread = {};
+  std::set<std::string> absent = {};   // those of them that do not exist
+  std::set<std::string> secrets = {};  // the names of those that hold one of Tempo's files
+  // For the rule about losses, which knows what it must not quote: one for each Tempo of the pod.
+  std::vector<policy::Setup> setups = {};
+
+  [[nodiscard]] bool loads_all_files() const {
+    return stop_tempo.empty() && unread.empty() && secrets.empty();
+  }
 };
 
 // Takes at most half of the review's budget, so that the stored workload can be judged too.

@@ -44,8 +44,12 @@ policy::Finding Rollout::finding(std::string_view field, Diagnostic what) const 
 
 void Rollout::add(std::string_view field, Diagnostic what, const policy::Handling& handling) {
   if (handling.only_warns) lower_to_warning(what);
+  add(finding(field, std::move(what)), handling);
+}
+
+void Rollout::add(policy::Finding found, const policy::Handling& handling) {
   policy::FindingCollector(policy.model(), question.now, request.namespace_name)
-      .add(finding(field, std::move(what)), decision, handling);
+      .add(std::move(found), decision, handling);
 }
 
 void Rollout::add_too_large(std::string_view field) {

@@ -32,6 +32,7 @@ struct Rollout {
   [[nodiscard]] policy::Finding finding(std::string_view field, Diagnostic what) const;
   // Adds such a finding with the policy's severity, unless it is suppressed.
   void add(std::string_view field, Diagnostic what, const policy::Handling& handling = {});
+  void add(policy::Finding found, const policy::Handling& handling);
   // Says that the object is not judged, because it is larger than any real one.
   void add_too_large(std::string_view field);
 };

@@ -13,6 +13,7 @@
 #include "check/admission/manifest.hpp"
 #include "check/admission/mounted_files.hpp"
 #include "check/admission/rollout.hpp"
+#include "check/admission/workload_losses.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -24,6 +25,7 @@
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 #include "tempo_admission/tempo/settings.hpp"
@@ -34,7 +36,6 @@ namespace {
 
 using discovery::Container;
 
-constexpr std::string_view pod_field = "spec.template";
 constexpr std::size_t max_pod_values = 4000;
 constexpr std::size_t max_pod_bytes = 64U << 10;
 constexpr std::uint64_t max_pod_steps = 400'000;
@@ -139,19 +140,24 @@ void check_label(Rollout& rollout, const Workload& before, const Workload& after
                          "check its files with: " + scan_for(rollout, after)));
 }
 
-void check_flags(Rollout& rollout, const Container& container) {
-  const auto release = tempo::parse_version(container.reader.tag);
-  if (!release || release->fit != tempo::ParsedVersion::Fit::known) return;
-  tempo::ConfigSettings settings;
-  settings.version = release->version;
-  settings.later = release->later;
-  settings.containers = {container.reader.process};
-  tempo::FileResult result = tempo::judge_flags(settings);
-  for (Diagnostic& what : result.diagnostics) {
-    what.path.clear();
-    lower_to_warning(what);
-    rollout.add(pod_field, std::move(what));
+// They quote only the request.
+Diagnostics unknown_flags_in(const Workload& workload) {
+  Diagnostics found;
+  for (const Container& container : workload.containers) {
+    const auto release = tempo::parse_version(container.reader.tag);
+    if (!release || release->fit != tempo::ParsedVersion::Fit::known) continue;
+    tempo::ConfigSettings settings;
+    settings.version = release->version;
+    settings.later = release->later;
+    settings.containers = {container.reader.process};
+    tempo::FileResult result = tempo::judge_flags(settings);
+    for (Diagnostic& what : result.diagnostics) {
+      what.path.clear();
+      lower_to_warning(what);
+      found.push_back(std::move(what));
+    }
   }
+  return found;
 }
 
 // A scan knows the stored workload, so it shows only what another release makes of the same flags.
@@ -215,27 +221,65 @@ void add_new_warnings(Rollout& rollout, const MountedVerdict& stored, const Moun
   }
 }
 
-void check_mounted_files(Rollout& rollout, const Change& change) {
-  const Workload& after = *change.after;
-  const MountedVerdict verdict = judge_mounted_files(rollout, after);
-  const auto add = [&](Diagnostic what, bool may_deny) {
-    rollout.add(pod_field, std::move(what), {.only_warns = !may_deny});
-  };
-  for (const auto& [name, why] : verdict.unread)
-    add(diagnostic(code::configmap_not_read, {},
-                   "ConfigMap " + in_quotes(name) + " was not checked, because " + why),
-        false);
-  if (verdict.stop_tempo.empty() && verdict.others.empty()) return;
-  const MountedVerdict stored = judge_mounted_files(rollout, change.before);
-  const std::string command = command_for(rollout, change.before, after);
+// A missing ConfigMap may be the next object to be applied, but it may also have been refused.
+void add_unread_files(Rollout& rollout, const MountedVerdict& stored,
+                      const MountedVerdict& verdict) {
+  const bool is_strict = policy::has_strict_updates(rollout.policy);
+  const bool protects_pods = is_strict && !rollout.request.dry_run && !stored.setups.empty() &&
+                             stored.stop_tempo.empty() && stored.absent.empty();
+  for (const auto& [name, why] : verdict.unread) {
+    const std::string subject = "ConfigMap " + in_quotes(name);
+    if (protects_pods && verdict.absent.contains(name))
+      rollout.add(
+          pod_field,
+          diagnostic(code::manifest_would_not_start, {},
+                     "Tempo would not start, because " + subject + " does not exist",
+                     "store the ConfigMap first; if it was refused, that refusal has the cause"));
+    else
+      rollout.add(
+          pod_field,
+          diagnostic(code::configmap_not_read, {}, subject + " was not checked, because " + why),
+          {.only_warns = true});
+  }
+  if (!is_strict || policy::checks_secrets(rollout.policy)) return;
+  for (const std::string& name : verdict.secrets)
+    rollout.add(pod_field,
+                diagnostic(code::configmap_not_read, {},
+                           "Tempo's file in the Secret " + in_quotes(name) + " is not checked",
+                           "set secrets: true in the policy's rule 'config'"),
+                {.only_warns = true});
+}
+
+Diagnostic would_not_start(const MountedFinding& reason, const Workload& after,
+                           const std::string& command) {
   const std::string tempo = tag_of(after).empty() ? "Tempo" : "Tempo " + tag_of(after);
+  const Diagnostics flags =
+      reason.code == code::manifest_unknown_flag.code ? unknown_flags_in(after) : Diagnostics();
+  if (!flags.empty())
+    return diagnostic(code::manifest_would_not_start, {},
+                      tempo + " would not start because of " + std::string(reason.code) + ": " +
+                          flags.front().message,
+                      flags.front().hint);
+  return diagnostic(code::manifest_would_not_start, {},
+                    tempo + " would not start with " + place_of(reason) + " because of " +
+                        std::string(reason.code),
+                    "store a file that it loads first; for the cause, " + command);
+}
+
+// Returns whether all files of the new workload were read, and load.
+bool check_mounted_files(Rollout& rollout, const Change& change) {
+  const Workload& after = *change.after;
+  MountedVerdict verdict = judge_mounted_files(rollout, after);
+  MountedVerdict stored = judge_mounted_files(rollout, change.before);
+  add_unread_files(rollout, stored, verdict);
+  const std::string command = command_for(rollout, change.before, after);
+  const bool is_certain = verdict.unread.empty() || policy::has_strict_updates(rollout.policy);
   for (const MountedFinding& reason : first_reasons(verdict.stop_tempo))
-    add(diagnostic(code::manifest_would_not_start, {},
-                   tempo + " would not start with " + place_of(reason) + " because of " +
-                       std::string(reason.code),
-                   command),
-        verdict.unread.empty() && may_refuse(rollout, change, stored));
+    rollout.add(pod_field, would_not_start(reason, after, command),
+                {.only_warns = !is_certain || !may_refuse(rollout, change, stored)});
+  check_losses(rollout, std::move(stored.setups), std::move(verdict.setups), after);
   add_new_warnings(rollout, stored, verdict, command);
+  return verdict.loads_all_files();
 }
 
 }  // namespace
@@ -252,9 +296,20 @@ void judge_workload(Rollout& rollout) {
   const auto change = change_in(rollout);
   if (!change) return;
   if (!change->after) return rollout.add_too_large(pod_field);
-  if (rollout.question.fetched.is_allowed) check_mounted_files(rollout, *change);
-  check_label(rollout, change->before, *change->after);
-  for (const Container& container : change->after->containers) check_flags(rollout, container);
+  const Workload& after = *change->after;
+  bool loads_all_files = false;
+  if (rollout.question.fetched.is_allowed)
+    loads_all_files = check_mounted_files(rollout, *change);
+  else
+    check_losses(rollout, setups_without_files(rollout, change->before),
+                 setups_without_files(rollout, after), after);
+  // A dry run is checked against the files that are about to be replaced, so one warning is enough.
+  auto& findings = rollout.decision.findings;
+  const bool is_brief =
+      rollout.request.dry_run && policy::has_strict_updates(rollout.policy) && !findings.empty();
+  if (is_brief) findings.resize(1);
+  if (!loads_all_files && !is_brief) check_label(rollout, change->before, after);
+  for (Diagnostic& what : unknown_flags_in(after)) rollout.add(pod_field, std::move(what));
 }
 
 }  // namespace tempo_admission::check

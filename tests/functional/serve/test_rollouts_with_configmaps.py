@@ -137,7 +137,7 @@ def test_a_missing_configmap_lets_the_request_pass_with_a_warning(cluster, name)
 def test_files_that_this_tempo_does_not_read_do_not_count(cluster):
     cluster.store(config=STORAGE, tenants="overrides: [")
     assert cluster.is_quiet(workload(mounts={"conf": "lake-config", "runtime": "lake-runtime", "ca": "absent"}))
-    cluster.api.stored["lake-config"] = {"tempo.yaml": TYPO, "own.yaml": STORAGE}
+    cluster.api.stored["lake-config"] = {"tempo.yaml": STORAGE + "hush_key: 1\n", "own.yaml": STORAGE}
     assert cluster.is_quiet(changed(OLD, lambda o: pod_of(o)["containers"][0].update(args=["-config.file=/conf/own.yaml"])))
 
 

@@ -1,0 +1,127 @@
+#include "tempo_admission/policy/workload_change.hpp"
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+#include "policy/change/loss_causes.hpp"
+#include "policy/change/losses.hpp"
+#include "policy/parsed_setup.hpp"
+#include "tempo_admission/base/duration_text.hpp"
+#include "tempo_admission/crypto/digest.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+constexpr tempo::Modules deleting_modules =
+    tempo::module::compactor | tempo::module::backend_worker;
+
+// The state that the file's author meant. A pod that started on an earlier file may still have it.
+RetentionAndStorage as_meant(RetentionAndStorage state) {
+  if (state.of_idle_module && state.of_process.origin == Setting::Origin::builtin)
+    state.of_process = *state.of_idle_module;
+  return state;
+}
+
+// The retention that a deleting process applies, beside the one that is written for it.
+class UnreadRetention {
+ public:
+  explicit UnreadRetention(const ParsedSetup& files)
+      : applied_(files.state()),
+        meant_(as_meant(applied_)),
+        deletes_(files.runs(deleting_modules) && !files.is_broken()) {}
+
+  // It borrows from this; nullopt if no tenant loses by it.
+  [[nodiscard]] std::optional<LossCause> cause() const {
+    if (!deletes_) return std::nullopt;
+    const std::vector<LossCause> causes = loss_causes_between(meant_, applied_);
+    if (causes.empty()) return std::nullopt;
+    return LossCause{.before = &meant_.of_process,
+                     .after = &applied_.of_process,
+                     .missing = causes.front().missing,
+                     .is_unverifiable = true,
+                     .hidden = {.before = true}};
+  }
+
+  [[nodiscard]] std::string message() const {
+    const bool is_compactor = applied_.of_process.field.starts_with("compactor.");
+    const auto days =
+        std::chrono::floor<std::chrono::days>(std::chrono::nanoseconds(applied_.of_process.number));
+    return std::string("a 2.x ") + (is_compactor ? "compactor" : "backend worker") + " keeps " +
+           std::to_string(days.count()) +
+           " days on this tempo.yaml, which sets only the retention of " +
+           (is_compactor ? "backend_worker" : "compactor");
+  }
+
+ private:
+  RetentionAndStorage applied_;
+  RetentionAndStorage meant_;
+  bool deletes_;
+};
+
+bool has_effect_in(const ParsedSetup& workload, const LossCause& cause) {
+  if (cause.is_about_retention()) return workload.runs(deleting_modules);
+  return cause.kind == LossCause::Kind::multitenancy || workload.runs(tempo::module::store);
+}
+
+// Only flags and volumes are in the request.
+void mark_fetched_parts(LossCause& cause) {
+  if (cause.kind == LossCause::Kind::volume) return;
+  const bool is_old_flag = cause.before->origin == Setting::Origin::flag;
+  const bool is_new_flag = cause.after->origin == Setting::Origin::flag;
+  cause.hidden = {.before = !is_old_flag, .after = !is_new_flag, .tenant = !cause.tenant.empty()};
+  cause.is_unverifiable |= is_old_flag && is_new_flag;
+}
+
+std::vector<Loss> losses_by_update(const Model& model, const ChangeContext& context,
+                                   const ParsedSetup& before, const ParsedSetup& after) {
+  if (after.is_unreadable()) return {};
+  const RetentionAndStorage old_state = as_meant(before.state());
+  const RetentionAndStorage new_state = as_meant(after.state());
+  std::vector<LossCause> causes = loss_causes_between(old_state, new_state);
+  std::erase_if(causes, [&](const LossCause& cause) { return !has_effect_in(after, cause); });
+  for (LossCause& cause : causes) mark_fetched_parts(cause);
+  return losses_of(model, context, std::move(causes));
+}
+
+}  // namespace
+
+std::vector<Loss> losses_of_workload(const Policy& policy, const Question& question,
+                                     const WorkloadChange& change, Effort& effort) {
+  const Model& model = policy.model();
+  if (model.loss_mode == Mode::off) return {};
+  const ChangeContext context{.namespace_name = question.request.namespace_name,
+                              .writer = {},
+                              .now = question.now,
+                              .digest_of_write = crypto::sha256_hex(change.pod)};
+  const ParsedSetup after(model, change.after, ParsedSetup::Is::running, &effort);
+  std::vector<Loss> losses;
+  if (change.before != nullptr)
+    losses = losses_by_update(model, context,
+                              {model, *change.before, ParsedSetup::Is::running, &effort}, after);
+  if (effort.is_spent()) {
+    const Setting unread{.missing = "the files are too large to compare"};
+    return losses_of(model, context, {unknown_cause(LossCause::Kind::unseen_blocks, unread)});
+  }
+  const UnreadRetention unread(after);
+  if (const auto cause = unread.cause();
+      cause && change.after.version->version < tempo::Version::v3_0) {
+    Finding& finding = losses.emplace_back(losses_of(model, context, {*cause}).front()).finding;
+    finding.what.message = unread.message() + "; older traces are deleted";
+    finding.what.hint = "store the tempo.yaml for this version of Tempo first";
+    if (!finding.confirmation.empty()) finding.what.hint += or_confirm + finding.confirmation;
+  }
+  return losses;
+}
+
+std::optional<Diagnostic> check_unread_retention(const Policy& policy, const Setup& setup,
+                                                 const FindingInfo& info, Effort* effort) {
+  const ParsedSetup files(policy.model(), setup, ParsedSetup::Is::planned, effort);
+  const UnreadRetention unread(files);
+  if (!unread.cause()) return std::nullopt;
+  return diagnostic(info, {}, unread.message(),
+                    "roll back or finish the upgrade, or scale that workload to 0");
+}
+
+}  // namespace tempo_admission::policy
