@@ -52,6 +52,10 @@ void answer(const Policy& policy, const Question& question, Decision& decision) 
     decision.denial = denial_of(decision, request);
     decision.warnings = caller_warnings(
         decision.findings, request.name.empty() ? request.object.generate_name() : request.name);
+    if (policy.model().has_strict_updates && !request.is_core("Service")) {
+      const auto reasons = denial_as_warnings(decision.findings, request.name);
+      decision.warnings.insert(decision.warnings.begin(), reasons.begin(), reasons.end());
+    }
   }
   decision.audit_annotations = audit_annotations(decision, policy, question.phase, request);
 }

@@ -43,7 +43,10 @@ std::optional<CheckRun> check_resource(const Rollout& rollout, const policy::Pol
   if (!manifest) return std::nullopt;
   CheckOptions options = rollout.options();
   options.wants_parts = true;
-  return check_all(policy, options, texts_of({{"resource", *std::move(manifest)}}));
+  CheckRun run = check_all(policy, options, texts_of({{"resource", *std::move(manifest)}}));
+  for (ResolvedInstallation& part : run.parts)
+    part.installation.resource_kind = rollout.request.kind.kind;
+  return run;
 }
 
 CheckReport changes_between(const Rollout& rollout, const policy::Policy& policy, CheckRun before,

@@ -37,4 +37,9 @@ namespace tempo_admission::policy {
     const Decision& decision, const Policy& policy, kube::Phase phase,
     const kube::AdmissionRequest& request);
 
+// The first reason of a denial, and its confirmation. Of several refusals Helm may print only the
+// last, but it prints every warning.
+[[nodiscard]] std::vector<std::string> denial_as_warnings(const std::vector<Finding>& findings,
+                                                          std::string_view object_name);
+
 }  // namespace tempo_admission::policy

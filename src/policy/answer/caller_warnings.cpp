@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "policy/answer/finding_text.hpp"
+#include "policy/change/losses.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/status.hpp"
@@ -136,6 +137,22 @@ Rank rank_of(const Diagnostic& what) {
 }
 
 }  // namespace
+
+std::vector<std::string> denial_as_warnings(const std::vector<Finding>& findings,
+                                            std::string_view object_name) {
+  const auto first = std::ranges::find_if(findings, denies);
+  if (first == findings.end()) return {};
+  Finding refusal = *first;
+  refusal.what.message.insert(0, "refused: ");
+  refusal.what.hint.resize(std::min(refusal.what.hint.find(or_confirm), refusal.what.hint.size()));
+  std::vector<std::string> warnings{warning_text(refusal, object_name)};
+  const std::string way_on =
+      "to confirm it, add to the policy's suppressions: " + first->confirmation;
+  // An entry that is cut or cleaned would confirm nothing.
+  if (!first->confirmation.empty() && kube::clean_text(way_on, max_warning_bytes) == way_on)
+    warnings.push_back(way_on);
+  return warnings;
+}
 
 std::vector<std::string> caller_warnings(const std::vector<Finding>& findings,
                                          std::string_view object_name) {
