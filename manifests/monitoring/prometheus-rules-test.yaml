@@ -285,6 +285,21 @@ tests:
         summary: An update was allowed that deletes stored traces or puts them out of reach; undo it now unless it is intended.
         runbook: docs/alerts.md#tempoadmissiontraceslost
   - {eval_time: 75m, alertname: TempoAdmissionTracesLost, exp_alerts: []}
+- name: a ConfigMap that may not be read, and one that does not exist
+  interval: 1m
+  input_series:
+  - {series: 'tempo_admission_configmap_reads_total{namespace="tempo-admission", result="forbidden"}', values: 0x9 1x80}
+  - {series: 'tempo_admission_configmap_reads_total{namespace="tempo-admission", result="absent"}', values: 0+1x90}
+  alert_rule_test:
+  - {eval_time: 9m, alertname: TempoAdmissionReadsFail, exp_alerts: []}
+  - eval_time: 10m
+    alertname: TempoAdmissionReadsFail
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: tempo-admission, result: forbidden}
+      exp_annotations:
+        summary: A review could not read a stored ConfigMap, so a write may have passed unchecked.
+        runbook: docs/alerts.md#tempoadmissionreadsfail
+  - {eval_time: 75m, alertname: TempoAdmissionReadsFail, exp_alerts: []}
 - name: losses that were refused, and changes whose effect is not known
   interval: 1m
   input_series:

@@ -115,6 +115,12 @@ groups:
     annotations:
       summary: An update was allowed that deletes stored traces or puts them out of reach; undo it now unless it is intended.
       runbook: docs/alerts.md#tempoadmissiontraceslost
+  - alert: TempoAdmissionReadsFail
+    expr: sum by (namespace, result) (increase(tempo_admission_configmap_reads_total{result!~"read|absent"}[1h])) > 0
+    labels: {severity: warning}
+    annotations:
+      summary: A review could not read a stored ConfigMap, so a write may have passed unchecked.
+      runbook: docs/alerts.md#tempoadmissionreadsfail
   # One alert for each code. The second gauge serves where the first is dropped, or the scanner is older than these rules.
   - alert: TempoAdmissionStoredErrors
     expr: |

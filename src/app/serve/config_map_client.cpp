@@ -33,8 +33,16 @@ ConfigMapRead read_of(const client::Response& response, std::string json) {
 
 }  // namespace
 
+// The HTTP client waits a second before it repeats a request, which is too long for a review.
 ConfigMapRead ConfigMapClient::get(std::string_view namespace_name, std::string_view name,
                                    std::size_t limit_bytes, client::Deadline deadline) {
+  ConfigMapRead read = get_once(namespace_name, name, limit_bytes, deadline);
+  const bool was_dropped = read.result == ReadResult::failed && !api_;
+  return was_dropped ? get_once(namespace_name, name, limit_bytes, deadline) : read;
+}
+
+ConfigMapRead ConfigMapClient::get_once(std::string_view namespace_name, std::string_view name,
+                                        std::size_t limit_bytes, client::Deadline deadline) {
   if (!kube::is_dns_subdomain(namespace_name) || !kube::is_dns_subdomain(name))
     return {ReadResult::absent};
   if (!api_) {

@@ -29,6 +29,9 @@ class ConfigMapClient {
                                   std::size_t limit_bytes, client::Deadline deadline);
 
  private:
+  ConfigMapRead get_once(std::string_view namespace_name, std::string_view name,
+                         std::size_t limit_bytes, client::Deadline deadline);
+
   client::ClusterAccess access_;
   std::optional<client::ApiServer> api_;
 };

@@ -1,6 +1,8 @@
 #include "app/serve/registration_check.hpp"
 
+#include <map>
 #include <set>
+#include <string>
 #include <utility>
 
 #include "app/input_file.hpp"
@@ -11,6 +13,16 @@ namespace tempo_admission::app {
 namespace {
 
 constexpr std::size_t max_lines = 20;
+
+// The first missing webhook of each rule. A webhook's name starts with that of its rule.
+std::map<std::string, std::string> missing_for_rollouts(
+    const policy::Policy& policy, const RegisteredConfigurations& registered) {
+  std::map<std::string, std::string> missing;
+  for (const policy::Webhook& webhook : policy::webhooks_for(policy))
+    if (!webhook.group.empty() && !registered.names.contains(webhook.name))
+      missing.emplace(webhook.name.substr(0, webhook.name.find_first_of("-.")), webhook.name);
+  return missing;
+}
 
 }  // namespace
 
@@ -36,6 +48,11 @@ void RegistrationCheck::compare_if_changed(const policy::Policy& policy) {
   const auto unsent = policy::unsent_requests(policy, registered->webhooks);
   std::set<std::string> rules;
   for (const auto& one : unsent) rules.insert(one.rule);
+  for (const auto& [rule, webhook] : missing_for_rollouts(policy, *registered)) {
+    rules.insert(rule);
+    log_.say(LogLevel::warn, "the policy needs more than the registered webhooks send",
+             "webhook '" + webhook + "' is missing");
+  }
   metrics_.compared_with_webhooks(rules.size());
   // A rule can miss several ways of selecting; one line for each would crowd out the other rules.
   std::set<std::pair<std::string, kube::Phase>> logged;

@@ -92,16 +92,30 @@ def test_a_name_that_no_object_can_have_is_not_sent(reading, api, name):
     (status(404, b"a proxy's marker"), "failed", "request to the API server failed"),
     (status(403, {"message": "marker"}), "forbidden", "no permission"),
     (status(500, {"message": "marker"}), "failed", "request to the API server failed"),
-    (status(302, Location="/marker"), "failed", "request to the API server failed"),
     (status(200, b""), "failed", "request to the API server failed"),
     (status(200, b"{}" + b" " * ((2 << 20) - 1)), "too_large", "at most 2 MiB"),
-], ids=["absent", "not the API server", "forbidden", "error", "redirect", "empty", "too large"])
+], ids=["absent", "not the API server", "forbidden", "error", "empty", "too large"])
 def test_a_read_that_fails_is_a_warning_and_the_next_one_works(reading, api, fault, result, why):
     server = reading()
     api.faults["hill-config"] = [fault]
     answer = ask(server)
     assert_passes_unread(server, answer, result, why)
     assert "marker" not in json.dumps(answer)
+    assert not ask(server)["allowed"]
+
+
+def drop_halfway(handler):
+    handler.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\n{")
+    handler.close_connection = True
+
+
+@pytest.mark.parametrize("fault", [drop_halfway, status(302, Location="/marker")], ids=["dropped", "redirect"])
+def test_a_read_that_ends_its_connection_is_repeated_once(reading, api, fault):
+    server = reading()
+    api.faults["hill-config"] = [fault] * 3
+    answer = ask(server)
+    assert_passes_unread(server, answer, "failed", "request to the API server failed")
+    assert "marker" not in json.dumps([answer, api.last_request[0]])
     assert not ask(server)["allowed"]
 
 
