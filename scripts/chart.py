@@ -18,7 +18,7 @@ GENERATED = '    "policy.generated": {'
 def generated(program):
     """{path: text} of every generated file."""
     for_helm = {webhooks(program, "--policy", f"preset:{preset}", "--fail-closed", "--output", "helm", *STAND_INS)
-                for preset in PRESETS if preset != "recommended"}  # _webhooks.tpl closes its webhooks for tempo.yaml
+                for preset in PRESETS if preset != "recommended"}  # _webhooks.tpl adds what strictUpdates changes
     if len(for_helm) > 1:
         raise SystemExit("the presets need different webhooks, and the chart has one file for all")
     texts = {CHART / "files" / "webhooks.yaml": for_helm.pop(),

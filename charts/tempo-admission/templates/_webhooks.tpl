@@ -61,6 +61,10 @@ them into files/webhooks.yaml, with stand-ins for the Service's name and namespa
 {{- if and $policy.strictUpdates (eq $phase "validating") (hasPrefix "config" .name) }}
 {{- $_ := set . "failurePolicy" "Fail" }}
 {{- end }}
+{{- if and $policy.strictUpdates (hasPrefix "workloads" .name) }}
+{{- $changesPods := last .matchConditions }}
+{{- $_ := set $changesPods "expression" (replace "template.spec" "template" $changesPods.expression) }}
+{{- end }}
 {{- if has (trimSuffix ".tempo-admission.io" .name) $needed }}
 {{- $kept = append $kept . }}
 {{- end }}

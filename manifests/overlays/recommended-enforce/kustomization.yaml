@@ -2,11 +2,11 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
-- ../enforce
+- ../recommended-audit
 configMapGenerator:
 - name: tempo-admission-policy
   namespace: tempo-admission
   behavior: merge
   files: [policy.yaml]
 patches:
-- path: fail-closed-for-config.yaml
+- path: fail-closed.yaml

@@ -78,18 +78,26 @@ bool run_alike(const Container& a, const Container& b) {
 struct Change {
   Workload before;  // without containers for a new workload, or one that is too large
   std::optional<Workload> after;
+  bool only_restarts = false;  // Tempo runs with the same as before
 };
 
-// nullopt if Tempo runs with the same as before, or the workload does not run it.
+// nullopt if the workload does not run Tempo, or its update is of no concern. With strict updates a
+// restart is, because new pods read the tempo.yaml that is stored now.
 std::optional<Change> change_in(const Rollout& rollout) {
   const kube::Object& now = rollout.request.object;
   const kube::Object& old = rollout.request.old_object;
-  if (old.present() && are_equal(pod_of(old)["spec"], pod_of(now)["spec"])) return std::nullopt;
+  const bool checks_restarts =
+      policy::has_strict_updates(rollout.policy) && rollout.question.fetched.is_allowed;
+  const auto compared_part = [&](const kube::Object& one) {
+    return checks_restarts ? pod_of(one) : pod_of(one)["spec"];
+  };
+  if (old.present() && are_equal(compared_part(old), compared_part(now))) return std::nullopt;
   Change change{.before = read_workload(rollout, old).value_or(Workload()),
                 .after = read_workload(rollout, now)};
-  if (change.after &&
-      (change.after->containers.empty() ||
-       std::ranges::equal(change.before.containers, change.after->containers, run_alike)))
+  if (!change.after) return change;
+  change.only_restarts =
+      std::ranges::equal(change.before.containers, change.after->containers, run_alike);
+  if (change.after->containers.empty() || (change.only_restarts && !checks_restarts))
     return std::nullopt;
   return change;
 }
@@ -297,6 +305,8 @@ void judge_workload(Rollout& rollout) {
   if (!change) return;
   if (!change->after) return rollout.add_too_large(pod_field);
   const Workload& after = *change->after;
+  if (change->only_restarts)
+    return check_losses(rollout, {}, judge_mounted_files(rollout, after).setups, after);
   bool loads_all_files = false;
   if (rollout.question.fetched.is_allowed)
     loads_all_files = check_mounted_files(rollout, *change);

@@ -42,6 +42,13 @@ void add_loss(policy::Loss loss, Rollout& rollout) {
   rollout.add(std::move(finding), loss.handling);
 }
 
+// The compactor is another workload of the same release, which Helm leaves after a refusal.
+void warn_of_old_compactor(Rollout& rollout, policy::Setup files, Effort& effort) {
+  files.containers = {{.name = "compactor", .arguments = {"-target=compactor"}}};
+  if (auto what = check_unread_retention(rollout.policy, files, code::change_not_known, &effort))
+    rollout.add(pod_field, *std::move(what), {.only_warns = true});
+}
+
 }  // namespace
 
 std::vector<policy::Setup> setups_without_files(const Rollout& rollout, const Workload& workload) {
@@ -69,13 +76,13 @@ void check_losses(Rollout& rollout, std::vector<policy::Setup> before,
     for (policy::Loss& loss : losses_of_workload(rollout.policy, rollout.question, change, effort))
       add_loss(std::move(loss), rollout);
   }
-  if (before.empty() || !is_refused(rollout)) return;
-  // The compactor is another workload of the same release, which Helm leaves as it is.
-  policy::Setup& as_compactor = before.front();
-  as_compactor.containers.front().arguments.emplace_back("-target=compactor");
-  if (auto what =
-          check_unread_retention(rollout.policy, as_compactor, code::change_not_known, &effort))
-    rollout.add(pod_field, *std::move(what), {.only_warns = true});
+  if (!is_refused(rollout) || after.empty()) return;
+  if (!before.empty()) return warn_of_old_compactor(rollout, std::move(before.front()), effort);
+  // An upgrade to Tempo 3 creates workloads, and nothing here says which version ran before.
+  if (after.front().version->version < tempo::Version::v3_0) return;
+  after.front().version =
+      policy::ChosenVersion{.version = tempo::Version::v2_10, .doubt = {}, .others = {}};
+  warn_of_old_compactor(rollout, std::move(after.front()), effort);
 }
 
 }  // namespace tempo_admission::check

@@ -216,7 +216,7 @@ void add_ways_on(const CauseGroup& group, const ChangeContext& context, Finding&
     return;
   }
   if (first.rests_on_neighbour && !context.neighbour.empty())
-    hint += "; or first write that retention into the ConfigMap " + in_quotes(context.neighbour);
+    hint += "; or first roll out that retention in the ConfigMap " + in_quotes(context.neighbour);
   const bool names_value = group.is_uniform && !hides_confirmation(first);
   if (group.confirmed_by != nullptr || (!names_value && context.digest_of_write.empty())) return;
   finding.confirmation = confirmation_for(

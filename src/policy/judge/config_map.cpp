@@ -338,6 +338,7 @@ void judge_request(Review review, TextEffort& effort, Decision& decision) {
   if (records_changes(review)) review.history = &history.emplace(review);
   judge_readings(review, effort, decision);
   if (history) keep_record(review, decision);
+  if (review.model.loss_mode != Mode::off) warn_of_half_upgrade(review, decision);
   decision.is_of_copy = review.is_of_copy;
   if (neighbour) note_for_object(review, neighbour->remark(), decision);
   note_for_object(review, check_copy_mark(review), decision);

@@ -232,4 +232,29 @@ void note_lost_traces(std::span<ConfigMapUnderRule* const> judged) {
   }
 }
 
+void warn_of_half_upgrade(const Review& review, Decision& decision) {
+  const kube::AdmissionRequest& request = review.request;
+  const auto refusal = std::ranges::find_if(decision.findings, denies);
+  const bool has_config_elsewhere =
+      review.neighbour != nullptr && review.neighbour->rule.format == TextFormat::config;
+  if (refusal == decision.findings.end() || !has_config_elsewhere || review.is_of_copy ||
+      request.dry_run)
+    return;
+  const auto version_of = [](const kube::Object& object) {
+    return tempo::parse_version(object.labels().find(kube::version_label).value_or(""));
+  };
+  const auto old = version_of(request.old_object);
+  const auto now = version_of(request.object);
+  const bool reaches_3 =
+      old && now && old->version < tempo::Version::v3_0 && now->version >= tempo::Version::v3_0;
+  if (!reaches_3) return;
+  Diagnostic what = diagnostic(
+      code::change_not_known, {},
+      "a 2.x compactor keeps 14 days on the tempo.yaml of this upgrade, once it restarts",
+      "roll back or finish the upgrade, or scale that workload to 0");
+  FindingCollector(review.model, review.now)
+      .add({refusal->rule, review.model.loss_mode, refusal->key, std::move(what)}, decision,
+           {.only_warns = true});
+}
+
 }  // namespace tempo_admission::policy

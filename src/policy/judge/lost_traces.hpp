@@ -12,4 +12,8 @@ namespace tempo_admission::policy {
 // budget.
 void note_lost_traces(std::span<ConfigMapUnderRule* const> judged);
 
+// Warns if the decision refuses the tenants of an upgrade to Tempo 3. Helm then still stores the
+// new tempo.yaml, and leaves the old compactor.
+void warn_of_half_upgrade(const Review& review, Decision& decision);
+
 }  // namespace tempo_admission::policy

@@ -35,6 +35,9 @@ constexpr const char* runs_tempo =
 constexpr const char* changes_pods =
     "oldObject == null || object.spec.template.spec != oldObject.spec.template.spec";
 
+constexpr const char* restarts_pods =
+    "oldObject == null || object.spec.template != oldObject.spec.template";
+
 std::string by_chart_name(std::string name) {
   return name.insert(name.find('.'), "-by-chart");
 }
@@ -160,8 +163,10 @@ std::vector<RuleNeeds> needs_of_rollouts(const Model& model) {
   }
   for (RuleNeeds& needs : all)
     if (needs.group == workload_group)
-      needs.conditions.insert(needs.conditions.end(),
-                              {{"runs-tempo", runs_tempo}, {"changes-pods", changes_pods}});
+      needs.conditions.insert(
+          needs.conditions.end(),
+          {{"runs-tempo", runs_tempo},
+           {"changes-pods", model.has_strict_updates ? restarts_pods : changes_pods}});
   return all;
 }
 

@@ -92,6 +92,8 @@ CHECKED = {
 }
 SCANNED = {
     "scan/missing-file": [labelled(config_map({"other.yaml": ""})), deployment()],
+    "scan/unread-retention": [config_map({"main.yaml": text(STORAGE | {"backend_worker": {"compaction": {"block_retention": "900h"}}})}),
+                              deployment()],
     "scan/unguarded": [config_map({"main.yaml": text(STORAGE | {"overrides": {"per_tenant_override_config": "/conf/tenants.yaml"}}),
                                    "tenants.yaml": "overrides: {}"}), deployment()],
 }

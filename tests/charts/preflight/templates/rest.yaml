@@ -13,7 +13,7 @@ spec:
       - name: tempo
         image: grafana/tempo:{{ .Values.tempo }}
         args: [-config.file=/conf/tempo.yaml]
-        volumeMounts: [{name: config, mountPath: /conf}, {name: tenants, mountPath: /tenants}]
+        volumeMounts: [{name: config, mountPath: /conf}, {name: tenants, mountPath: /runtime-config}]
       volumes:
       - {name: config, configMap: {name: {{ .Release.Name }}-config}}
       - {name: tenants, configMap: {name: {{ .Release.Name }}-runtime}}

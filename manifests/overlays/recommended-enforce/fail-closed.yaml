@@ -3,6 +3,12 @@ kind: ValidatingWebhookConfiguration
 metadata:
   name: tempo-admission
 webhooks:
+- name: overrides.tempo-admission.io
+  failurePolicy: Fail
+- name: tenants.tempo-admission.io
+  failurePolicy: Fail
+- name: overrides-by-chart.tempo-admission.io
+  failurePolicy: Fail
 - name: config.tempo-admission.io
   failurePolicy: Fail
 - name: config-by-chart.tempo-admission.io
