@@ -63,6 +63,21 @@ std::string name_in_distributed_chart(const Installation& installation, const Te
   return full_name_of(installation) + (has_tenants ? "-runtime" : "-config");
 }
 
+void add_labels_of_values(const Installation& installation, kube::PlannedObject& object) {
+  const Value& values = *installation.values;
+  const bool is_distributed = installation.chart != "tempo";
+  const auto add_labels = [&](const Value* holder, std::string_view path) {
+    if (holder == nullptr) return;
+    for (const Member& label : members_at(*holder, path))
+      set_label(label.key, string_of(&label.value), object);
+  };
+  if (!is_distributed) add_labels(&values, "extraLabels");
+  for (const Value* global : {find_member(values, "global"), installation.outer_global}) {
+    add_labels(global, "commonLabels");
+    if (is_distributed) add_labels(global, "labels");
+  }
+}
+
 }  // namespace
 
 std::string full_name_of(const Installation& installation) {
@@ -85,16 +100,7 @@ kube::PlannedObject object_in_tempo_chart(const Installation& installation,
   const Value& values = *installation.values;
   const bool is_distributed = installation.chart != "tempo";
   kube::PlannedObject object = object_of_release(*installation.release, file);
-  const auto add_labels = [&](const Value* holder, std::string_view path) {
-    if (holder == nullptr) return;
-    for (const Member& label : members_at(*holder, path))
-      set_label(label.key, string_of(&label.value), object);
-  };
-  if (!is_distributed) add_labels(&values, "extraLabels");
-  for (const Value* global : {find_member(values, "global"), installation.outer_global}) {
-    add_labels(global, "commonLabels");
-    if (is_distributed) add_labels(global, "labels");
-  }
+  add_labels_of_values(installation, object);
   // The chart `tempo` names its objects after the alias that an umbrella chart gives it.
   const bool may_be_renamed =
       !installation.is_complete || (!is_distributed && !installation.release->subchart.empty());

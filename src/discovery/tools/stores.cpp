@@ -40,14 +40,17 @@ void locate(const Object& object, std::string_view section, const Member& member
                    .key = member.key};
 }
 
+Layer::Holder secret_holder(bool is_packed) {
+  return is_packed ? Layer::Holder::packed_secret : Layer::Holder::secret;
+}
+
 Entry entry_of(const Object& object, std::string_view section, const Member& member,
                Documents& documents) {
   const bool is_secret = object.kind == "Secret";
   const bool is_packed = section == (is_secret ? "data" : "binaryData");
   Entry entry{.key = member.key, .place = documents.place(member)};
   locate(object, section, member, entry);
-  if (is_secret)
-    entry.layer.holder = is_packed ? Layer::Holder::packed_secret : Layer::Holder::secret;
+  if (is_secret) entry.layer.holder = secret_holder(is_packed);
   const std::string_view written = member.value.source ? member.value.source.text() : "";
   const std::string unpacked = is_packed ? decode_base64(written).value_or("") : "";
   const std::string_view text = is_packed ? unpacked : written;

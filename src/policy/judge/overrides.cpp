@@ -147,6 +147,17 @@ class OverridesJudge {
             effort.spend(steps_to_compare(judgement, rule.changes), comparing));
   }
 
+  void note_unlisted(const ConfigMapText& text, const tempo::OverridesJudgement& judgement,
+                     const Ratchet& ratchet) {
+    findings_.note_unlisted(
+        text.key, judgement, after_.effort(),
+        [&](const auto& finding) { return ratchet.is_old(finding); },
+        [&](std::uint32_t index) {
+          const tempo::Tenant* tenant = judgement.tenant_of(index);
+          return tenant ? std::string_view(tenant->name) : std::string_view();
+        });
+  }
+
   void note_content(const ConfigMapText& text, const tempo::OverridesJudgement& judgement,
                     const Ratchet& ratchet) {
     const auto note = [&](const Diagnostic& what, const tempo::Tenant* tenant) {
@@ -156,13 +167,7 @@ class OverridesJudge {
     };
     findings_.reserve(judgement.diagnostics.size());
     for (const auto& what : judgement.diagnostics) note(what, judgement.tenant_of(what.tenant));
-    findings_.note_unlisted(
-        text.key, judgement, after_.effort(),
-        [&](const auto& finding) { return ratchet.is_old(finding); },
-        [&](std::uint32_t index) {
-          const tempo::Tenant* tenant = judgement.tenant_of(index);
-          return tenant ? std::string_view(tenant->name) : std::string_view();
-        });
+    note_unlisted(text, judgement, ratchet);
     if (!is_readable(judgement)) return;
     if (judgement.hides_tenants)
       for (const auto& what : check_hidden_tenants(config_map_.rule)) note(what, nullptr);
