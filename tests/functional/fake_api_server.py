@@ -61,6 +61,18 @@ class Handler(http.server.BaseHTTPRequestHandler):
         pass
 
 
+class Getter(Handler):
+    """Answers the GET of one object. `objects` and `faults` of the server are by name."""
+
+    def do_GET(self):
+        api, name = self.server.api, self.path.rsplit("/", 1)[1]
+        api.requests.append(name)
+        if api.faults.get(name):
+            return api.faults[name].pop(0)(self)
+        stored = api.objects.get(name)
+        return self.answer(200, stored) if stored else self.answer(404, {"kind": "Status", "reason": "NotFound"})
+
+
 class FakeApiServer:
     """`faults[resource]` lists what happens to the next requests: a function of the Handler, or None for a good answer."""
 

@@ -18,7 +18,7 @@ from changed_installations import (
     report_of,
     s3,
 )
-from fake_api_server import FakeApiServer, Handler, status
+from fake_api_server import FakeApiServer, Getter, status
 from program import ROOT, run
 from repositories import an_object, text, write
 from reviews import review
@@ -71,16 +71,6 @@ def with_legacy(value):
 
 def found_in(response):
     return {count.partition("=")[0] for count in response.get("auditAnnotations", {}).get("findings", "").split(",") if count}
-
-
-class Getter(Handler):
-    def do_GET(self):
-        api, name = self.server.api, self.path.rsplit("/", 1)[1]
-        api.requests.append(name)
-        if api.faults.get(name):
-            return api.faults[name].pop(0)(self)
-        stored = api.objects.get(name)
-        return self.answer(200, stored) if stored else self.answer(404, {"kind": "Status", "reason": "NotFound"})
 
 
 @pytest.fixture

@@ -1,0 +1,76 @@
+"""Series of upgrades and rollbacks under the preset `recommended`, with a real API server and Helm."""
+
+import json
+import secrets
+import subprocess
+from dataclasses import replace
+
+import pytest
+import yaml
+from harness.release import Release
+from harness.tools import tool
+from sequences import oracle
+from sequences.releases import SERIES, START, objects_of
+
+
+@pytest.fixture(scope="module")
+def webhook(cluster, folder):
+    values = "mode=enforce,failurePolicy=Fail,policy.preset=recommended,readConfigMaps.enabled=true,policyCheck.enabled=false"
+    release = Release(cluster, folder / f"sequences-{secrets.token_hex(2)}", "--set", values)
+    release.start()
+    yield release
+    release.stop()
+
+
+class Tempo:
+    def __init__(self, cluster, chart):
+        self.cluster, self.chart, self.namespace = cluster, chart, cluster.create_namespace("sequence")
+        self.program = "helm"
+        (chart / "templates").mkdir()
+        (chart / "Chart.yaml").write_text("{apiVersion: v2, name: pier, version: 1.0.0}")
+
+    def helm(self, *arguments):
+        return subprocess.run([tool(self.program), *arguments, "--namespace", self.namespace], env=self.cluster.environment(),
+                              text=True, capture_output=True, timeout=120, check=False)
+
+    def deploy(self, values, *flags):
+        (self.chart / "templates" / "all.yaml").write_text(yaml.safe_dump_all(objects_of(values)))
+        return self.helm("upgrade", "--install", "pier", self.chart, *flags)
+
+    def keeps(self):
+        """The days of each tenant if all pods restarted now. Each must start."""
+        listed = self.cluster.kubectl("get", "deployments,configmaps", "--namespace", self.namespace, "--output", "json").stdout
+        stored = {one["metadata"]["name"]: one for one in json.loads(listed)["items"]}
+        pods = oracle.restarted(stored)
+        assert pods.keys() == {name for name, one in stored.items() if one["kind"] == "Deployment"}
+        return oracle.kept_by(pods.values(), stored)
+
+
+@pytest.fixture
+def tempo(cluster, webhook, tmp_path):
+    return Tempo(cluster, tmp_path)
+
+
+@pytest.mark.parametrize("name", SERIES)
+def test_no_step_takes_a_tenant_below_its_first_retention(tempo, name):
+    start, steps = SERIES[name]
+    installed = tempo.deploy(start)
+    assert installed.returncode == 0, installed.stderr
+    first = tempo.keeps()
+    for values, passes in steps:
+        done = tempo.helm("rollback", "pier", "1") if values == 1 else tempo.deploy(values)
+        assert (done.returncode == 0) == passes, done.stderr
+        assert passes or "refused: " in done.stderr
+        kept = tempo.keeps()
+        assert all(kept[tenant] >= days for tenant, days in first.items()), kept
+
+
+@pytest.mark.parametrize("helm", ["helm", "helm4"])
+def test_an_atomic_upgrade_takes_back_what_it_has_raised(tempo, helm):
+    tempo.program = helm
+    assert tempo.deploy(START).returncode == 0
+    first = tempo.keeps()
+    # This cluster runs no pods, so the upgrade times out.
+    done = tempo.deploy(replace(START, retention=60, tenants={"billing": 120}), "--atomic", "--timeout", "2s")
+    assert "undoes the last change" in done.stderr and "denied" not in done.stderr, done.stderr
+    assert tempo.keeps() == first

@@ -1,0 +1,95 @@
+"""Stored objects behind the real server: each write passes both phases, as it does in an API server."""
+
+import base64
+import copy
+import json
+import signal
+from dataclasses import dataclass
+
+from changed_installations import printed_suppressions
+from fake_api_server import FakeApiServer, Getter
+from program import Serve, wait_until
+from reviews import overrides, review
+from rollouts import review_of
+
+RECOMMENDED = "extends: recommended\n"
+RECORD = "tempo-admission.io/last-change"
+
+
+@dataclass
+class Written:
+    is_allowed: bool
+    refusal: str
+    warnings: list
+
+    @property
+    def confirmations(self):
+        return printed_suppressions(self.refusal)
+
+
+def preflight_copy_of(one):
+    name = one["metadata"]["name"]
+    return one | {"metadata": one["metadata"] | {"name": f"{name}-preflight", "annotations": {"tempo-admission.io/copy-of": name}}}
+
+
+def apply_patch(response, one):
+    for operation in json.loads(base64.b64decode(response["patch"])) if "patch" in response else []:
+        *parents, last = (part.replace("~1", "/") for part in operation["path"].split("/")[1:])
+        holder = one
+        for key in parents:
+            holder = holder[key]
+        holder[last] = operation["value"]
+
+
+class GuardedCluster:
+    def __init__(self, certs, folder, rules=RECOMMENDED):
+        self.rules, self.policy_file = rules, folder / "policy.yaml"
+        self.write_policy([])
+        self.api = FakeApiServer(certs, folder, handler=Getter).__enter__()
+        self.stored = self.api.objects
+        self.server = Serve(certs, folder / "serve.log", "--policy", self.policy_file, "--read-configmaps", *self.api.flags)
+        self.connection = self.server.connect()
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        self.connection.close()
+        self.server.__exit__()
+        self.api.__exit__()
+
+    def write_policy(self, suppressions):
+        head = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\n"
+        draft = self.policy_file.with_suffix(".new")
+        draft.write_text(f"{head}{self.rules}suppressions: {json.dumps(suppressions)}\n")
+        draft.replace(self.policy_file)
+
+    def confirm(self, suppressions):
+        """Returns once the worker of our connection has the policy. A last suppression, of a probe's finding, shows that."""
+        tenant = f"probe-{abs(hash(str(suppressions)))}"
+        self.write_policy([*suppressions, {"code": "overrides/no-rate-limit", "tenants": [tenant], "reason": "probe"}])
+        self.server.signal(signal.SIGHUP)
+        probe = review(overrides(f"overrides: {{{tenant}: {{}}}}", "probe"))
+        wait_until(lambda: b"no-rate-limit]" not in self.server.post("validate", probe, self.connection).bytes, "the policy is loaded")
+
+    def write(self, manifest, phases=("mutate", "validate"), dry_run=False):
+        """Creates or updates the object. Annotations that the manifest lacks stay, as with Helm and kubectl apply."""
+        new = copy.deepcopy(manifest)
+        name = new["metadata"]["name"]
+        old = self.stored.get(name)
+        if old and "annotations" in old["metadata"]:
+            new["metadata"]["annotations"] = old["metadata"]["annotations"] | new["metadata"].get("annotations", {})
+        warnings = []
+        for phase in phases:
+            if new["kind"] == "ConfigMap":
+                request = review(new, "UPDATE" if old else "CREATE", old, dryRun=dry_run)
+            else:
+                request = review_of(new, old, dryRun=dry_run)
+            response = self.server.post(phase, request, self.connection).review
+            warnings += [one for one in response.get("warnings", []) if one not in warnings]
+            if not response["allowed"]:
+                return Written(False, response["status"]["message"], warnings)
+            apply_patch(response, new)
+        if not dry_run and not name.endswith("-preflight"):
+            self.stored[name] = new
+        return Written(True, "", warnings)

@@ -1,0 +1,208 @@
+"""The promises of docs/enforcing.md, on drawn series of ordinary operations against the real server.
+
+SEQUENCES=N draws that many series. SEQUENCES_POLICY replaces the preset, to see what another policy lets through.
+"""
+
+import os
+from dataclasses import replace
+
+import pytest
+from guarded_cluster import RECOMMENDED, GuardedCluster, preflight_copy_of
+from hypothesis import HealthCheck, settings
+from hypothesis import strategies as st
+from hypothesis.stateful import RuleBasedStateMachine, initialize, precondition, rule, run_state_machine_as_test
+from sequences import oracle
+from sequences.releases import SERIES, Values, objects_of
+
+DAYS = st.sampled_from([2, 30, 31, 90])
+OPTIONAL_DAYS = st.none() | DAYS
+TENANTS = st.dictionaries(st.sampled_from(["billing", "shop", "*"]), OPTIONAL_DAYS, max_size=2)
+OF_FILES = {"retention": DAYS, "defaults": OPTIONAL_DAYS, "tenants": TENANTS, "major": st.sampled_from([2, 3])}
+OF_ALL = OF_FILES | {"bucket": st.sampled_from(["spans", "other"]), "flag": OPTIONAL_DAYS,
+                     "typo": st.sampled_from(["config", "tenants", "flags"])}
+TOOLS = st.sampled_from(["helm", "helm with the preflight", "kubectl"])
+
+
+def edits_of(fields):
+    one = st.one_of([st.tuples(st.just(name), values) for name, values in fields.items()])
+    return st.lists(one, min_size=1, max_size=3).map(dict)
+
+
+def lowest(*kept):
+    return {tenant: min(days[tenant] for days in kept if days) for tenant in oracle.TENANTS if any(kept)}
+
+
+class Release:
+    """Applies values as a tool does, going on after a refusal, and holds every state to the promises."""
+
+    def __init__(self, cluster, values):
+        self.cluster, self.stored = cluster, cluster.stored
+        self.stored.clear()
+        self.pods = {}
+        self.replaced = {}  # by ConfigMap: its data before its last change, and the floor and the buckets at that time
+        self.floor, self.buckets = {}, set()  # what no write of this command may go below, or leave
+        self.is_confirmed = False
+        self.answers = []
+        assert self.apply(values, "helm")
+        self.revisions = [values]
+
+    def apply(self, values, tool):
+        objects = objects_of(values)
+        if tool == "kubectl":
+            objects.sort(key=lambda one: (one["kind"], one["metadata"]["name"]))
+        self.answers = [self.cluster.write(preflight_copy_of(one)) for one in objects[:2] if "preflight" in tool]
+        if not self.has_passed():
+            return False
+        pods = [*self.pods.values(), *self.restarted_on_their_files()]
+        self.floor, self.buckets = oracle.kept_by(pods, self.stored), {pod.bucket for pod in pods}
+        was_half_upgraded = self.is_half_upgraded()
+        for one in objects:
+            self.write(one)
+        if self.has_passed():
+            for name in self.pods.keys() - {one["metadata"]["name"] for one in objects}:
+                del self.pods[name], self.stored[name]
+        self.assert_nothing_is_lost(self.restarted_on_their_files())
+        if self.is_half_upgraded() and not was_half_upgraded:
+            self.assert_is_announced()
+        return self.has_passed()
+
+    def has_passed(self):
+        return all(answer.is_allowed for answer in self.answers)
+
+    def restarted_on_their_files(self):
+        return [pod for pod in oracle.restarted(self.stored).values() if not pod.is_on_file_of_other_major]
+
+    def is_half_upgraded(self):
+        return any(pod.is_on_file_of_other_major for pod in oracle.restarted(self.stored).values())
+
+    def assert_is_announced(self):
+        """The 3.x file beside the old compactor cannot be prevented, so somebody is told if it costs traces."""
+        pod = oracle.restarted(self.stored)["pier-compactor"]
+        as_meant = replace(pod, flags=pod.flags | {"-target": "backend-worker"})
+        if any(pod.keeps(tenant, self.stored) < as_meant.keeps(tenant, self.stored) for tenant in oracle.TENANTS):
+            assert "compactor keeps 14 days" in str(self.answers)
+
+    def write(self, new):
+        name = new["metadata"]["name"]
+        old = self.stored.get(name)
+        is_unseen = self.is_beyond_any_review(new, old)
+        self.answers.append(self.cluster.write(new))
+        if not self.answers[-1].is_allowed:
+            return
+        if new["kind"] == "ConfigMap":
+            self.note_change(name, old, new)
+        elif old is None or old["spec"] != new["spec"]:
+            self.roll_out(name, old, new)
+        if is_unseen:
+            pods = [*self.pods.values(), *self.restarted_on_their_files()]
+            self.floor = lowest(self.floor, oracle.kept_by(pods, self.stored))
+            self.buckets |= {pod.bucket for pod in pods if old is None}
+        self.assert_nothing_is_lost(self.pods.values())
+
+    def note_change(self, name, old, new):
+        if old is None or old["data"] == new["data"]:
+            return
+        earlier_data, floor, buckets = self.replaced.get(name, (None, {}, set()))
+        self.replaced[name] = (old["data"], self.floor, set(self.buckets))
+        if new["data"] == earlier_data:
+            self.floor = lowest(self.floor, floor)
+            self.buckets |= buckets
+
+    def roll_out(self, name, old, new):
+        pod = oracle.started(new, self.stored)
+        if pod:
+            self.pods[name] = pod
+        elif old:
+            assert not oracle.started(old, self.stored), "a workload was moved onto a file that does not load"
+        else:
+            del self.stored[name]  # it has no pod, and waits for a ConfigMap that was refused
+
+    def is_beyond_any_review(self, new, old):
+        """The list in docs/enforcing.md."""
+        deleters = {name: pod for name, pod in self.pods.items() if pod.deletes}
+        has_flag = any(pod.days_of_flag for pod in deleters.values())
+        if new["kind"] != "ConfigMap":
+            pod = oracle.started(new, self.stored)
+            return old is None and pod and (has_flag or pod.days_of_flag or pod.runtime_name != "pier-runtime")
+        restarted = oracle.restarted(self.stored)
+        has_stale_pod = any(restarted.get(name) != pod for name, pod in deleters.items())
+        return has_flag or (has_stale_pod and "overrides.yaml" in new["data"])
+
+    def assert_nothing_is_lost(self, pods):
+        if self.is_confirmed or not self.floor:
+            return
+        kept = oracle.kept_by(pods, self.stored)
+        assert all(days >= self.floor[tenant] for tenant, days in kept.items()), f"traces are lost: {self.floor} → {kept}"
+        assert {pod.bucket for pod in pods} <= self.buckets, "the storage has moved"
+
+
+def machine_for(cluster):
+    class Operations(RuleBasedStateMachine):
+        @initialize(fields=st.fixed_dictionaries(OF_FILES), is_hashed=st.sampled_from([False, False, False, True]))
+        def install(self, fields, is_hashed):
+            self.values = Values(**fields, is_hashed=is_hashed)
+            self.release = Release(cluster, self.values)
+            self.has_passed = True
+
+        def deploy(self, values, tool):
+            self.values = replace(values, typo="")
+            self.has_passed = self.release.apply(values, tool)
+            if self.has_passed:
+                self.release.revisions.append(values)
+            return self.has_passed
+
+        @rule(edits=edits_of(OF_ALL), tool=TOOLS, keeps_refused_edits=st.booleans())
+        def upgrade(self, edits, tool, keeps_refused_edits):
+            self.deploy(replace(self.values if keeps_refused_edits else self.release.revisions[-1], **edits), tool)
+
+        @rule(tool=TOOLS)
+        def forget_the_values_file(self, tool):
+            self.deploy(Values(self.values.major, retention=2, is_hashed=self.values.is_hashed), tool)
+
+        @rule(steps=st.integers(1, 3))
+        def roll_back(self, steps):
+            self.deploy(self.release.revisions[-steps:][0], "helm")
+
+        @precondition(lambda self: self.has_passed and not self.values.is_hashed)
+        @rule(more=DAYS, major=OF_FILES["major"])
+        def raise_retentions_atomically(self, more, major):
+            before = self.values
+            tenants = {name: days and days + more + 100 for name, days in before.tenants.items()}
+            assert self.release.apply(replace(before, retention=before.retention + more + 100, tenants=tenants, major=major), "helm")
+            assert self.release.apply(before, "helm"), self.release.answers
+
+        @precondition(lambda self: not self.has_passed)
+        @rule(tool=TOOLS)
+        def correct_typos_and_paste_confirmations(self, tool):
+            pasted = []
+            try:
+                while not self.deploy(self.values, tool):
+                    printed = [entry for answer in self.release.answers for entry in answer.confirmations if entry not in pasted]
+                    assert printed, f"there is no way on: {self.release.answers}"
+                    pasted += printed
+                    cluster.confirm(pasted)
+                    self.release.is_confirmed = True
+            finally:
+                self.release.is_confirmed = False
+                cluster.confirm([])
+
+    return Operations
+
+
+@pytest.fixture(scope="module")
+def cluster(certs, tmp_path_factory):
+    with GuardedCluster(certs, tmp_path_factory.mktemp("cluster"), os.environ.get("SEQUENCES_POLICY", RECOMMENDED)) as guarded:
+        yield guarded
+
+
+def test_drawn_series_keep_the_promises(cluster):
+    seeded = settings(max_examples=int(os.environ.get("SEQUENCES", "40")), stateful_step_count=8, derandomize=True, deadline=None,
+                      suppress_health_check=list(HealthCheck))
+    run_state_machine_as_test(machine_for(cluster), settings=seeded)
+
+
+@pytest.mark.parametrize("name", SERIES)
+def test_a_known_series_keeps_the_promises(cluster, name):
+    start, steps = SERIES[name]
+    release = Release(cluster, start)
+    assert [release.apply(start if values == 1 else values, "helm") for values, _ in steps] == [passes for _, passes in steps]

@@ -1,0 +1,103 @@
+"""The objects of a small release of Tempo, as tempo-distributed or kustomize would make them, and series of its changes."""
+
+import hashlib
+from dataclasses import dataclass, field, replace
+
+import yaml
+
+TAGS = {2: "2.10.8", 3: "3.0.3"}
+RETENTION_FLAGS = {2: "-compactor.compaction.compaction.block-retention", 3: "-backend-worker.compaction.block-retention"}
+
+
+@dataclass(frozen=True)
+class Values:
+    """Retentions are in days. A tenant with None has a block without one."""
+
+    major: int = 2
+    retention: int = 30
+    defaults: int | None = None
+    tenants: dict = field(default_factory=dict)
+    bucket: str = "spans"
+    flag: int | None = None
+    typo: str = ""  # in "config", "tenants" or "flags"
+    is_hashed: bool = False
+
+
+def kept_for(days):
+    return {} if days is None else {"compaction": {"block_retention": f"{days * 24}h"}}
+
+
+def digest(text):
+    return hashlib.sha256(text.encode()).hexdigest()[:8]
+
+
+def metadata(name, values):
+    return {"name": name, "labels": {"app.kubernetes.io/name": "tempo", "app.kubernetes.io/version": TAGS[values.major]}}
+
+
+def config_map(name, key, tree, values):
+    text = yaml.safe_dump(tree)
+    name += f"-{digest(text)}" if values.is_hashed else ""
+    return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata(name, values), "data": {key: text}}
+
+
+def runtime_of(values):
+    blocks = {name: {"ingestion": {"rate_limit_bytes": 5000000, "burst_size_bytes": 5000000}} | kept_for(days)
+              for name, days in values.tenants.items()}
+    return config_map("pier-runtime", "overrides.yaml", {"overrides": blocks} | ({"typo": 1} if values.typo == "tenants" else {}), values)
+
+
+def config_of(values):
+    tree = {
+        "multitenancy_enabled": True,
+        "storage": {"trace": {"backend": "gcs", "gcs": {"bucket_name": values.bucket}}},
+        "overrides": {"per_tenant_override_config": "/runtime-config/overrides.yaml", "defaults": kept_for(values.defaults)},
+    }
+    if values.major == 2:
+        tree["compactor"] = kept_for(values.retention)
+    else:
+        tree["backend_worker"] = kept_for(values.retention) | {"backend_scheduler_addr": "scheduler:9095"}
+    return config_map("pier-config", "tempo.yaml", tree | ({"typo": 1} if values.typo == "config" else {}), values)
+
+
+def workload_of(target, flags, values):
+    mounted = {"conf": config_of(values), "runtime-config": runtime_of(values)}
+    container = {
+        "name": "tempo",
+        "image": f"grafana/tempo:{TAGS[values.major]}",
+        "args": [f"-target={target}", "-config.file=/conf/tempo.yaml", *flags, *(["-typo=1"] if values.typo == "flags" else [])],
+        "volumeMounts": [{"name": name, "mountPath": f"/{name}"} for name in mounted],
+    }
+    volumes = [{"name": name, "configMap": {"name": one["metadata"]["name"]}} for name, one in mounted.items()]
+    template = {
+        "metadata": {"labels": {"target": target}, "annotations": {"checksum/config": digest(str(mounted["conf"]))}},
+        "spec": {"containers": [container], "volumes": volumes},
+    }
+    spec = {"selector": {"matchLabels": {"target": target}}, "template": template}
+    return {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": metadata(f"pier-{target}", values), "spec": spec}
+
+
+def objects_of(values):
+    """In the order in which Helm writes them."""
+    flags = [f"{RETENTION_FLAGS[values.major]}={values.flag * 24}h"] if values.flag else []
+    deleter = workload_of("compactor" if values.major == 2 else "backend-worker", flags, values)
+    return [runtime_of(values), config_of(values), deleter, workload_of("query-frontend", [], values)]
+
+
+START = Values(tenants={"billing": 90})
+HASHED = replace(START, is_hashed=True)
+# The values of an install, and then each step with whether it passes. 1 rolls back to the first revision.
+SERIES = {
+    "a prompt rollback across a major": (START, [(replace(START, major=3, retention=31), True), (1, True)]),
+    "a late rollback across a major": (
+        START, [(replace(START, major=3, retention=31), True), (replace(START, major=3, retention=32), True), (1, False)]),
+    "a rate limit for a new tenant": (
+        Values(retention=2, defaults=90), [(Values(retention=2, defaults=90, tenants={"shop": None}), False)]),
+    "a forgotten values file": (START, [(Values(retention=2), False), (START, True)]),
+    "a loss behind a typo": (START, [(replace(START, retention=2, typo="config"), False), (replace(START, retention=2), False)]),
+    "a loss by a flag": (START, [(replace(START, flag=1), False), (replace(START, flag=60), True)]),
+    "a hashed ConfigMap": (HASHED, [(replace(HASHED, typo="config"), False), (replace(HASHED, retention=1), False)]),
+    "both files raised and rolled back": (START, [(replace(START, retention=60, tenants={"billing": 120, "shop": 90}), True), (1, True)]),
+    "a retention moves to the process": (
+        START, [(replace(START, retention=90), True), (Values(retention=90), True), (Values(retention=30), False)]),
+}
