@@ -1,0 +1,120 @@
+"""What the preset `recommended` makes of single writes that the drawn series do not have."""
+
+import json
+from dataclasses import replace
+
+import pytest
+from guarded_cluster import GuardedCluster
+from rollouts import STORAGE, changed, pod_of, workload
+from sequences.releases import START, Values, config_of, objects_of, runtime_of
+
+RUNTIME, CONFIG, COMPACTOR, _ = objects_of(START)
+
+
+@pytest.fixture
+def cluster(certs, tmp_path):
+    with GuardedCluster(certs, tmp_path) as guarded:
+        yield guarded
+
+
+def store(cluster, *objects):
+    cluster.stored |= {one["metadata"]["name"]: one for one in objects}
+
+
+def edited(one, old, new):
+    assert old in json.dumps(one)
+    return json.loads(json.dumps(one).replace(old, new))
+
+
+def assert_needs_confirmation(cluster, one):
+    refused = cluster.write(one)
+    assert not refused.is_allowed and refused.confirmations, refused
+    cluster.confirm(refused.confirmations)
+    assert cluster.write(one).is_allowed
+
+
+def test_a_correct_install_and_upgrade_are_quiet_and_their_dry_runs_brief(cluster):
+    for values in (START, replace(START, retention=60), replace(START, retention=60, major=3)):
+        for answer in [cluster.write(one, dry_run=True) for one in objects_of(values)]:
+            assert answer.is_allowed and len(answer.warnings) <= 1, answer
+        for answer in [cluster.write(one) for one in objects_of(values)]:
+            assert answer.is_allowed and not answer.warnings, answer
+
+
+@pytest.mark.parametrize(("old", "new"), [("/runtime-config/", "/elsewhere/"), ("720h", "${KEEP}")])
+def test_what_no_review_can_verify_needs_a_confirmation(cluster, old, new):
+    store(cluster, RUNTIME, CONFIG)
+    assert_needs_confirmation(cluster, edited(CONFIG, old, new))
+
+
+def test_a_fall_to_the_stored_retention_only_warns_in_a_dry_run_and_quotes_nothing(cluster):
+    store(cluster, RUNTIME, config_of(Values(retention=17)))
+    tried = cluster.write(runtime_of(Values()), dry_run=True)
+    assert tried.is_allowed and tried.warnings
+    said = str([tried, cluster.write(runtime_of(Values()))])
+    assert "17d" not in said and "408h" not in said
+    assert_needs_confirmation(cluster, runtime_of(Values()))
+
+
+@pytest.mark.parametrize(("folder", "is_allowed"), [("/runtime-config/", True), ("/elsewhere/", False)])
+def test_only_tenants_that_tempo_reads_excuse_a_shorter_retention(cluster, folder, is_allowed):
+    before, after = (edited(config_of(Values(retention=days)), "/runtime-config/", folder) for days in (30, 2))
+    store(cluster, runtime_of(Values(tenants={"*": 30})), before)
+    assert cluster.write(after).is_allowed == is_allowed
+
+
+@pytest.mark.parametrize(("days", "is_allowed"), [(90, True), (30, False)])
+def test_the_annotation_of_tempo_tenants_names_the_neighbour(cluster, days, is_allowed):
+    named = {"name": "limits", "annotations": {"tempo-admission.io/tempo-config": "pier-config"}}
+    before, after = (changed(runtime_of(values), lambda one: one["metadata"].update(named)) for values in (START, Values()))
+    store(cluster, before, edited(config_of(Values(retention=days)), "/runtime-config/", "/limits/"))
+    assert cluster.write(after).is_allowed == is_allowed
+
+
+def test_a_literal_variable_is_compared(cluster):
+    def keeping(hours):
+        one = edited(COMPACTOR, '"-target', '"-config.expand-env=true", "-target')
+        pod_of(one)["containers"][0]["env"] = [{"name": "KEEP", "value": f"{hours}h"}]
+        return one
+
+    store(cluster, RUNTIME, edited(CONFIG, "720h", "${KEEP}"), keeping(720))
+    assert cluster.write(keeping(744)).is_allowed
+    assert_needs_confirmation(cluster, keeping(24))
+
+
+def test_a_claim_does_not_become_an_empty_directory(cluster):
+    def on(volume):
+        one = workload(mounts={"conf": "pier-config"})
+        pod_of(one)["volumes"].append({"name": "data"} | volume)
+        pod_of(one)["containers"][0]["volumeMounts"].append({"name": "data", "mountPath": "/var/tempo"})
+        return one
+
+    store(cluster, CONFIG | {"data": {"tempo.yaml": STORAGE}}, on({"persistentVolumeClaim": {"claimName": "traces"}}))
+    assert_needs_confirmation(cluster, on({"emptyDir": {}}))
+
+
+def test_the_old_compactor_is_not_restarted_on_the_file_of_tempo_3_but_may_be_scaled_down(cluster):
+    store(cluster, RUNTIME, config_of(replace(START, major=3)), COMPACTOR)
+    assert "compactor keeps 14 days" in cluster.write(edited(COMPACTOR, "checksum/config", "restartedAt")).refusal
+    assert cluster.write(changed(COMPACTOR, lambda one: one["spec"].update(replicas=0))).is_allowed
+
+
+def test_the_refusal_of_a_flag_names_it(cluster):
+    store(cluster, RUNTIME, CONFIG, COMPACTOR)
+    assert "log.levl" in cluster.write(edited(COMPACTOR, '"-target', '"-log.levl=debug", "-target')).refusal
+
+
+def test_a_file_in_a_secret_is_reported(cluster):
+    store(cluster, RUNTIME)
+    answer = cluster.write(edited(COMPACTOR, '"configMap": {"name": "pier-config"}', '"secret": {"secretName": "pier-config"}'))
+    assert answer.is_allowed and "Secret 'pier-config' is not checked" in str(answer.warnings)
+
+
+def test_the_workload_decides_on_flat_tenants_that_come_before_their_file(cluster):
+    runtime, config, worker, _ = objects_of(Values(major=3))
+    flat = "overrides: {shop: {ingestion_rate_limit_bytes: 5000000, ingestion_burst_size_bytes: 5000000}}"
+    assert cluster.write(runtime | {"data": {"overrides.yaml": flat}}).is_allowed
+    store(cluster, config)
+    assert "manifest/would-not-start" in cluster.write(worker).refusal
+    store(cluster, edited(config, "defaults: {}", "enable_legacy_overrides: true"))
+    assert cluster.write(worker).is_allowed
