@@ -73,6 +73,18 @@ def test_chart_manifests_and_program_have_the_same_webhooks():
     assert webhooks(rendered(*GIVEN)) == printed() == webhooks(kustomized("audit-only"))
 
 
+@pytest.mark.parametrize(("failure", "flags", "overlay"), [("Fail", ["--fail-closed"], "enforce"), ("Ignore", [], "audit")])
+def test_they_have_the_same_webhooks_for_the_recommended_preset(failure, flags, overlay):
+    of_chart = webhooks(rendered(*GIVEN, "--set", f"policy.preset=recommended,failurePolicy={failure}"))
+    assert of_chart == printed("--policy", "preset:recommended", *flags) == webhooks(kustomized(f"recommended-{overlay}"))
+    assert {one["name"]: one["failurePolicy"] for one in of_chart[1]}["config.tempo-admission.io"] == failure
+
+
+@pytest.mark.parametrize("value", ["inline=extends: default", "existingConfigMap=mine"])
+def test_no_file_replaces_the_recommended_preset_in_silence(value):
+    assert "`extends: recommended`" in refusal(*GIVEN, "--set", f"policy.preset=recommended,policy.{value}")
+
+
 @pytest.mark.parametrize("preset", ["default", "recommended", "scrape-gossip-ring"])
 def test_webhooks_of_a_preset_are_for_the_releases_own_names(preset):
     objects = rendered(*GIVEN, "--set", f"policy.preset={preset}", release="a", namespace="b")

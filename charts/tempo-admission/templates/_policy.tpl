@@ -21,6 +21,9 @@
 {{- fail (printf "policy.%s changes the preset, which policy.inline and policy.existingConfigMap replace: write it in that file" (keys $changes | sortAlpha | first)) }}
 {{- end }}
 {{- $text := .Values.policy.inline | default "" }}
+{{- if and (eq .Values.policy.preset "recommended") (or $text .Values.policy.existingConfigMap) (ne (toString (fromYaml $text).extends) "recommended") }}
+{{- fail "your policy file would replace the preset recommended: write `extends: recommended` in policy.inline, or set policy.preset=default to let the file alone decide" }}
+{{- end }}
 {{- $head := printf "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: %s\n" .Values.policy.preset }}
 {{- if $changes }}
 {{- $text = printf "%s%s\n" $head (toYaml $changes) }}
