@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <chrono>
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <sstream>
@@ -43,6 +44,7 @@ std::string policy_of(const FindingExample& example) {
     return head + documents.front() +
            "tenants:\n- name: rule\n  selector: {}\n  key: overrides.yaml\n"
            "  format: overrides\n";
+  if (has_flag(example, "recommended")) return head + "extends: recommended\n";
   if (!documents.front().starts_with("# the rule\n"))
     return std::string(*policy::preset("default")) + text_limits(example);
   std::string text = head + "services:\n- name: rule\n  selector: {}\n";
@@ -107,8 +109,8 @@ std::string codes_of_review(const policy::Policy& policy, const FindingExample& 
   }
   const std::string body = review_of(std::get<Creation>(subjects->back().asked), nullptr);
   Admitter admitter;
-  const auto admission =
-      admitter.admit(policy, kube::Phase::validate, {body}, nullptr, {}, fetched);
+  const auto admission = admitter.admit(policy, kube::Phase::validate, {body}, nullptr,
+                                        std::chrono::sys_seconds(), fetched);
   std::string codes;
   for (const auto& found : admission.decision.findings) codes += found.what.code + "\n";
   return codes;

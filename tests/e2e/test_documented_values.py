@@ -12,7 +12,7 @@ from harness.processes import wait_until
 
 INSTALL, OPERATE = sections("install.md"), sections("operations.md")
 NAMED_FILE = re.compile(r"^```yaml\n# (\S+)\n(.*?)^```$", re.DOTALL | re.MULTILINE)
-POLICY = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: default\nretention: [{max: 30d}]\n"
+POLICY = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: recommended\nretention: [{max: 30d}]\n"
 
 
 class Staging(Installation):

@@ -147,7 +147,7 @@ def apply_audit_only(cluster, reader, installation):
 
 
 def apply_enforce(cluster, reader, installation):
-    reader.edit(f"{FOLDER}/kustomization.yaml", "overlays/audit-only", "overlays/enforce")
+    reader.edit(f"{FOLDER}/kustomization.yaml", "overlays/recommended-audit", "overlays/recommended-enforce")
     reader.type(AGAIN)
     installation.sync_and_wait("policy")
     wait_until_refused(cluster)
@@ -207,7 +207,7 @@ def restart(cluster, reader, installation):
 
 
 def apply_audit_again(cluster, reader, installation):
-    reader.edit(f"{FOLDER}/overlay/kustomization.yaml", "overlays/enforce", "overlays/audit-only")
+    reader.edit(f"{FOLDER}/overlay/kustomization.yaml", "overlays/recommended-enforce", "overlays/recommended-audit")
     reader.edit(f"{FOLDER}/policy.yaml", "\nmode: enforce\n", "\nmode: audit\n")
     reader.type(AGAIN)
     installation.sync_and_wait("policy")
