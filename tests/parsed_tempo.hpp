@@ -2,9 +2,12 @@
 #pragma once
 
 #include <string>
-#include <utility>
 #include <vector>
+#include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
+#include "tempo_admission/tempo/overrides.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission {
 

@@ -9,14 +9,13 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <variant>
 #include <vector>
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/discovery/installation.hpp"
-#include "tempo_admission/discovery/nearest.hpp"
 #include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/kube/planned_object.hpp"
 #include "tempo_admission/policy/assumptions.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
@@ -24,8 +23,9 @@
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
-#include "tempo_admission/tempo/field.hpp"
+#include "tempo_admission/tempo/setting.hpp"
 #include "tempo_admission/tempo/settings.hpp"
+#include "tempo_admission/tempo/text.hpp"
 
 namespace tempo_admission::check {
 namespace {

@@ -7,13 +7,12 @@
 #include <string_view>
 #include "helm/installation.hpp"
 #include "helm/value_trees.hpp"
-#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/kube/planned_object.hpp"
-#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
 namespace {

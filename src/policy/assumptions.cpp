@@ -6,12 +6,14 @@
 #include <vector>
 
 #include <algorithm>
+#include <cstddef>
 #include "policy/judge/held_files.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/judge/tempo_version.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
+#include "tempo_admission/kube/planned_object.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"

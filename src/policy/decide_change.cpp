@@ -1,29 +1,21 @@
 #include "policy/change/retention_and_storage.hpp"
-#include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/loss.hpp"
 
 #include <algorithm>
 #include <chrono>
-#include <deque>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 #include "policy/change/loss_causes.hpp"
 #include "policy/change/losses.hpp"
-#include "policy/judge/readings.hpp"
 #include "policy/model/model.hpp"
 #include "policy/parsed_setup.hpp"
 #include "tempo_admission/policy/multitenancy.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
-#include "tempo_admission/policy/text_format.hpp"
-#include "tempo_admission/tempo/config.hpp"
-#include "tempo_admission/tempo/config_contents.hpp"
-#include "tempo_admission/tempo/overrides.hpp"
 #include "tempo_admission/tempo/secret.hpp"
-#include "tempo_admission/tempo/settings.hpp"
-#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::policy {
 namespace {

@@ -9,6 +9,7 @@
 
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
+#include "policy/model/text_rule.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"

@@ -7,9 +7,18 @@
 #include <vector>
 #include "policy/change/loss_causes.hpp"
 #include "policy/change/losses.hpp"
+#include "policy/change/retention_and_storage.hpp"
+#include "policy/model/model.hpp"
 #include "policy/parsed_setup.hpp"
-#include "tempo_admission/base/duration_text.hpp"
+#include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/crypto/digest.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/loss.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/tempo/modules.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::policy {
 namespace {

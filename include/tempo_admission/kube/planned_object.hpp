@@ -14,8 +14,8 @@ struct PlannedObject {
   std::set<std::string> unknown_labels = {};  // it has these, with values that are not known
   bool has_more_labels = true;                // or may have
 
-  [[nodiscard]] bool knows_label(const std::string& key) const {
-    return labels.contains(key) || (!has_more_labels && !unknown_labels.contains(key));
+  [[nodiscard]] bool knows_label(const std::string& label) const {
+    return labels.contains(label) || (!has_more_labels && !unknown_labels.contains(label));
   }
 
   friend bool operator==(const PlannedObject&, const PlannedObject&) = default;

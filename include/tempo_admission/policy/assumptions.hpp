@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "tempo_admission/kube/planned_object.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"

@@ -13,7 +13,6 @@
 #include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
-#include "tempo_admission/policy/suppression.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 
 namespace tempo_admission::policy {

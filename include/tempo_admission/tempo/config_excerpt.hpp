@@ -1,6 +1,7 @@
 // A few fields of a tempo.yaml, for those who have not decoded all of it.
 #pragma once
 
+#include <array>
 #include <span>
 #include <string>
 #include <string_view>

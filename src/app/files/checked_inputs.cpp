@@ -8,9 +8,18 @@
 #include <thread>
 #include <utility>
 #include <vector>
+#include "app/command.hpp"
 #include "app/files/file_fixer.hpp"
+#include "app/files/git_ignore.hpp"
+#include "app/files/input_groups.hpp"
 #include "app/files/ordered_work.hpp"
+#include "app/files/read_state.hpp"
 #include "tempo_admission/check/check.hpp"
+#include "tempo_admission/check/plan.hpp"
+#include "tempo_admission/check/rendered.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/discovery/neighbours.hpp"
+#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::app {
 namespace {

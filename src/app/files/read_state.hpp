@@ -7,6 +7,9 @@
 #include "app/files/input_groups.hpp"
 #include "tempo_admission/check/comparison.hpp"
 #include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/plan.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
+#include "tempo_admission/check/result.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::app {

@@ -6,7 +6,10 @@
 #include <string>
 #include <string_view>
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/setup.hpp"
 
 namespace tempo_admission::check {
 namespace {

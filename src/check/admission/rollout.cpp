@@ -11,8 +11,8 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
-#include "tempo_admission/policy/suppression.hpp"
 
 namespace tempo_admission::check {
 

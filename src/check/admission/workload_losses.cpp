@@ -7,9 +7,22 @@
 #include <utility>
 #include <vector>
 #include "check/admission/literal_variables.hpp"
+#include "check/admission/mounted_files.hpp"
+#include "check/admission/rollout.hpp"
+#include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/policy/assumptions.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/loss.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
+#include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/workload_change.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
 namespace {

@@ -1,14 +1,11 @@
 #include "check/compare/change_rules.hpp"
 
-#include <algorithm>
-#include <array>
 #include <cstddef>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
 #include <vector>
 #include "check/input/creation.hpp"
-#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/kube/admission_review.hpp"

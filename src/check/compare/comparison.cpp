@@ -1,7 +1,6 @@
 #include "tempo_admission/check/comparison.hpp"
 
 #include <algorithm>
-#include <array>
 #include <set>
 #include <string>
 #include <string_view>
@@ -24,7 +23,7 @@
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
-#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/text.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {

@@ -4,7 +4,6 @@
 #include <tuple>
 
 #include <algorithm>
-#include <array>
 #include <set>
 #include <span>
 #include <string>

@@ -1,7 +1,5 @@
 #include "check/compare/unjudged_changes.hpp"
 
-#include <algorithm>
-#include <array>
 #include <map>
 #include <set>
 #include <string>

@@ -1,7 +1,6 @@
 #include "check/judge/gaps.hpp"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <optional>
 #include <string>

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstddef>
-#include <string>
 #include <vector>
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/policy/decision.hpp"

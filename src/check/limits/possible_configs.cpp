@@ -7,7 +7,20 @@
 #include <utility>
 #include <vector>
 #include "check/limits/limit_text.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
+#include "tempo_admission/check/tenant_limits.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/tempo/config.hpp"
+#include "tempo_admission/tempo/config_contents.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
+#include "tempo_admission/tempo/field.hpp"
+#include "tempo_admission/tempo/overrides.hpp"
+#include "tempo_admission/tempo/retentions.hpp"
+#include "tempo_admission/tempo/setting.hpp"
+#include "tempo_admission/tempo/settings.hpp"
+#include "tempo_admission/tempo/tenant.hpp"
+#include "tempo_admission/tempo/text.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
 namespace {

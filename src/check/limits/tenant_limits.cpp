@@ -1,6 +1,7 @@
 #include "tempo_admission/check/tenant_limits.hpp"
 
 #include <algorithm>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -8,10 +9,20 @@
 #include <vector>
 #include "check/limits/limit_text.hpp"
 #include "check/limits/possible_configs.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
 #include "tempo_admission/policy/assumptions.hpp"
+#include "tempo_admission/policy/chosen_version.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/unknown_values.hpp"
 #include "tempo_admission/tempo/declared_objects.hpp"
+#include "tempo_admission/tempo/field.hpp"
+#include "tempo_admission/tempo/overrides.hpp"
+#include "tempo_admission/tempo/settings.hpp"
+#include "tempo_admission/tempo/tenant.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
 namespace {

@@ -18,7 +18,7 @@
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
-#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/text.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {

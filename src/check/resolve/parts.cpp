@@ -18,11 +18,12 @@
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/kube/planned_object.hpp"
 #include "tempo_admission/policy/assumptions.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
-#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/text.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {

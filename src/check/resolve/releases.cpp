@@ -4,7 +4,6 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <utility>
 #include <variant>
 #include <vector>
 #include "check/input/creation.hpp"
@@ -18,7 +17,7 @@
 #include "tempo_admission/policy/not_judged.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
-#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/text.hpp"
 
 namespace tempo_admission::check {
 namespace {

@@ -17,7 +17,7 @@
 #include "tempo_admission/policy/assumptions.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
-#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/text.hpp"
 
 namespace tempo_admission::check {
 namespace {

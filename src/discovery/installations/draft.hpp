@@ -9,6 +9,7 @@
 #include "discovery/text/repository.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/layer.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"

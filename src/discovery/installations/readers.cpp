@@ -27,6 +27,8 @@
 #include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/helm/pod_spec.hpp"
 #include "tempo_admission/tempo/config_excerpt.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
+#include "tempo_admission/tempo/setting.hpp"
 
 namespace tempo_admission::discovery {
 namespace {

@@ -21,6 +21,7 @@
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/tempo/config_excerpt.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/listening.hpp"
 #include "tempo_admission/tempo/version.hpp"
 #include "tempo_admission/yaml/value.hpp"

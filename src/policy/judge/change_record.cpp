@@ -10,9 +10,15 @@
 #include <string_view>
 #include <utility>
 #include "policy/judge/neighbour.hpp"
+#include "policy/judge/review.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/crypto/digest.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/json_patch.hpp"
+#include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/object.hpp"
 
 namespace tempo_admission::policy {
 namespace {

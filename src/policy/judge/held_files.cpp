@@ -20,6 +20,7 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/text.hpp"
 
 namespace tempo_admission::policy {
 namespace {

@@ -2,11 +2,15 @@
 // Labels and keys only guess at that, so they do not count here.
 #pragma once
 
+#include <cstddef>
+#include <string_view>
 #include <vector>
 
 #include "policy/model/model.hpp"
 #include "policy/model/text_rule.hpp"
+#include "tempo_admission/kube/planned_object.hpp"
 #include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 
 namespace tempo_admission::policy {
 

@@ -4,6 +4,8 @@
 
 #include <span>
 #include "policy/judge/config_map_under_rule.hpp"
+#include "policy/judge/review.hpp"
+#include "tempo_admission/policy/decision.hpp"
 
 namespace tempo_admission::policy {
 

@@ -21,6 +21,7 @@
 #include "tempo_admission/kube/names.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/setting.hpp"
 
 namespace tempo_admission::policy {
 namespace {

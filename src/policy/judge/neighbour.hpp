@@ -1,6 +1,7 @@
 // The stored ConfigMap with the other one of Tempo's two files.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 
@@ -13,6 +14,7 @@
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/fetched_object.hpp"
 #include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/setting.hpp"
 
 namespace tempo_admission::policy {
 

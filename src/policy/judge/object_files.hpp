@@ -6,8 +6,16 @@
 #include <string_view>
 #include <utility>
 #include "policy/change/retention_and_storage.hpp"
+#include "policy/judge/config_map_text.hpp"
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/readings.hpp"
+#include "policy/model/model.hpp"
+#include "policy/model/text_rule.hpp"
+#include "tempo_admission/policy/chosen_version.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
+#include "tempo_admission/tempo/tenant.hpp"
 
 namespace tempo_admission::policy {
 

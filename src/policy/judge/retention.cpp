@@ -28,10 +28,11 @@
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
+#include "tempo_admission/tempo/retentions.hpp"
 #include "tempo_admission/tempo/settings.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
-#include "tempo_admission/tempo/version.hpp"
 #include "tempo_admission/yaml/limits.hpp"
 
 namespace tempo_admission::policy {

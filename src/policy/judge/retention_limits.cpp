@@ -16,6 +16,7 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/field.hpp"
+#include "tempo_admission/tempo/retentions.hpp"
 
 namespace tempo_admission::policy {
 namespace {

@@ -3,10 +3,10 @@
 
 #include <functional>
 #include <string_view>
-#include "policy/change/retention_and_storage.hpp"
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/retentions.hpp"
 
 namespace tempo_admission::policy {
 

@@ -4,7 +4,10 @@
 #include <cstdint>
 #include <string_view>
 #include "policy/model/model.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/policy/loss.hpp"
+#include "tempo_admission/policy/suppression.hpp"
+#include "tempo_admission/tempo/findings.hpp"
 
 namespace tempo_admission::policy {
 namespace {

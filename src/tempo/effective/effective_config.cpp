@@ -17,6 +17,7 @@
 #include "tempo_admission/tempo/modules.hpp"
 #include "tempo_admission/tempo/setting.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

@@ -3,10 +3,12 @@
 #include "tempo_admission/tempo/retentions.hpp"
 
 #include <algorithm>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <variant>
 #include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/modules.hpp"
 #include "tempo_admission/tempo/setting.hpp"

@@ -1,9 +1,15 @@
 #include "policy/change/loss_causes.hpp"
 
 #include <gtest/gtest.h>
+#include <array>
+#include <cstddef>
+#include <string>
+#include <vector>
 
 #include "parsed_tempo.hpp"
+#include "policy/change/retention_and_storage.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/policy/setup.hpp"
 
 namespace tempo_admission::policy::loss_causes_test {
 namespace {

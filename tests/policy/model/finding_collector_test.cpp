@@ -1,9 +1,13 @@
 #include "tempo_admission/policy/finding_collector.hpp"
 
 #include <gtest/gtest.h>
+#include <optional>
+#include <string>
+#include <utility>
 
 #include "policy/model/model.hpp"
-#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/policy/decision.hpp"
 
 namespace tempo_admission::policy::finding_collector_test {
 namespace {

@@ -1,10 +1,20 @@
 #include "tempo_admission/tempo/effective_config.hpp"
 
 #include <gtest/gtest.h>
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
 
 #include "parsed_tempo.hpp"
 #include "tempo/effective/field_flags.hpp"
 #include "tempo_admission/tempo/config.hpp"
+#include "tempo_admission/tempo/config_contents.hpp"
+#include "tempo_admission/tempo/retentions.hpp"
+#include "tempo_admission/tempo/setting.hpp"
+#include "tempo_admission/tempo/settings.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::tempo::effective_config_test {
 namespace {

@@ -1,10 +1,8 @@
 #include "tempo_admission/tempo/listening.hpp"
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <span>
 #include <string>

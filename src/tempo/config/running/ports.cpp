@@ -17,6 +17,7 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/config_excerpt.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/listening.hpp"
 #include "tempo_admission/tempo/version.hpp"
 #include "tempo_admission/yaml/kinds.hpp"
