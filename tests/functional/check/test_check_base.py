@@ -22,9 +22,9 @@ def check(tmp_path):
     def compare(base, files, *arguments):
         for tree, texts in (("main", base), ("new", files)):
             (tmp_path / tree).mkdir(exist_ok=True)
-            for name, text in texts.items():
+            for name, content in texts.items():
                 (tmp_path / tree / name).parent.mkdir(parents=True, exist_ok=True)
-                (tmp_path / tree / name).write_text(text)
+                (tmp_path / tree / name).write_text(content)
         return run("check", "--base", "../main", *(arguments or ["."]), cwd=tmp_path / "new")
 
     return compare

@@ -144,7 +144,8 @@ WRONG_SHAPES = {
     **{f"{key}: true": f"1:1: unknown key '{key}'" for key in ("render", "fix", "base", "values-dir", "kubeconfig")}}
 WRONG = WRONG_SHAPES | {
     "fail-on: [never, loss]": "1:18: 'never' cannot be combined", "tempo-version: new": "1:16: 'new' is not a valid Tempo version",
-    "policy: preset:defualt": "1:9: unknown preset 'defualt'; known presets: default, recommended, scrape-gossip-ring; did you mean 'default'?",
+    "policy: preset:defualt":
+        "1:9: unknown preset 'defualt'; known presets: default, recommended, scrape-gossip-ring; did you mean 'default'?",
     "exclude: a\nexclude: b": "2:1: ", "exclude: a\n---\nexclude: b": "3:1: a second",
     "exclude: ../a": "1:10: a pattern must stay below", "exclude: /a": "1:10: a pattern must stay below",
     "exclude: '!a'": "1:10: a pattern cannot be negated", "exclude: *.json": "1:", "#" * 65537: " larger than 65536 bytes"}
