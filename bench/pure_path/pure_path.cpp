@@ -5,6 +5,7 @@
 //   pure_path judge OVERRIDES.yaml COUNT         an overrides file alone
 //   pure_path config TEMPO.yaml COUNT            a tempo.yaml alone
 //   pure_path libyaml FILE.yaml COUNT            libyaml's events of it, and nothing of ours
+#include <chrono>
 #include <cstdio>
 #include <cstdlib>
 
@@ -67,8 +68,8 @@ bool answer(const policy::Policy& policy, const bench::Input& review, int count)
 bool answer_reading(const policy::Policy& policy, const bench::Input& review, int count) {
   check::Admitter admitter;
   const auto admit_with = [&](const std::vector<std::string>& wanted) {
-    return admitter.admit(policy, kube::Phase::validate, review.json(), nullptr, std::nullopt,
-                          bench::fetch_beside(review, wanted));
+    return admitter.admit(policy, kube::Phase::validate, review.json(), nullptr,
+                          std::chrono::sys_seconds(), bench::fetch_beside(review, wanted));
   };
   bool answered = true;
   for (int i = 0; i < count; ++i) {

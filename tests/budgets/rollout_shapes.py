@@ -11,7 +11,7 @@ import shapes
 
 LABELS = {"app.kubernetes.io/name": "tempo", "app.kubernetes.io/version": "3.0.3"}
 KINDS = {"ConfigMap": ("", "v1"), "Deployment": ("apps", "v1"), "TempoStack": ("tempo.grafana.com", "v1alpha1")}
-POLICY = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: default\nmode: enforce\nlossMode: enforce\n"
+POLICY = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: recommended\n"
 
 # The largest size is just below the limit for that kind of input, which docs/limits.md and docs/rollouts.md give.
 OF_A_FILE = (52_000, 208_000, 832_000)
@@ -51,7 +51,7 @@ def manifest(kind, name, **content):
 
 
 def config(retention="720h", more=""):
-    return ("multitenancy_enabled: true\noverrides: {per_tenant_override_config: /runtime/overrides.yaml}\n"
+    return ("multitenancy_enabled: true\noverrides: {per_tenant_override_config: /runtime-config/overrides.yaml}\n"
             "storage: {trace: {backend: s3, s3: {bucket: traces, endpoint: s3.example.com}}}\n"
             f"backend_worker: {{compaction: {{block_retention: {retention}}}}}\n{more}")
 
@@ -114,7 +114,7 @@ def tempo_3_1(start, piece, end):
 
 
 def deployment(tag, containers=1, args=(), env=(), mounts=()):
-    mounts = [{"name": "config", "mountPath": "/conf"}, {"name": "runtime", "mountPath": "/runtime"}, *mounts]
+    mounts = [{"name": "config", "mountPath": "/conf"}, {"name": "runtime", "mountPath": "/runtime-config"}, *mounts]
     pod = {"containers": [{"name": f"tempo-{n}", "image": f"grafana/tempo:{tag}", "env": list(env), "volumeMounts": mounts,
                            "args": ["-target=querier", "-config.file=/conf/tempo.yaml", "-config.expand-env", *args]}
                           for n in range(containers)],
@@ -129,6 +129,12 @@ def new_image(tempo_yaml=None, tenants=shapes.GOOD, **pod):
 
 def unknown_flags(size):
     return new_image(args=[f"-q.flag{n}" for n in range(size // 16)])
+
+
+def shortened_by_a_flag(size):
+    new, old = (deployment("3.0.3", args=["-target=backend-worker", f"-backend-worker.compaction.block-retention={retention}"])
+                for retention in ("148h", "900h"))
+    return Update(new, old, [config_file(config()), tenants_file(inheriting(size))])
 
 
 def variables_in_flags(size):
@@ -213,6 +219,7 @@ REVIEWS = {
     "Tempo 3.1: caches": tempo_3_1(*shapes.CONFIGS["caches"]),
     "Tempo 3.1: queues": tempo_3_1(shapes.REMOTE_WRITE, "{queue_config: {max_shards: 0, capacity: 0}}, ", "]}}"),
     "workload: unknown flags": Shape(unknown_flags, OF_A_POD),
+    "workload: a shorter retention": Shape(shortened_by_a_flag, OF_A_MOUNTED_FILE),
     "workload: variables in flags": Shape(variables_in_flags, OF_A_POD),
     "workload: variables in the file": Shape(variables_in_the_file, OF_A_POD),
     "workload: many mounts": Shape(many_mounts, OF_A_POD),
