@@ -3,12 +3,10 @@
 #include "tempo_admission/tempo/retentions.hpp"
 
 #include <algorithm>
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
-#include <variant>
 #include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/modules.hpp"
 #include "tempo_admission/tempo/setting.hpp"
@@ -24,10 +22,7 @@ constexpr std::string_view worker_retention = "backend_worker.compaction.block_r
 // Since Tempo 2.8, compaction_disabled stops retention too. Source: tempodb/retention.go.
 std::optional<Setting> retention_of_block(std::optional<Setting> retention,
                                           std::optional<Setting> disabled, Version version) {
-  // A zero selects the retention of the process, and a negative duration deletes every block.
-  const auto* written =
-      retention && retention->value ? std::get_if<std::int64_t>(&*retention->value) : nullptr;
-  if (written != nullptr && *written == 0 && retention->is_known()) retention.reset();
+  if (retention && retention->is_known() && retention->number == 0) retention.reset();
   if (!disabled || version < Version::v2_8) return retention;
   if (disabled->is_known() && !disabled->is_on()) return retention;
   if (disabled->is_known()) {

@@ -61,7 +61,7 @@ TEST(LossCauses, AreFoundBetweenTwoStates) {
       {"behind a wildcard", {day, block("'*'", "9h")}, {keeps("1h"), block("'*'", "9h")}, ""},
       {"block removed", {day, block("a", "30h")}, {day}, "retention a"},
       {"shorter block removed", {day, block("a", "3h")}, {day}, ""},
-      {"negative", {day}, {day, block("a", "-1h")}, "retention a"},
+      {"invalid", {day}, {day, block("a", "-1h")}, "retention a?"},
       {"block added", {defaults}, {defaults, "a: {}"}, "retention a"},
       {"unused block", {"", block("a", "30h")}, {"", block("a", "3h")}, ""},
       {"same variable", {keeps("${A}")}, {keeps("${A}")}, ""},
