@@ -147,7 +147,7 @@ def test_a_missing_webhook_is_named(tmp_path):
     assert b"tenants/overrides (validate): webhook 'unlabelled.tempo-admission.io' is missing" in done.stdout
 
 
-def test_a_registration_from_before_workloads_were_sent_is_enough(serve, tmp_path):
+def test_a_registration_from_before_workloads_were_sent_works_and_is_reported(serve, tmp_path):
     configurations = printed()
     del configurations[1]["webhooks"][8:]
     assert not any(w["name"].startswith(("workloads", "operator")) for c in configurations for w in c["webhooks"])
@@ -155,7 +155,7 @@ def test_a_registration_from_before_workloads_were_sent_is_enough(serve, tmp_pat
     done = run("policy", "validate", "--webhooks", registered, "preset:default")
     assert done.returncode == 0 and b"which are missing: workloads.tempo-admission.io, " in done.stdout
     server = serve("--webhooks", registered, "--own-namespace", "tempo-admission")
-    assert server.get("/readyz").status == 200 and server.metric(RULES) == 0
+    assert server.get("/readyz").status == 200 and server.metric(RULES) == 2
 
 
 @pytest.mark.parametrize("change, left", [

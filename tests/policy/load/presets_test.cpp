@@ -110,13 +110,14 @@ TEST(DefaultPolicy, HasAReasonForEveryRule) {
 
 class Preset : public testing::TestWithParam<std::string_view> {};
 
-TEST_P(Preset, LoadsWithoutAWarningAndEnforcesAllButTempoYamlAndTheOperator) {
+TEST_P(Preset, LoadsWithoutAWarningAndOnlyRecommendedEnforcesEverything) {
   const auto loaded = load_policy(*preset(GetParam()));
   ASSERT_TRUE(loaded.has_value());
   EXPECT_TRUE(loaded->warnings.empty());
+  const Mode lowest = GetParam() == "recommended" ? Mode::enforce : Mode::warn;
   for (const auto& rule : loaded->policy.rules())
     EXPECT_EQ(rule.mode,
-              rule.section == "configs" || rule.name == "operator" ? Mode::warn : Mode::enforce)
+              rule.section == "configs" || rule.name == "operator" ? lowest : Mode::enforce)
         << rule.name;
 }
 
