@@ -38,7 +38,10 @@ class Case:
 
     @property
     def errors(self):
-        return errors_in(self.ours, self.project.unread & {each["file"] for each in self.ours["installations"]})
+        """A tempo.yaml that no container reads is one installation with the overrides.yaml beside it."""
+        listed = self.project.unread & {each["file"] for each in self.ours["installations"]}
+        paired = self.project.unread & {file.replace("tempo.yaml", "overrides.yaml") for file in listed}
+        return errors_in(self.ours, listed | paired)
 
     @property
     def complete(self):
