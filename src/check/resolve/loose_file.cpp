@@ -13,6 +13,7 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
+#include "tempo_admission/tempo/text.hpp"
 
 namespace tempo_admission::check {
 
