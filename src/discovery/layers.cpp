@@ -256,7 +256,7 @@ class LayerReader {
     if (mapping.kind != NodeKind::mapping) return;
     if (!merged_.values.ignored_document)
       merged_.values.ignored_document = texts_.ignored_document(mapping);
-    if (references(mapping, {"ENC[AES"}))
+    if (mentions(mapping, {"ENC[AES"}))
       merged_.gaps.push_back({documents_.place(mapping), encrypted, GapKind::variable, "ENC["});
     if (layer.variables) fill(mapping, layer, drops_quotes);
     if (!layer.is_patch) return layers_.push_back(std::move(mapping));

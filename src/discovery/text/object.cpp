@@ -105,7 +105,7 @@ std::string within_subchart(const std::string& path, const std::string& subchart
 }
 
 bool may_change_tempo(const Value& patch) {
-  return references(patch, {"ConfigMap", ".yaml", "image", "args", "command", "configMap"});
+  return mentions(patch, {"ConfigMap", ".yaml", "image", "args", "command", "configMap"});
 }
 
 void note_unknown_keys(const Value& mapping, std::string_view known, const Documents& documents,

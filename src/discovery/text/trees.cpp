@@ -36,11 +36,11 @@ std::string text_or(const Value& value, std::string_view path, std::string other
   return text.empty() ? std::move(otherwise) : std::move(text);
 }
 
-bool references(const Value& value, Words words) {
+bool mentions(const Value& value, Words words) {
   return (value.source && has_any_word(value.source.text(), words)) ||
-         std::ranges::any_of(value.items, [&](auto& item) { return references(item, words); }) ||
+         std::ranges::any_of(value.items, [&](auto& item) { return mentions(item, words); }) ||
          std::ranges::any_of(value.members, [&](const Member& member) {
-           return has_any_word(member.key, words) || references(member.value, words);
+           return has_any_word(member.key, words) || mentions(member.value, words);
          });
 }
 

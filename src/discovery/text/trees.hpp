@@ -50,7 +50,7 @@ using yaml::Value;
 
 [[nodiscard]] std::string text_or(const Value& value, std::string_view path, std::string otherwise);
 // Whether a key or a scalar in the value contains one of the words.
-[[nodiscard]] bool references(const Value& value, Words words);
+[[nodiscard]] bool mentions(const Value& value, Words words);
 
 template <class Item>
 void append(std::vector<Item>& to, const std::vector<Item>& more) {

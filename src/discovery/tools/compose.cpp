@@ -335,7 +335,7 @@ class Project {
                                                 : text_of(volume, "read_only") == "true");
     service.file_systems[target].volume = storage_named(source);
     const bool is_copied =
-        text_at(volume, "type") != "tmpfs" && !references(volume, {"nocopy", "subpath"});
+        text_at(volume, "type") != "tmpfs" && !mentions(volume, {"nocopy", "subpath"});
     if (is_copied && !is_path && is_plain_volume(source) && !may_be_prepared(source))
       service.file_systems[target].owner = FileSystem::Owner::as_in_image;
   }
@@ -359,9 +359,9 @@ class Project {
     };
     for (const std::string& file : files_)
       for (const Member& one : members_at(documents_.top_of(file), "services")) {
-        const bool changes_owner = references(one.value, {"chown", "chmod"});
+        const bool changes_owner = mentions(one.value, {"chown", "chmod"});
         const bool is_other =
-            has_any_path(one.value, {"image", "build"}) && !references(one.value, {"config.file"});
+            has_any_path(one.value, {"image", "build"}) && !mentions(one.value, {"config.file"});
         if (changes_owner && has_any_path(one.value, {"extends", "volumes_from"})) return true;
         if ((changes_owner || is_other) &&
             std::ranges::any_of(items_at(one.value, "volumes"), is_written))
@@ -443,13 +443,13 @@ void note_includes(const std::string& file, Repository& repository,
   const auto here = directory_of(file);
   for (const Value& item : items_at(repository.documents.top_of(file), "include")) {
     const bool has_more =
-        references(item, {"env_file", "project_directory"}) || !items_at(item, "path").empty();
+        mentions(item, {"env_file", "project_directory"}) || !items_at(item, "path").empty();
     for (Container& container : containers) {
       const std::string& own = container.origin.place.file;
       const bool has_other_variables = directory_of(own) != here &&
                                        !repository.first_of(here, {".env"}).empty() &&
                                        has_any_word(*repository.documents.text(own), {"$"});
-      if (!(has_more || has_other_variables) || !references(item, {name_of(own)})) continue;
+      if (!(has_more || has_other_variables) || !mentions(item, {name_of(own)})) continue;
       container.origin.gaps.push_back(
           unfollowed(repository.documents.place(item), "include", GapKind::patch));
       container.origin.build =

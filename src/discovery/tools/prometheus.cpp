@@ -55,7 +55,7 @@ bool may_enable_receiver(const Value& value) {
 
 // Without a route prefix, the path of the external URL is one.
 bool may_have_prefix(const Value& value) {
-  return references(value, {"route-prefix", "external-url", "routePrefix", "prefixURL", "baseURL"});
+  return mentions(value, {"route-prefix", "external-url", "routePrefix", "prefixURL", "baseURL"});
 }
 
 bool is_prometheus_image(std::string_view image) {

@@ -207,7 +207,7 @@ class ReferenceReader {
                                text_of(*object_.tree, "spec.destination.namespace");
     add_gaps_of_keys(mapping, row, release.origin);
     for (const auto& [path, word] : row.outer)
-      if (const Value* outer = find_cell(*object_.tree, path); outer && references(*outer, {word}))
+      if (const Value* outer = find_cell(*object_.tree, path); outer && mentions(*outer, {word}))
         release.origin.gaps.push_back(unfollowed(documents_.place(*outer), path));
     if (row.tool == Tool::umbrella_chart) {
       release.subchart = text_or(mapping, "alias", release.name);

@@ -232,7 +232,7 @@ class Transformer {
     for (Entry& entry : object.generated)
       entry.is_replaced |=
           std::ranges::count(members_at(*patch, "data"), entry.key, &Member::key) > 0 ||
-          (patch->kind == NodeKind::sequence && references(*patch, {"/data/" + entry.key}));
+          (patch->kind == NodeKind::sequence && mentions(*patch, {"/data/" + entry.key}));
     // Only the files that tempo-operator makes of a resource as it is written are judged.
     if (object.kind.starts_with("Tempo"))
       object.origin.gaps.push_back(unfollowed(place, "patches"));
@@ -280,7 +280,7 @@ class Transformer {
 
   void set_images(const Value& change) {
     const Place place = documents_.place(change);
-    if (references(change, {"tempo"})) note_for_charts("tempo", change_of_chart(place), objects_);
+    if (mentions(change, {"tempo"})) note_for_charts("tempo", change_of_chart(place), objects_);
     for (Object& object : objects_) {
       if (!is_listed(object.kind,
                      "Deployment StatefulSet DaemonSet ReplicaSet Pod Job CronJob Rollout"))

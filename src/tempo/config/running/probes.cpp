@@ -110,16 +110,16 @@ void check_probes(const StartReport& report) {
   for (const TempoContainer& container : reading.settings().containers) {
     if (!container.has_released_image) continue;
     for (const Probe& probe : container.probes)
-      if (auto kind = lack_of(probe.words, container, reading); !kind.empty())
-        found[{probe.key, kind,
+      if (auto lack = lack_of(probe.words, container, reading); !lack.empty())
+        found[{probe.key, lack,
                advice_on(probe, http_port_in(container, reading), reading.version())}]
             .emplace_back(container.name);
   }
   for (const auto& [cause, containers] : found) {
-    const auto& [key, kind, hint] = cause;
+    const auto& [key, lack, hint] = cause;
     report_at(
         code::manifest_health_check, key,
-        {in_quotes(key) + ' ' + kind + ": it always fails in " + first_and_more(containers), hint},
+        {in_quotes(key) + ' ' + lack + ": it always fails in " + first_and_more(containers), hint},
         report);
   }
 }
