@@ -17,10 +17,7 @@ namespace {
 // Earlier releases registered none of these webhooks, so one that is missing is only mentioned.
 std::string without_rollouts(const policy::Policy& policy,
                              const RegisteredConfigurations& registered) {
-  std::vector<std::string> missing;
-  for (const policy::Webhook& webhook : policy::webhooks_for(policy))
-    if (!webhook.group.empty() && !registered.names.contains(webhook.name))
-      missing.push_back(webhook.name);
+  const std::vector<std::string> missing = missing_rollout_webhooks(policy, registered);
   return missing.empty() ? ""
                          : ", except the objects of these webhooks, which are missing: " +
                                joined(missing, ", ");

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "tempo_admission/base/chart_paths.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -106,7 +107,7 @@ bool has_tenants_at(const std::string& path, const ResolvedInstallation& one) {
 void keep_named_tenants(ResolvedInstallation& one, bool expands_env) {
   const auto path = newest_path_of_tenants(one, expands_env);
   if (!path) return remove_tenants(one);
-  const bool is_of_chart = one.installation.release && is_one_of(*path, helm::overrides_paths);
+  const bool is_of_chart = one.installation.release && is_one_of(*path, overrides_paths_of_charts);
   if (!is_of_chart && !has_tenants_at(*path, one)) remove_tenants(one);
   if (!has(one, TextFormat::overrides) && (is_of_chart || path->empty())) add_no_tenants(one);
 }

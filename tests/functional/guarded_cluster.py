@@ -1,6 +1,5 @@
 """Stored objects behind the real server: each write passes both phases, as it does in an API server."""
 
-import base64
 import copy
 import json
 import signal
@@ -9,7 +8,7 @@ from dataclasses import dataclass
 from changed_installations import printed_suppressions
 from fake_api_server import FakeApiServer, Getter
 from program import Serve, wait_until
-from reviews import overrides, review
+from reviews import overrides, patch_of, review
 from rollouts import review_of
 
 RECOMMENDED = "extends: recommended\n"
@@ -33,7 +32,7 @@ def preflight_copy_of(one):
 
 
 def apply_patch(response, one):
-    for operation in json.loads(base64.b64decode(response["patch"])) if "patch" in response else []:
+    for operation in patch_of(response):
         *parents, last = (part.replace("~1", "/") for part in operation["path"].split("/")[1:])
         holder = one
         for key in parents:

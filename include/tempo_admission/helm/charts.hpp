@@ -8,7 +8,6 @@
 #include <string>
 #include <string_view>
 
-#include "tempo_admission/base/chart_paths.hpp"
 #include "tempo_admission/helm/release.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
@@ -51,9 +50,6 @@ inline constexpr std::array<ChartKey, 13> chart_keys = {{
     {"tempo-distributed", "", "config", Meaning::template_of_config},
     {"tempo", "", "config", Meaning::template_of_config},
 }};
-
-// Where tempo-distributed and tempo mount the overrides file that they write.
-inline constexpr auto overrides_paths = overrides_paths_of_charts;
 
 // Our own chart. It is in the table without rows, and has no label.
 inline constexpr std::string_view tenants_chart = "tempo-tenants";

@@ -15,12 +15,11 @@ namespace {
 constexpr std::size_t max_lines = 20;
 
 // The first missing webhook of each rule. A webhook's name starts with that of its rule.
-std::map<std::string, std::string> missing_for_rollouts(
+std::map<std::string, std::string> missing_webhook_by_rule(
     const policy::Policy& policy, const RegisteredConfigurations& registered) {
   std::map<std::string, std::string> missing;
-  for (const policy::Webhook& webhook : policy::webhooks_for(policy))
-    if (!webhook.group.empty() && !registered.names.contains(webhook.name))
-      missing.emplace(webhook.name.substr(0, webhook.name.find_first_of("-.")), webhook.name);
+  for (const std::string& name : missing_rollout_webhooks(policy, registered))
+    missing.emplace(name.substr(0, name.find_first_of("-.")), name);
   return missing;
 }
 
@@ -48,7 +47,7 @@ void RegistrationCheck::compare_if_changed(const policy::Policy& policy) {
   const auto unsent = policy::unsent_requests(policy, registered->webhooks);
   std::set<std::string> rules;
   for (const auto& one : unsent) rules.insert(one.rule);
-  for (const auto& [rule, webhook] : missing_for_rollouts(policy, *registered)) {
+  for (const auto& [rule, webhook] : missing_webhook_by_rule(policy, *registered)) {
     rules.insert(rule);
     log_.say(LogLevel::warn, "the policy needs more than the registered webhooks send",
              "webhook '" + webhook + "' is missing");

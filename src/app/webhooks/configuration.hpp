@@ -49,4 +49,9 @@ struct RegisteredConfigurations {
 // One line: "tenants/overrides is not sent to be validated: no webhook ...".
 [[nodiscard]] std::string describe(const policy::Unsent& unsent);
 
+// The names of the webhooks for workloads and the operator that the policy needs, and that are not
+// registered.
+[[nodiscard]] std::vector<std::string> missing_rollout_webhooks(
+    const policy::Policy& policy, const RegisteredConfigurations& registered);
+
 }  // namespace tempo_admission::app

@@ -110,4 +110,13 @@ std::string describe(const policy::Unsent& unsent) {
          std::string(to_string(unsent.phase)) + "): " + unsent.why;
 }
 
+std::vector<std::string> missing_rollout_webhooks(const policy::Policy& policy,
+                                                  const RegisteredConfigurations& registered) {
+  std::vector<std::string> missing;
+  for (const policy::Webhook& webhook : policy::webhooks_for(policy))
+    if (!webhook.group.empty() && !registered.names.contains(webhook.name))
+      missing.push_back(webhook.name);
+  return missing;
+}
+
 }  // namespace tempo_admission::app

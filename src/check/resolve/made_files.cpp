@@ -10,10 +10,10 @@
 #include "check/input/subject.hpp"
 #include "check/resolve/loose_file.hpp"
 #include "check/resolve/resolved.hpp"
+#include "tempo_admission/base/chart_paths.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/result.hpp"
-#include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/helm/rendering.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -72,7 +72,8 @@ policy::Setup setup_of_config(const TenantFile& file, const helm::TenantFiles& m
   // Values that name no chart may be one file of several, and another may hold the flags.
   if (file.is_exact && !file.chart.empty()) setup.containers = file.tempo.containers;
   if (std::ranges::all_of(made.files, &TenantFile::is_empty) && (file.is_exact || file.is_whole))
-    setup.files_without_tenants = {helm::overrides_paths.begin(), helm::overrides_paths.end()};
+    setup.files_without_tenants = {overrides_paths_of_charts.begin(),
+                                   overrides_paths_of_charts.end()};
   setup.texts = overrides_of(made);
   return setup;
 }

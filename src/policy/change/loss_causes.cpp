@@ -120,12 +120,15 @@ class Comparison {
     compare_idle_module();
   }
 
+  [[nodiscard]] bool is_reported(const Setting& after) const {
+    return std::ranges::find(causes_, &after, &LossCause::after) != causes_.end();
+  }
+
   void compare_idle_module() {
     if (!before_.may_idle_module_run) return;
     const Setting& before = *before_.of_idle_module;
     const Setting& after = after_.may_idle_module_run ? *after_.of_idle_module : after_.of_process;
-    const auto is_reported = [&](const LossCause& cause) { return cause.after == &after; };
-    if (!may_get_shorter(before, after) || std::ranges::any_of(causes_, is_reported)) return;
+    if (!may_get_shorter(before, after) || is_reported(after)) return;
     causes_.emplace_back(cause_in(Kind::retention, before, after)).missing =
         "it is not known whether backend workers run";
   }
@@ -172,8 +175,7 @@ class Comparison {
     const TenantBlock without_retention;
     const Setting& before = before_.retention_with(&without_retention);
     const Setting& after = after_.retention_with(&without_retention);
-    const auto is_reported = [&](const LossCause& cause) { return cause.after == &after; };
-    if (!may_get_shorter(before, after) || std::ranges::any_of(causes_, is_reported)) return;
+    if (!may_get_shorter(before, after) || is_reported(after)) return;
     LossCause& cause = causes_.emplace_back(cause_in(Kind::retention, before, after));
     cause.affects = LossCause::Affects::blocks_without_retention;
     cause.missing = new_blocks.missing;
