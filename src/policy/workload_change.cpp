@@ -69,9 +69,14 @@ class UnreadRetention {
   bool deletes_;
 };
 
-bool has_effect_in(const ParsedSetup& workload, const LossCause& cause) {
-  if (cause.is_about_retention()) return workload.runs(deleting_modules);
-  return cause.kind == LossCause::Kind::multitenancy || workload.runs(tempo::module::store);
+// A setting matters only to a workload that runs the module which uses it.
+void drop_causes_without_effect(const ParsedSetup& workload, std::vector<LossCause>& causes) {
+  const bool deletes_traces = workload.runs(deleting_modules);
+  const bool uses_storage = workload.runs(tempo::module::store);
+  std::erase_if(causes, [&](const LossCause& cause) {
+    if (cause.kind == LossCause::Kind::multitenancy) return false;
+    return cause.is_about_retention() ? !deletes_traces : !uses_storage;
+  });
 }
 
 // Only flags and volumes are in the request.
@@ -89,7 +94,7 @@ std::vector<Loss> losses_by_update(const Model& model, const ChangeContext& cont
   const RetentionAndStorage old_state = as_meant(before.state());
   const RetentionAndStorage new_state = as_meant(after.state());
   std::vector<LossCause> causes = loss_causes_between(old_state, new_state);
-  std::erase_if(causes, [&](const LossCause& cause) { return !has_effect_in(after, cause); });
+  drop_causes_without_effect(after, causes);
   for (LossCause& cause : causes) mark_fetched_parts(cause);
   return losses_of(model, context, std::move(causes));
 }
@@ -113,9 +118,9 @@ std::vector<Loss> losses_of_workload(const Policy& policy, const Question& quest
     const Setting unread{.missing = "the files are too large to compare"};
     return losses_of(model, context, {unknown_cause(LossCause::Kind::unseen_blocks, unread)});
   }
+  if (change.after.version->version >= tempo::Version::v3_0) return losses;
   const UnreadRetention unread(after);
-  if (const auto cause = unread.cause();
-      cause && change.after.version->version < tempo::Version::v3_0) {
+  if (const auto cause = unread.cause()) {
     Finding& finding = losses.emplace_back(losses_of(model, context, {*cause}).front()).finding;
     finding.what.message = unread.message() + "; older traces are deleted";
     finding.what.hint = "store the tempo.yaml for this version of Tempo first";
