@@ -50,7 +50,8 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   // If the new files cannot be read, running pods go on with what they have.
   std::vector<LossCause> causes;
   if (!after.is_unreadable()) causes = loss_causes_between(kept, keeps);
-  if (!change.is_upgrade && after.is_refused()) allow_for_errors(causes, policy.model());
+  if (!change.is_upgrade && after.is_refused())
+    downgrade_if_losses_only_warn(causes, policy.model());
   const Setting unread{.missing = std::string(new_file_is_refused)};
   if (change.hides_errors && causes.empty() && after.is_broken() && !before.is_broken())
     causes.push_back(unknown_cause(LossCause::Kind::unseen_blocks, unread));

@@ -58,8 +58,8 @@ struct ResolvedInstallation {
 
 struct ResolvedInstallations {
   std::vector<ResolvedInstallation> tempos;
-  std::vector<ResolvedInstallation>
-      declarations;  // of tenants; they do not say which Tempo they are for
+  // Declarations of tenants do not say which Tempo they are for.
+  std::vector<ResolvedInstallation> declarations;
 };
 
 // The path from which a tempo.yaml reads its tenants: empty for none, and nullopt if the

@@ -48,22 +48,35 @@ Literals literals_of(const kube::Object& workload) {
   return literals;
 }
 
-// A reference starts with `open` and ends with `close`. A dollar sign before it is an escape.
+// The value for what a reference encloses, "NAME" or "NAME:-DEFAULT". It is empty if it is not
+// known.
+std::string_view literal_for(std::string_view inside, const Literals& literals) {
+  const bool has_nested_reference = inside.find('$') != inside.npos;
+  if (inside.empty() || has_nested_reference) return {};
+  const auto literal = literals.find(inside.substr(0, inside.find(":-")));
+  return literal == literals.end() ? std::string_view() : literal->second;
+}
+
+// Replaces each reference whose value is known. A reference starts with `open` and ends with
+// `close`.
 std::string with_literals(std::string_view text, std::string_view open, char close,
                           const Literals& literals) {
   std::string filled;
-  for (std::size_t count = 0, at = 0; count < max_references && (at = text.find(open)) != text.npos;
-       ++count) {
-    filled += text.substr(0, at);
-    text.remove_prefix(at + open.size());
+  for (std::size_t count = 0; count < max_references; ++count) {
+    const auto start = text.find(open);
+    if (start == text.npos) break;
+    filled += text.substr(0, start);
+    text.remove_prefix(start + open.size());
     const auto end = text.substr(0, max_reference_bytes).find(close);
-    const std::string_view inside = text.substr(0, end == text.npos ? 0 : end);
-    const auto literal = literals.find(inside.substr(0, inside.find(":-")));
-    const bool is_known = literal != literals.end() && !literal->second.empty() &&
-                          !inside.empty() && inside.find('$') == inside.npos &&
-                          !filled.ends_with('$');
-    filled += is_known ? literal->second : open;
-    if (is_known) text.remove_prefix(end + 1);
+    const bool is_escaped = filled.ends_with('$');
+    std::string_view value;
+    if (end != text.npos && !is_escaped) value = literal_for(text.substr(0, end), literals);
+    if (value.empty()) {
+      filled += open;
+    } else {
+      filled += value;
+      text.remove_prefix(end + 1);
+    }
   }
   return filled.append(text);
 }

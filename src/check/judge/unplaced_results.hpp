@@ -17,14 +17,14 @@ struct InputResult {
   const CheckInput* input = nullptr;
   CheckResult result = {};
   std::map<std::string, std::string> texts = {};  // by key, of those that have findings
-  const helm::TenantFile* rendered_config =
-      nullptr;  // of a chart's tempo.yaml, the one that was judged
+  // The rendering of a chart's tempo.yaml that was judged.
+  const helm::TenantFile* rendered_config = nullptr;
 };
 
 struct GroupResult {
   const InputGroup* group = nullptr;
-  std::vector<InputResult> input_results =
-      {};  // none for a subject that nobody has anything to say about
+  // An input that no rule concerns has no result.
+  std::vector<InputResult> input_results = {};
 };
 
 struct BatchResult {

@@ -31,8 +31,8 @@ struct InstallationDraft {
   std::vector<ServiceEndpoint> endpoints = {};
   Address config = {};  // of the tempo.yaml of its readers
   Place declared = {};  // its place before finish()
-  const ConfigObject* unmounted =
-      nullptr;  // the ConfigMap that it stands for, if no container reads it
+  // The ConfigMap that it stands for, if no container reads it.
+  const ConfigObject* unmounted = nullptr;
 };
 
 // Containers of one version that share a tempo.yaml are one installation. So is a ConfigMap with

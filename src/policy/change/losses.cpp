@@ -273,7 +273,7 @@ std::vector<Loss> losses_of(const Model& model, const ChangeContext& context,
   return losses;
 }
 
-void allow_for_errors(std::vector<LossCause>& causes, const Model& model) {
+void downgrade_if_losses_only_warn(std::vector<LossCause>& causes, const Model& model) {
   if (is_error_in(model, code::change_loses_traces)) return;
   for (LossCause& cause : causes)
     if (cause.is_certain()) cause.missing = new_file_is_refused;

@@ -36,6 +36,6 @@ inline constexpr std::string_view new_file_is_refused = "Tempo does not load the
 // Unless the policy refuses losses, those in a file that Tempo does not load are only possible
 // ones. A policy that does must refuse them now, because the update that corrects the file shows no
 // loss.
-void allow_for_errors(std::vector<LossCause>& causes, const Model& model);
+void downgrade_if_losses_only_warn(std::vector<LossCause>& causes, const Model& model);
 
 }  // namespace tempo_admission::policy

@@ -79,7 +79,7 @@ class UpdateComparison {
     if (!changes_path && may_neighbour_decide(causes)) causes = with_neighbour(std::move(causes));
     for (LossCause& cause : causes) {
       cause.hidden = fetched_parts_of(cause);
-      cause.is_unverifiable |= drops_retention_unseen(cause);
+      cause.is_unverifiable |= replaces_known_retention(cause);
       cause.is_undo = only_takes_back(cause);
     }
     return causes;
@@ -114,9 +114,10 @@ class UpdateComparison {
            });
   }
 
-  // A known retention gives way to one in a ConfigMap that the webhook should have read, and could
-  // not.
-  [[nodiscard]] bool drops_retention_unseen(const LossCause& cause) const {
+  // A webhook that reads ConfigMaps should know what replaces a known retention. If the loss is
+  // still
+  // uncertain, it cannot be shown to be harmless.
+  [[nodiscard]] bool replaces_known_retention(const LossCause& cause) const {
     return review_.fetched.is_allowed && !review_.request.dry_run &&
            cause.kind == LossCause::Kind::retention && cause.before->is_known();
   }
@@ -220,7 +221,7 @@ void note_lost_traces(std::span<ConfigMapUnderRule* const> judged) {
   UpdateComparison comparison(*any, before, after);
   std::vector<LossCause> causes = comparison.causes();
   if (causes.empty()) return;
-  if (after.is_refused()) allow_for_errors(causes, any->model);
+  if (after.is_refused()) downgrade_if_losses_only_warn(causes, any->model);
   for (Loss& loss : losses_of(any->model, context_of(any->review), std::move(causes))) {
     ConfigMapUnderRule* own = loss.file == TextFormat::config ? of_config : of_tenants;
     if (own == nullptr) loss.finding.what.position = {};  // it is in the neighbour
