@@ -1,6 +1,7 @@
 #include "tempo_admission/policy/workload_change.hpp"
 
 #include <chrono>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <utility>
@@ -17,6 +18,8 @@
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/modules.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
@@ -88,6 +91,12 @@ void mark_fetched_parts(LossCause& cause) {
   cause.is_unverifiable |= is_old_flag && is_new_flag;
 }
 
+std::vector<Loss> losses_in_workload(const Model& model, const ChangeContext& context,
+                                     std::vector<LossCause> causes) {
+  for (LossCause& cause : causes) cause.needs_strict_updates = !cause.is_certain();
+  return losses_of(model, context, std::move(causes));
+}
+
 std::vector<Loss> losses_by_update(const Model& model, const ChangeContext& context,
                                    const ParsedSetup& before, const ParsedSetup& after) {
   if (after.is_unreadable()) return {};
@@ -96,7 +105,51 @@ std::vector<Loss> losses_by_update(const Model& model, const ChangeContext& cont
   std::vector<LossCause> causes = loss_causes_between(old_state, new_state);
   drop_causes_without_effect(after, causes);
   for (LossCause& cause : causes) mark_fetched_parts(cause);
-  return losses_of(model, context, std::move(causes));
+  return losses_in_workload(model, context, std::move(causes));
+}
+
+// nullopt if the effort does not suffice.
+std::optional<std::vector<Loss>> compare_workloads(const Model& model, const ChangeContext& context,
+                                                   const WorkloadChange& change, Effort& effort) {
+  const ParsedSetup after(model, change.after, ParsedSetup::Is::running, &effort);
+  std::vector<Loss> losses;
+  if (change.before != nullptr)
+    losses = losses_by_update(model, context,
+                              {model, *change.before, ParsedSetup::Is::running, &effort}, after);
+  if (effort.is_spent()) return std::nullopt;
+  if (change.after.version->version >= tempo::Version::v3_0) return losses;
+  const UnreadRetention unread(after);
+  if (const auto cause = unread.cause()) {
+    Finding& finding =
+        losses.emplace_back(losses_in_workload(model, context, {*cause}).front()).finding;
+    finding.what.message = unread.message() + "; older traces are deleted";
+    finding.what.hint = "store the tempo.yaml for this version of Tempo first";
+    if (!finding.confirmation.empty()) finding.what.hint += or_confirm + finding.confirmation;
+  }
+  return losses;
+}
+
+// Returns the bytes of the files that it has taken out.
+std::string take_tenants(Setup& setup) {
+  std::string bytes;
+  std::erase_if(setup.texts, [&](const Text& text) {
+    if (text.format == TextFormat::overrides) bytes += text.bytes;
+    return text.format == TextFormat::overrides;
+  });
+  return bytes;
+}
+
+// Tenants that stay the same can lose only by what they fall back to, which tempo.yaml and the
+// flags show.
+std::optional<std::vector<Loss>> compare_without_tenants(const Model& model,
+                                                         const ChangeContext& context,
+                                                         const WorkloadChange& change) {
+  constexpr std::uint64_t steps_for_config = 200'000;
+  Setup before = change.before != nullptr ? *change.before : change.after;
+  Setup after = change.after;
+  if (take_tenants(before) != take_tenants(after)) return std::nullopt;
+  Effort effort(steps_for_config);
+  return compare_workloads(model, context, {.before = &before, .after = after}, effort);
 }
 
 }  // namespace
@@ -109,24 +162,9 @@ std::vector<Loss> losses_of_workload(const Policy& policy, const Question& quest
                               .writer = {},
                               .now = question.now,
                               .digest_of_write = crypto::sha256_hex(change.pod)};
-  const ParsedSetup after(model, change.after, ParsedSetup::Is::running, &effort);
-  std::vector<Loss> losses;
-  if (change.before != nullptr)
-    losses = losses_by_update(model, context,
-                              {model, *change.before, ParsedSetup::Is::running, &effort}, after);
-  if (effort.is_spent()) {
-    const Setting unread{.missing = "the files are too large to compare"};
-    return losses_of(model, context, {unknown_cause(LossCause::Kind::unseen_blocks, unread)});
-  }
-  if (change.after.version->version >= tempo::Version::v3_0) return losses;
-  const UnreadRetention unread(after);
-  if (const auto cause = unread.cause()) {
-    Finding& finding = losses.emplace_back(losses_of(model, context, {*cause}).front()).finding;
-    finding.what.message = unread.message() + "; older traces are deleted";
-    finding.what.hint = "store the tempo.yaml for this version of Tempo first";
-    if (!finding.confirmation.empty()) finding.what.hint += or_confirm + finding.confirmation;
-  }
-  return losses;
+  auto losses = compare_workloads(model, context, change, effort);
+  if (!losses) losses = compare_without_tenants(model, context, change);
+  return losses ? *std::move(losses) : losses_in_workload(model, context, {too_large_to_compare()});
 }
 
 std::optional<Diagnostic> check_unread_retention(const Policy& policy, const Setup& setup,

@@ -290,6 +290,11 @@ bool check_mounted_files(Rollout& rollout, const Change& change) {
   return verdict.loads_all_files();
 }
 
+int importance_of(const policy::Finding& finding) {
+  if (finding.what.code == code::change_loses_traces.code) return 2;
+  return finding.what.code == code::manifest_would_not_start.code ? 1 : 0;
+}
+
 }  // namespace
 
 std::vector<std::string> config_maps_of_workload(const Rollout& rollout) {
@@ -317,7 +322,7 @@ void judge_workload(Rollout& rollout) {
   auto& findings = rollout.decision.findings;
   const bool is_brief =
       rollout.request.dry_run && policy::has_strict_updates(rollout.policy) && !findings.empty();
-  if (is_brief) findings.resize(1);
+  if (is_brief) findings = {std::ranges::max(findings, {}, importance_of)};
   if (!loads_all_files && !is_brief) check_label(rollout, change->before, after);
   for (Diagnostic& what : unknown_flags_in(after)) rollout.add(pod_field, std::move(what));
 }

@@ -58,8 +58,10 @@ void add_loss(policy::Loss loss, Rollout& rollout) {
 // The compactor is another workload of the same release, which Helm leaves after a refusal.
 void warn_of_old_compactor(Rollout& rollout, policy::Setup files, Effort& effort) {
   files.containers = {{.name = "compactor", .arguments = {"-target=compactor"}}};
-  if (auto what = check_unread_retention(rollout.policy, files, code::change_not_known, &effort))
-    rollout.add(pod_field, *std::move(what), {.only_warns = true});
+  auto what = check_unread_retention(rollout.policy, files, code::change_not_known, &effort);
+  if (!what) return;
+  what->hint.insert(0, "if one runs, ");
+  rollout.add(pod_field, *std::move(what), {.only_warns = true});
 }
 
 }  // namespace

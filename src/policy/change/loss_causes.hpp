@@ -31,6 +31,7 @@ struct LossCause {
   // The change gives up a value for one that cannot be shown to be harmless. Strict updates ask for
   // a confirmation then.
   bool is_unverifiable = false;
+  bool needs_strict_updates = false;  // without them it is a warning, whatever its severity
   Affects affects = Affects::others;
   std::string_view tenant = {};
   // The block in the overrides file whose change causes it: the tenant's, or "*". Empty if the
@@ -71,6 +72,14 @@ enum class NeighbourIs : bool { unguarded, guarded };
 // For a change of which nothing is known. Borrows `unknown`, which says what is missing.
 [[nodiscard]] inline LossCause unknown_cause(LossCause::Kind kind, const Setting& unknown) {
   return {.kind = kind, .before = &unknown, .after = &unknown, .missing = unknown.missing};
+}
+
+// For a change whose files do not fit the budget of a review.
+[[nodiscard]] inline LossCause too_large_to_compare() {
+  static const Setting unread{.missing = "the files are too large to compare"};
+  LossCause cause = unknown_cause(LossCause::Kind::unseen_blocks, unread);
+  cause.is_unverifiable = true;
+  return cause;
 }
 
 }  // namespace tempo_admission::policy

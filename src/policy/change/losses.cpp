@@ -197,7 +197,8 @@ bool only_warns_of(const CauseGroup& group, const Model& model, const ChangeCont
   const bool neighbour_counts =
       model.has_strict_updates ? !context.is_dry_run : is_error_in(model, code::change_not_known);
   return std::ranges::all_of(group.causes, [&](const LossCause& cause) {
-    return cause.is_undo || (cause.rests_on_neighbour && !neighbour_counts);
+    return cause.is_undo || (cause.rests_on_neighbour && !neighbour_counts) ||
+           (cause.needs_strict_updates && !model.has_strict_updates);
   });
 }
 

@@ -71,7 +71,7 @@ class UpdateComparison {
   [[nodiscard]] std::vector<LossCause> causes() {
     const auto steps = steps_to_compare_sides(before_, after_, review_.model);
     if (!readings_.before.effort().spend(steps, "looking for lost traces"))
-      return {unknown_cause(LossCause::Kind::unseen_blocks, unread_)};
+      return {too_large_to_compare()};
     std::vector<LossCause> causes = loss_causes_between(alone_.before, alone_.after);
     const bool changes_path = add_changed_path(causes);
     if (review_.history != nullptr && std::ranges::none_of(causes, &LossCause::is_about_retention))
@@ -103,7 +103,8 @@ class UpdateComparison {
                       .before = &before,
                       .after = &after,
                       .missing = "the tenants may get shorter retentions",
-                      .is_unverifiable = true});
+                      .is_unverifiable = true,
+                      .needs_strict_updates = !has_unseen_blocks});
     return true;
   }
 
@@ -115,8 +116,7 @@ class UpdateComparison {
   }
 
   // A webhook that reads ConfigMaps should know what replaces a known retention. If the loss is
-  // still
-  // uncertain, it cannot be shown to be harmless.
+  // still uncertain, it cannot be shown to be harmless.
   [[nodiscard]] bool replaces_known_retention(const LossCause& cause) const {
     return review_.fetched.is_allowed && !review_.request.dry_run &&
            cause.kind == LossCause::Kind::retention && cause.before->is_known();
@@ -170,7 +170,6 @@ class UpdateComparison {
   ReviewReadings& readings_;
   const ObjectFiles& before_;
   const ObjectFiles& after_;
-  const Setting unread_{.missing = "the files are too large to compare"};
   const ComparedStates alone_{before_, after_};
   std::optional<NeighbourFile> file_;
   std::optional<ComparedStates> beside_;

@@ -118,3 +118,28 @@ def test_the_workload_decides_on_flat_tenants_that_come_before_their_file(cluste
     assert "manifest/would-not-start" in cluster.write(worker).refusal
     store(cluster, edited(config, "defaults: {}", "enable_legacy_overrides: true"))
     assert cluster.write(worker).is_allowed
+
+
+def with_flag(one, flag):
+    return edited(one, '"-target', f'"{flag}", "-target')
+
+
+def test_tenants_that_are_too_many_to_compare_hide_no_loss_in_a_workload(cluster):
+    many = runtime_of(Values(tenants={f"team-{number}": 90 for number in range(4000)}))
+    store(cluster, many, edited(edited(many, "pier-runtime", "other"), "2160h", "24h"), CONFIG, COMPACTOR)
+    assert cluster.write(with_flag(COMPACTOR, "-log.level=debug")).is_allowed
+    assert not cluster.write(with_flag(COMPACTOR, "-compactor.compaction.block-retention=1h")).is_allowed
+    assert_needs_confirmation(cluster, edited(COMPACTOR, "pier-runtime", "other"))
+
+
+def test_the_one_warning_of_a_dry_run_is_the_loss(cluster):
+    store(cluster, CONFIG, COMPACTOR)
+    (warning,) = cluster.write(with_flag(COMPACTOR, "-storage.trace.s3.bucket=new"), dry_run=True).warnings
+    assert "change/loses-traces" in warning
+
+
+def test_without_the_preset_an_uncertain_loss_in_a_workload_only_warns(certs, tmp_path):
+    with GuardedCluster(certs, tmp_path, "extends: default\nseverity: {change/not-known: error}\n") as cluster:
+        store(cluster, RUNTIME, CONFIG, COMPACTOR)
+        answer = cluster.write(with_flag(COMPACTOR, "-storage.trace.s3.endpoint=elsewhere:9000"))
+        assert answer.is_allowed and "change/not-known" in str(answer.warnings)
