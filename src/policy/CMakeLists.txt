@@ -28,6 +28,7 @@ add_room(policy
     answer/denial.cpp
     tenants/field_limits.cpp
     load/findings.cpp
+    load/glob_sets.cpp
     lint/annotation_lint.cpp
     lint/known_annotations.cpp
     lint/value_grammar.cpp
@@ -55,6 +56,7 @@ add_room(policy
     judge/service.cpp
     model/finding_collector.cpp
     model/limit_value.cpp
+    model/modes.cpp
     load/extends.cpp
     load/filter.cpp
     load/limits.cpp
@@ -69,6 +71,7 @@ add_room(policy
     model/policy.cpp
     model/suppression.cpp
     load/moved_limits.cpp
+    load/namespace_modes.cpp
     load/policy_reader.cpp
     load/policy_tree.cpp
     load/presets.cpp

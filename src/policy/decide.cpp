@@ -7,6 +7,7 @@
 #include "policy/judge/held_files.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/model/model.hpp"
+#include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
@@ -23,8 +24,7 @@ void order_findings(const Policy& policy, Decision& decision) {
 void note_would_deny(const Policy& policy, Decision& decision) {
   for (auto& hit : decision.rules)
     hit.would_deny = std::ranges::any_of(decision.findings, [&](const Finding& finding) {
-      return finding.what.severity == Severity::error &&
-             finding.rule == policy.rules()[hit.rule].name;
+      return denies_if_enforced(finding) && finding.rule == policy.rules()[hit.rule].name;
     });
 }
 
@@ -64,7 +64,7 @@ void answer(const Policy& policy, const Question& question, Decision& decision) 
 
 Decision decide(const Policy& policy, const Question& question) {
   Decision decision;
-  const Model& model = policy.model();
+  const Model& model = in_namespace(policy, question).model();
   const kube::AdmissionRequest& request = question.request;
   const bool is_object = question.holder.is == Holder::Is::object;
   if (!request.sub_resource.empty() || (is_object && is_exempt(model.exempt, request)))

@@ -12,6 +12,7 @@
 #include "policy/change/losses.hpp"
 #include "policy/model/model.hpp"
 #include "policy/parsed_setup.hpp"
+#include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/multitenancy.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
@@ -41,22 +42,22 @@ bool has_secret(const Change& change) {
 }  // namespace
 
 std::vector<Loss> decide(const Policy& policy, const Change& change) {
-  if (policy.model().loss_mode == Mode::off) return {};
-  const ParsedSetup before(policy.model(), change.before, ParsedSetup::Is::running);
-  const ParsedSetup after(policy.model(), change.after, ParsedSetup::Is::planned);
+  const Model& model = in_namespace(policy, change.namespace_name).model();
+  if (model.loss_mode == Mode::off) return {};
+  const ParsedSetup before(model, change.before, ParsedSetup::Is::running);
+  const ParsedSetup after(model, change.after, ParsedSetup::Is::planned);
   const RetentionAndStorage kept = before.state();
   RetentionAndStorage keeps = after.state();
   if (change.changes_namespace) leave_claims_behind(keeps);
   // If the new files cannot be read, running pods go on with what they have.
   std::vector<LossCause> causes;
   if (!after.is_unreadable()) causes = loss_causes_between(kept, keeps);
-  if (!change.is_upgrade && after.is_refused())
-    downgrade_if_losses_only_warn(causes, policy.model());
+  if (!change.is_upgrade && after.is_refused()) downgrade_if_losses_only_warn(causes, model);
   const Setting unread{.missing = std::string(new_file_is_refused)};
   if (change.hides_errors && causes.empty() && after.is_broken() && !before.is_broken())
     causes.push_back(unknown_cause(LossCause::Kind::unseen_blocks, unread));
   const ChangeContext context{change.namespace_name, change.writer, change.now, has_secret(change)};
-  std::vector<Loss> losses = losses_of(policy.model(), context, std::move(causes));
+  std::vector<Loss> losses = losses_of(model, context, std::move(causes));
   for (Loss& loss : losses) {
     if (loss.text == nullptr) loss.text = change.after.text(loss.file);
     tempo::redact(loss.finding.what.message);
@@ -68,10 +69,11 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
 std::optional<Loss> unknown_change(const Policy& policy, std::string_view namespace_name,
                                    std::chrono::sys_seconds now, std::string message,
                                    std::string hint) {
-  if (policy.model().loss_mode == Mode::off) return std::nullopt;
+  const Model& model = in_namespace(policy, namespace_name).model();
+  if (model.loss_mode == Mode::off) return std::nullopt;
   const Setting unknown{.missing = "nothing is known"};
   const LossCause cause = unknown_cause(LossCause::Kind::storage, unknown);
-  Loss loss = losses_of(policy.model(), {namespace_name, {}, now}, {cause}).front();
+  Loss loss = losses_of(model, {namespace_name, {}, now}, {cause}).front();
   Finding& finding = loss.finding;
   finding.rule = "check";
   finding.what.message = std::move(message);

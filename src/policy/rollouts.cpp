@@ -20,7 +20,8 @@ namespace {
 
 // The stored labels count too, so that one update cannot both leave the rule and break Tempo.
 bool is_under(const RolloutRule& rule, const kube::AdmissionRequest& request) {
-  return rule.group == request.kind.group && covers(rule.filter, request.operation) &&
+  return rule.mode != Mode::off && rule.group == request.kind.group &&
+         covers(rule.filter, request.operation) &&
          (selects(rule.filter, request.object, request) ||
           (request.old_object.present() && selects(rule.filter, request.old_object, request)));
 }

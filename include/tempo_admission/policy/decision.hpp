@@ -52,6 +52,11 @@ struct Finding {
   return finding.mode == Mode::enforce && finding.what.severity == Severity::error;
 }
 
+// What audit and warn count as `would_deny`.
+[[nodiscard]] inline bool denies_if_enforced(const Finding& finding) {
+  return finding.what.severity == Severity::error && !finding.is_of_unlabelled;
+}
+
 // A change to one tenant, for the audit record. Values of secret fields are "<redacted>".
 struct TenantChange {
   enum class What : std::uint8_t { added, removed, changed } what = What::changed;
@@ -66,7 +71,7 @@ struct RuleHit {
   std::size_t rule = 0;  // index into Policy::rules()
   Mode mode = Mode::off;
   bool would_patch = false;  // it had annotations to add (added when mode is enforce)
-  bool would_deny = false;   // it has a finding of severity error (denied when mode is enforce)
+  bool would_deny = false;   // one of its findings denies, or would if it were enforced
 };
 
 // A finding that the policy has turned off.

@@ -17,6 +17,7 @@ namespace tempo_admission::policy {
 // annotations show the result. warn: as audit, and the caller sees a warning. enforce: the request
 // is patched or denied.
 enum class Mode : std::uint8_t { off, audit, warn, enforce };
+inline constexpr std::size_t mode_count = 4;
 
 [[nodiscard]] std::string_view to_string(Mode mode);  // "enforce"
 // The mode, lowered to the ceiling if it is above it.

@@ -5,6 +5,7 @@
 #include "app/input_file.hpp"
 #include "app/program_version.hpp"
 #include "app/serve/metric_family.hpp"
+#include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/suppression.hpp"
 
 namespace tempo_admission::app {
@@ -132,21 +133,28 @@ std::shared_ptr<RuleTable> Metrics::use_policy(std::size_t worker, const policy:
   const std::lock_guard lock(mutex_);
   add_to(retired_, rules_[worker]);
   rules_[worker] = {policy.rules(), table};
+  for (const policy::NamespaceMode& entry : namespace_modes(policy))
+    rules_[worker].ceilings.insert(entry.mode);
   policy_ = policy;
   return table;
 }
 
 void Metrics::add_to(RuleSums& sums, const WorkerRules& rules) {
-  for (std::size_t rule = 0; rule < rules.names.size(); ++rule) {
+  const auto add_in_mode = [&](std::size_t rule, policy::Mode mode) {
+    const auto& name = rules.names[rule];
+    const bool can_apply = mode == name.mode || (mode < name.mode && rules.ceilings.contains(mode));
+    const auto& counters = (*rules.table)[rule][static_cast<std::size_t>(mode)];
     for (std::size_t phase = 0; phase < phase_count; ++phase) {
       for (std::size_t outcome = 0; outcome < outcome_names.size(); ++outcome) {
-        const std::uint64_t count = (*rules.table)[rule][phase][outcome].value();
-        const auto& name = rules.names[rule];
-        if (count > 0 || counts_from_zero(name.mode, static_cast<Outcome>(outcome)))
-          sums[{name.name, name.mode, phase, outcome}] += count;
+        const std::uint64_t count = counters[phase][outcome].value();
+        if (count > 0 || (can_apply && counts_from_zero(mode, static_cast<Outcome>(outcome))))
+          sums[{name.name, mode, phase, outcome}] += count;
       }
     }
-  }
+  };
+  for (std::size_t rule = 0; rule < rules.names.size(); ++rule)
+    for (std::size_t mode = 0; mode < policy::mode_count; ++mode)
+      add_in_mode(rule, static_cast<policy::Mode>(mode));
 }
 
 void Metrics::reload_succeeded(Reloadable what, const std::string& fingerprint) {

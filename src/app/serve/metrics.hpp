@@ -10,6 +10,7 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -57,6 +58,7 @@ class Metrics {
   struct WorkerRules {
     std::vector<policy::Policy::RuleName> names;
     std::shared_ptr<RuleTable> table;
+    std::set<policy::Mode> ceilings = {};  // of namespaces
   };
   struct Reload {
     std::uint64_t successes = 0;

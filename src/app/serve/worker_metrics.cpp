@@ -64,7 +64,8 @@ void count_rules(RuleTable& table, kube::Phase phase, const policy::Decision& de
   for (const policy::RuleHit& hit : decision.rules) {
     if (hit.rule >= table.size()) continue;
     const auto outcome = static_cast<std::size_t>(outcome_of(hit, phase));
-    table[hit.rule][static_cast<std::size_t>(phase)][outcome].add(1);
+    table[hit.rule][static_cast<std::size_t>(hit.mode)][static_cast<std::size_t>(phase)][outcome]
+        .add(1);
   }
 }
 

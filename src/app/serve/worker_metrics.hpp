@@ -98,8 +98,9 @@ struct LabelledCounters {
   }
 };
 
-// Counters of one rule, by phase and outcome.
-using RuleCounters = std::array<std::array<server::Counter, outcome_names.size()>, phase_count>;
+// Counters of one rule, by the mode that applied, the phase and the outcome.
+using OutcomeCounters = std::array<server::Counter, outcome_names.size()>;
+using RuleCounters = std::array<std::array<OutcomeCounters, phase_count>, policy::mode_count>;
 
 struct WorkerMetrics {
   LabelledCounters<request_labels> requests;

@@ -63,8 +63,7 @@ std::string fatal_moments_of(const Decision& decision) {
 std::string errors_of(const Decision& decision, bool denied) {
   std::vector<const Finding*> errors;
   for (const auto& finding : decision.findings)
-    if (finding.what.severity == Severity::error && denies(finding) == denied)
-      errors.push_back(&finding);
+    if (denies_if_enforced(finding) && denies(finding) == denied) errors.push_back(&finding);
   return bounded_list(errors, "\n", [](const Finding* error) {
     return "[" + std::string(to_string(error->mode)) + "] " + describe(*error, max_item_bytes);
   });

@@ -197,6 +197,7 @@ void add_loss(Loss loss, std::string_view key, ConfigMapUnderRule& judged) {
   finding.key = key;
   // A guess at whose object this is must not refuse anything.
   if (judged.is_unlabelled) finding.mode = under_ceiling(finding.mode, Mode::warn);
+  finding.is_of_unlabelled = judged.is_unlabelled;
   judged.findings.collector().add(std::move(finding), judged.decision, loss.handling);
 }
 

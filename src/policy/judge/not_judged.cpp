@@ -14,6 +14,7 @@
 #include "policy/judge/unlabelled.hpp"
 #include "policy/model/model.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/policy/modes.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -81,7 +82,7 @@ bool is_copy(const Policy& policy, const Question& question) {
 }
 
 std::vector<NotJudged> not_judged(const Policy& policy, const Question& question) {
-  const Model& model = policy.model();
+  const Model& model = in_namespace(policy, question).model();
   const kube::AdmissionRequest& request = question.request;
   std::vector<NotJudged> found;
   if (!holds_files(policy, question) || is_of_other_product(request.object)) return found;
@@ -122,8 +123,9 @@ std::vector<std::string> judged_keys(const Policy& policy, const Question& quest
   const kube::Object& object = question.request.object;
   std::vector<std::string> keys;
   if (!holds_files(policy, question)) return keys;
-  const auto rules = rules_for_holder(policy.model(), question);
-  const Review review{question, policy.model(), rules};
+  const Model& model = in_namespace(policy, question).model();
+  const auto rules = rules_for_holder(model, question);
+  const Review review{question, model, rules};
   for (const auto& map : {object.data(), object.binary_data()})
     for (const auto& [key, value] : map.entries())
       if (!why_unjudged(review, without_gz(key)) && !holds_data_source(object, key))

@@ -10,13 +10,14 @@
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::policy {
 
 std::vector<std::string> wanted_config_maps(const Policy& policy,
                                             const kube::AdmissionRequest& request) {
-  const Model& model = policy.model();
+  const Model& model = in_namespace(policy, request.namespace_name).model();
   if (!request.is_core("ConfigMap") || !request.sub_resource.empty() ||
       is_exempt(model.exempt, request))
     return {};

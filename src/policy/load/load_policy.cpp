@@ -163,11 +163,12 @@ class Loader {
  public:
   Loader(const yaml::Node& root, const LoadOptions& options)
       : options_(options),
-        file_(
-            {root, "", &report_},
-            {"apiVersion", "kind", "extends", "mode", "tempo", "recognize", "exempt", "textLimits",
-             "severity", "suppressions", "retention", "lossMode", "workloadMode", "operatorMode",
-             "strictUpdates", "commonAnnotations", "services", "tenants", "configs"}) {}
+        file_({root, "", &report_},
+              {"apiVersion",        "kind",         "extends",      "mode",
+               "namespaceModes",    "tempo",        "recognize",    "exempt",
+               "textLimits",        "severity",     "suppressions", "retention",
+               "lossMode",          "workloadMode", "operatorMode", "strictUpdates",
+               "commonAnnotations", "services",     "tenants",      "configs"}) {}
 
   Result<LoadedPolicy, Diagnostics> load() {
     expect(file_, "apiVersion", api_version);
@@ -186,12 +187,16 @@ class Loader {
     read_rollout_rules(file_, inherited_, *model_);
     if (options_.judges_all_config_maps)  // whatever their labels, names and namespaces are
       for (auto& rule : model_->texts) rule.filter = {.operations = rule.filter.operations};
+    std::vector<NamespaceMode> entries;
+    file_.read("namespaceModes", entries, read_namespace_modes, strictest_mode(Policy(model_)),
+               model_->exempt.namespaces);
     if (!report_.errors.empty()) return tl::unexpected(in_file_order(report_.errors));
     for (std::size_t i = 0; i < model_->texts.size(); ++i)
       follow_moved_fields(model_->tempo, text_locations_[i], model_->texts[i]);
     warn_of_unread_retention(file_, *model_);
     warn_of_conflicts(*model_, service_locations_);
     warn_of_exempt_garbage_collector(file_, *model_);
+    set_namespace_modes(std::move(entries), *model_);
     return LoadedPolicy{.policy = Policy(model_),
                         .warnings = report_.warnings,
                         .exempt_namespaces = model_->exempt.namespaces};

@@ -51,6 +51,10 @@ enum class PathOf : std::uint8_t { field, field_or_section };
 [[nodiscard]] std::string read_path(const Location& location, const LimitedFields& fields,
                                     PathOf what);
 
+// Reads `namespaceModes`. `strictest` is the mode of a namespace that no entry matches.
+[[nodiscard]] std::vector<NamespaceMode> read_namespace_modes(const Location& location,
+                                                              Mode strictest, Globs exempt);
+
 // Reads `retention`.
 [[nodiscard]] std::vector<RetentionLimit> read_retention(const Location& location,
                                                          const InheritedMode& inherited);

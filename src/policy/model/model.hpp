@@ -13,6 +13,7 @@
 #include "policy/model/service_rule.hpp"
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/suppression.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
@@ -79,7 +80,12 @@ struct Model {
   std::vector<TextRule> texts;  // of `tenants`, then of `configs`
   std::vector<RolloutRule> rollouts;
   std::vector<Policy::RuleName> rule_names;  // of `services`, `texts` and `rollouts`
+  std::vector<NamespaceMode> namespace_modes;
+  std::vector<Policy> by_ceiling;  // indexed by Mode; empty without such entries
 };
+
+// Copies the model for each ceiling, so the rest of it must be complete.
+void set_namespace_modes(std::vector<NamespaceMode> entries, Model& model);
 
 // Of a tenant that requests can have. A longer name matches no glob, which bounds the work.
 inline constexpr std::size_t max_tenant_bytes = 150;

@@ -1,0 +1,34 @@
+// The mode that applies in each namespace. The results live as long as the policy.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+
+namespace tempo_admission::policy {
+
+// An entry of `namespaceModes`.
+struct NamespaceMode {
+  std::vector<std::string> namespaces;  // globs
+  Mode mode = Mode::enforce;
+};
+
+[[nodiscard]] const std::vector<NamespaceMode>& namespace_modes(const Policy& policy);
+
+// The mode of the first entry that matches; enforce if none does, or the name is empty.
+[[nodiscard]] Mode ceiling_in(const Policy& policy, std::string_view namespace_name);
+
+// The same rules at the same indices, with every mode under that namespace's ceiling. The result
+// has no `namespaceModes` of its own.
+[[nodiscard]] const Policy& in_namespace(const Policy& policy, std::string_view namespace_name);
+// A namespace that is only a guess lowers nothing.
+[[nodiscard]] const Policy& in_namespace(const Policy& policy, const Question& question);
+[[nodiscard]] const Policy& without_namespace_modes(const Policy& policy);
+
+// Of all that can refuse or patch, where no entry lowers it.
+[[nodiscard]] Mode strictest_mode(const Policy& policy);
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,89 @@
+// Reads `namespaceModes`, and finds the entries that change nothing.
+#include <algorithm>
+#include <cstddef>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "policy/load/glob_sets.hpp"
+#include "policy/load/policy_reader.hpp"
+#include "policy/load/rule_readers.hpp"
+#include "policy/model/object_filter.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/modes.hpp"
+#include "tempo_admission/policy/policy.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+constexpr std::size_t max_namespace_globs = 1000;
+
+NamespaceMode read_namespace_mode(const Location& location) {
+  const Section section(location, {"namespaces", "mode"});
+  NamespaceMode entry;
+  if (const Location* names = section.require("namespaces")) {
+    entry.namespaces = read_globs(*names);
+    if (names->is_empty_list())
+      names->bad_value("must name at least one namespace", "write [\"*\"] for all");
+  }
+  if (section.require("mode") != nullptr) section.read("mode", entry.mode, read_mode);
+  return entry;
+}
+
+// Whether the later entries, or else the policy, give each of these namespaces this mode.
+bool gets_mode_anyway(const std::string& glob, Mode mode, std::span<const NamespaceMode> later,
+                      Mode strictest) {
+  for (const NamespaceMode& entry : later) {
+    if (!may_overlap(entry.namespaces, {glob})) continue;
+    if (under_ceiling(entry.mode, strictest) != mode) return false;
+    if (includes(entry.namespaces, {glob})) return true;
+  }
+  return mode == strictest;
+}
+
+// The entry is the first of `rest`. `taken` has the exempt namespaces and those of earlier entries.
+void warn_if_idle(const Location& location, std::span<const NamespaceMode> rest, const Globs& taken,
+                  Mode strictest) {
+  const NamespaceMode& entry = rest.front();
+  const Mode mode = under_ceiling(entry.mode, strictest);
+  const auto is_taken = [&](const std::string& glob) {
+    return !taken.empty() && includes(taken, {glob});
+  };
+  const auto is_idle = [&](const std::string& glob) {
+    return is_taken(glob) || gets_mode_anyway(glob, mode, rest.subspan(1), strictest);
+  };
+  const auto warn = [&](const std::string& why, const char* hint) {
+    location.warning(code::policy_bad_value, "this entry changes nothing: " + why, hint);
+  };
+  if (std::ranges::all_of(entry.namespaces, is_taken))
+    warn("its namespaces are exempt, or match an earlier entry",
+         "the first match decides, so put \"*\" last");
+  else if (std::ranges::all_of(entry.namespaces, is_idle))
+    warn("its namespaces are in " + std::string(to_string(mode)) + " without it",
+         "an entry only lowers modes; to enforce in some namespaces, set mode: enforce and end the "
+         "list with \"*\" in audit");
+}
+
+}  // namespace
+
+std::vector<NamespaceMode> read_namespace_modes(const Location& location, Mode strictest,
+                                                Globs exempt) {
+  const std::vector<Location> items = read_list(location);
+  std::vector<NamespaceMode> entries;
+  std::size_t globs = 0;
+  for (const Location& item : items)
+    globs += entries.emplace_back(read_namespace_mode(item)).namespaces.size();
+  if (globs > max_namespace_globs)
+    location.bad_value("must have at most " + std::to_string(max_namespace_globs) +
+                       " names or globs");
+  if (!location.report->errors.empty()) return {};
+  Globs taken = std::move(exempt);
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    warn_if_idle(items[i], std::span(entries).subspan(i), taken, strictest);
+    taken.insert(taken.end(), entries[i].namespaces.begin(), entries[i].namespaces.end());
+  }
+  return entries;
+}
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,75 @@
+#include <algorithm>
+#include <cstddef>
+#include <memory>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "policy/model/model.hpp"
+#include "policy/model/object_filter.hpp"
+#include "policy/model/text_rule.hpp"
+#include "tempo_admission/policy/modes.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+Policy lowered_to(Mode ceiling, Model model) {
+  const auto lower_each = [ceiling](auto& all) {
+    for (auto& one : all) one.mode = under_ceiling(one.mode, ceiling);
+  };
+  lower_each(model.services);
+  lower_each(model.texts);
+  lower_each(model.rollouts);
+  lower_each(model.retention);
+  lower_each(model.rule_names);
+  model.loss_mode = under_ceiling(model.loss_mode, ceiling);
+  return Policy(std::make_shared<const Model>(std::move(model)));
+}
+
+}  // namespace
+
+void set_namespace_modes(std::vector<NamespaceMode> entries, Model& model) {
+  if (entries.empty()) return;
+  model.by_ceiling = {lowered_to(Mode::off, model), lowered_to(Mode::audit, model),
+                      lowered_to(Mode::warn, model), lowered_to(Mode::enforce, model)};
+  model.namespace_modes = std::move(entries);
+}
+
+const std::vector<NamespaceMode>& namespace_modes(const Policy& policy) {
+  return policy.model().namespace_modes;
+}
+
+// No namespace has a longer name, and cutting it bounds the work for a forged one.
+Mode ceiling_in(const Policy& policy, std::string_view namespace_name) {
+  constexpr std::size_t max_name_bytes = 63;
+  if (namespace_name.empty()) return Mode::enforce;
+  for (const NamespaceMode& entry : namespace_modes(policy))
+    if (matches_any(entry.namespaces, namespace_name.substr(0, max_name_bytes))) return entry.mode;
+  return Mode::enforce;
+}
+
+const Policy& in_namespace(const Policy& policy, std::string_view namespace_name) {
+  const std::vector<Policy>& lowered = policy.model().by_ceiling;
+  return lowered.empty() ? policy
+                         : lowered[static_cast<std::size_t>(ceiling_in(policy, namespace_name))];
+}
+
+const Policy& in_namespace(const Policy& policy, const Question& question) {
+  return in_namespace(policy, question.holder.has_namespace ? question.request.namespace_name : "");
+}
+
+const Policy& without_namespace_modes(const Policy& policy) {
+  return in_namespace(policy, "");
+}
+
+Mode strictest_mode(const Policy& policy) {
+  const Model& model = policy.model();
+  Mode mode = model.texts.empty() ? Mode::off : model.loss_mode;
+  for (const Policy::RuleName& rule : model.rule_names) mode = std::max(mode, rule.mode);
+  for (const RetentionLimit& limit : model.retention) mode = std::max(mode, limit.mode);
+  return mode;
+}
+
+}  // namespace tempo_admission::policy
