@@ -16,9 +16,11 @@ add_room(app
     serve/admission_endpoint.cpp
     serve/decision_log.cpp
     serve/log.cpp
+    serve/refusals.cpp
     serve/worker_metrics.cpp
     terminal_text.cpp
   COLD
+    api_writes.cpp
     check_command.cpp
     child_process.cpp
     cluster_access.cpp
@@ -62,6 +64,7 @@ add_room(app
     serve/metric_family.cpp
     serve/metrics.cpp
     serve/read_counters.cpp
+    serve/refusal_events.cpp
     serve/registration_check.cpp
     serve/reloader.cpp
     serve/serve_command.cpp

@@ -142,6 +142,7 @@ struct PolicyWebhooksCommand {
   std::string service = "tempo-admission";
   std::string ca_bundle;  // a PEM file; empty: something else fills it in
   NoAnswer no_answer = NoAnswer::fail_open;
+  bool records_events = false;
   WebhookOutput output = WebhookOutput::manifests;
 };
 
@@ -190,6 +191,7 @@ struct ServeCommand {
   std::size_t workers = 0;  // 0: one per processor
   std::chrono::milliseconds poll_interval{10'000};
   bool reads_config_maps = false;
+  bool records_events = false;
   client::ClusterAccess cluster;  // never through kubectl
   std::chrono::milliseconds config_map_timeout{1'000};
   server::Limits limits;

@@ -398,6 +398,9 @@ void add_policy_webhooks(CLI::App& policy, std::optional<Command>& chosen) {
       add_setter(sub, "--fail-closed", webhooks.no_answer, NoAnswer::fail_closed,
                  "Refuse tenant ConfigMaps if the webhook does not answer; Services always pass");
   open->excludes(closed);
+  add_switch(
+      sub, "--events", [&webhooks] { webhooks.records_events = true; },
+      "Declare the side effect of serve --events");
   add_webhook_output(sub, webhooks.output);
 }
 

@@ -107,7 +107,7 @@ void add_lifecycle_flags(CLI::App& sub, ServeCommand& serve) {
       ->check(CLI::IsMember({"trace", "debug", "info", "warn", "error", "off"}).description(""));
 }
 
-void add_config_map_flags(CLI::App& sub, ServeCommand& serve) {
+void add_request_flags(CLI::App& sub, ServeCommand& serve) {
   add_switch(
       sub, "--read-configmaps", [&serve] { serve.reads_config_maps = true; },
       "Read ConfigMaps from the API server, to check a workload with those that it mounts, and "
@@ -116,6 +116,10 @@ void add_config_map_flags(CLI::App& sub, ServeCommand& serve) {
       "--configmap-timeout", serve.config_map_timeout, {10ms, 15s},
       "Time limit for reading the ConfigMaps of one request; never more than half of the API "
       "server's timeout");
+  add_switch(
+      sub, "--events", [&serve] { serve.records_events = true; },
+      "Record a Kubernetes Event for each write that is refused or would be; register the webhooks "
+      "with sideEffects: NoneOnDryRun");
   add_api_server_flags(sub, serve.cluster);
 }
 
@@ -146,8 +150,8 @@ void add_serve_flags(CLI::App& sub, ServeCommand& serve) {
              "Number of worker threads; 0: one for each processor")
       ->check(is_not_negative);
   add_lifecycle_flags(sub, serve);
-  begin_group(sub, "Stored ConfigMaps");
-  add_config_map_flags(sub, serve);
+  begin_group(sub, "Requests to the API server");
+  add_request_flags(sub, serve);
   begin_group(sub, "Limits");
   add_limit_flags(numbers, serve.limits);
   add_json_flags(numbers, serve.json_limits);

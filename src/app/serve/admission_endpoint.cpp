@@ -53,7 +53,7 @@ class AdmissionEndpoint::WaitingReview final : public server::Postponed {
 
 AdmissionEndpoint::AdmissionEndpoint(std::size_t worker, policy::Policy policy, Metrics& metrics,
                                      DecisionLog decision_log, kube::JsonLimits json_limits,
-                                     ConfigMapReader* reader)
+                                     ConfigMapReader* reader, RefusalEvents* events)
     : worker_(worker),
       policy_(std::move(policy)),
       admitter_(json_limits),
@@ -61,6 +61,7 @@ AdmissionEndpoint::AdmissionEndpoint(std::size_t worker, policy::Policy policy, 
       rule_cells_(metrics.use_policy(worker, policy_)),
       decision_log_(std::move(decision_log)),
       reader_(reader),
+      events_(events),
       nothing_read_yet_{.is_allowed = reader != nullptr} {}
 
 bool AdmissionEndpoint::has_route(std::string_view path) const {
@@ -83,6 +84,14 @@ void AdmissionEndpoint::note_fault(kube::Phase phase) {
   decision_log_.write_fault(phase);
 }
 
+void AdmissionEndpoint::note_decision(kube::Phase phase, const policy::Admission& admission) {
+  count_rules(*rule_cells_, phase, admission.decision);
+  const auto refusal = refusal_in(phase, admission);
+  if (!refusal) return;
+  metrics_.refusals().count(*refusal);
+  if (events_ != nullptr) events_->record(*refusal);
+}
+
 server::Response AdmissionEndpoint::decide(kube::Phase phase, const server::Request& request,
                                            const policy::Fetched& fetched) {
   StageClock clock(request.deadline);
@@ -97,7 +106,7 @@ server::Response AdmissionEndpoint::decide(kube::Phase phase, const server::Requ
     return response;
   }
   metrics_.worker(worker_).count(phase, admission, clock.times());
-  if (admission.http_status == 200) count_rules(*rule_cells_, phase, admission.decision);
+  if (admission.http_status == 200) note_decision(phase, admission);
   decision_log_.write(policy_, phase, admission, clock.times());
 
   response.status = admission.http_status;

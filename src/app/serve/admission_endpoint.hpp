@@ -8,19 +8,20 @@
 #include "app/serve/config_map_reader.hpp"
 #include "app/serve/decision_log.hpp"
 #include "app/serve/metrics.hpp"
+#include "app/serve/refusal_events.hpp"
 #include "tempo_admission/check/admit.hpp"
 #include "tempo_admission/policy/fetched.hpp"
 #include "tempo_admission/server/application.hpp"
 
 namespace tempo_admission::app {
 
-// One per worker; after construction used only on that worker's thread. `metrics` and `reader` must
-// outlive it. Without a reader, no review gets stored ConfigMaps.
+// One per worker; after construction used only on that worker's thread. `metrics`, `reader` and
+// `events` must outlive it. Without a reader, no review gets stored ConfigMaps.
 class AdmissionEndpoint final : public server::Application {
  public:
   AdmissionEndpoint(std::size_t worker, policy::Policy policy, Metrics& metrics,
                     DecisionLog decision_log, kube::JsonLimits json_limits = {},
-                    ConfigMapReader* reader = nullptr);
+                    ConfigMapReader* reader = nullptr, RefusalEvents* events = nullptr);
 
   [[nodiscard]] bool has_route(std::string_view path) const override;
   [[nodiscard]] server::Response answer(const server::Request& request) override;
@@ -37,6 +38,7 @@ class AdmissionEndpoint final : public server::Application {
   [[nodiscard]] server::Response decide(kube::Phase phase, const server::Request& request,
                                         const policy::Fetched& fetched);
   void note_fault(kube::Phase phase);
+  void note_decision(kube::Phase phase, const policy::Admission& admission);
 
   std::size_t worker_;
   policy::Policy policy_;
@@ -45,6 +47,7 @@ class AdmissionEndpoint final : public server::Application {
   std::shared_ptr<RuleTable> rule_cells_;
   DecisionLog decision_log_;
   ConfigMapReader* reader_;
+  RefusalEvents* events_;
   policy::Fetched nothing_read_yet_;
 };
 

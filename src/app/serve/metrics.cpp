@@ -199,6 +199,8 @@ std::string Metrics::expose() const {
       {{"version", program_version}}, 1);
   collect_requests(page, workers_);
   collect_durations(page, workers_);
+  refusals_.add_to(page);
+  writes_.add_to(page);
   const std::lock_guard lock(mutex_);
   collect_rules(page);
   collect_reloads(page);

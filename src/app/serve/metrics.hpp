@@ -15,6 +15,8 @@
 #include <tuple>
 #include <vector>
 
+#include "app/api_writes.hpp"
+#include "app/serve/refusals.hpp"
 #include "app/serve/worker_metrics.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/server/server.hpp"
@@ -34,6 +36,8 @@ class Metrics {
 
   // The counters of one worker, for its thread only; valid as long as this.
   [[nodiscard]] WorkerMetrics& worker(std::size_t index) { return *workers_[index]; }
+  [[nodiscard]] RefusalCounters& refusals() { return refusals_; }
+  [[nodiscard]] WriteCounters& writes() { return writes_; }
   // Returns new counters for a worker's rules under a policy; its previous table is added to the
   // sums. Call on the worker's thread.
   [[nodiscard]] std::shared_ptr<RuleTable> use_policy(std::size_t worker,
@@ -74,6 +78,8 @@ class Metrics {
   void collect_what_is_loaded(MetricsPage& page) const;
 
   std::vector<std::unique_ptr<WorkerMetrics>> workers_;
+  RefusalCounters refusals_;
+  WriteCounters writes_;
   mutable std::mutex mutex_;  // guards everything below; never locked while deciding
   std::vector<WorkerRules> rules_;
   std::optional<policy::Policy> policy_;  // the newest that a worker uses

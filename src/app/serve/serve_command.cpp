@@ -48,10 +48,12 @@ Result<server::Options> server_options(const ServeCommand& command) {
 // Sends nothing, so the server also starts while the API server is down.
 Result<client::ClusterAccess> checked_access(const ServeCommand& command) {
   client::ClusterAccess access = command.cluster;
-  if (!command.reads_config_maps) return access;
+  if (!command.reads_config_maps && !command.records_events) return access;
   const auto api =
       keep_piped_token(access.token_file).and_then([&] { return client::ApiServer::open(access); });
-  if (!api) return failure("--read-configmaps: " + api.error().message);
+  if (!api)
+    return failure((command.reads_config_maps ? "--read-configmaps: " : "--events: ") +
+                   api.error().message);
   return access;
 }
 
@@ -133,6 +135,7 @@ void log_start(Log& log, const ServeCommand& command, const Prepared& prepared,
   line.text("certificateHash", prepared.certificate_fingerprint);
   line.boolean("clientCertificates", prepared.identity.asks_for_client_certificate());
   line.boolean("readsConfigMaps", command.reads_config_maps);
+  line.boolean("recordsEvents", command.records_events);
   line.number("maxBodyBytes", command.limits.body_bytes);
   line.number("maxInFlightBytes", command.limits.in_flight_bytes);
   line.number("maxConnections", command.limits.connections);
@@ -144,11 +147,12 @@ void log_start(Log& log, const ServeCommand& command, const Prepared& prepared,
 
 server::Server::ApplicationFactory endpoint_factory(const policy::Policy& policy, Metrics& metrics,
                                                     Log& log, kube::JsonLimits json_limits,
-                                                    ConfigMapReader* reader) {
-  return [&policy, &metrics, &log, json_limits, reader](std::size_t worker) {
+                                                    ConfigMapReader* reader,
+                                                    RefusalEvents* events) {
+  return [&policy, &metrics, &log, json_limits, reader, events](std::size_t worker) {
     return std::make_unique<AdmissionEndpoint>(
         worker, policy, metrics, DecisionLog(log.new_channel(), log.wants(LogLevel::info)),
-        json_limits, reader);
+        json_limits, reader, events);
   };
 }
 
@@ -165,15 +169,17 @@ int serve(const ServeCommand& command, const Prepared& prepared, Signals& signal
   std::optional<ConfigMapReader> reader;
   if (command.reads_config_maps)
     reader.emplace(prepared.cluster, command.config_map_timeout, reads, log);
+  std::optional<RefusalEvents> refusals;
+  if (command.records_events) refusals.emplace(prepared.cluster, metrics.writes(), log);
   Readiness readiness(metrics, reads);
   ServerEvents events(log);
   note_start(prepared, metrics, readiness);
 
-  const auto started =
-      server::Server::start(prepared.options, prepared.identity,
-                            endpoint_factory(prepared.policy.policy, metrics, log,
-                                             command.json_limits, reader ? &*reader : nullptr),
-                            readiness, events);
+  const auto started = server::Server::start(
+      prepared.options, prepared.identity,
+      endpoint_factory(prepared.policy.policy, metrics, log, command.json_limits,
+                       reader ? &*reader : nullptr, refusals ? &*refusals : nullptr),
+      readiness, events);
   if (!started) return report_failure(started.error());
   signals.drain_on_first();
   server::Server& server = **started;

@@ -19,6 +19,7 @@ struct WebhookTarget {
   std::string service;
   std::string ca_bundle;  // base64; empty: left out
   NoAnswer no_answer = NoAnswer::fail_open;
+  bool records_events = false;
 };
 
 // The list `webhooks` of a MutatingWebhookConfiguration or a ValidatingWebhookConfiguration. Only

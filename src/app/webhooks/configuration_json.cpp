@@ -75,7 +75,7 @@ OrderedJson webhook_json(const policy::Webhook& webhook, kube::Phase phase,
                       {"matchPolicy", "Equivalent"}};
   if (phase == kube::Phase::mutate)
     json["reinvocationPolicy"] = for_services ? "IfNeeded" : "Never";
-  json["sideEffects"] = "None";
+  json["sideEffects"] = target.records_events ? "NoneOnDryRun" : "None";
   json["timeoutSeconds"] = timeout_seconds;
   json["rules"] = rules_json(webhook);
   json["namespaceSelector"] = selector_json(webhook.namespaces);

@@ -60,7 +60,7 @@ Result<WebhookTarget> target_of(const PolicyWebhooksCommand& command) {
   auto bundle = ca_bundle(command.ca_bundle);
   if (!bundle) return tl::unexpected(bundle.error());
   return WebhookTarget{command.namespace_name, command.service, *std::move(bundle),
-                       command.no_answer};
+                       command.no_answer, command.records_events};
 }
 
 }  // namespace

@@ -1,0 +1,31 @@
+#include "app/api_writes.hpp"
+
+#include <cstddef>
+#include <string>
+
+#include "app/serve/metric_family.hpp"
+#include "tempo_admission/client/api_server.hpp"
+
+namespace tempo_admission::app {
+
+WriteResult result_of_write(const ApiAnswer& answer) {
+  if (!answer) return WriteResult::failed;
+  if (answer->is_success()) return WriteResult::written;
+  if (answer->status == 401 || answer->status == 403) return WriteResult::forbidden;
+  return answer->status == 429 ? WriteResult::throttled : WriteResult::failed;
+}
+
+std::string why_not_written(const ApiAnswer& answer) {
+  return answer ? client::refusal_text(*answer) : answer.error().message;
+}
+
+void WriteCounters::add_to(MetricsPage& page) const {
+  auto& writes =
+      page.counter("tempo_admission_api_writes_total", "Writes to the API server, by result");
+  for (std::size_t kind = 0; kind < written_kind_names.size(); ++kind)
+    for (std::size_t result = 0; result < write_result_names.size(); ++result)
+      add(writes, {{"kind", written_kind_names[kind]}, {"result", write_result_names[result]}},
+          counts_[kind][result].load());
+}
+
+}  // namespace tempo_admission::app

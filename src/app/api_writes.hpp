@@ -1,0 +1,43 @@
+// Counts how the writes to the API server ended, for GET /metrics. Any thread may use it.
+#pragma once
+
+#include <array>
+#include <atomic>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/client/http_client.hpp"
+
+namespace tempo_admission::app {
+
+class MetricsPage;
+
+enum class WrittenKind : std::uint8_t { event, report, service };
+inline constexpr auto written_kind_names =
+    std::to_array<std::string_view>({"Event", "report", "Service"});
+
+// dropped: it was not sent. unpatched: it passed, but the webhook added nothing.
+enum class WriteResult : std::uint8_t { written, forbidden, throttled, failed, dropped, unpatched };
+inline constexpr auto write_result_names = std::to_array<std::string_view>(
+    {"written", "forbidden", "throttled", "failed", "dropped", "unpatched"});
+
+using ApiAnswer = Result<client::Response, client::Failure>;
+[[nodiscard]] WriteResult result_of_write(const ApiAnswer& answer);
+[[nodiscard]] std::string why_not_written(const ApiAnswer& answer);
+
+class WriteCounters {
+ public:
+  void count(WrittenKind kind, WriteResult result) {
+    ++counts_[static_cast<std::size_t>(kind)][static_cast<std::size_t>(result)];
+  }
+  void add_to(MetricsPage& page) const;
+
+ private:
+  using ByResult = std::array<std::atomic<std::uint64_t>, write_result_names.size()>;
+  std::array<ByResult, written_kind_names.size()> counts_{};
+};
+
+}  // namespace tempo_admission::app

@@ -1,0 +1,25 @@
+// The rate at which a process writes Events: 25 at once, and then five a second.
+#pragma once
+
+#include <algorithm>
+#include <chrono>
+
+#include "tempo_admission/client/http_client.hpp"
+
+namespace tempo_admission::app {
+
+class EventPace {
+ public:
+  // When the next Event may be sent; the time may have passed.
+  [[nodiscard]] client::Deadline next_turn() {
+    constexpr std::chrono::milliseconds gap{200};
+    constexpr int burst = 25;
+    turn_ = std::max(turn_, client::Deadline::clock::now() - burst * gap) + gap;
+    return turn_;
+  }
+
+ private:
+  client::Deadline turn_;
+};
+
+}  // namespace tempo_admission::app

@@ -1,0 +1,127 @@
+#include "app/serve/refusal_events.hpp"
+
+#include <chrono>
+#include <cstddef>
+#include <mutex>
+#include <optional>
+#include <stop_token>
+#include <string>
+#include <string_view>
+#include <tl/expected.hpp>
+#include <utility>
+
+#include "app/api_writes.hpp"
+#include "app/event_request.hpp"
+#include "app/serve/log.hpp"
+#include "app/serve/outcome.hpp"
+#include "app/serve/refusals.hpp"
+#include "app/signals.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/client/http_client.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/kube/status.hpp"
+#include "tempo_admission/policy/decision.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+constexpr std::chrono::seconds time_for_event{3};
+
+// Every name in a review is untrusted, and a waiting Event must stay small.
+std::string bounded_name(std::string_view name) {
+  constexpr std::size_t max_bytes = 253;
+  return kube::clean_text(name.substr(0, max_bytes + 1), max_bytes);
+}
+
+// "UPDATE by alice would be refused [overrides/unknown-field]: overrides.yaml:4: unknown field"
+std::string message_of_refusal(const Refusal& refusal) {
+  const policy::Finding& first = *refusal.first_reason;
+  std::string text = std::string(to_string(refusal.request->operation)) + " by " +
+                     bounded_name(refusal.request->username) +
+                     (refusal.outcome == Outcome::denied ? " was" : " would be") + " refused [" +
+                     joined(refusal.codes) + "]: ";
+  if (first.what.position.known())
+    text += first.key + ':' + std::to_string(first.what.position.line) + ": ";
+  return kube::clean_text(text + first.what.message, event_message_limit_bytes);
+}
+
+client::Request event_of_refusal(const Refusal& refusal) {
+  const kube::AdmissionRequest& request = *refusal.request;
+  const kube::Object& object = request.old_object.present() ? request.old_object : request.object;
+  const std::string group =
+      request.kind.group.empty() ? "" : bounded_name(request.kind.group) + '/';
+  return event_request(
+      {.component = "tempo-admission",
+       .type = "Warning",
+       .reason = refusal.outcome == Outcome::denied ? "Refused" : "WouldRefuse",
+       .message = message_of_refusal(refusal),
+       .api_version = group + bounded_name(request.kind.version),
+       .kind = bounded_name(request.kind.kind),
+       .namespace_name = request.namespace_name,
+       .name = bounded_name(request.name.empty() ? object.generate_name() : request.name),
+       .uid = bounded_name(object.metadata()["uid"].string_or_empty())});
+}
+
+}  // namespace
+
+RefusalEvents::RefusalEvents(client::ClusterAccess access, WriteCounters& counters, Log& log)
+    : access_(std::move(access)),
+      counters_(counters),
+      log_(log),
+      thread_([this](const std::stop_token& stop) { work(stop); }) {}
+
+void RefusalEvents::record(const Refusal& refusal) {
+  if (refusal.request->dry_run || !is_namespace_name(refusal.request->namespace_name)) return;
+  client::Request event = event_of_refusal(refusal);
+  if (const std::lock_guard lock(mutex_); waiting_.size() < max_waiting) {
+    waiting_.push_back(std::move(event));
+    recorded_.notify_one();
+    return;
+  }
+  note_failure(WriteResult::dropped, "too many Events are waiting");
+}
+
+void RefusalEvents::work(const std::stop_token& stop) {
+  leave_signals_to_main_thread();
+  while (auto event = next_event(stop)) {
+    const ApiAnswer answer = send(*std::move(event));
+    const WriteResult result = result_of_write(answer);
+    if (result == WriteResult::written)
+      counters_.count(WrittenKind::event, result);
+    else
+      note_failure(result, why_not_written(answer));
+  }
+}
+
+// Waits for an Event and for its turn; nullopt once this is being destroyed.
+std::optional<client::Request> RefusalEvents::next_event(const std::stop_token& stop) {
+  std::unique_lock lock(mutex_);
+  recorded_.wait(lock, stop, [this] { return !waiting_.empty(); });
+  recorded_.wait_until(lock, stop, pace_.next_turn(), [] { return false; });
+  if (stop.stop_requested()) return std::nullopt;
+  client::Request event = std::move(waiting_.front());
+  waiting_.pop_front();
+  return event;
+}
+
+// Events are rare, and a POST is not repeated on a connection that has died meanwhile. So each gets
+// a new one, which also reads the CA again.
+ApiAnswer RefusalEvents::send(client::Request event) const {
+  auto api = client::ApiServer::open(access_);
+  if (!api) return tl::unexpected(client::Failure{.message = api.error().message});
+  return api->send(std::move(event), client::Deadline::clock::now() + time_for_event);
+}
+
+// At most one line a second, because any pod can cause Events.
+void RefusalEvents::note_failure(WriteResult result, const std::string& why) {
+  counters_.count(WrittenKind::event, result);
+  const std::lock_guard lock(mutex_);
+  const client::Deadline now = client::Deadline::clock::now();
+  if (now < quiet_until_) return;
+  quiet_until_ = now + std::chrono::seconds(1);
+  log_.say(LogLevel::warn, "cannot write an Event", why);
+}
+
+}  // namespace tempo_admission::app
