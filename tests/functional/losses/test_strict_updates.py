@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 from guarded_cluster import GuardedCluster
 from rollouts import STORAGE, changed, pod_of, workload
-from sequences.releases import START, Values, config_of, objects_of, runtime_of
+from sequences.releases import RETENTION_FLAGS, START, Values, config_of, objects_of, runtime_of
 
 RUNTIME, CONFIG, COMPACTOR, _ = objects_of(START)
 
@@ -128,18 +128,18 @@ def test_tenants_that_are_too_many_to_compare_hide_no_loss_in_a_workload(cluster
     many = runtime_of(Values(tenants={f"team-{number}": 90 for number in range(4000)}))
     store(cluster, many, edited(edited(many, "pier-runtime", "other"), "2160h", "24h"), CONFIG, COMPACTOR)
     assert cluster.write(with_flag(COMPACTOR, "-log.level=debug")).is_allowed
-    assert not cluster.write(with_flag(COMPACTOR, "-compactor.compaction.block-retention=1h")).is_allowed
+    assert not cluster.write(with_flag(COMPACTOR, f"{RETENTION_FLAGS[2]}=1h")).is_allowed
     assert_needs_confirmation(cluster, edited(COMPACTOR, "pier-runtime", "other"))
 
 
 def test_the_one_warning_of_a_dry_run_is_the_loss(cluster):
     store(cluster, CONFIG, COMPACTOR)
-    (warning,) = cluster.write(with_flag(COMPACTOR, "-storage.trace.s3.bucket=new"), dry_run=True).warnings
+    (warning,) = cluster.write(with_flag(COMPACTOR, "-storage.trace.gcs.bucket=new"), dry_run=True).warnings
     assert "change/loses-traces" in warning
 
 
 def test_without_the_preset_an_uncertain_loss_in_a_workload_only_warns(certs, tmp_path):
     with GuardedCluster(certs, tmp_path, "extends: default\nseverity: {change/not-known: error}\n") as cluster:
         store(cluster, RUNTIME, CONFIG, COMPACTOR)
-        answer = cluster.write(with_flag(COMPACTOR, "-storage.trace.s3.endpoint=elsewhere:9000"))
+        answer = cluster.write(with_flag(COMPACTOR, f"{RETENTION_FLAGS[2]}=$(KEEP)"))
         assert answer.is_allowed and "change/not-known" in str(answer.warnings)
