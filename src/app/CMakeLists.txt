@@ -26,6 +26,8 @@ add_room(app
     cluster_access.cpp
     command_line.cpp
     report/endpoint_table.cpp
+    report/readiness_report.cpp
+    report/table.cpp
     explain/explain_command.cpp
     files/base_tree.cpp
     files/checked_inputs.cpp
@@ -53,6 +55,10 @@ add_room(app
     report/upgrade_report.cpp
     run.cpp
     scan/cluster_scan.cpp
+    scan/cluster_writer.cpp
+    scan/policy_report.cpp
+    scan/report_sync.cpp
+    scan/service_annotator.cpp
     scan/finding_events.cpp
     scan/scan_command.cpp
     scan/scan_gauges.cpp

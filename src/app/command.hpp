@@ -111,6 +111,7 @@ struct ScanCommand : ReportCommand {
   client::ClusterAccess cluster;
   std::vector<std::string> namespaces;  // none, or an empty name: all
   bool skips_service_monitors = false;
+  bool writes_reports = false;
   std::chrono::milliseconds timeout{300'000};
   std::chrono::milliseconds every{0};  // 0: once
   std::chrono::milliseconds event_renewal{1'800'000};

@@ -231,10 +231,25 @@ void add_selector(CLI::App& sub, const std::string& flag, kube::LabelSelector& s
       ->type_name("JSON");
 }
 
+void add_scan_writes(CLI::App& sub, ScanCommand& scan) {
+  begin_group(sub, "What to write to the cluster");
+  add_switch(
+      sub, "--reports", [&scan] { scan.writes_reports = true; },
+      "Keep a policy report for each checked object (wgpolicyk8s.io or openreports.io)");
+  add_switch(
+      sub, "--annotate", [&scan] { scan.webhook.annotates = true; },
+      "Send an empty patch to each Service that lacks annotations, so that the webhook adds them");
+}
+
 void add_scan(CLI::App& sub, std::optional<Command>& chosen) {
   auto& scan = command_of<ScanCommand>(sub, chosen, [](ScanCommand& all) {
     judge_for_upgrade(all);
     refuse_fail_on_loss(all, "check or tenants; scan compares nothing");
+    if (all.plans_upgrade && (all.writes_reports || all.webhook.annotates))
+      throw CLI::ValidationError("--upgrade", "only plans; leave out --reports and --annotate");
+    if (all.webhook.annotates && all.skips_service_monitors)
+      throw CLI::ValidationError("--annotate",
+                                 "must see the ServiceMonitors; leave out --skip-service-monitors");
   });
   using std::chrono::milliseconds;
   constexpr std::chrono::hours week{7 * 24};
@@ -255,13 +270,14 @@ void add_scan(CLI::App& sub, std::optional<Command>& chosen) {
   add_selector(sub, "--object-selector", scan.webhook.objects);
   using enum policy::Mode;
   add_choice<policy::Mode>(
-      sub, "--webhook-mode", {{"audit", audit}, {"warn", warn}, {"enforce", enforce}},
+      sub, "--webhook-mode", {{"audit", audit}, {"warn", warn}, {"enforce", enforce}, {"off", off}},
       [&scan](auto mode) { scan.webhook.mode = mode; },
-      "The mode of your webhook, so that hints say what it would do");
+      "The --mode of your webhook, for hints, the table of namespaces and --annotate");
   begin_group(sub, "Report");
   add_format(sub, scan.format);
   add_fail_on(sub, scan.fail_on);
   add_color(sub, scan.colour);
+  add_scan_writes(sub, scan);
   begin_group(sub, "In the background");
   numbers.duration("--every", scan.every, {milliseconds(0), week},
                    "Pause between scans, which serve metrics and write Events; 0: scan once");

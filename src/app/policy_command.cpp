@@ -8,6 +8,7 @@
 #include "app/policy_source.hpp"
 #include "app/webhooks/configuration.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/suppression.hpp"
 #include "tempo_admission/policy/webhooks.hpp"
 
@@ -44,6 +45,18 @@ int print_merged(const PolicyText& text, const Result<ReadyPolicy, Lines>& compi
   return exit_ok;
 }
 
+void print_namespace_modes(const policy::Policy& policy) {
+  if (namespace_modes(policy).empty()) return;
+  const auto print_mode = [&](const std::string& names, policy::Mode ceiling) {
+    print_line("  " + names + ": " +
+               std::string(to_string(under_ceiling(strictest_mode(policy), ceiling))));
+  };
+  print_line("The mode of each namespace, by the first line that matches:");
+  for (const policy::NamespaceMode& entry : namespace_modes(policy))
+    print_mode(joined(entry.namespaces), entry.mode);
+  print_mode("all unlisted namespaces", ceiling_of_unlisted(policy));
+}
+
 }  // namespace
 
 int run(const PolicyValidateCommand& command) {
@@ -71,6 +84,7 @@ int run(const PolicyValidateCommand& command) {
     print_line("  " + std::string(rule.section) + '/' + rule.name + ": " +
                std::string(to_string(rule.mode)));
   }
+  print_namespace_modes(compiled->policy);
   if (command.webhooks.empty()) return exit_ok;
   return print_unsent(compiled->policy, command.webhooks, registered);
 }

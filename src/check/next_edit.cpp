@@ -2,15 +2,16 @@
 #include <algorithm>
 #include <string>
 #include <utility>
-#include <vector>
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/label_selector.hpp"
+#include "tempo_admission/policy/assumptions.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
+#include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
@@ -19,8 +20,35 @@ namespace {
 using enum policy::Mode;
 
 // A ratchet excuses what stops Tempo only while the file stays as it is.
-bool denies_edit(const policy::Finding& stored) {
-  return denies(stored) || (stored.mode == enforce && stored.what.stops_tempo());
+bool denies_edit(const policy::Decision& stored, policy::Mode enforced) {
+  return std::ranges::any_of(stored.findings, [&](const policy::Finding& finding) {
+    return finding.mode == enforced && !finding.is_of_unlabelled &&
+           (finding.what.severity == Severity::error || finding.what.stops_tempo());
+  });
+}
+
+// Of a CheckResult or a NotJudgedObject.
+std::string name_in_namespace(const auto& object) {
+  return object.kind + '/' + object.name;
+}
+
+bool has_finding(const CheckResult& result, const FindingInfo& info) {
+  return std::ranges::any_of(result.findings, [&](const ReportedFinding& found) {
+    return found.finding.what.code == info.code;
+  });
+}
+
+// Empty if new annotations can do no harm.
+std::string risk_of_annotating(const kube::Object& service, const CheckResult& result) {
+  if (service.json()["spec"]["type"].string_or_empty() == "LoadBalancer")
+    return "it is a LoadBalancer, which a new annotation may replace";
+  const bool is_suppressed =
+      std::ranges::any_of(result.suppressed, [](const SuppressedReport& one) {
+        return one.reported.finding.what.code == code::manifest_scraped_twice.code;
+      });
+  return is_suppressed || has_finding(result, code::manifest_scraped_twice)
+             ? "it would be scraped twice"
+             : "";
 }
 
 policy::Finding unguarded_file(const policy::NotJudged& why, std::string hint,
@@ -42,6 +70,16 @@ void reword(policy::Finding& finding, const CheckResult& result, policy::Mode of
                 "once the webhook enforces this rule, ");
 }
 
+void show_as_at_edit(const policy::Decision& of_edit, policy::Mode of_webhook,
+                     CheckResult& result) {
+  const bool is_allowed = !denies_edit(of_edit, enforce);
+  for (ReportedFinding& found : result.findings) {
+    reword(found.finding, result, of_webhook);
+    if (is_allowed && denies(found.finding))
+      found.finding.mode = result.is_unguarded ? audit : warn;
+  }
+}
+
 }  // namespace
 
 void StoredObjects::note_unguarded(const kube::AdmissionRequest& update, bool is_sent,
@@ -60,29 +98,92 @@ void StoredObjects::note_unguarded(const kube::AdmissionRequest& update, bool is
   }
 }
 
+policy::Decision StoredObjects::decide_edit(const policy::Policy& policy,
+                                            const kube::AdmissionRequest& update) const {
+  policy::Terms terms = options_.tempo;
+  terms.is_stored = false;
+  return decide(
+      policy,
+      {.request = update, .phase = kube::Phase::mutate, .now = options_.now, .terms = terms});
+}
+
+// To enforce is to raise the policy's strictest mode, so a rule that is held below it does not
+// count.
+void StoredObjects::note_effect_of_enforcing(const kube::AdmissionRequest& update,
+                                             const CheckResult& result) {
+  Summary summary;
+  summary += result;
+  if (summary.errors == 0 && result.kind != "Service") return;
+  const policy::Mode strictest = strictest_mode(policy_);
+  const policy::Decision decision = decide_edit(without_namespace_modes(policy_), update);
+  const auto patches = [&](const policy::RuleHit& hit) {
+    return hit.would_patch && hit.mode == strictest;
+  };
+  NamespaceReadiness& row = stored_.namespaces[result.namespace_name];
+  if (denies_edit(decision, strictest))
+    row.refused.insert(name_in_namespace(result));
+  else if (std::ranges::any_of(decision.rules, patches))
+    row.patched.insert(name_in_namespace(result));
+}
+
+void StoredObjects::plan_annotations(const kube::Object& service, const policy::Decision& of_edit,
+                                     CheckResult& result) {
+  if (!webhook_.annotates || webhook_.mode.value_or(enforce) != enforce || of_edit.patch.empty())
+    return;
+  if (const std::string risk = risk_of_annotating(service, result); !risk.empty()) {
+    Diagnostic what =
+        diagnostic(code::scan_not_annotated, {}, "the scan skips this Service, because " + risk,
+                   "the webhook adds the annotations when the Service is next written");
+    policy::FindingCollector(policy_.model(), options_.now)
+        .add({{"scan", audit, {}, std::move(what)}}, result);
+    return;
+  }
+  UnannotatedService planned{result.namespace_name, result.name,
+                             std::string(service.metadata()["uid"].string_or_empty())};
+  for (const auto& [key, value] : annotations_in(of_edit.patch)) planned.keys.push_back(key);
+  stored_.to_annotate.push_back(std::move(planned));
+}
+
 // Errors stay errors, whatever the webhook does about them.
-void StoredObjects::judge_next_edit(kube::AdmissionRequest update, CheckResult& result) const {
+void StoredObjects::judge_next_edit(kube::AdmissionRequest update, CheckResult& result) {
   update.operation = kube::Operation::update;
   update.old_object = update.object;
   const bool is_in_reach = !left_out_.contains(update.namespace_name);
   const bool is_sent = is_in_reach && matches(webhook_.objects, update.object.labels());
   note_unguarded(update, is_sent, result);
-  policy::Terms terms = options_.tempo;
-  terms.is_stored = false;
+  if (is_sent)
+    note_effect_of_enforcing(update, result);
+  else if (result.keys.empty())
+    stored_.namespaces[result.namespace_name].unguarded.insert(name_in_namespace(result));
   policy::Decision decision;
   if (is_sent && (!result.allowed() || result.kind == "Service"))
-    decision = decide(
-        policy_,
-        {.request = update, .phase = kube::Phase::mutate, .now = options_.now, .terms = terms});
-  if (result.kind == "Service") result.is_unguarded = decision.rules.empty();
-  const bool is_edit_allowed = std::ranges::none_of(decision.findings, denies_edit);
+    decision = decide_edit(policy_, update);
+  if (result.kind == "Service") {
+    result.is_unguarded = decision.rules.empty();
+    plan_annotations(update.object, decision, result);
+  }
   std::erase_if(result.findings, [&](const ReportedFinding& found) {
     return !is_sent && found.finding.what.code == code::manifest_webhook_refuses.code;
   });
-  for (ReportedFinding& found : result.findings) {
-    reword(found.finding, result, webhook_.mode);
-    if (is_edit_allowed && denies(found.finding))
-      found.finding.mode = result.is_unguarded ? audit : warn;
+  show_as_at_edit(decision, webhook_.mode.value_or(audit), result);
+}
+
+void StoredObjects::sum_up_namespaces() {
+  for (const CheckResult& result : stored_.report.results) {
+    NamespaceReadiness& row = stored_.namespaces[result.namespace_name];
+    Summary summary;
+    row.errors += (summary += result).errors;
+    if (has_finding(result, code::scan_unguarded)) row.unguarded.insert(name_in_namespace(result));
+  }
+  for (const NotJudgedObject& object : stored_.report.not_judged)
+    stored_.namespaces[object.namespace_name].unguarded.insert(name_in_namespace(object));
+  for (auto& [name, row] : stored_.namespaces) {
+    const bool is_judged = !left_out_.contains(name) && !policy::exempts_namespace(policy_, name);
+    if (is_judged)
+      row.mode = under_ceiling(strictest_mode(in_namespace(policy_, name)),
+                               webhook_.mode.value_or(enforce));
+    row.is_ready =
+        stored_.failures.empty() && row.errors == 0 && row.refused.empty() && row.unguarded.empty();
   }
 }
 

@@ -22,6 +22,7 @@
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/admit.hpp"
 #include "tempo_admission/check/check.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/plan.hpp"
@@ -56,7 +57,7 @@ std::string stored_file(std::string_view namespace_name, std::string_view kind,
 
 kube::AdmissionRequest stored_request(const StoredKind& kind, const kube::Object& object) {
   kube::AdmissionRequest request;
-  request.kind = request.request_kind = {kind.group, "v1", kind.kind};
+  request.kind = request.request_kind = {kind.group, kind.version, kind.kind};
   request.resource = kind.resource;
   request.resource_group = kind.group;
   request.name = object.name();
@@ -188,6 +189,13 @@ struct StoredObjects::Item {
     return stored_file(request.namespace_name, kind.kind, request.name);
   }
 
+  [[nodiscard]] ObjectReference reference() const {
+    return {.api_version = kind.api_version(),
+            .uid = std::string(request.object.metadata()["uid"].string_or_empty()),
+            .release = std::string(
+                request.object.labels().find("app.kubernetes.io/instance").value_or(""))};
+  }
+
   // In ASCII, because check_all() reads it as YAML, which has line ends that JSON does not have.
   [[nodiscard]] std::string manifest() const {
     auto object = nlohmann::json::parse(json, nullptr, false);
@@ -213,6 +221,8 @@ Result<void> StoredObjects::add(const StoredKind& kind, std::string_view json) {
     add_service(item);
   else if (kind.kind == "ServiceMonitor")
     add_monitor(item);
+  else if (kind.is_of_operator())
+    add_operator_resource(item);
   else if (kind.kind != "Namespace")
     add_workload(item);
   else if (!matches(webhook_.namespaces, item.request.object.labels()))
@@ -277,11 +287,39 @@ void StoredObjects::add_monitor(const Item& item) {
   }
 }
 
+// The webhook needs nothing else to judge such a resource, so it is asked as for a new one.
+void StoredObjects::add_operator_resource(const Item& item) {
+  const kube::AdmissionRequest& request = item.request;
+  if (stored_.references.contains(item.file())) return;
+  policy::Decision decision = decide_any_kind(policy_, question_about(item));
+  CheckResult result;
+  result.kind = item.kind.kind;
+  result.namespace_name = request.namespace_name;
+  result.name = request.name;
+  if (decision.rules.empty()) {
+    not_judged_[item.file()] = {
+        .file = item.file(),
+        .kind = result.kind,
+        .namespace_name = result.namespace_name,
+        .name = result.name,
+        .key = {},
+        .reason = "the policy exempts this namespace, or its mode for the operator is off"};
+    return;
+  }
+  for (policy::Finding& finding : decision.findings)
+    result.findings.push_back({std::move(finding)});
+  for (policy::SuppressedFinding& one : decision.suppressed)
+    result.suppressed.push_back({{std::move(one.finding)}, one.reason});
+  result.suppressed_count = decision.suppressed_count;
+  place_in_object(result);
+  judge_next_edit(request, result);
+  stored_.references[result.file] = item.reference();
+  stored_.report.results.push_back(std::move(result));
+}
+
 StoredObjects::Kept& StoredObjects::keep(const Item& item, std::string_view namespace_name) {
-  const std::string uid(item.request.object.metadata()["uid"].string_or_empty());
-  const auto release = item.request.object.labels().find("app.kubernetes.io/instance").value_or("");
-  return namespaces_[std::string(namespace_name)][item.file()] = {
-             item.manifest(), {item.kind.api_version(), uid, std::string(release)}, &item.kind};
+  return namespaces_[std::string(namespace_name)][item.file()] = {item.manifest(), item.reference(),
+                                                                  &item.kind};
 }
 
 bool StoredObjects::selects_kept(const kube::LabelSelector& selector, std::string Kept::* labels,
@@ -423,6 +461,7 @@ StoredReport StoredObjects::judge(std::vector<std::string> failures) && {
   for (auto& [name, objects] : namespaces_) judge_namespace(std::move(objects));
   judge_neighbours();
   for (auto& [file, object] : not_judged_) stored_.report.not_judged.push_back(std::move(object));
+  sum_up_namespaces();
   return std::move(stored_);
 }
 

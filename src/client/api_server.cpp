@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::string_view service_account = "/var/run/secrets/kubernetes.io/serviceaccount/";
 // The API server holds a whole page in memory, and a ConfigMap can have 1 MiB.
-constexpr std::string_view first_page = "?limit=100";
+constexpr std::string_view first_page = "limit=100";
 constexpr unsigned status_gone = 410;
 constexpr int max_expired_tokens = 3;
 
@@ -91,10 +91,11 @@ Result<Response, Failure> ApiServer::send(Request request, Deadline deadline) {
 
 Result<Response, Failure> ApiServer::list(std::string_view path, const Visitor& visit,
                                           Deadline deadline) {
+  const char separator = path.find('?') == std::string_view::npos ? '?' : '&';
   std::string token;
   for (int expired = 0;;) {
     ListSplitter page(visit);
-    Request request{.target = std::string(path) + std::string(first_page),
+    Request request{.target = std::string(path) + separator + std::string(first_page),
                     .receive = [&page](std::string_view bytes) { return page.add(bytes); }};
     if (!token.empty()) request.target += "&continue=" + percent_encoded(token);
     auto response = send(std::move(request), deadline);

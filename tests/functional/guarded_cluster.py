@@ -41,12 +41,12 @@ def apply_patch(response, one):
 
 
 class GuardedCluster:
-    def __init__(self, certs, folder, rules=RECOMMENDED):
+    def __init__(self, certs, folder, rules=RECOMMENDED, flags=()):
         self.rules, self.policy_file = rules, folder / "policy.yaml"
         self.write_policy([])
         self.api = FakeApiServer(certs, folder, handler=Getter).__enter__()
         self.stored = self.api.objects
-        self.server = Serve(certs, folder / "serve.log", "--policy", self.policy_file, "--read-configmaps", *self.api.flags)
+        self.server = Serve(certs, folder / "serve.log", "--policy", self.policy_file, "--read-configmaps", *self.api.flags, *flags)
         self.connection = self.server.connect()
 
     def __enter__(self):
@@ -80,7 +80,7 @@ class GuardedCluster:
             new["metadata"]["annotations"] = old["metadata"]["annotations"] | new["metadata"].get("annotations", {})
         warnings = []
         for phase in phases:
-            if new["kind"] == "ConfigMap":
+            if new["apiVersion"] == "v1":
                 request = review(new, "UPDATE" if old else "CREATE", old, dryRun=dry_run)
             else:
                 request = review_of(new, old, dryRun=dry_run)

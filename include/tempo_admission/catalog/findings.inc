@@ -497,6 +497,8 @@ FINDING(scan_missing_file, "scan/missing-file", error,
         "a file that Tempo needs is not in the ConfigMap that it mounts")
 FINDING(scan_unread_retention, "scan/unread-retention", error,
         "a process that deletes traces does not read the longer retention in its `tempo.yaml`")
+FINDING(scan_not_annotated, "scan/not-annotated", warning,
+        "a Service that scan --annotate skips, because new annotations could do harm")
 FINDING(scan_unguarded, "scan/unguarded", warning,
         "a file of Tempo that the webhook never refuses, whatever it holds")
 

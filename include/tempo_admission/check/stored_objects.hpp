@@ -3,6 +3,7 @@
 #pragma once
 
 #include <array>
+#include <cstddef>
 #include <functional>
 #include <map>
 #include <optional>
@@ -26,6 +27,7 @@
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
 
 namespace tempo_admission::check {
 
@@ -33,10 +35,12 @@ struct StoredKind {
   std::string_view group;  // empty: the core group
   std::string_view kind;
   std::string_view resource;
+  std::string_view version = "v1";
 
   [[nodiscard]] std::string api_version() const {
-    return group.empty() ? "v1" : std::string(group) + "/v1";
+    return (group.empty() ? "" : std::string(group) + '/') + std::string(version);
   }
+  [[nodiscard]] bool is_of_operator() const { return group == policy::operator_group; }
 };
 
 // Objects must be handed in in this order: earlier kinds say which of the later ones are Tempo's.
@@ -48,18 +52,37 @@ inline constexpr std::array stored_kinds = {
     StoredKind{"", "ConfigMap", "configmaps"},
     StoredKind{"", "Service", "services"},
     StoredKind{"monitoring.coreos.com", "ServiceMonitor", "servicemonitors"},
+    StoredKind{policy::operator_group, "TempoStack", "tempostacks", "v1alpha1"},
+    StoredKind{policy::operator_group, "TempoMonolithic", "tempomonolithics", "v1alpha1"},
 };
 
 // How the webhook is installed, beside its policy.
 struct InstalledWebhook {
   kube::LabelSelector namespaces, objects;
-  policy::Mode mode = policy::Mode::audit;  // only hints depend on it
+  std::optional<policy::Mode> mode;  // its --mode, which changes no finding; nullopt: not known
+  bool annotates = false;            // the scan has it patch the Services that lack annotations
 };
 
 struct ObjectReference {
   std::string api_version;
   std::string uid;
   std::string release = {};  // the label app.kubernetes.io/instance
+};
+
+// What enforcing would mean for one namespace. Objects are named as "KIND/NAME".
+struct NamespaceReadiness {
+  policy::Mode mode = policy::Mode::off;  // the strictest that applies now
+  std::set<std::string> refused = {};     // at their next write
+  std::set<std::string> patched = {};
+  std::set<std::string> unguarded = {};
+  std::size_t errors = 0;
+  bool is_ready = false;
+};
+
+// A Service to which the webhook adds these annotations at its next write.
+struct UnannotatedService {
+  std::string namespace_name, name, uid;
+  std::vector<std::string> keys = {};
 };
 
 // The file of a result is "NAMESPACE/KIND/NAME", and that of a finding in a ConfigMap ends with
@@ -69,6 +92,9 @@ struct StoredReport {
   std::map<std::string, ObjectReference> references;  // by the file of a result
   std::vector<std::string> failures;                  // why an object could not be judged
   std::vector<ResolvedInstallation> parts;  // of the installations, if the options ask for them
+  std::map<std::string, NamespaceReadiness> namespaces;  // those with something of Tempo's
+  std::vector<UnannotatedService> to_annotate;           // empty unless the webhook annotates
+  std::set<std::string> unlisted_kinds;  // of the operator; the scan is complete without them
 };
 
 class StoredObjects {
@@ -104,6 +130,7 @@ class StoredObjects {
   void add_config_map(const Item& item);
   void add_service(const Item& item);
   void add_monitor(const Item& item);
+  void add_operator_resource(const Item& item);
   Kept& keep(const Item& item, std::string_view namespace_name);
   // True if the selector matches these labels of an object that is kept for the namespace.
   [[nodiscard]] bool selects_kept(const kube::LabelSelector& selector, std::string Kept::* labels,
@@ -116,7 +143,13 @@ class StoredObjects {
   // `is_sent`: the selectors of the webhook let the update through to it.
   void note_unguarded(const kube::AdmissionRequest& update, bool is_sent,
                       CheckResult& result) const;
-  void judge_next_edit(kube::AdmissionRequest update, CheckResult& result) const;
+  [[nodiscard]] policy::Decision decide_edit(const policy::Policy& policy,
+                                             const kube::AdmissionRequest& update) const;
+  void note_effect_of_enforcing(const kube::AdmissionRequest& update, const CheckResult& result);
+  void plan_annotations(const kube::Object& service, const policy::Decision& of_edit,
+                        CheckResult& result);
+  void judge_next_edit(kube::AdmissionRequest update, CheckResult& result);
+  void sum_up_namespaces();
   void judge_namespace(Namespace objects);
   void judge_neighbours();
   void take(CheckRun run, Namespace& objects);

@@ -38,7 +38,8 @@ class ApiServer {
 
   // Visits each object of a collection such as "/api/v1/services" as it arrives, so memory holds
   // one object whatever the size of a page. If a `continue` token expires, an object may be visited
-  // twice. Returns the 200 of the last page, or else the answer that ended the list.
+  // twice. Returns the 200 of the last page, or else the answer that ended the list. The path may
+  // have a query.
   [[nodiscard]] Result<Response, Failure> list(std::string_view path, const Visitor& visit,
                                                Deadline deadline);
 

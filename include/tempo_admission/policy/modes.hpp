@@ -21,6 +21,9 @@ struct NamespaceMode {
 // The mode of the first entry that matches; enforce if none does, or the name is empty.
 [[nodiscard]] Mode ceiling_in(const Policy& policy, std::string_view namespace_name);
 
+// That of the first entry with "*", or enforce.
+[[nodiscard]] Mode ceiling_of_unlisted(const Policy& policy);
+
 // The same rules at the same indices, with every mode under that namespace's ceiling. The result
 // has no `namespaceModes` of its own.
 [[nodiscard]] const Policy& in_namespace(const Policy& policy, std::string_view namespace_name);

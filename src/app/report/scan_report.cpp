@@ -8,6 +8,7 @@
 #include <utility>
 #include "app/cluster_access.hpp"
 #include "app/report/newer_notices.hpp"
+#include "app/report/readiness_report.hpp"
 #include "tempo_admission/base/clean_text.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -45,7 +46,9 @@ std::string write_scan(check::StoredReport scan, const ScanCommand& command) {
   if (command.format == ReportFormat::text && !command.plans_upgrade)
     for (const auto& [start, names] : services)
       text += one_terminal_line(start + names + " --type=json --patch='[]'") + "\n\n";
-  return text + writer->end();
+  text += writer->end();
+  if (!command.plans_upgrade) add_readiness(scan, command, text);
+  return text;
 }
 
 }  // namespace tempo_admission::app

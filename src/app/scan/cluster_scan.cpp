@@ -1,6 +1,7 @@
 #include "app/scan/cluster_scan.hpp"
 
 #include <chrono>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -22,23 +23,12 @@
 namespace tempo_admission::app {
 namespace {
 
-std::string collection_path(const check::StoredKind& kind, const std::string& namespace_name) {
-  std::string path = (kind.group.empty() ? "/api/" : "/apis/") + kind.api_version() + '/';
-  if (!namespace_name.empty())
-    path += "namespaces/" + client::percent_encoded(namespace_name) + '/';
-  return path + std::string(kind.resource);
-}
-
 // Without its definition, a custom resource has no objects. The API server authorizes before it
 // routes, so after a 403 only discovery, which all users may read, says whether there is one.
 bool is_whole_list(const check::StoredKind& kind, unsigned status, client::ApiServer& api,
                    client::Deadline deadline) {
   if (status == 200 || kind.group.find('.') == std::string_view::npos) return status == 200;
-  if (status != 403) return status == 404;
-  const auto group = api.send({.target = "/apis/" + kind.api_version()}, deadline);
-  if (!group || group->status != 200) return group && group->status == 404;
-  return group->body.find("APIResourceList") != std::string::npos &&
-         group->body.find(kind.resource) == std::string::npos;
+  return status == 404 || (status == 403 && serves(api, kind, deadline) == false);
 }
 
 std::string list_failure(const check::StoredKind& kind,
@@ -57,20 +47,25 @@ std::string list_failure(const check::StoredKind& kind,
 std::set<std::string> namespaces_for(const check::StoredKind& kind, const ScanCommand& command,
                                      std::set<std::string> given) {
   if (kind.kind == "ServiceMonitor" && command.skips_service_monitors) return {};
+  if (kind.is_of_operator() && (command.plans_upgrade || command.options.wants_parts)) return {};
   if (kind.kind != "Namespace") return given;
   if (command.webhook.namespaces.requirements.empty()) return {};
   return {""};
 }
 
-// Returns what could not be listed.
-Lines list_all(client::ApiServer& api, const ScanCommand& command, check::StoredObjects& objects,
-               Progress& progress) {
+// What could not be listed.
+struct Unlisted {
+  Lines failures;
+  std::set<std::string> optional_kinds;  // the roles of earlier releases do not grant them
+};
+
+Unlisted list_all(client::ApiServer& api, const ScanCommand& command, check::StoredObjects& objects,
+                  Progress& progress) {
   const client::Deadline deadline = client::Deadline::clock::now() + command.timeout;
-  std::set<std::string> namespaces(command.namespaces.begin(), command.namespaces.end());
-  if (namespaces.empty() || namespaces.contains("")) namespaces = {""};
+  const std::set<std::string> namespaces = scanned_namespaces(command);
   std::set<std::string> without_objects = namespaces;
   without_objects.erase("");
-  Lines failures;
+  Unlisted unlisted;
   for (const check::StoredKind& kind : check::stored_kinds) {
     for (const std::string& name : namespaces_for(kind, command, namespaces)) {
       const auto visit = [&](std::string_view json) {
@@ -81,19 +76,45 @@ Lines list_all(client::ApiServer& api, const ScanCommand& command, check::Stored
       const auto last = api.list(collection_path(kind, name), visit, deadline);
       const unsigned status = last ? last->status : 0;
       if (is_whole_list(kind, status, api, deadline)) continue;
-      failures.push_back("cannot list " + std::string(kind.resource) + ": " +
-                         list_failure(kind, last, deadline));
-      if (status != 403) return failures;  // the other lists would fail alike
+      if (status == 403 && kind.is_of_operator())
+        unlisted.optional_kinds.emplace(kind.kind);
+      else
+        unlisted.failures.push_back("cannot list " + std::string(kind.resource) + ": " +
+                                    list_failure(kind, last, deadline));
+      if (status != 403) return unlisted;  // the other lists would fail alike
     }
   }
-  if (!failures.empty()) return failures;
+  if (!unlisted.failures.empty()) return unlisted;
   // The API server answers with empty lists for a namespace that does not exist.
   for (const std::string& name : without_objects)
-    failures.push_back("no objects in the namespace " + in_quotes(name) + "; check its name");
-  return failures;
+    unlisted.failures.push_back("no objects in the namespace " + in_quotes(name) +
+                                "; check its name");
+  return unlisted;
 }
 
 }  // namespace
+
+std::string collection_path(const check::StoredKind& kind, const std::string& namespace_name) {
+  std::string path = (kind.group.empty() ? "/api/" : "/apis/") + kind.api_version() + '/';
+  if (!namespace_name.empty())
+    path += "namespaces/" + client::percent_encoded(namespace_name) + '/';
+  return path + std::string(kind.resource);
+}
+
+std::set<std::string> scanned_namespaces(const ScanCommand& command) {
+  std::set<std::string> namespaces(command.namespaces.begin(), command.namespaces.end());
+  if (namespaces.empty() || namespaces.contains("")) return {""};
+  return namespaces;
+}
+
+std::optional<bool> serves(client::ApiServer& api, const check::StoredKind& kind,
+                           client::Deadline deadline) {
+  const auto group = api.send({.target = "/apis/" + kind.api_version()}, deadline);
+  if (group && group->status == 404) return false;
+  if (!group || group->status != 200 || group->body.find("APIResourceList") == std::string::npos)
+    return std::nullopt;
+  return group->body.find(in_quotes(kind.resource, '"')) != std::string::npos;
+}
 
 check::StoredReport scan_cluster(client::ApiServer& api, const ScanCommand& command,
                                  const ReadyPolicy& policy) {
@@ -105,9 +126,10 @@ check::StoredReport scan_cluster(client::ApiServer& api, const ScanCommand& comm
   options.tempo.kubectl = kubectl_for(command.cluster);
   check::StoredObjects objects(policy.policy, std::move(options), command.webhook);
   Progress progress(0);
-  Lines failures = list_all(api, command, objects, progress);
+  Unlisted unlisted = list_all(api, command, objects, progress);
   progress.show("; judging those of Tempo");
-  check::StoredReport stored = std::move(objects).judge(std::move(failures));
+  check::StoredReport stored = std::move(objects).judge(std::move(unlisted.failures));
+  stored.unlisted_kinds = std::move(unlisted.optional_kinds);
   redact_urls(stored.report);
   return stored;
 }

@@ -8,6 +8,7 @@
 #include <thread>
 #include <utility>
 
+#include "app/api_writes.hpp"
 #include "app/event_request.hpp"
 #include "app/report/report.hpp"
 #include "app/serve/log.hpp"
@@ -22,9 +23,6 @@
 
 namespace tempo_admission::app {
 namespace {
-
-constexpr std::chrono::milliseconds event_gap{200};
-constexpr int event_burst = 25;
 
 // Empty without findings. Positions are left out: a finding that moves to another line is not news.
 std::string findings_digest(const check::CheckResult& result) {
@@ -80,18 +78,20 @@ client::Request event_creation(const check::CheckResult& result,
 
 enum class Occasion : bool { change, renewal };
 
-// Returns false, and logs why, if the API server has not taken the Event.
-bool send_event(const check::CheckResult& result, const check::ObjectReference& object,
-                Occasion occasion, client::ApiServer& api, client::Deadline deadline, Log& log) {
+// Logs why if the API server has not taken the Event.
+WriteResult send_event(const check::CheckResult& result, const check::ObjectReference& object,
+                       Occasion occasion, client::ApiServer& api, client::Deadline deadline,
+                       Log& log) {
   const bool is_change = occasion == Occasion::change;
   if (is_change)
     log.say(LogLevel::info, "findings changed", result.file + ": " + event_message(result));
   const char* reason = is_change ? "FindingsChanged" : "FindingsRemain";
   const auto response = api.send(event_creation(result, object, reason), deadline);
-  if (response && response->is_success()) return true;
-  const std::string why = response ? client::refusal_text(*response) : response.error().message;
-  log.say(LogLevel::warn, "cannot write an Event", result.file + ": " + why);
-  return false;
+  const WriteResult outcome = result_of_write(response);
+  if (outcome != WriteResult::written)
+    log.say(LogLevel::warn, "cannot write an Event",
+            result.file + ": " + why_not_written(response));
+  return outcome;
 }
 
 }  // namespace
@@ -110,15 +110,16 @@ void FindingEvents::write(const check::StoredReport& complete, client::ApiServer
       due.emplace(is_news ? client::Deadline::min() : time, &result);
   }
   for (const auto& [time, result] : due) {
-    turn_ = std::max(turn_, client::Deadline::clock::now() - event_burst * event_gap) + event_gap;
-    if (std::max(turn_, client::Deadline::clock::now()) >= deadline)
+    const client::Deadline turn = pace_.next_turn();
+    if (std::max(turn, client::Deadline::clock::now()) >= deadline)
       return log.say(LogLevel::warn, "cannot write an Event", "the rest wait for the next scan");
-    std::this_thread::sleep_until(turn_);
+    std::this_thread::sleep_until(turn);
     const check::ObjectReference& object = complete.references.at(result->file);
     const Occasion occasion =
         time == client::Deadline::min() ? Occasion::change : Occasion::renewal;
-    if (send_event(*result, object, occasion, api, deadline, log))
-      written_[object.uid] = {findings_digest(*result), now};
+    const WriteResult outcome = send_event(*result, object, occasion, api, deadline, log);
+    counters_.count(WrittenKind::event, outcome);
+    if (outcome == WriteResult::written) written_[object.uid] = {findings_digest(*result), now};
   }
 }
 

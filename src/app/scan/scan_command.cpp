@@ -6,22 +6,29 @@
 
 #include <chrono>
 #include <csignal>
+#include <cstddef>
 #include <string>
 #include <utility>
 
+#include "app/api_writes.hpp"
 #include "app/cluster_access.hpp"
 #include "app/flag_values.hpp"
 #include "app/output.hpp"
 #include "app/policy_source.hpp"
+#include "app/report/readiness_report.hpp"
 #include "app/report/report.hpp"
 #include "app/scan/cluster_scan.hpp"
+#include "app/scan/cluster_writer.hpp"
 #include "app/scan/finding_events.hpp"
+#include "app/scan/report_sync.hpp"
 #include "app/scan/scan_gauges.hpp"
+#include "app/scan/service_annotator.hpp"
 #include "app/serve/log.hpp"
 #include "app/signals.hpp"
 #include "tempo_admission/base/json_writer.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/text_buffer.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/client/api_server.hpp"
@@ -46,8 +53,35 @@ Result<ScanSetup, Lines> set_up_scan(const ScanCommand& command) {
   return ScanSetup{*std::move(policy), *std::move(api)};
 }
 
+struct ScanPass {
+  check::StoredReport scan;
+  Lines notes = {};
+  Lines write_failures = {};
+};
+
+// An incomplete scan writes nothing: it may have missed a finding, or the monitor of a Service.
+ScanPass scan_and_write(const ScanCommand& command, ScanSetup& setup, ServiceAnnotator& annotator,
+                        WriteCounters& counters) {
+  ScanPass pass{scan_cluster(setup.api, command, setup.policy)};
+  if (!pass.scan.failures.empty()) return pass;
+  ClusterWriter writer(setup.api, counters, client::Deadline::clock::now() + command.timeout);
+  if (const std::size_t annotated = annotator.annotate(pass.scan.to_annotate, writer);
+      annotated > 0) {
+    pass = {.scan = {}, .notes = {"annotated " + counted(annotated, "Service")}};
+    pass.scan = scan_cluster(setup.api, command, setup.policy);
+  }
+  if (command.writes_reports && pass.scan.failures.empty())
+    sync_policy_reports(pass.scan, scanned_namespaces(command), writer);
+  if (!pass.scan.unlisted_kinds.empty()) pass.notes.push_back(note_of_unlisted(pass.scan));
+  pass.write_failures = writer.failures();
+  return pass;
+}
+
 int scan_once(const ScanCommand& command, ScanSetup& setup) {
-  check::StoredReport scan = scan_cluster(setup.api, command, setup.policy);
+  ServiceAnnotator annotator;
+  WriteCounters unexposed;
+  auto [scan, notes, write_failures] = scan_and_write(command, setup, annotator, unexposed);
+  print_notes(notes);
   const Summary summary = summarize(scan.report);
   if (!scan.failures.empty()) {
     scan.failures.emplace_back("the scan is incomplete");
@@ -57,16 +91,20 @@ int scan_once(const ScanCommand& command, ScanSetup& setup) {
     return report_failure(scan.failures);
   }
   print_document(write_scan(std::move(scan), command));
+  if (!write_failures.empty()) return report_failure(write_failures);
   const bool is_empty_plan = command.plans_upgrade && summary.tempo_verdicts == 0;
   if (is_empty_plan && !command.fail_on.is_never()) return exit_findings;
   return exit_code(summary, command.fail_on);
 }
 
 Result<void, Lines> scan_and_publish(const ScanCommand& command, ScanGauges& gauges,
-                                     FindingEvents& events, Log& log) {
+                                     FindingEvents& events, ServiceAnnotator& annotator, Log& log) {
   auto setup = set_up_scan(command);
   if (!setup) return tl::unexpected(setup.error());
-  const check::StoredReport scan = scan_cluster(setup->api, command, setup->policy);
+  const auto [scan, notes, write_failures] =
+      scan_and_write(command, *setup, annotator, gauges.writes());
+  for (const std::string& note : notes) log.say(LogLevel::info, "note", note);
+  for (const std::string& why : write_failures) log.say(LogLevel::warn, "write failed", why);
   if (!scan.failures.empty()) return tl::unexpected(scan.failures);
   gauges.show(scan.report);
   events.write(scan, setup->api, client::Deadline::clock::now() + command.timeout, log);
@@ -104,9 +142,10 @@ int scan_repeatedly(const ScanCommand& command) {
   begin_line(text, LogLevel::info, "scanning").number("healthPort", (*health)->port()).end_line();
   log.append(text.text());
 
-  FindingEvents events(command.event_renewal);
+  FindingEvents events(command.event_renewal, gauges.writes());
+  ServiceAnnotator annotator;
   do {
-    const auto published = scan_and_publish(command, gauges, events, log);
+    const auto published = scan_and_publish(command, gauges, events, annotator, log);
     if (published) continue;
     gauges.show_failure();
     for (const std::string& why : published.error()) log.say(LogLevel::error, "scan failed", why);

@@ -88,6 +88,7 @@ std::string ScanGauges::metrics() {
   add(page.gauge("tempo_admission_scan_complete",
                  "1 if the latest scan listed and judged everything"),
       {}, is_complete_.value_or(false));
+  writes_.add_to(page);
   return of_last_complete_ + page.text();
 }
 

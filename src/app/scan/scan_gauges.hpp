@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "app/api_writes.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/server/application.hpp"
 
@@ -16,12 +17,14 @@ class ScanGauges final : public server::Probes {
   void show(const check::CheckReport& complete);
   // The findings of the last complete scan stay, so that a failure does not resolve an alert.
   void show_failure();
+  [[nodiscard]] WriteCounters& writes() { return writes_; }
 
   // Ready after the first scan, even one that failed: the gauge that says so must be scraped.
   [[nodiscard]] std::string why_not_ready() const override;
   [[nodiscard]] std::string metrics() override;
 
  private:
+  WriteCounters writes_;
   mutable std::mutex mutex_;
   std::optional<bool> is_complete_;  // nullopt until the first scan has ended
   std::string of_last_complete_;

@@ -1,4 +1,4 @@
-// One GET of one ConfigMap: the only request that `serve` sends. Knows nothing of threads.
+// One GET of one ConfigMap. Knows nothing of threads.
 #pragma once
 
 #include <cstddef>

@@ -8,6 +8,7 @@
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
@@ -47,6 +48,12 @@ Mode ceiling_in(const Policy& policy, std::string_view namespace_name) {
   if (namespace_name.empty()) return Mode::enforce;
   for (const NamespaceMode& entry : namespace_modes(policy))
     if (matches_any(entry.namespaces, namespace_name.substr(0, max_name_bytes))) return entry.mode;
+  return Mode::enforce;
+}
+
+Mode ceiling_of_unlisted(const Policy& policy) {
+  for (const NamespaceMode& entry : namespace_modes(policy))
+    if (is_one_of("*", entry.namespaces)) return entry.mode;
   return Mode::enforce;
 }
 

@@ -137,7 +137,7 @@ def test_the_page_names_each_gauge(api, tmp_path):
     api.store(querier())
     documented = set(re.findall(r"(?m)^\| `(tempo_admission_\w+)` \| gauge", (ROOT / "docs/scan.md").read_text()))
     with Scanner(api, tmp_path / "scan.log") as scanner:
-        assert {name.split("{")[0] for name in scanner.metrics()} == documented
+        assert {name.split("{")[0] for name in scanner.metrics()} == documented | {"tempo_admission_api_writes_total"}
 
 
 def test_a_failed_scan_says_so_and_resolves_nothing(api, tmp_path):

@@ -91,6 +91,7 @@ CHECKED = {
                                                 "query-frontend", 2, ports=[{"port": 9095}])),
 }
 SCANNED = {
+    "scan/not-annotated": [querier(), monitor("all", TEMPO)],
     "scan/missing-file": [labelled(config_map({"other.yaml": ""})), deployment()],
     "scan/unread-retention": [config_map({"main.yaml": text(STORAGE | {"backend_worker": {"compaction": {"block_retention": "900h"}}})}),
                               deployment()],
@@ -109,7 +110,7 @@ def report_of(tmp_path, policy):
         if code in SCANNED:
             with FakeApiServer(None, tmp_path) as api:
                 api.store(*SCANNED[code])
-                done = api.scan("--allow-plain-http", *flags)
+                done = api.scan("--annotate", "--allow-plain-http", *flags)
         else:
             files, arguments = CHECKED[code]
             write(tmp_path / "repository", files)

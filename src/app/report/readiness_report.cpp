@@ -1,0 +1,76 @@
+#include "app/report/readiness_report.hpp"
+
+#include <nlohmann/json.hpp>
+#include <nlohmann/json_fwd.hpp>
+#include <set>
+#include <string>
+
+#include "app/command.hpp"
+#include "app/report/json_parts.hpp"
+#include "app/report/table.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/stored_objects.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+std::string first_and_more(const std::set<std::string>& objects) {
+  if (objects.empty()) return "none";
+  return *objects.begin() +
+         (objects.size() == 1 ? "" : " and " + std::to_string(objects.size() - 1) + " more");
+}
+
+Table readiness_table(const check::StoredReport& scan) {
+  Table rows{
+      {"namespace", "mode", "errors", "would refuse", "would patch", "not guarded", "to enforce"}};
+  for (const auto& [name, row] : scan.namespaces)
+    rows.push_back({name, std::string(to_string(row.mode)), std::to_string(row.errors),
+                    first_and_more(row.refused),
+                    row.patched.empty() ? "none" : counted(row.patched.size(), "Service"),
+                    first_and_more(row.unguarded), row.is_ready ? "ready" : "not ready"});
+  return rows;
+}
+
+nlohmann::ordered_json readiness_json(const check::StoredReport& scan) {
+  auto rows = nlohmann::ordered_json::array();
+  for (const auto& [name, row] : scan.namespaces)
+    rows.push_back({{"namespace", name},
+                    {"mode", to_string(row.mode)},
+                    {"errors", row.errors},
+                    {"wouldRefuse", row.refused},
+                    {"wouldPatch", row.patched},
+                    {"notGuarded", row.unguarded},
+                    {"ready", row.is_ready}});
+  return rows;
+}
+
+}  // namespace
+
+std::string note_of_unlisted(const check::StoredReport& scan) {
+  if (scan.unlisted_kinds.empty()) return {};
+  return "no " + joined(scan.unlisted_kinds, " or ") +
+         " was checked; grant the verb 'list' on tempostacks and tempomonolithics in the API group "
+         "tempo.grafana.com, as the chart's scan.operator does";
+}
+
+void add_readiness(const check::StoredReport& scan, const ScanCommand& command,
+                   std::string& report) {
+  if (command.format == ReportFormat::json)
+    report.insert(report.rfind("\n}"),
+                  ",\n  \"namespaces\": " + json_part(readiness_json(scan), 1) +
+                      ",\n  \"notListed\": " + json_part(scan.unlisted_kinds, 1));
+  const bool is_text = command.format == ReportFormat::text;
+  if (scan.namespaces.empty() || (!is_text && command.format != ReportFormat::markdown)) return;
+  report +=
+      "\nThe table is about stored objects. The webhook's Events and log have the writes that it "
+      "would refuse.\n";
+  if (!command.webhook.mode)
+    report +=
+        "The modes are the policy's; give --webhook-mode if the webhook runs with a lower one.\n";
+  if (!scan.unlisted_kinds.empty())
+    report += "It lacks what the scan may not list: " + joined(scan.unlisted_kinds) + ".\n";
+  report += '\n' + (is_text ? table_as_text(readiness_table(scan))
+                            : table_as_markdown(readiness_table(scan)));
+}
+
+}  // namespace tempo_admission::app

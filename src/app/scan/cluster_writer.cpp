@@ -1,0 +1,52 @@
+#include "app/scan/cluster_writer.hpp"
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "app/api_writes.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/client/http_client.hpp"
+
+namespace tempo_admission::app {
+
+std::optional<std::string> ClusterWriter::write(WrittenKind kind, const std::string& action,
+                                                client::Request request) {
+  if (has_given_up_) {
+    counters_.count(kind, WriteResult::dropped);
+    ++unlisted_failures_;
+    return std::nullopt;
+  }
+  const bool needs_object = request.method != "POST";
+  ApiAnswer answer = api_.send(std::move(request), deadline_);
+  const bool is_deleted_since = needs_object && answer && answer->status == 404;
+  if (is_deleted_since) return std::nullopt;
+  const WriteResult result = result_of_write(answer);
+  if (result == WriteResult::written) {
+    counters_.count(kind, result);
+    return std::move(answer->body);
+  }
+  has_given_up_ = !answer || result == WriteResult::throttled;
+  note_failure(kind, result, "cannot " + action + ": " + why_not_written(answer));
+  return std::nullopt;
+}
+
+void ClusterWriter::note_failure(WrittenKind kind, WriteResult result, std::string message) {
+  constexpr std::size_t max_listed = 10;
+  counters_.count(kind, result);
+  if (failures_.size() < max_listed)
+    failures_.push_back(std::move(message));
+  else
+    ++unlisted_failures_;
+}
+
+std::vector<std::string> ClusterWriter::failures() const {
+  std::vector<std::string> all = failures_;
+  if (unlisted_failures_ > 0)
+    all.push_back("the next scan tries " + counted(unlisted_failures_, "more write") + " again");
+  return all;
+}
+
+}  // namespace tempo_admission::app

@@ -1,0 +1,42 @@
+// Sends the writes of one scan, one at a time, and keeps what went wrong.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/api_writes.hpp"
+#include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/client/http_client.hpp"
+
+namespace tempo_admission::app {
+
+// Borrows its arguments.
+class ClusterWriter {
+ public:
+  ClusterWriter(client::ApiServer& api, WriteCounters& counters, client::Deadline deadline)
+      : api_(api), counters_(counters), deadline_(deadline) {}
+
+  [[nodiscard]] client::ApiServer& api() const { return api_; }
+  [[nodiscard]] client::Deadline deadline() const { return deadline_; }
+
+  // Returns the stored object, or nullopt after a failure. `action` continues "cannot ". Once the
+  // API server throttles or does not answer, the remaining writes are dropped.
+  std::optional<std::string> write(WrittenKind kind, const std::string& action,
+                                   client::Request request);
+  void note_failure(WrittenKind kind, WriteResult result, std::string message);
+
+  // The first ten, and the number of the others.
+  [[nodiscard]] std::vector<std::string> failures() const;
+
+ private:
+  client::ApiServer& api_;
+  WriteCounters& counters_;
+  client::Deadline deadline_;
+  bool has_given_up_ = false;
+  std::vector<std::string> failures_;
+  std::size_t unlisted_failures_ = 0;
+};
+
+}  // namespace tempo_admission::app

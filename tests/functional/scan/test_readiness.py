@@ -1,0 +1,50 @@
+"""The table at the end of a scan: may the webhook enforce in this namespace?"""
+
+import json
+
+import pytest
+from fake_api_server import FakeApiServer, status
+from rollouts import resource
+from stored_objects import GOOD, MISSPELT, codes, overrides, querier, report_of
+
+MODES = "extends: recommended\nnamespaceModes: [{namespaces: [good], mode: enforce}, {namespaces: ['*'], mode: audit}]\n"
+
+
+def within(namespace, one, **metadata):
+    return one | {"metadata": one["metadata"] | {"namespace": namespace, "uid": namespace + one["kind"]} | metadata}
+
+
+@pytest.fixture
+def api(certs, tmp_path):
+    with FakeApiServer(certs, tmp_path) as server:
+        server.store(within("good", overrides(GOOD)), within("good", querier()), within("bad", overrides(MISSPELT)),
+                     within("bad", querier()), within("loose", overrides(GOOD, "tempo-limits"), labels={}))
+        yield server
+
+
+@pytest.mark.parametrize(("flags", "mode"), [([], "enforce"), (["--webhook-mode=warn"], "warn"), (["--mode=audit"], "audit")])
+def test_a_row_says_what_enforcing_would_do_whatever_the_mode_is_now(api, policy, flags, mode):
+    assert [tuple(row.values()) for row in report_of(api, "--policy", policy(MODES), *flags)["namespaces"]] == [
+        ("bad", "audit", 1, ["ConfigMap/runtime"], ["Service/querier"], [], False),
+        ("good", mode, 0, [], ["Service/querier"], [], True),
+        ("loose", "audit", 0, [], [], ["ConfigMap/tempo-limits"], False)]
+
+
+@pytest.mark.parametrize("form", ["text", "markdown"])
+def test_the_report_ends_with_the_table(api, form):
+    last = api.scan("--format", form).stdout.decode().splitlines()[-1]
+    assert " ".join(last.replace("|", "").split()) == "loose enforce 0 none none ConfigMap/tempo-limits not ready"
+
+
+def test_nothing_is_ready_after_an_incomplete_scan(api):
+    api.faults["services"] = [status(500)]
+    assert [row["ready"] for row in json.loads(api.scan("--format=json").stdout)["namespaces"]] == [False] * 3
+
+
+@pytest.mark.parametrize("kind", ["TempoStack", "TempoMonolithic"])
+def test_a_resource_of_the_operator_is_checked_or_said_to_be_missing(api, kind):
+    api.store(resource(kind, "good", extraConfig={"tempo": {"servr": {}}}))
+    assert "config/unknown-field" in codes(report_of(api, "-n", "good"))
+    api.faults = {f"{kind.lower()}s": [status(403)], "v1alpha1": [status(403)]}
+    done = api.scan("-n", "good", "--format=json")
+    assert (done.returncode, json.loads(done.stdout)["notListed"]) == (0, [kind]) and f"no {kind} was checked" in done.stderr.decode()
