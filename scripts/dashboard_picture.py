@@ -49,13 +49,13 @@ def stat(panel, width, height):
 def table(panel, width, _height):
     """One line for each combination of labels, a column for each query, as the panel's transformations have it."""
     names = panel["transformations"][-1]["options"]["renameByName"]
-    lines = {}
+    keys, lines = list(names)[:2], {}
     for series in panel["results"]:
-        cells = lines.setdefault(tuple(series["labels"][label] for label in ("rule", "mode")), {})
+        cells = lines.setdefault(tuple(series["labels"][label] for label in keys), {})
         cells[f"Value #{series['refId']}"] = f"{series['points'][0][1]:.0f}"
     values = [f"Value #{target['refId']}" for target in panel["targets"]]
     places = [12, 160, width - 200, width - 100, width - 12]
-    rows = [[names[column] for column in ("rule", "mode", *values)]]
+    rows = [[names[column] for column in (*keys, *values)]]
     rows += [[*labels, *(cells.get(value, "0") for value in values)] for labels, cells in sorted(lines.items())]
     return [text(x, 42 + 19 * line, cell, ("e" if column > 1 else "") + (" t" if line == 0 else ""))
             for line, row in enumerate(rows) for column, (x, cell) in enumerate(zip(places, row))]

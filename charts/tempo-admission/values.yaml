@@ -14,12 +14,19 @@ readConfigMaps:
   enabled: false
   # -- The NetworkPolicy's egress rules for reaching the API server; empty: the ports 443, 6443 and 8443 of any address
   egress: []
+events:
+  # -- Record an Event for each write that is refused or would be. Grants `create` on Events in all namespaces, and opens
+  # `readConfigMaps.egress`
+  enabled: false
 
 policy:
   # -- The built-in policy that the values below change: `default`, `recommended` or `scrape-gossip-ring`
   preset: default
   # -- [Refuse an update that loses stored traces](#refusing-updates-that-lose-traces), also in `tempo.yaml`; needs `mode: enforce`
   refuseLosses: false
+  # -- [A lower mode for some namespaces](../../docs/install.md#in-some-namespaces-only), such as
+  # `[{namespaces: [staging], mode: enforce}, {namespaces: ["*"], mode: audit}]`. The first match decides
+  namespaceModes: []
   # -- Changes to the preset's rules for Services, by `name`, and new rules. This value and the next twelve are
   # [keys of the policy file](../../docs/policy.md)
   services: []
@@ -166,7 +173,7 @@ podDisruptionBudget:
   # -- Number or percentage of pods that may be away
   maxUnavailable: 1
 serviceAccount:
-  # -- Create a ServiceAccount. Without `readConfigMaps`, it has no permissions, and no token is mounted
+  # -- Create a ServiceAccount. Without `readConfigMaps` and `events`, it has no permissions, and no token is mounted
   create: true
   # -- Its name; empty: that of the release's other objects, or `default` if none is created
   name: ""
@@ -184,6 +191,13 @@ scan:
   # -- Run a [scanner](../../docs/scan.md) of the objects that are stored already. It may list ConfigMaps, Services, workloads
   # and ServiceMonitors in all namespaces, and create Events; with `namespaceSelector`, it may list Namespaces too
   enabled: false
+  # -- Also check the resources of tempo-operator. Grants `list` on TempoStacks and TempoMonolithics
+  operator: false
+  # -- Keep a [policy report](../../docs/scan.md#policy-reports) for each checked object. Grants writing such reports
+  reports: false
+  # -- [Have existing Services annotated](../../docs/scan.md#annotating-existing-services) where the webhook enforces. Grants `patch`
+  # on Services, which a ValidatingAdmissionPolicy limits to the annotations of Tempo's
+  annotate: false
   # -- Pause between two scans
   every: 5m
   # -- Resources of its container

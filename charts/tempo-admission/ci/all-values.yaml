@@ -38,7 +38,8 @@ podDisruptionBudget: {maxUnavailable: 50%}
 serviceAccount: {name: guard, annotations: {example.com/owner: observability}}
 networkPolicy:
   metricsFrom: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]
-scan: {enabled: true, every: 1h, extraArgs: [--timeout=10m]}
+events: {enabled: true}
+scan: {enabled: true, operator: true, reports: true, annotate: true, every: 1h, extraArgs: [--timeout=10m]}
 dashboard: {enabled: true, annotations: {grafana_folder: Tempo}}
 extraObjects:
   - apiVersion: v1

@@ -58,3 +58,8 @@ app.kubernetes.io/component: webhook
 {{- printf "%s:%s" $image (.Values.image.tag | default .Chart.AppVersion) }}
 {{- end }}
 {{- end }}
+
+{{/* Of the scanner's objects and of its account. */}}
+{{- define "tempo-admission.scanName" -}}
+{{- include "tempo-admission.fullname" . | trunc 58 | trimSuffix "-" }}-scan
+{{- end }}

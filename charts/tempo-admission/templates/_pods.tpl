@@ -20,3 +20,8 @@ securityContext:
 {{- define "tempo-admission.readsConfigMaps" -}}
 {{- if (.Values.readConfigMaps).enabled }}true{{ end }}
 {{- end }}
+
+{{/* Not empty if the webhook sends requests, and so needs a token and a way to the API server. */}}
+{{- define "tempo-admission.callsApiServer" -}}
+{{- if or (.Values.readConfigMaps).enabled (.Values.events).enabled }}true{{ end }}
+{{- end }}

@@ -6,7 +6,7 @@
 {{- $_ := set $changes $key $value }}
 {{- end }}
 {{- end }}
-{{- range concat ($changes.services | default list) ($changes.tenants | default list) ($changes.configs | default list) ($changes.retention | default list) }}
+{{- range concat ($changes.services | default list) ($changes.tenants | default list) ($changes.configs | default list) ($changes.retention | default list) ($changes.namespaceModes | default list) }}
 {{- if kindIs "bool" .mode }}{{/* Helm reads an unquoted off as false. */}}
 {{- $_ := set . "mode" "off" }}
 {{- end }}
@@ -96,7 +96,7 @@ write `severity: {change/loses-traces: error}` and `lossMode: enforce` in that f
 {{- end }}
 
 {{/*
-The policy as far as the chart needs it, as JSON: {extends, recognize, exempt, rules, rollouts, strictUpdates, refusesLosses, error}.
+The policy as far as the chart needs it, as JSON: {extends, recognize, exempt, rules, rollouts, namespaceModes, strictUpdates, refusesLosses, error}.
 The rules are merged as the program merges them, without those that are off, and have a `section` and a `mode`.
 The chart cannot read policy.existingConfigMap.
 */}}
@@ -142,7 +142,8 @@ The chart cannot read policy.existingConfigMap.
 {{- $severity := merge (ternary $own.severity dict (kindIs "map" $own.severity)) ($preset.severity | default dict) }}
 {{- $refusesLosses := and (eq (get $severity "change/loses-traces" | toString) "error") (eq (dig "lossMode" $mode $own | toString) "enforce") }}
 {{- toJson (dict "strictUpdates" (dig "strictUpdates" $preset.strictUpdates $own) "refusesLosses" $refusesLosses
-      "extends" $own.extends "recognize" $recognize "exempt" $exempt "rules" $rules "rollouts" $rollouts "error" $own.Error) }}
+      "extends" $own.extends "recognize" $recognize "exempt" $exempt "rules" $rules "rollouts" $rollouts
+      "namespaceModes" (ternary $own.namespaceModes list (kindIs "slice" $own.namespaceModes)) "error" $own.Error) }}
 {{- end }}
 
 {{/* The lower of a list of two modes. */}}

@@ -149,6 +149,9 @@ printed.
 {{- if eq $values.failurePolicy "Ignore" }}
 {{- $_ := set $webhook "failurePolicy" "Ignore" }}
 {{- end }}
+{{- if ($values.events).enabled }}
+{{- $_ := set $webhook "sideEffects" "NoneOnDryRun" }}
+{{- end }}
 {{- $_ := set $webhook "timeoutSeconds" $values.timeoutSeconds }}
 {{- range $field := list "namespaceSelector" "objectSelector" }}
 {{- $_ := set $webhook $field (include "tempo-admission.narrowed" (dict "selector" (get $webhook $field) "by" (get $values $field)) | fromYaml) }}

@@ -31,7 +31,7 @@ spec:
       {{- end }}
     spec:
       serviceAccountName: {{ include "tempo-admission.serviceAccount" . | quote }}
-      automountServiceAccountToken: {{ $readsConfigMaps | default false }}
+      automountServiceAccountToken: {{ include "tempo-admission.callsApiServer" . | default false }}
       enableServiceLinks: false
       {{- if .Values.hostNetwork }}
       hostNetwork: true
@@ -72,6 +72,9 @@ spec:
             {{- end }}
             {{- if $readsConfigMaps }}
             - --read-configmaps
+            {{- end }}
+            {{- if (.Values.events).enabled }}
+            - --events
             {{- end }}
             - --mode={{ .Values.mode }}
             - --workers={{ .Values.workers }}

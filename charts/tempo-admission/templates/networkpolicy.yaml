@@ -1,6 +1,6 @@
 {{- if .Values.networkPolicy.enabled }}
 # In: the webhook port from anywhere, because a NetworkPolicy cannot name the API server. Out: nothing,
-# unless the webhook reads ConfigMaps.
+# unless the webhook reads ConfigMaps or records Events.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -22,9 +22,9 @@ spec:
       from:
         {{- toYaml . | nindent 8 }}
       {{- end }}
-  {{- if include "tempo-admission.readsConfigMaps" . }}
+  {{- if include "tempo-admission.callsApiServer" . }}
   {{- /* A NetworkPolicy sees the port behind the API server's Service, which differs between clusters. */}}
   egress:
-    {{- .Values.readConfigMaps.egress | default (fromYamlArray "[{ports: [{port: 443}, {port: 6443}, {port: 8443}]}]") | toYaml | nindent 4 }}
+    {{- (.Values.readConfigMaps).egress | default (fromYamlArray "[{ports: [{port: 443}, {port: 6443}, {port: 8443}]}]") | toYaml | nindent 4 }}
   {{- end }}
 {{- end }}

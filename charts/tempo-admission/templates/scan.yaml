@@ -1,6 +1,6 @@
 {{- /* With --reuse-values, an earlier release has no `scan` values at all. */ -}}
 {{- if (.Values.scan).enabled }}
-{{- $name := printf "%s-scan" (include "tempo-admission.fullname" . | trunc 58 | trimSuffix "-") }}
+{{- $name := include "tempo-admission.scanName" . }}
 {{- $namespace := include "tempo-admission.namespace" . }}
 {{- $component := dict "app.kubernetes.io/component" "scan" }}
 {{- $pods := merge (dict) $component (include "tempo-admission.selectorLabels" . | fromYaml) }}
@@ -17,7 +17,7 @@
 {{- $_ := set $volumes "values" (dict "secret" (dict "secretName" . "defaultMode" 0440)) }}
 {{- end }}
 {{- /* What the webhook is sent and how it judges. A flag in scan.extraArgs takes the place of the webhook's. */}}
-{{- $asWebhook := dict "--webhook-mode" (.Values.mode | replace "off" "audit") }}
+{{- $asWebhook := dict "--webhook-mode" .Values.mode }}
 {{- range $flag, $selector := dict "--namespace-selector" .Values.namespaceSelector "--object-selector" .Values.objectSelector }}
 {{- if or ($selector).matchLabels ($selector).matchExpressions }}
 {{- $_ := set $asWebhook $flag (toJson $selector) }}
@@ -48,6 +48,16 @@ rules:
   - {apiGroups: [apps], resources: [daemonsets, deployments, statefulsets], verbs: [list]}
   - {apiGroups: [monitoring.coreos.com], resources: [servicemonitors], verbs: [list]}
   - {apiGroups: [""], resources: [events], verbs: [create]}
+  {{- if .Values.scan.operator }}
+  - {apiGroups: [tempo.grafana.com], resources: [tempomonolithics, tempostacks], verbs: [list]}
+  {{- end }}
+  {{- if .Values.scan.reports }}
+  - {apiGroups: [wgpolicyk8s.io], resources: [policyreports], verbs: [list, create, update, delete]}
+  - {apiGroups: [openreports.io], resources: [reports], verbs: [list, create, update, delete]}
+  {{- end }}
+  {{- if .Values.scan.annotate }}
+  - {apiGroups: [""], resources: [services], verbs: [patch]}
+  {{- end }}
   {{- if or (hasKey $asWebhook "--namespace-selector") (contains "--namespace-selector=" (toJson .Values.scan.extraArgs)) }}
   - {apiGroups: [""], resources: [namespaces], verbs: [list]}
   {{- end }}
@@ -98,6 +108,11 @@ spec:
             - --health-listen=[::]:8080
             {{- range $flag, $value := $asWebhook }}
             - {{ printf "%s=%s" $flag $value | quote }}
+            {{- end }}
+            {{- range $switch := list "reports" "annotate" }}
+            {{- if get $.Values.scan $switch }}
+            - --{{ $switch }}
+            {{- end }}
             {{- end }}
             {{- with .Values.scan.extraArgs }}
             {{- toYaml . | nindent 12 }}

@@ -1,5 +1,5 @@
 {{- if .Values.serviceAccount.create }}
-# Only readConfigMaps gives it a role, and the pods its token.
+# Only readConfigMaps and events give it a role, and the pods its token.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

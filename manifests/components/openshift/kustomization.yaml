@@ -2,7 +2,7 @@
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:
-- target: {group: apps, kind: Deployment, name: tempo-admission}
+- target: {group: apps, kind: Deployment, name: "tempo-admission(-scan)?"}
   patch: |-
     - {op: remove, path: /spec/template/spec/securityContext/runAsUser}
     - {op: remove, path: /spec/template/spec/securityContext/runAsGroup}
