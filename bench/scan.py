@@ -20,10 +20,11 @@ from urllib.parse import quote
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "tests" / "e2e"))
 from harness.control_plane import ControlPlane  # type: ignore[import-not-found]
+from harness.reports import report_api  # type: ignore[import-not-found]
 from harness.scanner import access_flags  # type: ignore[import-not-found]
 
 RUNS = int(os.environ.get("BENCH_RUNS", "5"))
-NAMESPACES = 100  # each with a Tempo of 100 tenants and ten Services
+NAMESPACES = 100  # each with a Tempo of 100 tenants and nine Services
 CONFIG_MAPS, SERVICES = 100, 50  # in each namespace
 LARGE_CONFIG_MAPS = 200
 TENANTS = "overrides:\n" + "".join(
@@ -65,22 +66,38 @@ def fill(api: Api, namespace: str) -> None:
     for number in range(1, CONFIG_MAPS):
         api.create(namespace, "configmaps", f"shop-{number}", "shop", data={"settings.yaml": "key: value\n" * 200})
     for number in range(SERVICES):
-        app = "tempo" if number < 10 else "shop"
+        app = "tempo" if number < 9 else "shop"
         api.create(namespace, "services", f"{app}-{number}", app,
                    spec={"clusterIP": "None", "ports": [{"name": "http-metrics", "port": 3200}]})
+
+
+def timed(command: list[str]) -> tuple[float, float, dict[str, int]]:
+    """Seconds, peak MiB and the summary. A child of this process would inherit its peak memory."""
+    done = subprocess.run(["/usr/bin/time", "--format=%e %M", *command], capture_output=True, text=True, check=True)
+    seconds, kib = map(float, done.stderr.split()[-2:])
+    return seconds, kib / 1024, json.loads(done.stdout)["summary"]
+
+
+def measure_reports(cluster: ControlPlane, command: list[str], namespaces: int) -> None:
+    def writes() -> float:
+        return sum(cluster.metric("apiserver_request_total", resource="policyreports", verb=verb) for verb in ("POST", "PUT", "DELETE"))
+
+    for title in ("all reports are new", "nothing has changed"):
+        before = writes()
+        seconds, mib, summary = timed([*command, "--reports", *(f"--namespace=team-{number}" for number in range(namespaces))])
+        print(f"  {title:48}{summary['selected']:9,}{seconds:9.1f}{writes() - before:10,.0f}{mib:10.1f}", flush=True)
+    for number in range(namespaces):
+        cluster.api.request("DELETE", f"/apis/wgpolicyk8s.io/v1alpha2/namespaces/team-{number}/policyreports")
 
 
 def measure(title: str, api: Api, command: list[str]) -> None:
     seconds, ratios, peak_mib = [], [], 0.0
     for _ in range(RUNS):
         reading = api.seconds_to_read()
-        # A child of this process would inherit its peak memory.
-        done = subprocess.run(["/usr/bin/time", "--format=%e %M", *command], capture_output=True, text=True, check=True)
-        took, kib = map(float, done.stderr.split()[-2:])
+        took, mib, summary = timed(command)
         seconds.append(took)
         ratios.append(took / reading)
-        peak_mib = max(peak_mib, kib / 1024)
-    summary = json.loads(done.stdout)["summary"]
+        peak_mib = max(peak_mib, mib)
     print(f"  {title:40}{summary['objects']:8,}{summary['selected']:9,}{statistics.median(seconds):9.1f}"
           f"{statistics.median(ratios):10.2f}{peak_mib:10.1f}", flush=True)
 
@@ -92,8 +109,12 @@ def main() -> None:
             cluster.start()
             flags = access_flags(cluster, Path(folder) / "token")
             api, command = Api(flags), [sys.argv[1], "scan", "--format=json", *flags]
-            for number in range(NAMESPACES):
-                fill(api, f"team-{number}")
+            with report_api(cluster, "policyreports"):  # The API server delays writes to a kind that is seconds old.
+                for number in range(NAMESPACES):
+                    fill(api, f"team-{number}")
+                print(f"\n{'with --reports':50}{'judged':>9}{'seconds':>9}{'writes':>10}{'peak MiB':>10}")
+                for namespaces in (NAMESPACES // 10, NAMESPACES):
+                    measure_reports(cluster, command, namespaces)
             print(f"\n{'one scan':42}{'objects':>8}{'judged':>9}{'seconds':>9}{'/reading':>10}{'peak MiB':>10}")
             measure("10,000 ConfigMaps, 5,000 Services", api, command)
             for number in range(LARGE_CONFIG_MAPS):

@@ -276,6 +276,39 @@ def test_the_component_for_reading_gives_the_pods_and_rights_of_the_chart(tmp_pa
     assert parts(rendered(*GIVEN, "--set", "readConfigMaps.enabled=true", namespace=namespace)) == parts(kustomized(tmp_path))
 
 
+@pytest.mark.parametrize(("moved", "namespace"), [("", NAME), ("namespace: guard\n", "guard")])
+def test_the_components_for_events_and_scans_give_the_rights_of_the_chart(tmp_path, moved, namespace):
+    shutil.copytree(MANIFESTS, tmp_path / "manifests")
+    components = [f"manifests/components/{name}" for name in ("events", "scan", "scan-operator", "scan-reports", "scan-annotate")]
+    (tmp_path / "kustomization.yaml").write_text(f"{moved}resources: [manifests/overlays/enforce]\ncomponents: {components}\n")
+
+    def parts(objects, role):
+        scanner = f"{NAME}-scan"
+        for name, flags in ((NAME, {"--events"}), (scanner, {"--reports", "--annotate"})):
+            assert flags <= set(objects["Deployment", name]["spec"]["template"]["spec"]["containers"][0]["args"])
+        assert {webhook["sideEffects"] for one in objects.values() for webhook in one.get("webhooks", [])} == {"NoneOnDryRun"}
+        return [shared_parts(objects["Deployment", NAME]), objects["NetworkPolicy", NAME]["spec"]["egress"],
+                without({"matchConditions"}, objects["ValidatingAdmissionPolicy", scanner]["spec"]),
+                *((objects["ClusterRole", name]["rules"], objects["ClusterRoleBinding", name]["subjects"]) for name in (role, scanner))]
+
+    values = "events.enabled=true,scan.enabled=true,scan.operator=true,scan.reports=true,scan.annotate=true"
+    assert parts(rendered(*GIVEN, "--set", values, namespace=namespace), NAME) == parts(kustomized(tmp_path), f"{NAME}-events")
+
+
+@pytest.mark.parametrize(("mode", "entries", "idle", "unlisted"), [
+    ("enforce", {"staging": "enforce", "*": "audit"}, [], "audit"),
+    ("enforce", {"a-1": "enforce", "a-*": "off"}, [], "enforce"),
+    ("enforce", {"staging": "enforce"}, ["staging"], "enforce"),
+    ("audit", {"staging": "enforce"}, ["staging"], "audit"),
+    ("enforce", {"*": "audit", "staging": "enforce"}, ["staging"], "audit"),
+])
+def test_the_notes_name_the_mode_of_unlisted_namespaces_and_the_entries_without_effect(mode, entries, idle, unlisted):
+    listed = json.dumps([{"namespaces": [name], "mode": own} for name, own in entries.items()])
+    text = notes("--set", f"mode={mode}", "--set-json", f"policy.namespaceModes={listed}")
+    assert [line.split(":")[0].strip() for line in text.splitlines() if "entry changes nothing" in line] == idle
+    assert f"all unlisted namespaces: {unlisted}" in text
+
+
 def test_the_notes_say_what_is_not_guarded():
     assert f"A Tempo in the namespace {NAME} is NOT guarded" in notes()
     assert "set readConfigMaps.enabled=true" in notes()

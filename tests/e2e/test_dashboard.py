@@ -10,6 +10,7 @@ import time
 import pytest
 
 from harness import dashboard
+from harness.documented import sections
 from harness.monitoring import Monitoring
 from harness.objects import BAD_OVERRIDES, service, tenants
 from harness.processes import wait_until
@@ -87,6 +88,12 @@ def test_the_table_counts_each_refusal_of_the_audit_once(observed):
     refused = [series["points"][0][1] for series in panels["Rules in audit and warn"]["results"]
                if series["refId"] == "B" and series["labels"] == {"rule": "overrides", "mode": "audit"}]
     assert refused == [tried]
+
+
+def test_the_query_of_the_install_page_counts_the_first_refusal_too(observed):
+    query = re.search(r"(?s)```promql\n(.*?)```", sections("install.md")["What would be refused"])[1]
+    in_audit = query.replace("_total", '_total{outcome="would_deny"}')
+    assert {float(series["value"][1]) for series in observed[0].query(in_audit)} == {observed[2]}
 
 
 def test_prometheus_evaluates_every_alert(observed):

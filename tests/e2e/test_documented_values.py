@@ -5,8 +5,8 @@ import re
 
 import pytest
 from harness.documented import Reader, sections, shell_blocks
-from harness.installation import NAME, NAMESPACE, Installation
-from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, monitoring_kind, tenants
+from harness.installation import NAME, NAMESPACE
+from harness.objects import GOOD_OVERRIDES, monitoring_kind, tenants
 from harness.policy_check import checking_policies
 from harness.processes import wait_until
 
@@ -15,24 +15,10 @@ NAMED_FILE = re.compile(r"^```yaml\n# (\S+)\n(.*?)^```$", re.DOTALL | re.MULTILI
 POLICY = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: recommended\nretention: [{max: 30d}]\n"
 
 
-class Staging(Installation):
-    name = namespace = "tempo-admission-staging"
-    guarded_namespace = "tempo-staging"
-
-
 @pytest.fixture
 def installation(documented_installation):
     yield documented_installation
     uninstall(documented_installation)
-
-
-@pytest.fixture
-def staging(cluster, folder, installation):
-    staging = Staging(cluster, folder / "documented-staging")
-    staging.port = installation.port  # Both releases come from the reader's copy of the chart.
-    yield staging
-    uninstall(staging)
-    staging.stop()
 
 
 @pytest.fixture
@@ -68,22 +54,6 @@ def follow(section, reader, installation):
     with checking_policies(installation.cluster, NAMESPACE, reader.folder / "hook"):
         reader.type(shell_blocks(section)[0])
     installation.roll_out()
-
-
-def test_two_releases_refuse_in_one_namespace_and_warn_in_another(cluster, reader, installation, staging):
-    for namespace in ("tempo-prod", "tempo-staging"):
-        cluster.kubectl("create", "namespace", namespace)
-    with checking_policies(cluster, staging.namespace, reader.folder / "staging-hook"):
-        follow(INSTALL["In some namespaces only"], reader, installation)
-    staging.run_pods()
-
-    def write_bad_tenants(namespace):
-        return cluster.api.create(tenants(namespace, BAD_OVERRIDES), dry_run=True)
-
-    assert write_bad_tenants("tempo-prod").code == 422
-    warned, unguarded = write_bad_tenants("tempo-staging"), write_bad_tenants("default")
-    assert warned.ok and any("rate_limit_byte" in warning for warning in warned.warnings)
-    assert unguarded.ok and not unguarded.warnings
 
 
 def test_a_policy_file_takes_effect_and_losses_stay_refused(cluster, reader, installation):

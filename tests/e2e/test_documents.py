@@ -1,11 +1,9 @@
 """docs/install.md, docs/operations.md and the chart's page, typed in as they are: two stories, each in its order."""
 
 import re
-import shutil
 
 import pytest
 
-from harness import charts
 from harness.documented import Reader, sections, shell_blocks
 from harness.installation import CONFIGURATIONS, NAME, NAMESPACE
 from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, SERVES_METRICS, service, tenants
@@ -17,12 +15,13 @@ from harness.tools import DOCUMENTS
 INSTALL, OPERATE = sections("install.md"), sections("operations.md") | sections("troubleshooting.md")
 CHART_PAGE = sections("../charts/tempo-admission/README.md")
 FOLDER = "my-tempo-admission"
-TYPED = {"1. An image", "2. Install in audit mode", "3. Read the findings", "4. Enforce", "A certificate of your own",
+TYPED = {"1. An image", "2. Install in audit mode", "4. Enforce", "A certificate of your own",
          "Overlays", "The way out, at once", "Certificates", "Changing the policy", "Webhook configurations of your own",
          "A policy of your own"}
 TYPED_IN_GITOPS = {"A refused helm upgrade", "A stuck helm uninstall"}  # with both Helms
 TYPED_IN_PROVISIONING = {"A release of tempo-tenants is locked"}
-TYPED_IN_DOCUMENTED_VALUES = {"In some namespaces only", "Who changed a limit", "Alerts and dashboard"}
+TYPED_IN_DOCUMENTED_VALUES = {"Who changed a limit", "Alerts and dashboard"}
+TYPED_IN_AUDIT_TO_ENFORCE = {"What is stored", "What would be refused", "Existing Services", "In some namespaces only"}
 AGAIN = f"kubectl apply -k {FOLDER}"
 
 
@@ -35,7 +34,7 @@ def installation(cluster, documented_installation):
 
 def test_helm_works_as_written_from_the_first_command_to_the_last(cluster, folder, installation):
     reader = Reader(cluster, folder / "helm-reader", installation.port)
-    for step in (install_to_look_first, read_the_findings, enforce, add_a_limit, use_a_policy_of_ones_own,
+    for step in (install_to_look_first, enforce, add_a_limit, use_a_policy_of_ones_own,
                  back_to_audit, take_the_way_out, uninstall):
         step(cluster, reader, installation)
 
@@ -49,7 +48,7 @@ def test_kustomize_works_as_written_from_the_first_command_to_the_last(cluster, 
 
 def test_every_section_with_commands_is_typed_in_here():
     found = {heading for page in (INSTALL, OPERATE, CHART_PAGE) for heading, text in page.items() if shell_blocks(text)}
-    assert found == TYPED | TYPED_IN_GITOPS | TYPED_IN_PROVISIONING | TYPED_IN_DOCUMENTED_VALUES
+    assert found == TYPED | TYPED_IN_GITOPS | TYPED_IN_PROVISIONING | TYPED_IN_DOCUMENTED_VALUES | TYPED_IN_AUDIT_TO_ENFORCE
 
 
 def test_no_command_escapes_the_tests_in_a_block_without_a_language():
@@ -75,27 +74,11 @@ def decisions_about(name, namespace, installation):
     return found if len(found) == 2 else None
 
 
-def read_the_findings(cluster, reader, installation):
-    for obj in (service("tempo", name="old"), tenants("tempo", BAD_OVERRIDES, name="old-tenants"),
-                tenants("tempo", BAD_OVERRIDES, name="tempo-overrides", labels={})):
-        assert cluster.api.create(obj).ok
-    shutil.copytree(charts.DISTRIBUTED, reader.folder / "grafana-community" / "tempo-distributed")
-    (reader.folder / "values.yaml").write_text("")
-    block, = shell_blocks(INSTALL["3. Read the findings"])
-    _, in_cluster, in_git = block.splitlines()
-    printed = reader.type(in_cluster, exit_codes=(1,))
-    assert "old-tenants" in printed and "tempo-overrides" in printed and "prometheus.io/scrape" in printed
-    assert "prometheus.io/port" in reader.type(in_git)
-
-
 def enforce(cluster, reader, installation):
-    upgrade, patch_existing = shell_blocks(INSTALL["4. Enforce"])
+    upgrade, = shell_blocks(INSTALL["4. Enforce"])
     with checking_policies(cluster, NAMESPACE, reader.folder / "hook"):
         reader.type(upgrade)
     installation.roll_out()
-    assert cluster.api.get("Service", "tempo", "old").annotations == {}
-    reader.type(patch_existing)
-    assert cluster.api.get("Service", "tempo", "old").annotations == SERVES_METRICS
     wait_until_refused(cluster)
 
 

@@ -91,6 +91,7 @@ build_all() {
     mv "$bin/discovery" "$bin/kubernetes-discovery"
     saying_so "$go" test -c -vet=off "$quickly" -ldflags "-s -w" -o "$bin/dispatcher-test" ./dispatcher
     cert_manager_crds
+    report_crds
 }
 
 # fetch PACKAGE PROGRAM NAME: from conda-forge. Of Compose, only `config` is used, which needs no Docker.
@@ -122,6 +123,13 @@ cert_manager_crds() {
     module=$(source_of "github.com/cert-manager/cert-manager@$cert_manager")
     mkdir -p "$cache/crds"
     install -m 644 "$module"/deploy/crds/crd-{certificates,issuers}.yaml "$cache/crds"
+}
+
+# The two APIs for policy reports.
+report_crds() {
+    install -m 644 -t "$cache/crds" \
+        "$(source_of github.com/openreports/reports-api@v0.2.1)/config/crd/openreports.io_reports.yaml" \
+        "$(source_of github.com/kyverno/kyverno@v1.19.1)/config/crds/policyreport/wgpolicyk8s.io_policyreports.yaml"
 }
 
 # saying_so COMMAND...: runs it and says every minute that it still does.

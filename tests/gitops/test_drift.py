@@ -30,7 +30,7 @@ def objects(text, namespace):
     """Those of a chart for one application. Charts may leave the namespace to whoever applies them."""
     made = [obj for obj in yaml.safe_load_all(text) if obj]
     for obj in made:
-        if obj["kind"] not in CONFIGURATIONS:
+        if obj["kind"] not in CONFIGURATIONS and not obj["kind"].startswith(("ClusterRole", "ValidatingAdmissionPolicy")):
             obj["metadata"]["namespace"] = namespace
     return made
 
@@ -39,7 +39,8 @@ def objects(text, namespace):
 def application(whole_cluster):
     """(namespace, objects) of this chart, not applied yet."""
     namespace = whole_cluster.create_namespace("gitops")
-    made = objects(rendered(whole_cluster, namespace, "cert-manager"), namespace)
+    permissions = "events.enabled=true,scan.enabled=true,scan.reports=true,scan.annotate=true"
+    made = objects(rendered(whole_cluster, namespace, "cert-manager", "--set", permissions), namespace)
     yield namespace, made
     whole_cluster.kubectl("delete", "--ignore-not-found", "-f", "-", stdin=as_list(made))
 

@@ -5,6 +5,7 @@ import urllib.request
 
 import yaml
 
+from harness import volumes
 from harness.processes import Process, free_port
 from harness.tools import binary
 
@@ -21,6 +22,17 @@ def access_flags(cluster, token_file, token=None):
 
 def scan(*arguments):
     return subprocess.run([binary(), "scan", *arguments], text=True, capture_output=True, timeout=120, check=False)
+
+
+def scan_as_installed(installation, *more):
+    """One pass of the installed scanner, with its account, arguments and policy."""
+    cluster, namespace, folder = installation.cluster, installation.namespace, installation.folder / "scanner"
+    pod = cluster.api.get("Deployment", namespace, f"{installation.name}-scan").body["spec"]["template"]["spec"]
+    for volume in pod.get("volumes", []):
+        volumes.mount(folder / volume["name"], cluster.api.get("ConfigMap", namespace, volume["configMap"]["name"]).body)
+    token = cluster.kubectl("create", "token", pod["serviceAccountName"], "--namespace", namespace).stdout
+    arguments = [one.replace("/etc/tempo-admission", str(folder)) for one in pod["containers"][0]["args"][1:]]
+    return scan(*(one for one in arguments if "--every" not in one), *access_flags(cluster, folder / "token", token), *more)
 
 
 class Scanner:
