@@ -108,7 +108,7 @@ class ServiceJudge {
     Missing wanted{claim, std::move(*value), present};
     if (!present || follows_service(claim, *present))
       missing_.push_back(std::move(wanted));
-    else if (!is_faulty(key))
+    else if (claim.is_exact || !is_faulty(key))
       note_different(wanted);
   }
 
@@ -157,12 +157,23 @@ class ServiceJudge {
            key;
   }
 
+  // Refusing a value that is stored already would also keep controllers from removing a finalizer.
+  [[nodiscard]] bool had_value_under_rule(const Missing& wanted) const {
+    if (request_.old_object.annotations().find(wanted.claim.annotation->key) != wanted.replaced)
+      return false;
+    const WantedAnnotations stored(review_, request_.old_object);
+    return std::ranges::count(stored.hits(), wanted.claim.rule) > 0;
+  }
+
   void note_different(const Missing& wanted) {
     const auto& key = wanted.claim.annotation->key;
-    note(*wanted.claim.rule, code::service_different_value,
+    FindingInfo info = code::service_different_value;
+    const bool is_refused = wanted.claim.is_exact && !had_value_under_rule(wanted);
+    if (is_refused) info.effect = Effect::error;
+    note(*wanted.claim.rule, info,
          of_service(key) + " is not " + in_quotes(wanted.redacted_value(), '"') +
              ", the value of the rule",
-         annotation_path(key), repair_of(wanted));
+         annotation_path(key), is_refused ? Advice{wanted.claim.rule->reason} : repair_of(wanted));
   }
 
   // An enforced rule puts a removed annotation back in the same request, and it has no owner again.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <string>
+#include <string_view>
 #include <variant>
 #include <vector>
 #include "policy/judge/review.hpp"
@@ -11,6 +12,8 @@
 #include "policy/model/service_rule.hpp"
 #include "policy/model/value_template.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
@@ -26,6 +29,16 @@ bool looks_at_ports(const ServiceRule& rule) {
   return !rule.ports.empty() || !rule.without_ports.empty();
 }
 
+// A manifest may leave out what the API server fills in.
+bool takes_type(const ServiceRule& rule, const kube::Object& service) {
+  if (rule.types.empty() && !rule.is_headless.has_value()) return true;
+  const kube::JsonValue spec = service.json()["spec"];
+  const std::string_view type = spec["type"].string_or_empty();
+  const bool is_headless = spec["clusterIP"].string_or_empty() == "None";
+  return (rule.types.empty() || is_one_of(type.empty() ? "ClusterIP" : type, rule.types)) &&
+         rule.is_headless.value_or(is_headless) == is_headless;
+}
+
 }  // namespace
 
 bool Claim::is_templated() const {
@@ -39,27 +52,36 @@ WantedAnnotations::WantedAnnotations(const Review& review, const kube::Object& s
   std::size_t most = 0;
   for (const auto& rule : model.services) {
     if (rule.mode == Mode::off || !review.is_covered_by(rule.filter)) continue;
-    if (!selects(rule.filter, service, request_)) continue;
+    if (!selects(rule.filter, service, request_) || !takes_type(rule, service)) continue;
     if (looks_at_ports(rule) && !takes_ports(rule, ports())) continue;
     hits_.push_back(&rule);
     most += rule.annotations.size() + model.common_annotations.size();
   }
   claims_.reserve(most);
-  for (std::size_t hit = 0; hit < hits_.size(); ++hit) {
-    if (has_any(hits_[hit]->skip_when_annotation, service.annotations())) continue;
-    for (const auto& annotation : hits_[hit]->annotations) claim(annotation, hit);
-  }
+  // A rule that insists on a value comes first, so that no other can lift its demand.
+  claim_own_annotations(true);
+  claim_own_annotations(false);
   for (std::size_t hit = 0; hit < hits_.size(); ++hit)
-    for (const auto& annotation : model.common_annotations) claim(annotation, hit);
+    for (const auto& annotation : model.common_annotations) claim({&annotation, hits_[hit], hit});
+}
+
+void WantedAnnotations::claim_own_annotations(bool of_exact_rules) {
+  for (std::size_t hit = 0; hit < hits_.size(); ++hit) {
+    const ServiceRule* rule = hits_[hit];
+    if (rule->is_exact != of_exact_rules ||
+        has_any(rule->skip_when_annotation, service_.annotations()))
+      continue;
+    for (const auto& annotation : rule->annotations)
+      claim({&annotation, rule, hit, rule->is_exact});
+  }
 }
 
 // A rule in audit or warn must not change what enforced rules do: an annotation that it claims
 // stays available to them.
-void WantedAnnotations::claim(const AnnotationRule& annotation, std::size_t hit) {
-  const Claim wanted{&annotation, hits_[hit], hit};
+void WantedAnnotations::claim(const Claim& wanted) {
   for (const auto& earlier : claims_) {
     const bool stands_in_the_way = earlier.is_enforced() || !wanted.is_enforced();
-    if (earlier.annotation->key == annotation.key && stands_in_the_way) return;
+    if (earlier.annotation->key == wanted.annotation->key && stands_in_the_way) return;
   }
   claims_.push_back(wanted);
 }

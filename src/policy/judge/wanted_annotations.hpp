@@ -25,6 +25,7 @@ struct Claim {
   const AnnotationRule* annotation;
   const ServiceRule* rule;
   std::size_t hit;  // index into WantedAnnotations::hits()
+  bool is_exact = false;
 
   [[nodiscard]] bool is_enforced() const { return rule->mode == Mode::enforce; }
   // True if the value is made from the Service, and so can change with it.
@@ -44,7 +45,8 @@ class WantedAnnotations {
   [[nodiscard]] const std::vector<kube::ServicePort>& ports();
 
  private:
-  void claim(const AnnotationRule& annotation, std::size_t hit);
+  void claim_own_annotations(bool of_exact_rules);
+  void claim(const Claim& wanted);
 
   const kube::AdmissionRequest& request_;
   const kube::Object& service_;

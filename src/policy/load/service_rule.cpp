@@ -37,8 +37,18 @@ std::optional<ValueTemplate> read_template(const Location& location) {
 std::vector<LabelGlobs> read_skip(const Location& location, bool is_required) {
   auto skip = read_value_globs(location, kube::check_annotation_key);
   if (!is_required) return skip;
-  location.warning(code::policy_bad_value, "skipWhenAnnotation has no effect with required: true");
+  location.warning(code::policy_bad_value,
+                   "skipWhenAnnotation has no effect with required: true or exact: true");
   return {};
+}
+
+std::vector<std::string> read_service_types(const Location& location) {
+  const Words known{"ClusterIP", "NodePort", "LoadBalancer", "ExternalName"};
+  std::vector<std::string> types;
+  for (const auto& item : read_list(location))
+    if (const auto type = read_choice(item, known)) types.emplace_back(known[*type]);
+  if (location.is_empty_list()) location.bad_value("must contain at least one type");
+  return types;
 }
 
 }  // namespace
@@ -60,17 +70,21 @@ std::vector<AnnotationRule> read_annotations(const Location& location, const Loa
 ServiceRule read_service_rule(const Location& location, const InheritedMode& inherited,
                               const LoadOptions& options) {
   ServiceRule rule;
-  const Section section = read_rule(
-      location, {"skipWhenAnnotation", "ports", "withoutPorts", "required", "annotations"},
-      inherited, rule);
+  const Section section = read_rule(location,
+                                    {"skipWhenAnnotation", "ports", "withoutPorts", "types",
+                                     "headless", "required", "exact", "annotations"},
+                                    inherited, rule);
   if (covers(rule.filter, kube::Operation::remove))
     section.find("operations")
         ->bad_value("must be CREATE or UPDATE: annotations cannot be added to a deleted Service");
   section.read("ports", rule.ports, read_strings);
   section.read("withoutPorts", rule.without_ports, read_strings);
+  section.read("types", rule.types, read_service_types);
+  section.read("headless", rule.is_headless, read_bool);
   section.read("required", rule.required, read_bool);
+  section.read("exact", rule.is_exact, read_bool);
   if (const auto skip = section.find("skipWhenAnnotation"))
-    rule.skip_when_annotation = read_skip(*skip, rule.required);
+    rule.skip_when_annotation = read_skip(*skip, rule.required || rule.is_exact);
   section.read("annotations", rule.annotations, read_annotations, options);
   return rule;
 }

@@ -1,6 +1,7 @@
 // A compiled rule for Services: which ones it selects, and the annotations they should have.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -24,9 +25,12 @@ struct AnnotationRule {
 struct ServiceRule : Rule {
   std::vector<std::string> ports;  // the Service has a port of one of these names; empty: any
   std::vector<std::string> without_ports;  // and none of these
+  std::vector<std::string> types;          // of spec.type; empty: any
+  std::optional<bool> is_headless;         // nullopt: either
   // A Service with one of these annotations gets none of the rule's own.
   std::vector<LabelGlobs> skip_when_annotation;
   bool required = false;  // a missing annotation is an error on the final object
+  bool is_exact = false;  // another value of one of its own annotations is an error
   std::vector<AnnotationRule> annotations;
 };
 
