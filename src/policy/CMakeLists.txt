@@ -57,6 +57,7 @@ add_room(policy
     model/finding_collector.cpp
     model/limit_value.cpp
     model/modes.cpp
+    model/dated_limits.cpp
     load/extends.cpp
     load/filter.cpp
     load/limits.cpp

@@ -13,6 +13,12 @@
 
 namespace tempo_admission::policy {
 
+// A last day has passed if the time is unknown.
+[[nodiscard]] inline bool is_past(std::optional<std::chrono::sys_days> last_day,
+                                  std::optional<std::chrono::sys_seconds> now) {
+  return last_day && (!now || *now >= *last_day + std::chrono::days(1));
+}
+
 struct Suppression {
   std::string code;
   std::vector<std::string> tenants;            // globs; empty: whatever the finding is about

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -34,6 +35,9 @@ struct Field {
                      // legacy name was written
   FieldValue value;
 };
+
+// "50MB", "5MiB" or "1.5Gi" in bytes; nullopt for a bare number, and for what may mean bits.
+[[nodiscard]] std::optional<std::int64_t> read_size(std::string_view text);
 
 // Reads one value of one field, outside of any file.
 // `scalar` is the YAML that an overrides file would contain; for a list, one item is enough. The

@@ -9,6 +9,7 @@
 #include "policy/judge/kept_elsewhere.hpp"
 #include "policy/judge/legacy_setting.hpp"
 #include "policy/judge/tenant_diff.hpp"
+#include "policy/model/dated_limits.hpp"
 #include "policy/tenants/change_control.hpp"
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/field_limits.hpp"
@@ -142,7 +143,9 @@ class OverridesJudge {
     const auto& rule = config_map_.rule;
     Effort& effort = after_.effort();
     return effort.spend(steps_for_names(rule, names), "checking the names of tenants") &&
-           effort.spend(steps_for_limits(rule.limits, judgement.tenants), "checking the limits") &&
+           effort.spend(
+               steps_for_limits(limits_at(config_map_.review.now, rule.limits), judgement.tenants),
+               "checking the limits") &&
            (!protects_tenants(rule) ||
             effort.spend(steps_to_compare(judgement, rule.changes), comparing));
   }
@@ -183,6 +186,7 @@ class OverridesJudge {
       note(what, judgement.tenant_of(what.tenant));
       return is_to_go_on(text.key);
     });
+    const std::vector<Limit> limits = limits_at(config_map_.review.now, config_map_.rule.limits);
     const tempo::Tenant* judged = nullptr;
     const LimitReport report = [&](const Diagnostic& what) {
       note(what, judged);
@@ -190,7 +194,7 @@ class OverridesJudge {
     };
     for (const auto& tenant : judgement.tenants) {
       judged = &tenant;
-      if (!check_limits(config_map_.rule.limits, tenant, report)) return;
+      if (!check_limits(limits, tenant, report)) return;
     }
   }
 

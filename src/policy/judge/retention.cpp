@@ -13,6 +13,7 @@
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/readings.hpp"
 #include "policy/judge/retention_limits.hpp"
+#include "policy/model/dated_limits.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
@@ -220,10 +221,11 @@ void note_retention_in(ConfigMapUnderRule& judged, const ConfigMapText& text,
                                               "checking the retention"))
       kept = stored->retentions();
   }
-  for (const RetentionLimit& limit : judged.model.retention)
-    if (holds_here(limit, judged))
-      RetentionJudge(judged, limit, text.key)
-          .judge(text, files, kept ? &*kept : nullptr, old != nullptr && old->is_same(text));
+  std::vector<RetentionLimit> here = judged.model.retention;
+  std::erase_if(here, [&](const RetentionLimit& limit) { return !holds_here(limit, judged); });
+  for (const RetentionLimit& limit : limits_at(judged.review.now, std::move(here)))
+    RetentionJudge(judged, limit, text.key)
+        .judge(text, files, kept ? &*kept : nullptr, old != nullptr && old->is_same(text));
 }
 
 }  // namespace

@@ -46,15 +46,6 @@ std::string read_suppressed_code(const Location& location) {
   return *name;
 }
 
-// Helm turns an unquoted date into a time.
-std::optional<std::chrono::sys_days> read_date(const Location& location) {
-  constexpr std::string_view midnight = "T00:00:00Z";
-  auto text = location.node.text();
-  if (text.ends_with(midnight)) text.remove_suffix(midnight.size());
-  if (const auto date = parse_date(text)) return date;
-  return location.bad_value("must be a date", "write it in the form YYYY-MM-DD, in UTC");
-}
-
 std::vector<std::string> read_suppressed_paths(const Location& location) {
   const std::string path(location.node.text());
   if (path == retention_path) return {path};
@@ -105,6 +96,15 @@ std::map<std::string, Severity, std::less<>> read_severities(const Location& loc
       severities.emplace(name, *word == 0 ? Severity::warning : Severity::error);
   }
   return severities;
+}
+
+// Helm turns an unquoted date into a time.
+std::optional<std::chrono::sys_days> read_date(const Location& location) {
+  constexpr std::string_view midnight = "T00:00:00Z";
+  auto text = location.node.text();
+  if (text.ends_with(midnight)) text.remove_suffix(midnight.size());
+  if (const auto date = parse_date(text)) return date;
+  return location.bad_value("must be a date", "write it in the form YYYY-MM-DD, in UTC");
 }
 
 std::vector<Suppression> read_suppressions(const Location& location) {

@@ -78,17 +78,24 @@ void read_scope(const Section& section, Limit& limit) {
   section.read("placeholders", limit.placeholders_allowed, read_choice,
                Words{"refused", "allowed"});
   section.read("reason", limit.reason, read_string);
+  section.read("until", limit.until, read_date);
+  const bool is_exception = !limit.tenants.empty() && limit.except.empty() &&
+                            (section.find("min") || section.find("max"));
+  if (limit.until && !is_exception)
+    section.find("until")->bad_value(
+        "a limit with until is an exception: it needs tenants and min or max, and takes no except");
 }
 
 Limit read_limit(const Location& location, const LimitedFields& fields) {
-  const Section section(location, {"path", "min", "max", "allowed", "required", "forbidden",
-                                   "pattern", "tenants", "except", "placeholders", "reason"});
+  const Section section(
+      location, {"path", "min", "max", "allowed", "required", "forbidden", "pattern", "tenants",
+                 "except", "placeholders", "reason", "until"});
   Limit limit;
   if (const auto path = section.require("path"))
     limit.path = read_path(*path, fields, PathOf::field_or_section);
   limit.is_section = fields.is_section(limit.path);
   if (!limit.path.empty()) read_bounds(section, fields, limit);
-  for (const auto* key : {"tenants", "except"})
+  for (const auto* key : {"tenants", "except", "until"})
     if (const auto* p = section.find(key); p && !fields.of_tenants)
       p->bad_value(std::string(key) + " is only valid in rules for tenants");
   section.read("pattern", limit.pattern, read_pattern);
@@ -112,7 +119,7 @@ std::optional<tempo::FieldValue> read_retention_bound(const Location& location) 
 
 RetentionLimit read_retention_limit(const Location& location, const InheritedMode& inherited) {
   const Section section(location, {"min", "max", "tenants", "except", "namespaces", "mode",
-                                   "placeholders", "reason"});
+                                   "placeholders", "reason", "until"});
   RetentionLimit one{.limit = {}, .namespaces = {}, .mode = inherited.mode};
   one.limit.path = retention_path;
   section.read("min", one.limit.min, read_retention_bound);

@@ -2,6 +2,7 @@
 // rest is read.
 #pragma once
 
+#include <chrono>
 #include <map>
 #include <string>
 #include <vector>
@@ -24,6 +25,7 @@ struct InheritedMode {
 [[nodiscard]] Section read_rule(const Location& location, const Words& own_keys,
                                 const InheritedMode& inherited, Rule& rule);
 [[nodiscard]] std::optional<std::size_t> read_mode(const Location& location);
+[[nodiscard]] std::optional<std::chrono::sys_days> read_date(const Location& location);
 [[nodiscard]] std::string read_glob(const Location& location);
 [[nodiscard]] Globs read_globs(const Location& location);
 // Reads a list whose items are the glob of a user, or {group: GLOB}.

@@ -15,6 +15,14 @@ Result<tempo::FieldValue> read_limit_value(std::string_view path, std::string_vi
     const auto in_go = reader(path, std::to_string(std::get<std::int64_t>(duration->value)) + "ns");
     if (in_go && in_go->value == duration->value) return duration;
   }
+  const bool is_size = path.find("bytes") != path.npos || path.ends_with("size");
+  const std::string_view text =
+      scalar.starts_with('\'') ? scalar.substr(1, scalar.size() - 2) : scalar;
+  if (const auto bytes = tempo::read_size(text); bytes && is_size)
+    if (auto size = reader(path, std::to_string(*bytes))) {
+      size->text = text;
+      return size;
+    }
   return failure("not a valid value of " + std::string(path) + ": " + value.error().message);
 }
 

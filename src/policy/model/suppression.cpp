@@ -34,7 +34,7 @@ std::string text_of_day(std::chrono::sys_days day) {
 }
 
 bool Suppression::has_expired(std::optional<std::chrono::sys_seconds> now) const {
-  return until && (!now || *now >= *until + std::chrono::days(1));
+  return is_past(until, now);
 }
 
 const Suppression* find_suppression(const std::vector<Suppression>& all, std::string_view code,

@@ -4,6 +4,7 @@
 
 #include <re2/re2.h>
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -41,8 +42,13 @@ struct Limit {
   bool required = false;
   bool forbidden = false;
   std::string reason;
+  std::optional<std::chrono::sys_days> until = {};  // the last day of an exception, in UTC
   // A limit on a setting that has moved is one of these for each of its places.
   tempo::VersionSet versions = tempo::VersionSet::all();
+
+  [[nodiscard]] bool demands_something() const {
+    return min || max || !allowed.empty() || pattern || required || forbidden;
+  }
 
   // A pattern alone judges the text as written. A string is set whatever a reference in it
   // becomes, and so is a list that has one as an item.

@@ -7,6 +7,7 @@
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/go_duration.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/tempo/field.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::tempo {
@@ -51,7 +52,8 @@ std::optional<std::int64_t> integer_of(const Quantity& quantity) {
   const auto factor = bytes_in(unit);
   // Written this way, the condition also rejects NaN.
   if (!factor || !(quantity.number >= 0 && quantity.number * *factor <= 9e15)) return std::nullopt;
-  return static_cast<std::int64_t>(quantity.number * *factor);
+  constexpr double rounding_error = 1e-3;  // 4.1 * 1e6 is a little below 4100000
+  return static_cast<std::int64_t>(quantity.number * *factor + rounding_error);
 }
 
 }  // namespace
@@ -75,6 +77,10 @@ std::optional<std::int64_t> meant_integer(std::string_view text) {
   if (has_thousands_separators(text)) std::erase(plain, ',');
   const auto quantity = read_quantity(plain);
   return quantity && !quantity->is_ambiguous_number ? integer_of(*quantity) : std::nullopt;
+}
+
+std::optional<std::int64_t> read_size(std::string_view text) {
+  return text.find_first_of("Bi") == text.npos ? std::nullopt : meant_integer(text);
 }
 
 std::optional<bool> meant_bool(std::string_view text) {
