@@ -112,7 +112,7 @@ The chart cannot read policy.existingConfigMap.
 {{- end }}
 {{- range get $own $section | default list }}
 {{- $name := toString .name }}
-{{- if and $own.extends (not (hasKey $merged $name)) (not (hasKey . "selector")) }}
+{{- if and $own.extends (not (hasKey $merged $name)) (not (hasKey . "selector")) (not (and .names (or .key (get . "keys")))) }}
 {{- fail (printf "the policy inherits no rule '%s' in %s: write one of %s, or give a new rule a selector" $name $section (keys $merged | sortAlpha | join ", ")) }}
 {{- end }}
 {{- $_ := set $merged $name (mergeOverwrite (get $merged $name | default dict) .) }}

@@ -33,12 +33,21 @@ them into files/webhooks.yaml, with stand-ins for the Service's name and namespa
 {{- with include "tempo-admission.notSent" (dict "rule" . "name" $name "webhooks" $printed.validating) }}
 {{- fail (printf "%s, which the preset's webhooks do not send: %s" . (include "tempo-admission.printWebhooks" $)) }}
 {{- end }}
+{{- if not (hasKey . "selector") }}
+{{- $rule := . }}
+{{- range $phase, $webhooks := $printed }}
+{{- $own := include "tempo-admission.webhookByName" (dict "rule" $rule "like" $name "webhooks" $webhooks) | fromYaml }}
+{{- $_ := set $printed $phase (append $webhooks $own) }}
+{{- $needed = append $needed (trimSuffix ".tempo-admission.io" $own.name) }}
+{{- end }}
+{{- else }}
 {{- $needed = append $needed $name }}
 {{- if $charts }}
 {{- $needed = append $needed (printf "%s-by-chart" $name) }}
 {{- end }}
 {{- if and (has $name (list "overrides" "config")) (dig "unlabelled" true $policy.recognize) }}
 {{- $needed = append $needed "unlabelled" }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- range $name, $mode := $policy.rollouts }}
@@ -51,14 +60,14 @@ them into files/webhooks.yaml, with stand-ins for the Service's name and namespa
 {{- range $webhooks }}
 {{- $leftOut := first .namespaceSelector.matchExpressions }}
 {{- range $policy.exempt }}
-{{- if regexMatch "^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$" . }}
+{{- if and (eq $leftOut.operator "NotIn") (regexMatch "^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$" .) }}
 {{- $_ := set $leftOut "values" (append $leftOut.values . | uniq) }}
 {{- end }}
 {{- end }}
-{{- if and (hasPrefix "unlabelled." .name) (not $charts) }}
+{{- if and (eq .name "unlabelled.tempo-admission.io") (not $charts) }}
 {{- $_ := set . "matchConditions" (list (first .matchConditions) (last .matchConditions)) }}{{/* The middle one excludes the charts. */}}
 {{- end }}
-{{- if and $policy.strictUpdates (eq $phase "validating") (hasPrefix "config" .name) }}
+{{- if and $policy.strictUpdates (eq $phase "validating") (eq (get (last (.matchConditions | default (list dict))) "name") "has-config") }}
 {{- $_ := set . "failurePolicy" "Fail" }}
 {{- end }}
 {{- if and $policy.strictUpdates (hasPrefix "workloads" .name) }}
@@ -74,6 +83,44 @@ them into files/webhooks.yaml, with stand-ins for the Service's name and namespa
 {{- toYaml $printed }}
 {{- end }}
 
+{{/* The webhook that the program prints for a rule without a selector. Takes {rule, webhooks, like: the name of one of them}. */}}
+{{- define "tempo-admission.webhookByName" -}}
+{{- $webhook := dict }}
+{{- range .webhooks }}
+{{- if eq .name (printf "%s.tempo-admission.io" $.like) }}
+{{- $webhook = deepCopy . }}
+{{- end }}
+{{- end }}
+{{- $patterns := list }}
+{{- range .rule.names }}
+{{- $patterns = append $patterns (regexReplaceAll "[^-A-Za-z0-9*]" . "." | replace "*" ".*") }}
+{{- end }}
+{{- $keys := list }}
+{{- range get .rule "keys" | default (list .rule.key) }}
+{{- $keys = concat $keys (list (trimSuffix ".gz" .) (trimSuffix ".gz" . | printf "%s.gz")) }}
+{{- end }}
+{{- $tests := list }}
+{{- range $map := list "data" "binaryData" }}
+{{- range uniq $keys | sortAlpha }}
+{{- $tests = append $tests (printf "'%s' in @.?%s.orValue({})" . $map) }}
+{{- end }}
+{{- end }}
+{{- $hasKey := join " ||\n  " $tests | printf "(@ != null && (\n  %s))" }}
+{{- $hasName := join "|" $patterns | printf "(object != null ? object : oldObject).metadata.?name.orValue('').matches('^(%s)$')" }}
+{{- $_ := set $webhook "matchConditions" (list (dict "name" "has-the-name" "expression" $hasName)
+      (set (first $webhook.matchConditions) "expression" (printf "%s ||\n%s" (replace "@" "object" $hasKey) (replace "@" "oldObject" $hasKey)))) }}
+{{- $namespaces := first $webhook.namespaceSelector.matchExpressions }}
+{{- $listed := list }}
+{{- range .rule.namespaces }}
+{{- $listed = ternary $listed (append $listed .) (has . $namespaces.values) }}
+{{- end }}
+{{- if and $listed (not (regexMatch "[*?]" (join "" $listed))) }}
+{{- $_ := set (set $namespaces "operator" "In") "values" (uniq $listed | sortAlpha) }}
+{{- end }}
+{{- $_ := set $webhook "name" (regexReplaceAll "[._]" .rule.name "-" | printf "%s.by-name.tempo-admission.io") }}
+{{- set $webhook "objectSelector" dict | toYaml }}
+{{- end }}
+
 {{/* What a rule needs beyond the webhook of that name; empty if nothing. Takes {rule, name, webhooks}. */}}
 {{- define "tempo-admission.notSent" -}}
 {{- $rule := .rule }}
@@ -82,7 +129,7 @@ them into files/webhooks.yaml, with stand-ins for the Service's name and namespa
 {{- fail (printf "the rule '%s' needs a format: overrides or tenants" $rule.name) }}
 {{- end }}
 {{- range $webhook := .webhooks }}
-{{- if eq .name (printf "%s.tempo-admission.io" $.name) }}
+{{- if and (hasKey $rule "selector") (eq .name (printf "%s.tempo-admission.io" $.name)) }}
 {{- range $label, $value := .objectSelector.matchLabels }}
 {{- if ne (dig "selector" "matchLabels" $label "" $rule) $value }}
 {{- $more = printf "objects without the label %s=%s" $label $value }}

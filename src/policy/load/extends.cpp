@@ -84,7 +84,9 @@ class Extension {
     const auto same = std::ranges::find_if(
         section.children, [&](const PolicyTree& other) { return other.text_of("name") == name; });
     if (same == section.children.end() || !is_inherited(*same)) {
-      if (name.empty() || rule.find("selector") != nullptr)
+      const bool names_a_file = rule.find("names") != nullptr &&
+                                (rule.find("key") != nullptr || rule.find("keys") != nullptr);
+      if (name.empty() || rule.find("selector") != nullptr || names_a_file)
         section.children.push_back(std::move(rule));
       else
         report_nothing_to_change(section, rule, same != section.children.end());

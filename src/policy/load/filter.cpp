@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -149,11 +150,13 @@ Section read_rule(const Location& location, const Words& own_keys, const Inherit
   section.read("mode", rule.mode, read_mode);
   rule.mode = under_ceiling(rule.mode, inherited.ceiling);
   ObjectFilter& filter = rule.filter;
-  if (const auto* selector = section.require("selector"))
+  section.read("names", filter.names, read_globs);
+  filter.is_by_name =
+      is_one_of("key", own_keys) && !filter.names.empty() && !section.find("selector");
+  if (const auto* selector = filter.is_by_name ? nullptr : section.require("selector"))
     filter.selector = read_selector(*selector);
   ask_for_tempo_last(filter);
   section.read("namespaces", filter.namespaces, read_globs);
-  section.read("names", filter.names, read_globs);
   section.read("chart", filter.chart, read_chart);
   section.read("skipWhenLabel", filter.skip_when_label, read_value_globs, &kube::check_label_key);
   for (const auto operation : {kube::Operation::create, kube::Operation::update})

@@ -47,6 +47,7 @@ struct ObjectFilter {
   // The last requirement of `selector` is that the name label is tempo, or one of other values.
   bool asks_for_tempo = false;
   std::vector<kube::ChartRange> tempo_charts = {};  // their objects meet that requirement, too
+  bool is_by_name = false;                          // the rule has names in place of a selector
 };
 
 // What every rule has.

@@ -1,6 +1,7 @@
 #include "policy/webhooks/key_condition.hpp"
 
 #include "policy/judge/config_map_text.hpp"
+#include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/words.hpp"
 
@@ -82,6 +83,20 @@ std::vector<MatchCondition> unlabelled_conditions(const std::vector<kube::ChartR
   if (!charts.empty())
     conditions.push_back({"is-of-no-tempo-chart", "!" + is_of_charts("object", charts)});
   return conditions;
+}
+
+MatchCondition name_condition(const std::vector<std::string>& globs) {
+  std::string pattern;
+  for (const std::string& glob : globs) {
+    if (!pattern.empty()) pattern += '|';
+    for (const char c : glob) {
+      pattern += is_letter_or_digit(c) || c == '-' ? c : '.';
+      if (c == '*') pattern += c;
+    }
+  }
+  return {"has-the-name",
+          "(object != null ? object : oldObject).metadata.?name.orValue('').matches('^(" + pattern +
+              ")$')"};
 }
 
 bool is_same_expression(std::string_view a, std::string_view b) {

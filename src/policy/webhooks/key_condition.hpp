@@ -36,4 +36,7 @@ using DataKeys = std::set<std::string, std::less<>>;
 // Compares two expressions, however they were wrapped.
 [[nodiscard]] bool is_same_expression(std::string_view a, std::string_view b);
 
+// True for an object whose name matches one of the globs, and perhaps for a few others.
+[[nodiscard]] MatchCondition name_condition(const std::vector<std::string>& globs);
+
 }  // namespace tempo_admission::policy

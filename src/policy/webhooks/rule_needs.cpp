@@ -90,6 +90,16 @@ RuleNeeds by_chart(const RuleNeeds& labelled, const ObjectFilter& filter) {
   return needs;
 }
 
+// Widening the common webhook instead would also send the overrides of Loki and Mimir, and fail
+// closed for them.
+RuleNeeds by_name(RuleNeeds needs, const Rule& rule) {
+  needs.webhook_name = rule.name;
+  std::ranges::replace_if(needs.webhook_name, [](char c) { return c == '_' || c == '.'; }, '-');
+  needs.webhook_name += ".by-name.tempo-admission.io";
+  needs.conditions = {name_condition(rule.filter.names)};
+  return needs;
+}
+
 RuleNeeds unlabelled(const RuleNeeds& labelled, const ObjectFilter& filter) {
   auto needs = without_the_name_label(labelled, filter.selector);
   needs.webhook = &for_unlabelled;
@@ -137,6 +147,7 @@ std::vector<RuleNeeds> needs_of(const Model& model) {
     const TextKind& kind = kind_of(rule.format);
     const auto keys = data_keys_for(rule.keys);
     const auto needs = add(rule, kind.section, kind.webhook, operations_of(rule), keys);
+    if (rule.filter.is_by_name) all.back() = by_name(needs, rule);
     if (takes_unlabelled(model, rule)) all.push_back(unlabelled(needs, rule.filter));
     if (rule.wants_secrets)
       add(rule, kind.section, kind.secrets_webhook, operations_of(rule), keys);

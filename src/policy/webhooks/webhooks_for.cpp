@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "policy/webhooks/rule_needs.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/policy/webhooks.hpp"
 
 namespace tempo_admission::policy {
@@ -37,7 +38,10 @@ std::vector<Webhook> webhooks_for(const Policy& policy) {
   auto rules = needs_of(policy.model());
   for (auto& needs : needs_of_rollouts(policy.model())) rules.push_back(std::move(needs));
   std::vector<Webhook> webhooks;
-  for (const auto& name : webhook_names()) {
+  auto names = webhook_names();
+  for (const auto& needs : rules)
+    if (!is_one_of(needs.webhook_name, names)) names.push_back(needs.webhook_name);
+  for (const auto& name : names) {
     std::optional<RuleNeeds> sum;
     for (const auto& needs : rules) {
       if (needs.webhook_name != name) continue;
