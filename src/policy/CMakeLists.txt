@@ -65,6 +65,7 @@ add_room(policy
     load/load_policy.cpp
     load/rollout_rules.cpp
     load/service_rule.cpp
+    load/suppression_keys.cpp
     load/tenant_rule.cpp
     load/users.cpp
     model/object_filter.cpp
@@ -72,6 +73,7 @@ add_room(policy
     model/policy.cpp
     model/suppression.cpp
     load/moved_limits.cpp
+    load/name_globs.cpp
     load/namespace_modes.cpp
     load/policy_reader.cpp
     load/policy_tree.cpp

@@ -124,7 +124,7 @@ The chart cannot read policy.existingConfigMap.
 {{- end }}
 {{- end }}
 {{- end }}
-{{- $exempt := dig "exempt" "namespaces" (list "kube-system") $own | concat (dig "exempt" "namespaces" list $preset) | uniq }}
+{{- $exempt := dig "exempt" "namespaces" (list "kube-system") $own | default list | concat (dig "exempt" "namespaces" list $preset) | uniq }}
 {{- $recognize := $preset.recognize | default dict }}
 {{- range $key, $value := ternary $own.recognize dict (kindIs "map" $own.recognize) }}
 {{- $_ := set $recognize $key $value }}

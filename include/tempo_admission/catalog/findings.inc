@@ -526,5 +526,7 @@ FINDING(policy_deletion_not_protected, "policy/deletion-not-protected", warning,
         "`changes` without `deleteProtection`: a new ConfigMap can have any values")
 FINDING(policy_conflict, "policy/conflict", warning,
         "two rules that can both match set one annotation to different values; the first wins")
+FINDING(policy_no_effect, "policy/no-effect", warning,
+        "a part of the policy that cannot do what it seems to say")
 FINDING(policy_limit_lapses, "policy/limit-lapses", warning,
         "a limit on a setting that some versions of Tempo do not have")

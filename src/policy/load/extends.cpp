@@ -36,6 +36,7 @@ class Extension {
   // `parent` is the key of the mapping that has both entries.
   void merge(PolicyTree& inherited, PolicyTree own, std::string_view parent, int depth) {
     const bool has_rules = depth == 1 && is_one_of(own.name(), rule_sections);
+    if (is_left_empty(own.value) && (has_rules || adds(own, parent))) return;
     const bool is_list = own.is(yaml::NodeKind::sequence);
     const bool merges =
         has_rules || own.is(yaml::NodeKind::mapping) || (is_list && adds(own, parent));

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "policy/load/name_globs.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/words.hpp"
 
@@ -110,6 +111,7 @@ std::string read_glob(const Location& location) {
   if (!glob) return {};
   if (const auto fault = glob->empty() ? "must not be empty" : glob_fault(*glob); !fault.empty())
     location.bad_value(fault);
+  warn_if_unmatchable(location, NameOf::any);
   return *glob;
 }
 
@@ -122,8 +124,9 @@ std::vector<LabelGlobs> read_value_globs(const Location& location,
   std::vector<LabelGlobs> all;
   for (const auto& [key, key_location, value] : read_map(location)) {
     key_location.check(check(key), code::policy_bad_selector);
+    if (value.is(yaml::NodeKind::scalar)) warn_if_unmatchable(value, NameOf::any);
     if (value.is(yaml::NodeKind::sequence))
-      all.push_back({key, read_globs(value)});
+      all.push_back({key, read_name_globs(value, NameOf::any)});
     else if (auto glob = read_string(value))
       all.push_back({key, {std::move(*glob)}});
   }
@@ -150,13 +153,13 @@ Section read_rule(const Location& location, const Words& own_keys, const Inherit
   section.read("mode", rule.mode, read_mode);
   rule.mode = under_ceiling(rule.mode, inherited.ceiling);
   ObjectFilter& filter = rule.filter;
-  section.read("names", filter.names, read_globs);
+  section.read("names", filter.names, read_name_globs, NameOf::object);
   filter.is_by_name =
       is_one_of("key", own_keys) && !filter.names.empty() && !section.find("selector");
   if (const auto* selector = filter.is_by_name ? nullptr : section.require("selector"))
     filter.selector = read_selector(*selector);
   ask_for_tempo_last(filter);
-  section.read("namespaces", filter.namespaces, read_globs);
+  section.read("namespaces", filter.namespaces, read_name_globs, NameOf::namespace_name);
   section.read("chart", filter.chart, read_chart);
   section.read("skipWhenLabel", filter.skip_when_label, read_value_globs, &kube::check_label_key);
   for (const auto operation : {kube::Operation::create, kube::Operation::update})

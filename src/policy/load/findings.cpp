@@ -1,6 +1,7 @@
 // Reads what the operator makes of findings: `severity` and `suppressions`.
 
 #include "tempo_admission/catalog/findings.hpp"
+#include "policy/load/name_globs.hpp"
 #include "policy/load/rule_readers.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
@@ -61,8 +62,8 @@ Suppression read_suppression(const Location& location) {
                         {"code", "tenants", "namespaces", "path", "newValue", "reason", "until"});
   Suppression one;
   if (const auto p = section.require("code")) one.code = read_suppressed_code(*p);
-  section.read("tenants", one.tenants, read_globs);
-  section.read("namespaces", one.namespaces, read_globs);
+  section.read("tenants", one.tenants, read_name_globs, NameOf::any);
+  section.read("namespaces", one.namespaces, read_name_globs, NameOf::namespace_name);
   if (const auto p = section.find("newValue")) one.new_value = read_string(*p).value_or("");
   section.read("path", one.paths, read_suppressed_paths);
   const bool is_loss = one.code.starts_with("change/");
@@ -76,6 +77,7 @@ Suppression read_suppression(const Location& location) {
     if (one.reason.empty()) p->bad_value("must say why");
   }
   section.read("until", one.until, read_date);
+  warn_of_idle_keys(section, one);
   return one;
 }
 

@@ -1,6 +1,10 @@
 #include "policy/load/rule_readers.hpp"
 
+#include <functional>
+#include "policy/load/glob_sets.hpp"
+#include "policy/load/name_globs.hpp"
 #include "policy/model/limit_value.hpp"
+#include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/yaml/scalar.hpp"
 
@@ -30,6 +34,12 @@ std::optional<tempo::FieldValue> read_bound(const Location& location, const std:
     return location.error(code::policy_wrong_type, "must be a single value");
   auto value = read_limit_value(path, as_yaml(location.node), fields.read);
   if (!value) return location.bad_value(value.error().message);
+  const auto second = fields.read(path, "1s");
+  const bool is_duration = second && number_in(*second);
+  if (is_duration && std::ranges::none_of(location.node.text(), is_letter) &&
+      number_in(*value) != 0)
+    location.warning(code::policy_no_effect, "a duration without a unit counts nanoseconds",
+                     "write, for example, 30s, 36h or 30d");
   return std::move(*value);
 }
 
@@ -73,11 +83,15 @@ void read_bounds(const Section& section, const LimitedFields& fields, Limit& lim
 
 // Reads to whom a limit applies, and why.
 void read_scope(const Section& section, Limit& limit) {
-  section.read("tenants", limit.tenants, read_globs);
-  section.read("except", limit.except, read_globs);
+  section.read("tenants", limit.tenants, read_name_globs, NameOf::tenant);
+  section.read("except", limit.except, read_name_globs, NameOf::tenant);
   section.read("placeholders", limit.placeholders_allowed, read_choice,
                Words{"refused", "allowed"});
   section.read("reason", limit.reason, read_string);
+  if (!limit.except.empty() && includes(limit.except, limit.tenants))
+    section.find("except")->warning(
+        code::policy_no_effect, "except exempts every tenant of this limit",
+        "as a glob, \"*\" matches all tenants, and not only the block of that name");
   section.read("until", limit.until, read_date);
   const bool is_exception = !limit.tenants.empty() && limit.except.empty() &&
                             (section.find("min") || section.find("max"));
@@ -125,13 +139,32 @@ RetentionLimit read_retention_limit(const Location& location, const InheritedMod
   section.read("min", one.limit.min, read_retention_bound);
   section.read("max", one.limit.max, read_retention_bound);
   read_scope(section, one.limit);
-  section.read("namespaces", one.namespaces, read_globs);
+  section.read("namespaces", one.namespaces, read_name_globs, NameOf::namespace_name);
   section.read("mode", one.mode, read_mode);
   one.mode = under_ceiling(one.mode, inherited.ceiling);
   if (!section.find("min") && !section.find("max") && location.is(yaml::NodeKind::mapping))
     location.error(code::policy_missing_key, "a limit on the retention must have min or max");
   check_bounds(one.limit, section);
   return one;
+}
+
+// `limit_in` returns the Limit of an entry.
+void warn_of_lone_exceptions(const std::vector<Location>& items, const auto& entries,
+                             const auto& limit_in) {
+  for (std::size_t i = 0; i < items.size(); ++i) {
+    const Limit& exception = limit_in(entries[i]);
+    const auto is_replaced = [&](const Limit& general) {
+      const bool has_same_bound = (general.max && exception.max) || (general.min && exception.min);
+      const bool leaves_them_out =
+          !general.except.empty() && includes(general.except, exception.tenants);
+      return !general.until && general.path == exception.path && has_same_bound &&
+             !leaves_them_out && may_overlap(general.tenants, exception.tenants);
+    };
+    if (exception.until && std::ranges::none_of(entries, is_replaced, limit_in))
+      items[i].warning(code::policy_no_effect,
+                       "after its last day, nothing in this list limits these tenants",
+                       "add the general limit beside it, without an except for them");
+  }
 }
 
 }  // namespace
@@ -156,15 +189,20 @@ std::string read_path(const Location& location, const LimitedFields& fields, Pat
 
 std::vector<Limit> read_limits(const Location& location, const LimitedFields& fields) {
   std::vector<Limit> limits;
-  for (const auto& item : read_list(location)) limits.push_back(read_limit(item, fields));
+  const auto items = read_list(location);
+  limits.reserve(items.size());
+  for (const auto& item : items) limits.push_back(read_limit(item, fields));
+  warn_of_lone_exceptions(items, limits, std::identity());
   return limits;
 }
 
 std::vector<RetentionLimit> read_retention(const Location& location,
                                            const InheritedMode& inherited) {
   std::vector<RetentionLimit> limits;
-  for (const auto& item : read_list(location))
-    limits.push_back(read_retention_limit(item, inherited));
+  const auto items = read_list(location);
+  limits.reserve(items.size());
+  for (const auto& item : items) limits.push_back(read_retention_limit(item, inherited));
+  warn_of_lone_exceptions(items, limits, std::mem_fn(&RetentionLimit::limit));
   return limits;
 }
 
@@ -180,8 +218,8 @@ TenantNameRules read_tenant_id_rules(const Location& location) {
     section.find("maxLength")->bad_value("maxLength must not be below minLength");
   section.read("pattern", names.pattern, read_pattern);
   section.read("reserved", names.reserved, read_strings);
-  section.read("allow", names.allow, read_globs);
-  section.read("deny", names.deny, read_globs);
+  section.read("allow", names.allow, read_name_globs, NameOf::tenant);
+  section.read("deny", names.deny, read_name_globs, NameOf::tenant);
   section.read("wildcard", names.wildcard, read_choice, Words{"allowed", "required", "forbidden"});
   return names;
 }

@@ -5,6 +5,7 @@
 
 #include "policy/load/extends.hpp"
 #include "policy/load/moved_limits.hpp"
+#include "policy/load/name_globs.hpp"
 #include "policy/load/rollout_rules.hpp"
 #include "policy/load/rule_readers.hpp"
 #include "policy/model/model.hpp"
@@ -77,7 +78,7 @@ TempoSettings read_tempo(const Location& location) {
 
 void read_exempt(const Location& location, Exemptions& exempt) {
   const Section section(location, {"namespaces", "users"});
-  section.read("namespaces", exempt.namespaces, read_globs);
+  section.read("namespaces", exempt.namespaces, read_name_globs, NameOf::namespace_name);
   section.read("users", exempt.users, read_users);
 }
 

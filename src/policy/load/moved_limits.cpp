@@ -70,7 +70,7 @@ VersionSet warn_of_earlier_places(const Location& location, const Limit& limit,
 }
 
 std::vector<Location> locations_of_limits(const Location& rule) {
-  for (const MapEntry& entry : read_map(rule))
+  for (const MapEntry& entry : read_map(rule, {"limits"}))
     if (entry.key == "limits") return read_list(entry.value);
   return {};
 }

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "policy/load/glob_sets.hpp"
+#include "policy/load/name_globs.hpp"
 #include "policy/load/policy_reader.hpp"
 #include "policy/load/rule_readers.hpp"
 #include "policy/model/object_filter.hpp"
@@ -23,7 +24,7 @@ NamespaceMode read_namespace_mode(const Location& location) {
   const Section section(location, {"namespaces", "mode"});
   NamespaceMode entry;
   if (const Location* names = section.require("namespaces")) {
-    entry.namespaces = read_globs(*names);
+    entry.namespaces = read_name_globs(*names, NameOf::namespace_name);
     if (names->is_empty_list())
       names->bad_value("must name at least one namespace", "write [\"*\"] for all");
   }
@@ -54,7 +55,7 @@ void warn_if_idle(const Location& location, std::span<const NamespaceMode> rest,
     return is_taken(glob) || gets_mode_anyway(glob, mode, rest.subspan(1), strictest);
   };
   const auto warn = [&](const std::string& why, const char* hint) {
-    location.warning(code::policy_bad_value, "this entry changes nothing: " + why, hint);
+    location.warning(code::policy_no_effect, "this entry changes nothing: " + why, hint);
   };
   if (std::ranges::all_of(entry.namespaces, is_taken))
     warn("its namespaces are exempt, or match an earlier entry",

@@ -20,13 +20,22 @@ std::optional<yaml::Scalar> scalar_of(const Location& location, std::string_view
   return *value;
 }
 
-bool is_null(const yaml::Node& node) {
+// An empty `namespaces` or `allowed` might mean none or all, and is not among these.
+bool can_only_mean_none(const std::string& path) {
+  const std::string_view key = std::string_view(path).substr(path.rfind('.') + 1);
+  return is_one_of(path, {"services", "tenants", "configs", "suppressions", "retention",
+                          "namespaceModes", "exempt.namespaces", "exempt.users"}) ||
+         is_one_of(key, {"limits", "except", "deny", "reserved", "immutable", "maxChange",
+                         "neighbours", "extensions", "adminPolicies", "wildcardPolicies"});
+}
+
+}  // namespace
+
+bool is_left_empty(const yaml::Node& node) {
   if (node.kind() != yaml::NodeKind::scalar) return false;
   const auto value = yaml::resolve(node);
   return value && std::holds_alternative<yaml::Null>(*value);
 }
-
-}  // namespace
 
 std::nullopt_t Location::error(const FindingInfo& info, std::string message,
                                std::string hint) const {
@@ -47,7 +56,7 @@ std::string did_you_mean(std::string_view written, const Words& candidates) {
 }
 
 Section::Section(Location location, const Words& known)
-    : location_(std::move(location)), entries_(read_map(location_)) {
+    : location_(std::move(location)), entries_(read_map(location_, known)) {
   for (const auto& [key, key_location, value] : entries_) {
     if (is_one_of(key, known)) continue;
     const auto hint = did_you_mean(key, known);
@@ -130,7 +139,7 @@ std::vector<Location> read_list(const Location& location) {
 }
 
 // A key is its text, quoted or plain, however YAML would resolve it.
-std::vector<MapEntry> read_map(const Location& location) {
+std::vector<MapEntry> read_map(const Location& location, const Words& settings) {
   if (!location.is(yaml::NodeKind::mapping)) {
     location.error(code::policy_wrong_type, "must be a mapping");
     return {};
@@ -146,11 +155,11 @@ std::vector<MapEntry> read_map(const Location& location) {
       Location{key_node, path, report}.error(code::policy_wrong_type, "a key must be a string");
     else if (!seen.insert(key).second)
       at.error(code::policy_duplicate_key, "duplicate key " + in_quotes(key));
-    else if (is_null(value))
+    else if (!is_left_empty(value))
+      entries.push_back({key, at, {value, at.path, report}});
+    else if (!can_only_mean_none(at.path) || !is_one_of(key, settings))
       at.error(code::policy_missing_value, "key " + in_quotes(key) + " has no value",
                "add a value, or remove the key");
-    else
-      entries.push_back({key, at, {value, at.path, report}});
   }
   return entries;
 }

@@ -87,8 +87,10 @@ class Section {
 // Reads one of the words and returns its index.
 [[nodiscard]] std::optional<std::size_t> read_choice(const Location& location, const Words& words);
 [[nodiscard]] std::vector<Location> read_list(const Location& location);
-// Reads a mapping with arbitrary string keys.
-[[nodiscard]] std::vector<MapEntry> read_map(const Location& location);
+// Reads a mapping with arbitrary string keys. Of the `settings`, a list that was left empty counts
+// as absent where that can only mean "none".
+[[nodiscard]] std::vector<MapEntry> read_map(const Location& location, const Words& settings = {});
+[[nodiscard]] bool is_left_empty(const yaml::Node& node);
 
 // Read a list of non-empty strings; `fault_of` returns what is wrong with one, or "".
 [[nodiscard]] std::vector<std::string> read_strings(const Location& location);

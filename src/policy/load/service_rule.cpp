@@ -1,5 +1,6 @@
 #include "policy/load/rule_readers.hpp"
 
+#include "policy/load/name_globs.hpp"
 #include "tempo_admission/kube/annotations.hpp"
 
 namespace tempo_admission::policy {
@@ -77,8 +78,8 @@ ServiceRule read_service_rule(const Location& location, const InheritedMode& inh
   if (covers(rule.filter, kube::Operation::remove))
     section.find("operations")
         ->bad_value("must be CREATE or UPDATE: annotations cannot be added to a deleted Service");
-  section.read("ports", rule.ports, read_strings);
-  section.read("withoutPorts", rule.without_ports, read_strings);
+  section.read("ports", rule.ports, read_name_globs, NameOf::port);
+  section.read("withoutPorts", rule.without_ports, read_name_globs, NameOf::port);
   section.read("types", rule.types, read_service_types);
   section.read("headless", rule.is_headless, read_bool);
   section.read("required", rule.required, read_bool);

@@ -1,5 +1,6 @@
 #include "policy/load/rule_readers.hpp"
 
+#include "policy/load/name_globs.hpp"
 #include "policy/load/policy_tree.hpp"
 #include "tempo_admission/base/go_duration.hpp"
 #include "tempo_admission/kube/annotations.hpp"
@@ -29,7 +30,7 @@ MaximumChange read_maximum_change(const Location& location) {
     change.path = read_path(*p, tenant_fields, PathOf::field);
   if (const auto p = section.require("percent"))
     change.percent = read_integer(*p, 0, max_percent).value_or(0);
-  section.read("tenants", change.tenants, read_globs);
+  section.read("tenants", change.tenants, read_name_globs, NameOf::tenant);
   return change;
 }
 

@@ -1,0 +1,63 @@
+// Finds the keys of a suppression that no finding with its code can match.
+#include <string>
+
+#include "policy/load/policy_reader.hpp"
+#include "policy/load/rule_readers.hpp"
+#include "policy/model/object_filter.hpp"
+#include "policy/model/text_rule.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/suppression.hpp"
+#include "tempo_admission/tempo/config_contents.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// tests/functional/policy/test_suppressed_tenants.py holds this to the findings themselves.
+bool may_have_tenant(const std::string& name) {
+  const Globs of_whole_objects{"annotation/*",
+                               "config/*",
+                               "manifest/*",
+                               "scan/*",
+                               "service/*",
+                               "tempo/*",
+                               "configmap/bad-*",
+                               "configmap/leaves-rule",
+                               "configmap/*not-*",
+                               "*document*",
+                               "overrides/apply-limit",
+                               "overrides/configmap-limit",
+                               "tenants/changer-not-allowed",
+                               "tenants/delete-protected",
+                               "tenants/too-many",
+                               "values/ignored-key",
+                               "values/one-string"};
+  return is_one_of(name, {code::manifest_tenant_twice.code, code::manifest_webhook_refuses.code}) ||
+         !matches_any(of_whole_objects, name);
+}
+
+bool may_have_path(const std::string& name, const std::string& path) {
+  if (path == retention_path) return name.starts_with("tenants/");
+  if (name.starts_with("config/"))
+    return tempo::is_config_field(path) || tempo::is_config_section(path);
+  return !matches_any(
+      {"annotation/*", "declared/*", "scan/*", "service/*", "tempo/*", "tenants/name-*",
+       "tenants/wildcard-*", "tenants/too-many", "tenants/removed"},
+      name);
+}
+
+}  // namespace
+
+void warn_of_idle_keys(const Section& section, const Suppression& one) {
+  const auto warn = [&](const std::string& key, const std::string& what) {
+    section.find(key)->warning(
+        code::policy_no_effect,
+        "this suppression never applies, because " + one.code + " is never about " + what,
+        "remove " + key + ", and narrow it with namespaces if you need to");
+  };
+  if (!one.tenants.empty() && !may_have_tenant(one.code)) warn("tenants", "one tenant");
+  if (!one.paths.empty() && !may_have_path(one.code, one.paths.back()))
+    warn("path", in_quotes(one.paths.back()));
+}
+
+}  // namespace tempo_admission::policy
