@@ -6,8 +6,10 @@
 #include "app/input_file.hpp"
 #include "app/output.hpp"
 #include "app/policy_source.hpp"
+#include "app/report/table.hpp"
 #include "app/webhooks/configuration.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/policy/effects.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/suppression.hpp"
 #include "tempo_admission/policy/webhooks.hpp"
@@ -45,6 +47,16 @@ int print_merged(const PolicyText& text, const Result<ReadyPolicy, Lines>& compi
   return exit_ok;
 }
 
+void print_effects(const ReadyPolicy& ready) {
+  Table rows{{"", "rule: mode", "namespaces", "effect"}};
+  for (const auto& [name, mode, namespaces, action] : effects_of(ready.policy, now_in_seconds()))
+    rows.push_back({"", name + ": " + std::string(to_string(mode)), namespaces, action});
+  print_document(table_as_text(std::move(rows)));
+  if (!ready.exempt_namespaces.empty())
+    print_line("Exempt namespaces: " + joined(ready.exempt_namespaces));
+  print_line("The webhook's --mode, which is the chart's value mode, caps every row.");
+}
+
 void print_namespace_modes(const policy::Policy& policy) {
   if (namespace_modes(policy).empty()) return;
   const auto print_mode = [&](const std::string& names, policy::Mode ceiling) {
@@ -80,10 +92,7 @@ int run(const PolicyValidateCommand& command) {
   for (const std::string& line : policy::expired_suppressions(compiled->policy, now_in_seconds()))
     print_line("warning: " + line);
   print_line(text->name + ": valid, " + counted(compiled->policy.rules().size(), "rule"));
-  for (const auto& rule : compiled->policy.rules()) {
-    print_line("  " + std::string(rule.section) + '/' + rule.name + ": " +
-               std::string(to_string(rule.mode)));
-  }
+  print_effects(*compiled);
   print_namespace_modes(compiled->policy);
   if (command.webhooks.empty()) return exit_ok;
   return print_unsent(compiled->policy, command.webhooks, registered);

@@ -62,6 +62,7 @@ add_room(policy
     load/filter.cpp
     load/limits.cpp
     load/config_rule.cpp
+    load/effects.cpp
     load/load_policy.cpp
     load/rollout_rules.cpp
     load/service_rule.cpp

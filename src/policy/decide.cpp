@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <map>
+#include <tuple>
 #include <vector>
 #include "policy/answer/answer.hpp"
 #include "policy/judge/held_files.hpp"
@@ -24,7 +26,8 @@ void order_findings(const Policy& policy, Decision& decision) {
 void note_would_deny(const Policy& policy, Decision& decision) {
   for (auto& hit : decision.rules)
     hit.would_deny = std::ranges::any_of(decision.findings, [&](const Finding& finding) {
-      return denies_if_enforced(finding) && finding.rule == policy.rules()[hit.rule].name;
+      return hit.rule < policy.rules().size() && denies_if_enforced(finding) &&
+             finding.rule == policy.rules()[hit.rule].name;
     });
 }
 
@@ -35,11 +38,32 @@ void redact(Finding& finding) {
     tempo::redact(*text);
 }
 
+// Each rule that selects a file finds Tempo's errors in it. The strictest of them reports each.
+void drop_repeats_of_other_rules(std::vector<Finding>& findings) {
+  const auto identity = [](const Finding& one) {
+    return std::tie(one.what.position, one.what.path, one.what.code, one.what.message,
+                    one.what.severity, one.key);
+  };
+  std::map<decltype(identity(findings.front())), const Finding*> strictest;
+  for (const Finding& finding : findings) {
+    const Finding*& best = strictest[identity(finding)];
+    if (best == nullptr || finding.mode > best->mode) best = &finding;
+  }
+  std::vector<Finding> kept;
+  for (const Finding& finding : findings)
+    if (strictest[identity(finding)]->rule == finding.rule) kept.push_back(finding);
+  findings = std::move(kept);
+}
+
 void conclude(const Policy& policy, Decision& decision) {
   for (auto& finding : decision.findings) redact(finding);
   for (auto& suppressed : decision.suppressed) redact(suppressed.finding);
   if (decision.findings.empty()) return;
-  if (decision.rules.size() > 1) order_findings(policy, decision);
+  note_would_deny(policy, decision);
+  if (decision.rules.size() > 1) {
+    order_findings(policy, decision);
+    drop_repeats_of_other_rules(decision.findings);
+  }
   decision.allowed = std::ranges::none_of(decision.findings, denies);
   if (!decision.allowed) decision.patch.clear();
 }
@@ -48,7 +72,6 @@ void conclude(const Policy& policy, Decision& decision) {
 void answer(const Policy& policy, const Question& question, Decision& decision) {
   const kube::AdmissionRequest& request = question.request;
   if (!decision.findings.empty()) {
-    note_would_deny(policy, decision);
     decision.denial = denial_of(decision, request);
     decision.warnings = caller_warnings(
         decision.findings, request.name.empty() ? request.object.generate_name() : request.name);
