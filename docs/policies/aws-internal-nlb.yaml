@@ -2,6 +2,7 @@
 # certificate differ from cluster to cluster, so they come from a Secret that is mounted as --values-dir:
 #   kubectl -n tempo-admission create secret generic load-balancer \
 #     --from-literal=subnets=subnet-0123,subnet-4567 --from-literal=certificate=arn:aws:acm:...
+# A new gateway with another value, such as internet-facing, is refused.
 # Services that exist keep what they have: the controller warns against changing the type of one.
 # This policy has only these rules: it judges no ConfigMap, and adds no annotations for Prometheus.
 # To keep the checks of tenants and of tempo.yaml, add the line `extends: default`.
@@ -17,7 +18,9 @@ services:
     matchLabels:
       app.kubernetes.io/name: tempo
       app.kubernetes.io/component: gateway
+  types: [LoadBalancer]
   operations: [CREATE]
+  exact: true
   annotations:
     service.beta.kubernetes.io/aws-load-balancer-type: external
     service.beta.kubernetes.io/aws-load-balancer-scheme: internal

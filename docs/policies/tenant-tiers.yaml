@@ -4,6 +4,10 @@
 apiVersion: tempo-admission.io/v1alpha1
 kind: Policy
 extends: default
+# These hold for an inherited retention too, so that of tempo.yaml must fit the lowest tier.
+retention:
+- {max: 72h, except: ["team-*", "vip-*"]}
+- {max: 30d, tenants: ["team-*", "vip-*"]}
 tenants:
 - name: overrides
   reason: one tenant must not be able to take what all of them share
@@ -11,11 +15,9 @@ tenants:
     allow: ["free-*", "team-*", "vip-*"]
   limits:
   # A tenant without a block of its own gets that of "*", so it belongs to the lowest tier.
-  - {path: ingestion.rate_limit_bytes, min: 1, max: 1000000, tenants: ["free-*", "*"], except: ["team-*", "vip-*"]}
-  - {path: ingestion.rate_limit_bytes, min: 1, max: 15000000, tenants: ["team-*"]}
-  - {path: ingestion.rate_limit_bytes, min: 1, max: 100000000, tenants: ["vip-*"]}
-  - {path: compaction.block_retention, max: 72h, tenants: ["free-*", "*"], except: ["team-*", "vip-*"]}
-  - {path: compaction.block_retention, max: 720h, tenants: ["team-*", "vip-*"]}
+  - {path: ingestion.rate_limit_bytes, min: 1, max: 1MB, except: ["team-*", "vip-*"]}
+  - {path: ingestion.rate_limit_bytes, min: 1, max: 15MB, tenants: ["team-*"]}
+  - {path: ingestion.rate_limit_bytes, min: 1, max: 100MB, tenants: ["vip-*"]}
   deleteProtection: true
   changes:
     removalAnnotation: example.com/remove-tenants

@@ -20,7 +20,7 @@ add_room(app
     serve/worker_metrics.cpp
     terminal_text.cpp
   COLD
-    api_writes.cpp
+    serve/api_writes.cpp
     check_command.cpp
     child_process.cpp
     cluster_access.cpp
@@ -81,6 +81,7 @@ add_room(app
     settings/settings_file.cpp
     settings/settings_report.cpp
     signals.cpp
+    usage.cpp
     tenants/limit_changes.cpp
     tenants/limit_table.cpp
     tenants/tenants_command.cpp

@@ -77,6 +77,18 @@ std::string file_of_failure(const std::string& message, std::span<const std::str
   return {};
 }
 
+// A named file that gives no line of the report would look as if it had passed.
+void note_unchecked_files(const check::Group& group, CheckRun& run) {
+  if (!run.failures.empty() || !group.installations.empty()) return;
+  std::set<std::string> reported;
+  for (const CheckResult& result : run.report.results) reported.insert(result.file);
+  for (const NotJudgedObject& object : run.report.not_judged) reported.insert(object.file);
+  for (const std::string& file : group.files)
+    if (!reported.contains(file))
+      run.notes.push_back(
+          file + ": nothing in it was checked, because no rule selects any of its objects");
+}
+
 int show_render(const std::string& place, const check::Plan& plan) {
   for (const auto& [name, one] : plan.rendered) {
     if (one.render.address != place && "./" + one.render.address != place) continue;
@@ -96,11 +108,14 @@ class Output {
         writer_(writer_of(command, listed_by(command, inputs))),
         progress_(inputs.files),
         known_(known_in(inputs.plan)),
+        is_search_(inputs.is_search),
         needs_object_(!inputs.is_search && has_only_manifests(inputs.plan)) {
     fail(inputs.failures);
   }
 
   void add(CheckRun group, const check::Group& planned) {
+    if (!is_search_ && planned.kind == InputKind::manifests && group.report.objects > 0)
+      note_unchecked_files(planned, group);
     if (command_.is_quiet) group.notes = group.fix_notes = {};
     print_notes(without_urls(group.fix_notes));
     fail(group.failures, planned.files);
@@ -194,6 +209,7 @@ class Output {
   std::unique_ptr<ReportWriter> writer_;
   Progress progress_;
   CheckReport known_;
+  bool is_search_;
   bool needs_object_;  // as with kubectl, the manifests that were named must have one
   std::set<std::tuple<std::string, std::uint32_t, std::string>> gaps_;
   Summary summary_;

@@ -9,12 +9,11 @@
 #include <functional>
 #include <memory>
 #include <optional>
-#include <sstream>
 
 #include "app/flag_values.hpp"
 #include "app/output.hpp"
 #include "app/provision/provision_flags.hpp"
-#include "tempo_admission/base/nearest_name.hpp"
+#include "app/usage.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/fixing.hpp"
 
@@ -297,11 +296,11 @@ void add_check(CLI::App& sub, std::optional<Command>& chosen) {
   sub.add_option(
          "FILE", check->files,
          "Manifests, tempo.yaml, overrides or Helm values, known by their content; - is standard\n"
-         "input; directories are searched for Tempo's files; a pattern may have **")
+         "input; directories are searched for Tempo's files; a pattern may have **; default: .")
       ->type_name("");
   when_parsed(sub, [check, &sub, &chosen] {
     check->settings.given = given_settings(sub);
-    if (check->files.empty() && check->explain.empty()) throw CLI::RequiredError("FILE");
+    if (check->files.empty() && check->explain.empty()) check->files = {"."};
     if (check->lists_endpoints) require_format_of_page("--endpoints", check->format);
     if (check->renders && check->options.input != InputKind::manifests)
       throw CLI::ValidationError("--render", "leave out --values, --config and --overrides");
@@ -352,7 +351,6 @@ void add_check(CLI::App& sub, std::optional<Command>& chosen) {
 void add_tenants(CLI::App& sub, std::optional<Command>& chosen) {
   auto& tenants = command_of<TenantsCommand>(sub, chosen, [&sub](TenantsCommand& all) {
     all.settings.given = given_settings(sub);
-    require_format_of_page("tenants", all.format);
     if (all.base.empty()) refuse_fail_on_loss(all, "--base");
   });
   tenants.fail_on = FailOn();
@@ -366,7 +364,7 @@ void add_tenants(CLI::App& sub, std::optional<Command>& chosen) {
   add_text(sub, "--tenant", tenants.tenant, "Print every field of this tenant")->type_name("NAME");
   auto* base = add_text(sub, "--base", tenants.base,
                         "Print the changes since this older copy of the files, lost traces first");
-  base->check(CLI::ExistingDirectory.description(""))->type_name("DIRECTORY");
+  base->type_name("DIRECTORY");
   // It has no variable, because one that is set for check must not fail this command.
   add_fail_on(sub, tenants.fail_on)
       ->envname("")
@@ -384,7 +382,13 @@ void add_tenants(CLI::App& sub, std::optional<Command>& chosen) {
   add_tempo_flags(sub, tenants);
   add_chart(sub, tenants.options.chart);
   add_now(sub, tenants.now);
-  add_format(sub, tenants.format)->type_name("text|json|markdown")->description("Output format");
+  add_choice<ReportFormat>(
+      sub, "--format",
+      {{"text", ReportFormat::text},
+       {"json", ReportFormat::json},
+       {"markdown", ReportFormat::markdown}},
+      [&tenants](ReportFormat chosen) { tenants.format = chosen; }, "Output format")
+      ->default_str("text");
   add_color(sub, tenants.colour);
 }
 
@@ -525,69 +529,6 @@ constexpr std::array command_rows = {
                [](auto& sub, auto& chosen) { command_of<VersionCommand>(sub, chosen); }},
     CommandRow{"help", "Print the help of a command", add_help},
 };
-
-CommandLineEnd usage_error(std::string what) {
-  return {.exit_code = exit_cannot_run,
-          .text = std::move(what),
-          .next_step = "run with --help for more information"};
-}
-
-CommandLineEnd unknown_command(const CLI::App& parent, const std::string& word) {
-  std::vector<std::string_view> commands;
-  for (const CLI::App* sub : parent.get_subcommands(nullptr))
-    commands.emplace_back(sub->get_name());
-  const auto near = nearest_name(word, commands);
-  return usage_error("unknown command '" + word + "'" +
-                     (near ? "; did you mean '" + std::string(*near) + "'?" : std::string()));
-}
-
-// `help policy validate` prints what `policy validate --help` does.
-CommandLineEnd help_of(CLI::App& app) {
-  const std::vector<std::string> words =
-      app.get_subcommand("help")->get_option("COMMAND")->results();
-  app.clear();  // otherwise CLI11 describes the command that it has parsed
-  const CLI::App* command = &app;
-  std::string parents;
-  for (const std::string& word : words) {
-    const auto named =
-        command->get_subcommands([&word](const CLI::App* sub) { return sub->get_name() == word; });
-    if (named.empty()) return unknown_command(*command, word);
-    parents += (parents.empty() ? "" : " ") + command->get_name();
-    command = named.front();
-  }
-  return {.exit_code = exit_ok, .text = command->help(parents)};
-}
-
-CommandLineEnd missing_command(const CLI::App& app) {
-  return {.exit_code = exit_cannot_run, .text = "a subcommand is required", .help = app.help()};
-}
-
-// The first flag that the command does not have, with the one that was probably meant.
-std::optional<CommandLineEnd> unknown_flag(const CLI::App& command) {
-  const auto words = command.remaining();
-  const auto word =
-      std::ranges::find_if(words, [](const auto& one) { return one.starts_with('-'); });
-  if (word == words.end()) return std::nullopt;
-  const std::string flag = word->substr(0, word->find('='));  // a value may be secret
-  std::vector<std::string_view> names;
-  for (const CLI::Option* option : command.get_options())
-    names.insert(names.end(), option->get_lnames().begin(), option->get_lnames().end());
-  const auto near = nearest_name(flag.substr(flag.starts_with("--") ? 2 : 1), names);
-  return usage_error("unknown flag '" + flag + "'" +
-                     (near ? "; did you mean '--" + std::string(*near) + "'?" : std::string()));
-}
-
-CommandLineEnd end_of(const CLI::App& app, const CLI::ParseError& error) {
-  std::ostringstream out;
-  std::ostringstream err;
-  if (app.exit(error, out, err) == 0) return {.exit_code = exit_ok, .text = out.str()};
-  const CLI::App* last = &app;
-  while (!last->get_subcommands().empty()) last = last->get_subcommands().front();
-  if (last->get_subcommands(nullptr).empty())
-    return unknown_flag(*last).value_or(usage_error(error.what()));
-  const auto words = app.remaining(true);
-  return words.empty() ? missing_command(app) : unknown_command(*last, words.front());
-}
 
 }  // namespace
 

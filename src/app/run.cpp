@@ -55,6 +55,11 @@ int run(const ReviewCommand& command) {
                                         command.now.value_or(now_in_seconds()));
   print_document(admission.body);  // exactly the bytes of the server: no newline added
   if (admission.http_status == 200) return exit_ok;
+  if (body->find("kind: ") != std::string::npos && !body->starts_with('{'))
+    return report_failure(
+        Error{command.file +
+              ": review takes an AdmissionReview in JSON; for YAML, run: tempo-admission check " +
+              command.file});
   return report_failure(Error{command.file + ": the server would answer " +
                               std::to_string(admission.http_status) + ": " + admission.error});
 }

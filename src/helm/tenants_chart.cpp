@@ -67,7 +67,7 @@ std::optional<Value> take(Value& mapping, const std::string& key) {
 
 // Adds the five entries of a short form to the lists, as templates/_declaration.tpl does. What the
 // chart makes up is placed at the tenant's name. A field that it does not know stays, to be judged.
-void add_entries(Member entry, Value& values) {
+void add_entries(Member entry, Value& values, TenantFile& file) {
   const auto made = [&](yaml::Scalar text, NodeKind kind = NodeKind::scalar) {
     return Value{kind, std::move(text), {}, {}, entry.written, entry.value.text};
   };
@@ -81,6 +81,10 @@ void add_entries(Member entry, Value& values) {
     if (is_null(list)) list = made({}, NodeKind::sequence);
     list.items.push_back(std::move(item));
   };
+  const std::string written = "tenantsByName." + entry.key;
+  const auto next_path = [&](const std::string& list) {
+    return list + '[' + std::to_string(items_at(values, list).size()) + ']';
+  };
   const Value empty = made({}, NodeKind::mapping);
   const auto expiration = take(entry.value, "expiration");
   for (const char* scope : {"write", "read"}) {
@@ -89,23 +93,28 @@ void add_entries(Member entry, Value& values) {
     Value policy = with(empty, "name", made(name));
     append(policy, "realms", with(empty, "tenant", made(entry.key)));
     append(policy, "scopes", made(std::string("traces:") + scope));
+    file.written_paths[next_path("access_policies")] = written;
+    file.written_paths[next_path("tokens")] = written + '.' + scope;
     append(values, "access_policies", std::move(policy));
     Value token = take(entry.value, scope).value_or(empty);
-    if (expiration && find_member(token, "expiration") == nullptr)
+    if (expiration && find_member(token, "expiration") == nullptr) {
       token = with(token, "expiration", *expiration);
+      file.written_paths[next_path("tokens") + ".expiration"] = written + ".expiration";
+    }
     append(values, "tokens", with(with(token, "name", made(name)), "access_policy", made(name)));
   }
+  file.written_paths[next_path("tenants")] = written;
   append(values, "tenants", with(entry.value, "name", made(entry.key)));
 }
 
 // The chart refuses null, which could mean both "with the defaults" and "remove it".
-void expand_short_form(Value& values, const Texts& texts, Diagnostics& findings) {
+void expand_short_form(Value& values, const Texts& texts, TenantFile& file) {
   const auto is_mapping = [&](const Value* value) {
     if (value == nullptr || value->kind == NodeKind::mapping) return true;
-    findings.push_back(diagnostic(code::declared_wrong_type,
-                                  texts.place(value->source, value->text),
-                                  "expected a mapping in tenantsByName",
-                                  "write {} for the defaults, or set status: inactive"));
+    file.changes.push_back(diagnostic(code::declared_wrong_type,
+                                      texts.place(value->source, value->text),
+                                      "expected a mapping in tenantsByName",
+                                      "write {} for the defaults, or set status: inactive"));
     return false;
   };
   Value map = take(values, "tenantsByName").value_or(Value());
@@ -114,7 +123,7 @@ void expand_short_form(Value& values, const Texts& texts, Diagnostics& findings)
   for (const Member& entry : map.members)
     if (is_mapping(&entry.value) && is_mapping(find_member(entry.value, "write")) &&
         is_mapping(find_member(entry.value, "read")))
-      add_entries(entry, values);
+      add_entries(entry, values, file);
 }
 
 // As templates/configmap.yaml does it.
@@ -129,7 +138,7 @@ TenantFile rendered_declaration(Value values, const Texts& texts) {
   Passage passage(texts);
   const bool can_be_written = passage.pass(values, "");
   file.changes = passage.take_changes();
-  expand_short_form(values, texts, file.changes);
+  expand_short_form(values, texts, file);
   yaml::WrittenValue written = can_be_written ? yaml::write_as_go(values) : yaml::WrittenValue();
   file.text = std::move(written.text);
   auto& spots = file.origin.emplace().spots;

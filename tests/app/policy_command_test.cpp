@@ -47,7 +47,8 @@ TEST_F(PolicyValidate, ListsTheRulesWithTheirModes) {
       "services: [{name: a, mode: warn, selector: {}, annotations: {a: x}}]\n"
       "tenants: [{name: b, selector: {}, key: k, format: overrides}]\n");
   EXPECT_EQ(ran.code, exit_ok);
-  EXPECT_THAT(ran.output, HasSubstr("  services/a: warn\n  tenants/b: audit\n"));
+  EXPECT_THAT(ran.output, HasSubstr("\n  services/a: warn "));
+  EXPECT_THAT(ran.output, HasSubstr("\n  tenants/b: audit "));
 }
 
 TEST_F(PolicyValidate, EndsWithOneForABadPolicy) {

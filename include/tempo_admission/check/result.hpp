@@ -58,7 +58,8 @@ struct ReportedFinding {
   // Where several installations share its file: the places of those that have it.
   std::vector<std::string> installations = {};
   std::vector<std::string> tenants = {};  // whose retention a loss is about; "*": all others
-  // Only `check --upgrade` sets these.
+  std::string written_path = {};  // for people, where a chart has made the finding's path of
+                                  // another Only `check --upgrade` sets these.
   FixOutcome after_fix = FixOutcome::left;
   bool is_new = false;  // the Tempo that runs now does not have this finding
   // It would stop Tempo, but what is not known of the installation may remove it.

@@ -65,6 +65,8 @@ struct TenantFile {
   std::string config_map;                  // in which tempo-tenants renders these limits
   std::string mounted_at;                  // the path at which a Tempo reads that ConfigMap's file
   bool is_replaced = false;                // Tempo reads such a file instead of this one
+  // Of declared tenants: "tenantsByName.shop.write" for "tokens[0]".
+  std::map<std::string, std::string> written_paths;
   // The rest is only for tempo.yaml.
   bool is_exact = false;       // the chart's release is known
   bool is_whole = false;       // the chart is named, and gets no other values than these

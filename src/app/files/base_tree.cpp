@@ -9,6 +9,7 @@
 #include "app/command.hpp"
 #include "app/input_file.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/check/comparison.hpp"
 
 namespace tempo_admission::app {
@@ -78,6 +79,10 @@ Result<void> BaseTree::visit(const std::function<void(const CheckCommand&)>& vis
     visit(in_base_);
     fs::current_path(here_, error);
   }
+  if (error == std::errc::no_such_file_or_directory)
+    return failure("--base " + in_base_.base + ": " + error.message() +
+                   "; for a branch or a commit, run: git worktree add --detach ../base " +
+                   quoted_for_shell(in_base_.base, "-_./") + ", and give --base ../base");
   if (error) return failure("--base " + in_base_.base + ": " + error.message());
   return {};
 }

@@ -6,8 +6,8 @@
 #include <span>
 #include <vector>
 
-#include "app/event_request.hpp"
 #include "app/provision/provision_output.hpp"
+#include "app/serve/event_request.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/provision/dependencies.hpp"

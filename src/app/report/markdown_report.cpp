@@ -39,6 +39,8 @@ class MarkdownWriter : public ReportWriter {
         not_judged_ += "| " + markdown_text(place_of(object)) + " | " +
                        markdown_text(why_not_judged(object)) + " |\n";
     summary_ += part;
+    installations_ += part.installations.size();
+    has_objects_ |= std::ranges::count(part.results, Written::object, &CheckResult::written) > 0;
     for (const CheckResult& result : part.results)
       for (const ReportedFinding& reported : result.findings)
         if (++findings_ <= max_findings)
@@ -58,15 +60,24 @@ class MarkdownWriter : public ReportWriter {
       text += (fail_on_.has(FailCause::not_judged) ? "**error**: " : "") +
               std::to_string(summary_.not_judged) +
               " not judged\n\n| where | why |\n| --- | --- |\n" + not_judged_ + '\n';
-    return text + counted(summary_.objects, "object") + ", " + std::to_string(summary_.selected) +
-           " judged: " + std::to_string(summary_.denied) + " denied, " +
-           std::to_string(summary_.patched) + " patched" +
-           (summary_.old ? "; " + left_out(*summary_.old) : "") + ".\n" +
+    return text + counts() + (summary_.old ? "; " + left_out(*summary_.old) : "") + ".\n" +
            failures_as_markdown(failures());
   }
 
  private:
+  // Only an object can be denied or patched.
+  [[nodiscard]] std::string counts() const {
+    if (!has_objects_)
+      return subject_of_counts(installations_, summary_) + counted(summary_.errors, "error") +
+             ", " + counted(summary_.warnings, "warning");
+    return counted(summary_.objects, "object") + ", " + std::to_string(summary_.selected) +
+           " judged: " + std::to_string(summary_.denied) + " denied, " +
+           std::to_string(summary_.patched) + " patched";
+  }
+
   FailOn fail_on_;
+  std::size_t installations_ = 0;
+  bool has_objects_ = false;
   std::string not_judged_;  // the rows of the first max_findings
   Summary summary_;
   std::size_t findings_ = 0;

@@ -62,6 +62,14 @@ inline constexpr std::string_view not_judged_code = "not-judged";
   return counted(old, "old finding") + " left out";
 }
 
+// What the counts at the end of a search are about: "2 Tempo installations: ".
+[[nodiscard]] inline std::string subject_of_counts(std::size_t installations,
+                                                   const Summary& summary) {
+  if (installations > 0) return counted(installations, "Tempo installation") + ": ";
+  return summary.selected > 0 ? counted(summary.files, "file") + ": "
+                              : "no Tempo installation found: ";
+}
+
 // Redacts the URLs in all that the report quotes from files.
 void redact_urls(CheckReport& report);
 

@@ -51,17 +51,23 @@ void put_excerpt(TerminalText& text, const ReportedFinding& reported) {
 // Whether a finding names the policy's rule and its mode, which matter only to a webhook's users.
 enum class Rule : std::uint8_t { named, left_out };
 
+bool names_rule(const policy::Finding& finding, Rule rule) {
+  const bool is_built_in = is_one_of(finding.rule, {"check", "scan", "helm", "kubernetes"});
+  return finding.what.from_policy || (rule == Rule::named && !is_built_in);
+}
+
 // "rule overrides (enforce), overrides.yaml team-a.ingestion.rate_limit_byte": the path names the
 // tenant even if several share the line through an alias or merge key. A line within the key is
 // given only if the file has none for it.
 std::string origin(const CheckResult& result, const ReportedFinding& reported, Rule rule) {
   const policy::Finding& finding = reported.finding;
   std::vector<std::string> parts;
-  if (rule == Rule::named || finding.what.from_policy)
+  if (names_rule(finding, rule))
     parts.push_back("rule " + finding.rule + " (" + std::string(to_string(finding.mode)) + ")");
   std::vector<std::string> place;
   if (result.written == Written::object) place.push_back(finding.key);
-  if (!finding.what.path.empty()) place.push_back(finding.what.path);
+  if (!finding.what.path.empty())
+    place.push_back(reported.written_path.empty() ? finding.what.path : reported.written_path);
   if (!reported.in_file && finding.what.position.known())
     place.push_back("(line " + std::to_string(finding.what.position.line) + " of the value)");
   if (!finding.key.empty() && !place.empty())
@@ -138,7 +144,9 @@ void put_not_judged(TerminalText& text, std::span<const NotJudgedObject> objects
     text.put("  and " + std::to_string(objects.size() - shown) + " more, in --format json")
         .end_line();
   if (std::ranges::count(objects, Written::object, &NotJudgedObject::written) > 0)
-    put_hint(text, "check the text of such a key as a file, with --config or --overrides");
+    put_hint(text,
+             "give the object the labels of a rule, or the policy a rule for its name and key; "
+             "--all-configmaps ignores labels");
   text.end_line();
 }
 
@@ -199,10 +207,12 @@ std::string tempo_verdict(const CheckResult& result) {
   if (only_some_load(result))
     return loaders_of(result) + (result.tempo_runs == false ? ", but none runs with it" : "");
   const std::string& version = result.judged_as.empty() ? result.tempo_version : result.judged_as;
-  const std::string tempo =
-      result.tempo_version_from == policy::VersionSource::unknown
-          ? "every known Tempo"
-          : "Tempo " + version + " (" + std::string(to_string(result.tempo_version_from)) + ")";
+  const bool is_from_chart =
+      result.tempo_version_from == policy::VersionSource::label && !result.becomes.empty();
+  const std::string source(is_from_chart ? "chart" : to_string(result.tempo_version_from));
+  const std::string tempo = result.tempo_version_from == policy::VersionSource::unknown
+                                ? "every known Tempo"
+                                : "Tempo " + version + " (" + source + ")";
   if (!*result.tempo_accepts) return tempo + " rejects it";
   if (result.tempo_runs != false) return tempo + " loads it";
   const bool starts = std::ranges::none_of(result.findings, [](const ReportedFinding& found) {
@@ -226,6 +236,7 @@ void put_answer(TerminalText& text, const CheckResult& result) {
 // One resource can give Tempo two files, so the title says which one the verdict is about.
 void put_title(TerminalText& text, const CheckResult& result) {
   text.put(title_of(result), Style::bold);
+  if (result.becomes == "tenants.yaml") text.put(" (the declaration of tempo-tenants)");
   const bool has_verdict = !result.tempo_version.empty();
   if (has_verdict && !result.becomes.empty() && result.becomes != result.name)
     text.put(" (" + result.becomes + ')');
@@ -358,10 +369,7 @@ class SearchWriter : public ReportWriter {
     if (!others.empty())
       report += text.put("Other files:", Style::bold).end_line().take() + others + '\n';
     put_not_judged(text, not_judged_);
-    put_counts(text,
-               installations_.empty() ? "no Tempo installation found: "
-                                      : counted(installations_.size(), "Tempo installation") + ": ",
-               summary_);
+    put_counts(text, subject_of_counts(installations_.size(), summary_), summary_);
     return report + text.take() + failures_as_text(failures());
   }
 

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "app/api_writes.hpp"
+#include "app/serve/api_writes.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/client/http_client.hpp"
 

@@ -8,9 +8,9 @@
 #include <thread>
 #include <utility>
 
-#include "app/api_writes.hpp"
-#include "app/event_request.hpp"
 #include "app/report/report.hpp"
+#include "app/serve/api_writes.hpp"
+#include "app/serve/event_request.hpp"
 #include "app/serve/log.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"

@@ -6,8 +6,8 @@
 #include <string>
 #include <utility>
 
-#include "app/api_writes.hpp"
 #include "app/event_pace.hpp"
+#include "app/serve/api_writes.hpp"
 #include "app/serve/log.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/client/api_server.hpp"

@@ -10,10 +10,10 @@
 #include <tl/expected.hpp>
 #include <utility>
 
-#include "app/api_writes.hpp"
 #include "app/scan/cluster_scan.hpp"
 #include "app/scan/cluster_writer.hpp"
 #include "app/scan/policy_report.hpp"
+#include "app/serve/api_writes.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"

@@ -10,7 +10,6 @@
 #include <string>
 #include <utility>
 
-#include "app/api_writes.hpp"
 #include "app/cluster_access.hpp"
 #include "app/flag_values.hpp"
 #include "app/output.hpp"
@@ -23,6 +22,7 @@
 #include "app/scan/report_sync.hpp"
 #include "app/scan/scan_gauges.hpp"
 #include "app/scan/service_annotator.hpp"
+#include "app/serve/api_writes.hpp"
 #include "app/serve/log.hpp"
 #include "app/signals.hpp"
 #include "tempo_admission/base/json_writer.hpp"

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "app/api_writes.hpp"
+#include "app/serve/api_writes.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/server/application.hpp"
 

@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "app/api_writes.hpp"
 #include "app/scan/cluster_scan.hpp"
 #include "app/scan/cluster_writer.hpp"
+#include "app/serve/api_writes.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/kube/json_value.hpp"

@@ -15,7 +15,7 @@
 #include <tuple>
 #include <vector>
 
-#include "app/api_writes.hpp"
+#include "app/serve/api_writes.hpp"
 #include "app/serve/refusals.hpp"
 #include "app/serve/worker_metrics.hpp"
 #include "tempo_admission/policy/policy.hpp"

@@ -10,8 +10,8 @@
 #include <tl/expected.hpp>
 #include <utility>
 
-#include "app/api_writes.hpp"
-#include "app/event_request.hpp"
+#include "app/serve/api_writes.hpp"
+#include "app/serve/event_request.hpp"
 #include "app/serve/log.hpp"
 #include "app/serve/outcome.hpp"
 #include "app/serve/refusals.hpp"

@@ -10,8 +10,8 @@
 #include <string>
 #include <thread>
 
-#include "app/api_writes.hpp"
 #include "app/event_pace.hpp"
+#include "app/serve/api_writes.hpp"
 #include "app/serve/log.hpp"
 #include "app/serve/refusals.hpp"
 #include "tempo_admission/client/api_server.hpp"

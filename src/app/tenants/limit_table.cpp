@@ -17,6 +17,7 @@
 #include "app/terminal_text.hpp"
 #include "tempo_admission/base/clean_text.hpp"
 #include "tempo_admission/base/json_writer.hpp"
+#include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/text_buffer.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/tenant_limits.hpp"
@@ -117,9 +118,24 @@ std::string tokens_cell(const TenantLimits& one, const std::string& name) {
   return texts.empty() ? "none" : joined(texts);
 }
 
+void note_if_unlisted(const TenantLimits& one, const TenantsCommand& command) {
+  if (command.tenant.empty() || one.tenants.contains(command.tenant) ||
+      one.tokens.contains(command.tenant))
+    return;
+  const Lines names = names_in(one, {});
+  const auto near =
+      nearest_name(command.tenant, std::vector<std::string_view>(names.begin(), names.end()));
+  print_item("- ",
+             "note: " + in_quotes(command.tenant) +
+                 " is not listed, so it gets what all other tenants get" +
+                 (near ? "; did you mean " + in_quotes(*near) + '?' : ""),
+             command);
+}
+
 void print_tables(const TenantLimits& one, const TenantsCommand& command) {
   print_item("### ", one.installation.place.text() + ' ' + one.installation.name, command);
   for (const std::string& note : one.notes) print_item("- ", "note: " + note, command);
+  note_if_unlisted(one, command);
   std::vector<Lines> rows = {{"tenant"}}, fields = {{"field", "value", "from", "place"}};
   rows[0].insert(rows[0].end(), main_titles.begin(), main_titles.end());
   if (!one.tokens.empty()) rows[0].emplace_back("tokens");

@@ -28,11 +28,12 @@ namespace {
 
 using policy::TextFormat;
 
-// Tenants must not pass unjudged because the policy has nothing to say about them.
+// Whoever names a file of tenants expects the policy to have a rule for it. A search checks only
+// whether Tempo loads it then.
 Result<void> require_rule(const policy::Policy& policy, const CheckOptions& options,
                           TextFormat format) {
   if (format == TextFormat::config) return {};
-  if (policy::keys_for(policy, format).empty())
+  if (policy::keys_for(policy, format).empty() && !options.is_search)
     return failure(format == TextFormat::overrides
                        ? "the policy has no rule for per-tenant overrides"
                        : "the policy has no rule for declared tenants");
@@ -41,10 +42,13 @@ Result<void> require_rule(const policy::Policy& policy, const CheckOptions& opti
   return {};
 }
 
-// No webhook stands between such a file and Tempo, so the mode of a rule says nothing about it.
-void set_mode(std::optional<policy::Mode> ceiling, CheckResult& result) {
-  const policy::Mode mode = ceiling.value_or(policy::Mode::enforce);
-  for_each_finding(result, [mode](ReportedFinding& found) { found.finding.mode = mode; });
+// Tempo does not start on a bad file, whatever the mode of a rule is. A limit of the policy keeps
+// its mode if a webhook will apply it.
+void set_mode(std::optional<policy::Mode> ceiling, bool passes_webhook, CheckResult& result) {
+  for_each_finding(result, [&](ReportedFinding& found) {
+    if (!passes_webhook || !found.finding.what.from_policy)
+      found.finding.mode = ceiling.value_or(policy::Mode::enforce);
+  });
 }
 
 // For a subject that no rule has seen.
@@ -149,7 +153,7 @@ Result<InputResult> InputChecker::by_rules(const CheckInput& input, const LooseF
   if (!checked) return failure("the webhook cannot process it: " + checked.error().message);
   if (!input.subject->made.empty()) checked->result.becomes = file.key;
   if (!is_charts) forget_variables(*checked, input.setup.gaps);
-  if (is_config) set_mode(options_.ceiling, checked->result);
+  if (is_config) set_mode(options_.ceiling, is_charts, checked->result);
   downgrade_uncertain(checked->result, input.setup.gaps);
   return checked;
 }

@@ -88,6 +88,13 @@ void describe_verdict(CheckResult& result, const policy::Decision& decision) {
 
 // What both phases find about a Service is reported once.
 void add_findings(CheckResult& result, policy::Decision decision) {
+  std::erase_if(decision.findings, [&](const policy::Finding& later) {
+    const auto says_the_same = [&](const ReportedFinding& found) {
+      return found.finding.missing == later.missing &&
+             found.finding.what.severity == later.what.severity;
+    };
+    return !later.missing.empty() && std::ranges::any_of(result.findings, says_the_same);
+  });
   // `known` borrows from these, so they must not move.
   result.findings.reserve(result.findings.size() + decision.findings.size());
   std::set<decltype(policy::identity_in_text({}))> known;

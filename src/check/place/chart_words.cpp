@@ -105,8 +105,11 @@ void word_for_limits(ReportedFinding& found) {
 }
 
 // An entry of tenantsByName is judged as the item of `tenants` that the chart makes of it.
-void word_for_declaration(ReportedFinding& found) {
+void word_for_declaration(ReportedFinding& found, const TenantFile& file) {
   Diagnostic& what = found.finding.what;
+  for (const std::string& start : {what.path.substr(0, what.path.find('.')), what.path})
+    if (const auto written = file.written_paths.find(start); written != file.written_paths.end())
+      found.written_path = written->second + what.path.substr(start.size());
   if (what.code == code::declared_unknown_field.code && what.path.starts_with("tenants[") &&
       what.hint.starts_with("supported fields"))
     what.hint +=

@@ -24,7 +24,7 @@ void move_to_key(ReportedFinding& found, const helm::TenantFile& file, std::stri
 void word_for_limits(ReportedFinding& found);
 
 // For a finding in the declaration that tempo-tenants renders.
-void word_for_declaration(ReportedFinding& found);
+void word_for_declaration(ReportedFinding& found, const helm::TenantFile& file);
 
 void word_for_operator(ReportedFinding& found, helm::TenantFile::Kind kind);
 

@@ -75,7 +75,7 @@ class FindingPlacer {
     const auto& configs = group_.made->configs;
     if (!subject_.made.back().config_map.empty()) word_for_limits(found);
     if (subject_.made.back().kind == helm::TenantFile::Kind::declared_tenants)
-      word_for_declaration(found);
+      word_for_declaration(found, subject_.made.back());
     if (group_.installations.empty()) return word_for_operator(found, subject_.made.back().kind);
     const bool has_keys = configs.size() == 1 && configs.front().back().key_of;
     if (rendered_config_ == nullptr && has_keys)

@@ -347,7 +347,8 @@ void ValuesResolver::list(const InputGroup& group, const helm::TenantFiles& made
   if (gaps.empty() && is_chart_guessed(*group.installations.front(), made))
     gaps.push_back({{},
                     "its chart is a guess, so its keys are not checked; pass --chart, or add a "
-                    "comment such as '# tempo-admission/chart: tempo@2.2.4'",
+                    "comment such as '# tempo-admission/chart: " +
+                        std::string(made.configs.front().back().tempo.chart) + "@VERSION'",
                     GapKind::file});
   list_installation(*group.installations.front(), gaps, options_.namespace_name, report);
   ListedInstallation& listed = report.installations.back();

@@ -15,6 +15,7 @@
 #include "policy/model/model.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/policy/modes.hpp"
+#include "tempo_admission/tempo/recognition.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -44,9 +45,11 @@ bool looks_like_tempos(const kube::Object& object) {
 }
 
 // A file of tenants under a name of its own.
-bool holds_tenants(std::string_view key, std::string_view text) {
+bool holds_tenants(std::string_view key, std::string_view text, bool is_in_tempos_object) {
   const bool is_yaml = key.ends_with(".yaml") || key.ends_with(".yml");
-  return is_yaml && (text.starts_with("overrides:") || text.find("\noverrides:") != text.npos);
+  return is_yaml && (text.starts_with("overrides:") || text.find("\noverrides:") != text.npos) &&
+         (is_in_tempos_object ||
+          tempo::recognize(text) == tempo::Recognition{tempo::Recognition::Kind::overrides, true});
 }
 
 // Charts can keep the same files in a Secret.
@@ -93,7 +96,7 @@ std::vector<NotJudged> not_judged(const Policy& policy, const Question& question
     for (const auto& [key, value] : map.entries()) {
       const auto name = without_gz(key);
       const bool is_file =
-          is_known_key(rules, name) || (is_tempos && holds_tenants(key, value.string_or_empty()));
+          is_known_key(rules, name) || holds_tenants(key, value.string_or_empty(), is_tempos);
       if (!is_file || holds_data_source(request.object, key)) continue;
       if (!is_tempos && is_foreign_file(value.string_or_empty(), "overrides:")) continue;
       if (auto why = why_unjudged(review, name))

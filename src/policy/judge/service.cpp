@@ -145,8 +145,9 @@ class ServiceJudge {
     const bool is_port = key == scraped_port_key;
     note(*claim.rule, code::service_unresolved_template,
          "annotation " + key + " cannot be added: " + why, annotation_path(key),
-         is_port ? "without a port, Prometheus would scrape every port: nothing was added"
-                 : "nothing was added");
+         is_port ? "without a port, Prometheus would scrape every port, so the rule adds no "
+                   "prometheus.io/ annotation"
+                 : "only this annotation is left out");
     if (is_port) without_port_.push_back(claim.rule);
   }
 

@@ -36,19 +36,15 @@ class Extension {
   // `parent` is the key of the mapping that has both entries.
   void merge(PolicyTree& inherited, PolicyTree own, std::string_view parent, int depth) {
     const bool has_rules = depth == 1 && is_one_of(own.name(), rule_sections);
-    if (is_left_empty(own.value) && (has_rules || adds(own, parent))) return;
+    const bool is_added_to = has_rules || adds(own, parent);
+    if (is_left_empty(own.value) && is_added_to) return;
     const bool is_list = own.is(yaml::NodeKind::sequence);
-    const bool merges =
-        has_rules || own.is(yaml::NodeKind::mapping) || (is_list && adds(own, parent));
+    const bool merges = own.is(yaml::NodeKind::mapping) || (is_list && is_added_to);
     if (!merges || !inherited.is(own.value.kind())) {
       inherited = std::move(own);
       return;
     }
-    if (own.name() == "selector" && own.children.empty())
-      Location{own.value, "selector", &report_}.warning(
-          code::policy_bad_value,
-          "{} does not clear the inherited selector: mappings are merged by key",
-          "to select every object, set mode: off here and add a rule of your own");
+    warn_of_empty_selector(own);
     auto additions = std::exchange(own.children, std::move(inherited.children));
     inherited = std::move(own);
     for (auto& child : additions) {
@@ -62,6 +58,14 @@ class Extension {
   }
 
  private:
+  void warn_of_empty_selector(const PolicyTree& own) {
+    if (own.name() == "selector" && own.children.empty())
+      Location{own.value, "selector", &report_}.warning(
+          code::policy_bad_value,
+          "{} does not clear the inherited selector: mappings are merged by key",
+          "to select every object, set mode: off here and add a rule of your own");
+  }
+
   // Only an inherited entry is merged into, so a key that the file has twice stays a duplicate.
   void add_entry(PolicyTree& mapping, PolicyTree entry, int depth) {
     auto* const same = mapping.find(entry.name());

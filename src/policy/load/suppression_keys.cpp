@@ -15,35 +15,27 @@ namespace {
 
 // tests/functional/policy/test_suppressed_tenants.py holds this to the findings themselves.
 bool may_have_tenant(const std::string& name) {
-  const Globs of_whole_objects{"annotation/*",
-                               "config/*",
-                               "manifest/*",
-                               "scan/*",
-                               "service/*",
-                               "tempo/*",
-                               "configmap/bad-*",
-                               "configmap/leaves-rule",
-                               "configmap/*not-*",
-                               "*document*",
-                               "overrides/apply-limit",
-                               "overrides/configmap-limit",
-                               "tenants/changer-not-allowed",
-                               "tenants/delete-protected",
-                               "tenants/too-many",
-                               "values/ignored-key",
-                               "values/one-string"};
-  return is_one_of(name, {code::manifest_tenant_twice.code, code::manifest_webhook_refuses.code}) ||
-         !matches_any(of_whole_objects, name);
+  if (is_one_of(name, {code::manifest_tenant_twice.code, code::manifest_webhook_refuses.code}))
+    return true;
+  const Globs of_whole_objects{"annotation/*",    "config/*",         "manifest/*",
+                               "scan/*",          "service/*",        "tempo/*",
+                               "configmap/bad-*", "configmap/*not-*", "*document*"};
+  return !matches_any(of_whole_objects, name) &&
+         !is_one_of(name,
+                    {code::configmap_leaves_rule.code, code::overrides_apply_limit.code,
+                     code::overrides_configmap_limit.code, code::tenants_changer_not_allowed.code,
+                     code::tenants_delete_protected.code, code::tenants_too_many.code,
+                     code::values_ignored_key.code, code::values_one_string.code});
 }
 
 bool may_have_path(const std::string& name, const std::string& path) {
   if (path == retention_path) return name.starts_with("tenants/");
   if (name.starts_with("config/"))
     return tempo::is_config_field(path) || tempo::is_config_section(path);
-  return !matches_any(
-      {"annotation/*", "declared/*", "scan/*", "service/*", "tempo/*", "tenants/name-*",
-       "tenants/wildcard-*", "tenants/too-many", "tenants/removed"},
-      name);
+  return !matches_any({"annotation/*", "declared/*", "scan/*", "service/*", "tempo/*",
+                       "tenants/name-*", "tenants/wildcard-*"},
+                      name) &&
+         !is_one_of(name, {code::tenants_too_many.code, code::tenants_removed.code});
 }
 
 }  // namespace

@@ -56,7 +56,7 @@ std::partial_ordering sign_of(const tempo::FieldValue& value) {
 std::string supported_values(const Limit& limit) {
   std::string list;
   for (const auto& allowed : limit.allowed) list += (list.empty() ? "" : ", ") + allowed.text;
-  return "supported values: " + list;
+  return "the policy allows only " + list;
 }
 
 bool allows_zero(const Limit& limit) {

@@ -8,6 +8,7 @@ import yaml
 from program import ROOT, check_json, run
 from recordings import CHARTS, lines
 from reviews import TEMPO, overrides, patch_of, review, service
+from rollouts import STORAGE
 
 FOLDER = ROOT / "docs" / "policies"
 NAMES = sorted(file.stem for file in FOLDER.glob("*.yaml"))
@@ -68,8 +69,45 @@ def test_prometheus_only_has_the_rules_of_the_default_policy():
     assert merged == {**default, "tenants": [], "configs": []}
 
 
+def gateway(scheme=None):
+    one = service(component="gateway", annotations=scheme and {"service.beta.kubernetes.io/aws-load-balancer-scheme": scheme})
+    return one | {"spec": one["spec"] | {"type": "LoadBalancer"}}
+
+
+def config(**settings):
+    written = {"multitenancy_enabled": True, "usage_report": {"reporting_enabled": False}} | settings
+    return overrides("", version="2.10.8") | {"data": {"tempo.yaml": STORAGE + yaml.safe_dump(written)}}
+
+
+def kept(hours):
+    return config(compactor={"compaction": {"block_retention": f"{hours}h"}})
+
+
+# The key of the response that shows the promise, an object that gets it, and a harmless twin.
+PROMISES = {
+    "aws-internal-nlb": ("status", gateway("internet-facing"), gateway("internal")),
+    "federal": ("status", config(multitenancy_enabled=False), config()),
+    "migration-2-to-3": ("warnings", kept(24), config()),
+    "prometheus-only": ("patch", service(), overrides("overrides:\n  team-a:\n")),
+    "service-mesh": ("patch", service(), service(component="distributor")),
+    "tenant-tiers": ("status", kept(2160), kept(72)),
+}
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_each_keeps_its_promise_and_passes_a_harmless_twin(answer, name):
+    sign, concerned, twin = PROMISES[name]
+    assert sign in answer(name, "mutate", review(concerned))
+    assert not {sign, "status"} & answer(name, "mutate", review(twin)).keys()
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_each_can_check_a_repository(name, flags):
+    assert run("check", *flags(name), ROOT / "examples/fixed").returncode in (0, 1)
+
+
 def test_the_gateway_gets_the_load_balancer_of_its_cluster(answer):
-    added = patch_of(answer("aws-internal-nlb", "mutate", review(service(component="gateway"))))[0]["value"]
+    added = patch_of(answer("aws-internal-nlb", "mutate", review(gateway())))[0]["value"]
     assert added["service.beta.kubernetes.io/aws-load-balancer-subnets"] == "subnet-0123"
     assert added["service.beta.kubernetes.io/aws-load-balancer-scheme"] == "internal"
 

@@ -165,7 +165,9 @@ def test_a_suppression_holds_for_its_tenant_alone(tmp_path, policy, name):
         suppressions = [{"code": code, "tenants": list(tenants), "reason": "agreed"}]
         rules = {"extends": "default", "tempo": case.tempo, "tenants": [{"name": "overrides"} | case.rule], "suppressions": suppressions}
         flags = ["--policy", policy(text(rules)), "--now", "2030-01-01", "--format", "json", *case.flags]
-        report = report_of(run("check", *flags, "input.yaml", cwd=tmp_path))
+        done = run("check", *flags, "input.yaml", cwd=tmp_path)
+        assert b"never applies" not in done.stderr
+        report = report_of(done)
         return {repr(found) for result in report["results"] for found in result["findings"] if found["code"] == code}
 
     of_second, of_first = map(left_despite, case.tenants)

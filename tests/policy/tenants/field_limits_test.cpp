@@ -221,9 +221,10 @@ TEST(CheckLimits, NamesTheItemsOfAListThatAreNotAllowed) {
       check("path: metrics_generator.processors, allowed: [span-metrics]",
             "a: {metrics_generator: {processors: [span-metrics, host-info, service-graphs]}}");
   ASSERT_THAT(faults, testing::SizeIs(1));
-  EXPECT_EQ(faults[0].message,
-            "metrics_generator.processors contains host-info, service-graphs; supported values: "
-            "span-metrics");
+  EXPECT_EQ(
+      faults[0].message,
+      "metrics_generator.processors contains host-info, service-graphs; the policy allows only "
+      "span-metrics");
 }
 
 std::string codes_with_environment(const std::string& limit, const std::string& tenants) {

@@ -1,4 +1,4 @@
-#include "app/api_writes.hpp"
+#include "app/serve/api_writes.hpp"
 
 #include <cstddef>
 #include <string>
