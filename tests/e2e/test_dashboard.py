@@ -92,7 +92,7 @@ def test_the_table_counts_each_refusal_of_the_audit_once(observed):
 
 def test_the_query_of_the_install_page_counts_the_first_refusal_too(observed):
     query = re.search(r"(?s)```promql\n(.*?)```", sections("install.md")["What would be refused"])[1]
-    in_audit = query.replace("_total", '_total{outcome="would_deny"}')
+    in_audit = query.replace("_total", '_total{outcome="would_deny",code=~"overrides/.*"}')
     assert {float(series["value"][1]) for series in observed[0].query(in_audit)} == {observed[2]}
 
 

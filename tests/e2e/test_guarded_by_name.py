@@ -18,9 +18,10 @@ def test_the_chart_registers_what_the_program_prints_and_only_that_name_fails_cl
                 for one in yaml.safe_load_all(text) for hook in one["webhooks"] if ".by-name." in hook["name"]}
 
     namespace = cluster.create_namespace("by-hand")
+    namespaces = [namespace, "more"]  # For a single one, the program prints the shorter matchLabels.
     rules = {"preset": "recommended",
-             "tenants": [{"name": "by_hand", "namespaces": [namespace], "names": ["span-*"], "key": "caps.yml", "format": "overrides"}],
-             "configs": [{"name": "main", "namespaces": [namespace], "names": ["a.b", "c"], "keys": ["main.yml", "b.yml"]}]}
+             "tenants": [{"name": "by_hand", "namespaces": namespaces, "names": ["span-*"], "key": "caps.yml", "format": "overrides"}],
+             "configs": [{"name": "main", "namespaces": namespaces, "names": ["a.b", "c"], "keys": ["main.yml", "b.yml"]}]}
     release = Release(cluster, folder / "by-name", "--set", "mode=enforce,failurePolicy=Fail,policyCheck.enabled=false",
                       "--set-json", f"policy={json.dumps(rules)}")
     try:

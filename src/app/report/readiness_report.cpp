@@ -10,6 +10,7 @@
 #include "app/report/table.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
+#include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::app {
 namespace {
