@@ -5,6 +5,7 @@ apiVersion: tempo-admission.io/v1alpha1
 kind: Policy
 extends: default
 # These hold for an inherited retention too, so that of tempo.yaml must fit the lowest tier.
+# Where tempo.yaml cannot be seen, each tenant needs a retention of its own.
 retention:
 - {max: 72h, except: ["team-*", "vip-*"]}
 - {max: 30d, tenants: ["team-*", "vip-*"]}

@@ -45,13 +45,13 @@ tests:
       - --object-selector={"matchExpressions":[{"key":"unguarded","operator":"DoesNotExist"}]}
       - --tempo-version=2.10
       - --webhook-mode=enforce
-- it: keeps a version of its own, and words its hints for audit while the webhook is off
+- it: keeps a version of its own, and is told that the webhook is off
   set: {scan.enabled: true, mode: "off", extraArgs: [--tempo-version=2.10], scan.extraArgs: [--tempo-version=3.0]}
   documentSelector: {path: kind, value: Deployment}
   asserts:
   - contains: {path: "spec.template.spec.containers[0].args", content: --tempo-version=3.0}
   - notContains: {path: "spec.template.spec.containers[0].args", content: --tempo-version=2.10}
-  - contains: {path: "spec.template.spec.containers[0].args", content: --webhook-mode=audit}
+  - contains: {path: "spec.template.spec.containers[0].args", content: --webhook-mode=off}
 - it: gets the version from the webhook's environment, and nothing else of it
   set:
     scan.enabled: true

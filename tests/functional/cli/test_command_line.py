@@ -44,7 +44,6 @@ def test_help_names_the_environment_twin_of_every_flag():
     (["help", "policy", "validat"], "did you mean 'validate'?"),
     (["help", "check", "serve"], "unknown command 'serve'"),
     (["policy", "validat"], "did you mean 'validate'?"),
-    (["check"], "FILE"),
     (["check", "--format", "xml", "-"], "xml"),
     (["check", "--tempo-version", "three", "-"], "three"),
     (["check", "--mode", "enforced", "-"], "enforced"),

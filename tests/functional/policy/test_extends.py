@@ -26,7 +26,7 @@ def rule(document, name):
 
 
 def modes(file, *flags):
-    return dict(re.findall(r"(?m)^  \w+/(\S+): (\w+)$", run("policy", "validate", *flags, file).stdout.decode()))
+    return dict(re.findall(r"(?m)^  \w+/(\S+): (\w+) ", run("policy", "validate", *flags, file).stdout.decode()))
 
 
 def answer(file, obj, phase="validate"):
@@ -108,7 +108,7 @@ def test_the_mode_of_the_file_caps_inherited_modes(policy, written, tenants, con
     (EXTENDS + "services: [{name: gateway, mode: off, prts: []}]\n", "4:39: unknown key 'prts'"),
     (EXTENDS + "services: [{name: config, selector: {}, annotations: {}}]\n", "3:10: duplicate rule name 'config'"),
     (EXTENDS + "tempo: {expandEnv: true, expandEnv: false}\n", "4:26: duplicate key 'expandEnv'"),
-    (EXTENDS + "tenants:\n", "4:1: key 'tenants' has no value"),
+    (EXTENDS + "mode:\n", "4:1: key 'mode' has no value"),
     (EXTENDS + "exempt: [a]\n", "4:10: must be a mapping"),
     (EXTENDS + "recognize: {charts: [tempo-1.2.3]}\n", "4:22: must be the name of a chart without a version")])
 def test_an_error_points_at_the_users_line(policy, written, expected):
@@ -145,7 +145,9 @@ def test_the_printed_policy_loads_and_decides_the_same(file, tmp_path):
     printed.write_bytes(run("policy", "validate", "--print", *values, file).stdout)
     assert b"\nextends" not in printed.read_bytes() and b"from-a-secret" not in printed.read_bytes()
     assert modes(printed, *values) == modes(file, *values) != {}
-    objects = "\n---\n".join(map(json.dumps, [service(), service(component="gateway"), overrides(TYPO), overrides(GOOD_TENANT)]))
+    gateway = service(component="gateway")
+    gateway["spec"] = gateway["spec"] | {"type": "LoadBalancer"}
+    objects = "\n---\n".join(map(json.dumps, [service(), gateway, overrides(TYPO), overrides(GOOD_TENANT)]))
     first, second = (json.loads(run("check", "--format=json", "--policy", one, *values, "-", stdin=objects).stdout)["results"]
                      for one in (file, printed))
     assert first == second != []
