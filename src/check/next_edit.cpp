@@ -2,11 +2,14 @@
 #include <algorithm>
 #include <string>
 #include <utility>
+#include <vector>
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/label_selector.hpp"
+#include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/assumptions.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
