@@ -81,7 +81,10 @@ TEST(CommandLine, LeavesTheServersDefaultsAlone) {
 
 TEST(CommandLine, NeedsNoFileToExplainAFinding) {
   EXPECT_EQ(parsed<CheckCommand>({"check", "--explain", "yaml/syntax"}).explain, "yaml/syntax");
-  EXPECT_EQ(parse({"check"}).error().exit_code, 2);
+}
+
+TEST(CommandLine, ChecksTheCurrentDirectoryWithoutAFile) {
+  EXPECT_EQ(std::get<CheckCommand>(parse({"check"}).value()).files, std::vector<std::string>{"."});
 }
 
 TEST(CommandLine, ListsEachCommandInTheHelp) {
@@ -131,8 +134,7 @@ INSTANTIATE_TEST_SUITE_P(
                     std::vector<const char*>{"serve", "--max-body-bytes", "1e3"},
                     std::vector<const char*>{"serve", "--workers", "-1"},
                     std::vector<const char*>{"serve", "--max-headers", "many"},
-                    std::vector<const char*>{"check"}, std::vector<const char*>{"review", "-"},
-                    std::vector<const char*>{"policy"},
+                    std::vector<const char*>{"review", "-"}, std::vector<const char*>{"policy"},
                     std::vector<const char*>{"check", "--no-such-flag", "-"}));
 
 }  // namespace

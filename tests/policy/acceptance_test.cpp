@@ -121,16 +121,19 @@ services:
 }
 
 TEST(MixedModes, Case121AWarningBesideADenialIsTold) {
-  const auto rule = [](const std::string& name, const std::string& mode) {
+  const auto rule = [](const std::string& name, const std::string& mode, const std::string& max) {
     return "- {name: " + name + ", mode: " + mode +
-           ", selector: {}, key: overrides.yaml, format: overrides}\n";
+           ", selector: {}, key: overrides.yaml, format: overrides, "
+           "limits: [{path: ingestion.rate_limit_bytes, max: " +
+           max + "}]}\n";
   };
-  const auto policy =
-      policy_of(policy_text("tenants:\n" + rule("strict", "enforce") + rule("told", "warn")));
-  const auto decision = validate(policy, create(bad_map()));
+  const auto policy = policy_of(
+      policy_text("tenants:\n" + rule("strict", "enforce", "2") + rule("told", "warn", "1")));
+  const auto decision = validate(
+      policy, create(overrides_map("overrides: {a: {ingestion: {rate_limit_bytes: 5}}}\n")));
   EXPECT_FALSE(decision.allowed);
-  EXPECT_THAT(decision.warnings, Each(HasSubstr("[warn] ")));
-  EXPECT_THAT(decision.warnings, Not(IsEmpty()));
+  EXPECT_THAT(decision.warnings, testing::Contains(testing::AllOf(
+                                     HasSubstr("[warn] "), HasSubstr("tenants/above-maximum"))));
 }
 
 TEST(Denial, NeverCarriesAPatch) {

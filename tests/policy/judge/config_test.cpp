@@ -118,12 +118,12 @@ TEST(ConfigLimits, JudgeWhatTempoHolds) {
   EXPECT_THAT(broken(validate(enforced(limits), create(config(within_limits)))), IsEmpty());
   EXPECT_THAT(
       broken(validate(enforced(limits), create(config("internal_server: {enable: true}\n")))),
-      ElementsAre("storage.trace.backend: storage.trace.backend is not set; supported "
-                  "values: s3, gcs",
-                  "multitenancy_enabled: multitenancy_enabled is false (the default); supported "
-                  "values: true",
-                  "usage_report.reporting_enabled: usage_report.reporting_enabled must be set",
-                  "internal_server.enable: internal_server.enable must not be set"));
+      ElementsAre(
+          "storage.trace.backend: storage.trace.backend is not set; the policy allows only s3, gcs",
+          "multitenancy_enabled: multitenancy_enabled is false (the default); the policy allows "
+          "only true",
+          "usage_report.reporting_enabled: usage_report.reporting_enabled must be set",
+          "internal_server.enable: internal_server.enable must not be set"));
 }
 
 TEST(ConfigLimits, CoverTheFlatFormOfOverrides) {

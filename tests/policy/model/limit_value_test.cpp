@@ -28,9 +28,9 @@ TEST(LimitValue, IsRefusedWhereTempoWouldNotTakeIt) {
 }
 
 TEST(LimitValue, SaysWhyTempoRefusesIt) {
-  EXPECT_EQ(read_limit_value("ingestion.rate_limit_bytes", "5MB").error().message,
+  EXPECT_EQ(read_limit_value("ingestion.rate_limit_bytes", "fast").error().message,
             "not a valid value of ingestion.rate_limit_bytes: 'rate_limit_bytes' must be a whole "
-            "number, not the string '5MB'");
+            "number, not a string");
 }
 
 tempo::FieldValue value(decltype(tempo::FieldValue::value) of) {

@@ -92,8 +92,10 @@ TEST(TextEffort, CannotBeTakenFromARuleThatEnforces) {
 }
 
 TEST(TextEffort, OrderOfJudgingLeavesTheFindingsInPolicyOrder) {
-  const auto decision = validate(policy_of(after_others("audit", "")),
-                                 create(overrides_map("overrides: {a: {x: 1}}\n")));
+  const std::string cap = ", limits: [{path: ingestion.rate_limit_bytes, max: ";
+  const auto decision =
+      validate(policy_of(after_others("audit" + cap + "1}]", cap + "2}]")),
+               create(overrides_map("overrides: {a: {ingestion: {rate_limit_bytes: 5}}}\n")));
   ASSERT_GE(decision.findings.size(), 2U);
   EXPECT_EQ(decision.findings.front().rule, "x");
   EXPECT_EQ(decision.findings.back().rule, "a");
