@@ -59,7 +59,7 @@ def test_webhooks_are_asked_for_only_if_the_presets_do_not_send_enough(tmp_path,
     assert checked.returncode == 0, checked.stdout
     said = re.findall(r"(?m)^  (\w+) in (\w+): (.*)$", notes(*values(CHANGES[name]), "--set", "mode=enforce"))
     assert ({f"{section}/{rule}: {mode}" for section, mode, rules in said for rule in rules.split(", ")}
-            == set(re.findall(r"(?m)^  (\w+/.*)$", checked.stdout)))
+            == set(re.findall(r"(?m)^  (\w+/\S+: \w+) ", checked.stdout)))
 
 
 @pytest.mark.parametrize("recognize", [{"charts": ["traces", "tempo"]}, {"charts": []}, {"charts": [], "unlabelled": False}], ids=str)

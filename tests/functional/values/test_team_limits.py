@@ -218,4 +218,4 @@ def test_a_release_of_tempo_tenants_is_no_tempo(tmp_path, way):
     write(tmp_path, way("tempo-tenants", "tenantsByName: {shop: {}}\n"))
     assert check_json(tmp_path)[1]["installations"] == []
     text = run("check", tmp_path).stdout.decode()
-    assert "declared/missing-expiration" in text and "no Tempo installation found" in text
+    assert "declared/missing-expiration" in text and "Tempo installation" not in text
