@@ -1,8 +1,8 @@
 #include "policy/load/rule_readers.hpp"
 
-#include <functional>
 #include "policy/load/glob_sets.hpp"
 #include "policy/load/name_globs.hpp"
+#include "policy/model/dated_limits.hpp"
 #include "policy/model/limit_value.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -148,22 +148,21 @@ RetentionLimit read_retention_limit(const Location& location, const InheritedMod
   return one;
 }
 
-// `limit_in` returns the Limit of an entry.
-void warn_of_lone_exceptions(const std::vector<Location>& items, const auto& entries,
-                             const auto& limit_in) {
+void warn_of_lone_exceptions(const std::vector<Location>& items, const auto& entries) {
   for (std::size_t i = 0; i < items.size(); ++i) {
     const Limit& exception = limit_in(entries[i]);
-    const auto is_replaced = [&](const Limit& general) {
+    const auto is_replaced = [&](const auto& entry) {
+      const Limit& general = limit_in(entry);
       const bool has_same_bound = (general.max && exception.max) || (general.min && exception.min);
       const bool leaves_them_out =
           !general.except.empty() && includes(general.except, exception.tenants);
-      return !general.until && general.path == exception.path && has_same_bound &&
-             !leaves_them_out && may_overlap(general.tenants, exception.tenants);
+      return may_replace(entries[i], entry) && has_same_bound && !leaves_them_out &&
+             may_overlap(general.tenants, exception.tenants);
     };
-    if (exception.until && std::ranges::none_of(entries, is_replaced, limit_in))
-      items[i].warning(code::policy_no_effect,
-                       "after its last day, nothing in this list limits these tenants",
-                       "add the general limit beside it, without an except for them");
+    if (exception.until && std::ranges::none_of(entries, is_replaced))
+      items[i].warning(code::policy_no_effect, "this exception replaces no limit in this list",
+                       "add the general limit beside it, in the same mode and without an except "
+                       "for these tenants");
   }
 }
 
@@ -192,7 +191,7 @@ std::vector<Limit> read_limits(const Location& location, const LimitedFields& fi
   const auto items = read_list(location);
   limits.reserve(items.size());
   for (const auto& item : items) limits.push_back(read_limit(item, fields));
-  warn_of_lone_exceptions(items, limits, std::identity());
+  warn_of_lone_exceptions(items, limits);
   return limits;
 }
 
@@ -202,7 +201,7 @@ std::vector<RetentionLimit> read_retention(const Location& location,
   const auto items = read_list(location);
   limits.reserve(items.size());
   for (const auto& item : items) limits.push_back(read_retention_limit(item, inherited));
-  warn_of_lone_exceptions(items, limits, std::mem_fn(&RetentionLimit::limit));
+  warn_of_lone_exceptions(items, limits);
   return limits;
 }
 

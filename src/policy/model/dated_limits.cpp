@@ -2,11 +2,8 @@
 
 #include <algorithm>
 #include <chrono>
-#include <functional>
 #include <iterator>
-#include <map>
 #include <optional>
-#include <string>
 #include <utility>
 #include <vector>
 
@@ -32,41 +29,51 @@ Limit split_off(Bound bound, Limit& general, const Globs& excepted) {
   return part;
 }
 
-// `limit_in` returns the Limit of an entry.
 template <class Entry>
-void apply_exceptions(Bound bound, std::vector<Entry>& entries, const auto& limit_in) {
-  std::map<std::string, Globs> excepted;  // by path
-  for (Entry& entry : entries)
-    if (const Limit& limit = limit_in(entry); limit.until && limit.*bound)
-      std::ranges::copy(limit.tenants, std::back_inserter(excepted[limit.path]));
+void apply_exceptions(Bound bound, std::vector<Entry>& entries) {
+  std::vector<const Entry*> exceptions;
+  for (const Entry& entry : entries)
+    if (limit_in(entry).until && limit_in(entry).*bound) exceptions.push_back(&entry);
   std::vector<Entry> parts;
-  for (Entry& entry : entries) {
-    Limit& general = limit_in(entry);
-    if (general.until || !(general.*bound) || !excepted.contains(general.path)) continue;
-    limit_in(parts.emplace_back(entry)) = split_off(bound, general, excepted[general.path]);
+  for (Entry& general : entries) {
+    if (!(limit_in(general).*bound)) continue;
+    Globs excepted;
+    for (const Entry* exception : exceptions)
+      if (may_replace(*exception, general))
+        std::ranges::copy(limit_in(*exception).tenants, std::back_inserter(excepted));
+    if (!excepted.empty())
+      limit_in(parts.emplace_back(general)) = split_off(bound, limit_in(general), excepted);
   }
   entries.insert(entries.end(), parts.begin(), parts.end());
 }
 
 template <class Entry>
 std::vector<Entry> entries_at(std::optional<std::chrono::sys_seconds> now,
-                              std::vector<Entry> entries, const auto& limit_in) {
-  std::erase_if(entries, [&](Entry& entry) { return is_past(limit_in(entry).until, now); });
-  for (const Bound bound : {&Limit::min, &Limit::max}) apply_exceptions(bound, entries, limit_in);
-  std::erase_if(entries, [&](Entry& entry) { return !limit_in(entry).demands_something(); });
+                              std::vector<Entry> entries) {
+  std::erase_if(entries, [&](const Entry& entry) { return is_past(limit_in(entry).until, now); });
+  for (const Bound bound : {&Limit::min, &Limit::max}) apply_exceptions(bound, entries);
+  std::erase_if(entries, [](const Entry& entry) { return !limit_in(entry).demands_something(); });
   return entries;
 }
 
 }  // namespace
 
+bool may_replace(const Limit& exception, const Limit& general) {
+  return !general.until && general.path == exception.path;
+}
+
+bool may_replace(const RetentionLimit& exception, const RetentionLimit& general) {
+  return exception.mode >= general.mode && may_replace(exception.limit, general.limit);
+}
+
 std::vector<Limit> limits_at(std::optional<std::chrono::sys_seconds> now,
                              std::vector<Limit> limits) {
-  return entries_at(now, std::move(limits), std::identity());
+  return entries_at(now, std::move(limits));
 }
 
 std::vector<RetentionLimit> limits_at(std::optional<std::chrono::sys_seconds> now,
                                       std::vector<RetentionLimit> limits) {
-  return entries_at(now, std::move(limits), std::mem_fn(&RetentionLimit::limit));
+  return entries_at(now, std::move(limits));
 }
 
 }  // namespace tempo_admission::policy

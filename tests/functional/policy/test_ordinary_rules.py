@@ -68,6 +68,15 @@ def test_a_dated_cap_replaces_only_the_general_cap_of_its_tenant(answer, now, te
     assert [answer(rules, one, now=now)["allowed"] for rules in (rates, retentions)] == [is_allowed] * 2
 
 
+@pytest.mark.parametrize("mode", ["off", "audit", "warn"])
+def test_an_exception_in_a_weaker_mode_lifts_no_enforced_cap(policy, mode):
+    caps = [{"max": "30d", "tenants": ["s*"]}, {"max": "90d", "tenants": ["shop"], "until": "2099-01-01", "mode": mode}]
+    file = policy(yaml.safe_dump({"extends": "default", "mode": "enforce", "retention": caps}))
+    done = run("review", "--phase=validate", "--policy", file, stdin=review(sending("shop", 10**7, days=400)))
+    assert not json.loads(done.stdout)["response"]["allowed"]
+    assert b"replaces no limit" in run("policy", "validate", file).stdout
+
+
 @pytest.mark.parametrize(("size", "number"), [("50MB", 50 * 10**6), ("5MiB", 5 * 2**20), ("4.1 MB/s", 4_100_000), ("1Gi", 2**30)])
 def test_a_size_is_exact(answer, size, number):
     assert [answer(limited({"path": RATE, "max": size}), sending("shop", number + more))["allowed"] for more in (0, 1)] == [True, False]
