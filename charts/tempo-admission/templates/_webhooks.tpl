@@ -117,7 +117,7 @@ them into files/webhooks.yaml, with stand-ins for the Service's name and namespa
 {{- if and $listed (not (regexMatch "[*?]" (join "" $listed))) }}
 {{- $_ := set (set $namespaces "operator" "In") "values" (uniq $listed | sortAlpha) }}
 {{- end }}
-{{- $_ := set $webhook "name" (regexReplaceAll "[._]" .rule.name "-" | printf "%s.by-name.tempo-admission.io") }}
+{{- $_ := set $webhook "name" (printf "%s.by-name.tempo-admission.io" .rule.name) }}
 {{- set $webhook "objectSelector" dict | toYaml }}
 {{- end }}
 

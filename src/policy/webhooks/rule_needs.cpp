@@ -93,9 +93,7 @@ RuleNeeds by_chart(const RuleNeeds& labelled, const ObjectFilter& filter) {
 // Widening the common webhook instead would also send the overrides of Loki and Mimir, and fail
 // closed for them.
 RuleNeeds by_name(RuleNeeds needs, const Rule& rule) {
-  needs.webhook_name = rule.name;
-  std::ranges::replace_if(needs.webhook_name, [](char c) { return c == '_' || c == '.'; }, '-');
-  needs.webhook_name += ".by-name.tempo-admission.io";
+  needs.webhook_name = rule.name + ".by-name.tempo-admission.io";
   needs.conditions = {name_condition(rule.filter.names)};
   return needs;
 }

@@ -95,6 +95,11 @@ def test_a_config_map_is_guarded_by_its_name_and_key(answer, name, text, is_allo
     assert answer({"extends": "default", "tenants": [BY_HAND]}, one)["allowed"] == is_allowed
 
 
+@pytest.mark.parametrize(("name", "status"), [("a-b", 0), ("a_b", 1), ("a.-b", 1)])
+def test_a_rule_without_a_selector_has_the_name_of_a_webhook(policy, name, status):
+    assert run("policy", "validate", policy(yaml.safe_dump({"tenants": [BY_HAND | {"name": name}]}))).returncode == status
+
+
 def test_an_error_is_reported_once_by_the_strictest_rule(answer):
     rule = {"selector": {}, "key": "overrides.yaml", "format": "overrides"}
     rules = [rule | {"name": "first", "mode": "warn"}, rule | {"name": "second"}, rule | {"name": "third"}]
