@@ -93,7 +93,7 @@ def test_a_bad_policy_installs_nothing_and_helm_prints_the_cause(cluster, releas
 
 def test_a_bad_policy_fails_the_upgrade_and_the_pods_keep_the_old_one(release):
     release.passes(*TO_ENFORCE, *GOOD, checks=1)
-    for bad, cause in ((BAD, CAUSE), (policy(tenants=tenants(min=60_000_000)), "min"), (policy(tenants=tenants(max="50MB")), "50MB"),
+    for bad, cause in ((BAD, CAUSE), (policy(tenants=tenants(min=60_000_000)), "min"), (policy(tenants=tenants(max="50Mb")), "50Mb"),
                        (policy(severity={"overrides/no-rate-limt": "error"}), "overrides/no-rate-limit"),
                        (policy(tenants=[], inline=HEAD + "tenants: [{name: overrides, limits: [5]}]\n"), "policy.yaml:4:")):
         assert cause in release.fails(*bad)
