@@ -2,13 +2,12 @@
 
 #include <algorithm>
 
-#include <map>
-#include <tuple>
 #include <vector>
 #include "policy/answer/answer.hpp"
 #include "policy/judge/held_files.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/model/model.hpp"
+#include "tempo_admission/policy/finding_identity.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/tempo/secret.hpp"
@@ -36,23 +35,6 @@ void redact(Finding& finding) {
   for (auto* text : {&finding.what.message, &finding.what.path, &finding.what.hint,
                      &finding.missing, &finding.confirmation})
     tempo::redact(*text);
-}
-
-// Each rule that selects a file finds Tempo's errors in it. The strictest of them reports each.
-void drop_repeats_of_other_rules(std::vector<Finding>& findings) {
-  const auto identity = [](const Finding& one) {
-    return std::tie(one.what.position, one.what.path, one.what.code, one.what.message,
-                    one.what.severity, one.key);
-  };
-  std::map<decltype(identity(findings.front())), const Finding*> strictest;
-  for (const Finding& finding : findings) {
-    const Finding*& best = strictest[identity(finding)];
-    if (best == nullptr || finding.mode > best->mode) best = &finding;
-  }
-  std::vector<Finding> kept;
-  for (const Finding& finding : findings)
-    if (strictest[identity(finding)]->rule == finding.rule) kept.push_back(finding);
-  findings = std::move(kept);
 }
 
 void conclude(const Policy& policy, Decision& decision) {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <initializer_list>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,6 +25,13 @@ template <class Words>
     is_first = false;
   }
   return text;
+}
+
+// "a, b and 3 more".
+[[nodiscard]] std::string first_few(const auto& words, std::size_t shown) {
+  if (words.size() <= shown) return joined(words);
+  return joined(std::span(words).first(shown)) + " and " + std::to_string(words.size() - shown) +
+         " more";
 }
 
 // For a message. It is not named `quoted`, because argument-dependent lookup would find

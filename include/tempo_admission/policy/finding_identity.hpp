@@ -3,17 +3,26 @@
 
 #include <string>
 #include <tuple>
+#include <vector>
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/policy/decision.hpp"
 
 namespace tempo_admission::policy {
 
-// Equal if a second pass over the same text has repeated the finding. Borrows from the finding. The
-// position is first because it is the quickest to compare.
-[[nodiscard]] inline auto identity_in_text(const Finding& finding) {
+// Equal if two rules have found the same. Borrows from the finding. The position is first because
+// it is the quickest to compare.
+[[nodiscard]] inline auto identity_across_rules(const Finding& finding) {
   const Diagnostic& what = finding.what;
-  return std::tie(what.position, what.path, what.code, what.message, finding.key, finding.rule);
+  return std::tie(what.position, what.path, what.code, what.message, finding.key);
 }
+
+// Equal if a second pass of one rule over the same text has repeated the finding.
+[[nodiscard]] inline auto identity_in_text(const Finding& finding) {
+  return std::tuple_cat(identity_across_rules(finding), std::tie(finding.rule));
+}
+
+// Each rule that selects a file finds Tempo's errors in it. Only the strictest keeps each.
+void drop_repeats_of_other_rules(std::vector<Finding>& findings);
 
 // Equal if the same value of the same field has the same problem in two states of a file. It leaves
 // out the wording, the position and the indexes of lists, which change with unrelated edits.

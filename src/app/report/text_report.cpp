@@ -79,10 +79,7 @@ std::string origin(const CheckResult& result, const ReportedFinding& reported, R
 void put_concerned(TerminalText& text, std::span<const std::string> installations) {
   constexpr std::size_t shown = 5;
   if (installations.empty()) return;
-  text.put("       = for " + joined(installations.first(std::min(shown, installations.size()))),
-           Style::dim);
-  if (installations.size() > shown)
-    text.put(" and " + std::to_string(installations.size() - shown) + " more", Style::dim);
+  text.put("       = for " + first_few(installations, shown), Style::dim);
   text.end_line();
 }
 

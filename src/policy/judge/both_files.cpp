@@ -4,7 +4,6 @@
 #include <array>
 #include <bit>
 #include <cstdint>
-#include <span>
 #include <string>
 #include <utility>
 
@@ -150,12 +149,6 @@ void check_forwarders(const BothFiles& files, const tempo::Tenant& tenant, Diagn
   }
 }
 
-// "metrics_generator.processors, compaction.block_retention and 2 more".
-std::string listed(std::span<const std::string_view> paths, std::size_t most) {
-  if (paths.size() <= most) return joined(paths);
-  return joined(paths.first(most)) + " and " + std::to_string(paths.size() - most) + " more";
-}
-
 // The scoped paths of what the defaults set and a tenant can lose. A missing rate has a finding of
 // its own, so it counts only where the defaults are to be copied.
 std::vector<std::string_view> set_by_defaults(const ReadConfig& config) {
@@ -223,11 +216,11 @@ void check_defaults(const BothFiles& files, const std::vector<std::string_view>&
     if (!sets(tenant, path)) lost.push_back(path);
   if (lost.empty()) return;
   found.push_back(warning_of(code::configmap_defaults_lost,
-                             "the defaults in tempo.yaml have " + listed(lost, files.max_named) +
+                             "the defaults in tempo.yaml have " + first_few(lost, files.max_named) +
                                  "; this tenant gets none: tenants do not inherit defaults",
                              &tenant,
                              "repeat them in the tenant, or run check --fix --keep-defaults"));
-  found.back().offending_value = listed(lost, files.max_named);
+  found.back().offending_value = first_few(lost, files.max_named);
   for (const auto& [path, written] : files.config.contents.defaults) {
     const auto& [flat_name, text] = written;
     const auto [section, at] = key_around(tenant, path);

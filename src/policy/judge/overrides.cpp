@@ -139,13 +139,12 @@ class OverridesJudge {
   // Under a rule that protects something, every new file pays for being compared, even the first
   // one: what is accepted can be compared once it is the stored file, however it is padded.
   [[nodiscard]] bool can_afford_checks(const std::vector<TenantName>& names,
+                                       const std::vector<Limit>& limits,
                                        const tempo::OverridesJudgement& judgement) {
     const auto& rule = config_map_.rule;
     Effort& effort = after_.effort();
     return effort.spend(steps_for_names(rule, names), "checking the names of tenants") &&
-           effort.spend(
-               steps_for_limits(limits_at(config_map_.review.now, rule.limits), judgement.tenants),
-               "checking the limits") &&
+           effort.spend(steps_for_limits(limits, judgement.tenants), "checking the limits") &&
            (!protects_tenants(rule) ||
             effort.spend(steps_to_compare(judgement, rule.changes), comparing));
   }
@@ -180,13 +179,13 @@ class OverridesJudge {
       findings_.note_old_if(was_there && ratchet.is_old(what, nullptr), text.key, what);
     }
     const auto names = names_of(judgement.tenants);
-    if (!can_afford_checks(names, judgement))
+    const std::vector<Limit> limits = limits_at(config_map_.review.now, config_map_.rule.limits);
+    if (!can_afford_checks(names, limits, judgement))
       return note(yaml::too_costly(after_.effort(), {}), nullptr);
     check_names(config_map_.rule, names, [&](const Diagnostic& what) {
       note(what, judgement.tenant_of(what.tenant));
       return is_to_go_on(text.key);
     });
-    const std::vector<Limit> limits = limits_at(config_map_.review.now, config_map_.rule.limits);
     const tempo::Tenant* judged = nullptr;
     const LimitReport report = [&](const Diagnostic& what) {
       note(what, judged);

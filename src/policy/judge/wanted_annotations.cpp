@@ -59,21 +59,18 @@ WantedAnnotations::WantedAnnotations(const Review& review, const kube::Object& s
   }
   claims_.reserve(most);
   // A rule that insists on a value comes first, so that no other can lift its demand.
-  claim_own_annotations(true);
-  claim_own_annotations(false);
+  for (std::size_t hit = 0; hit < hits_.size(); ++hit)
+    if (hits_[hit]->is_exact) claim_own_annotations(hit);
+  for (std::size_t hit = 0; hit < hits_.size(); ++hit)
+    if (!hits_[hit]->is_exact) claim_own_annotations(hit);
   for (std::size_t hit = 0; hit < hits_.size(); ++hit)
     for (const auto& annotation : model.common_annotations) claim({&annotation, hits_[hit], hit});
 }
 
-void WantedAnnotations::claim_own_annotations(bool of_exact_rules) {
-  for (std::size_t hit = 0; hit < hits_.size(); ++hit) {
-    const ServiceRule* rule = hits_[hit];
-    if (rule->is_exact != of_exact_rules ||
-        has_any(rule->skip_when_annotation, service_.annotations()))
-      continue;
-    for (const auto& annotation : rule->annotations)
-      claim({&annotation, rule, hit, rule->is_exact});
-  }
+void WantedAnnotations::claim_own_annotations(std::size_t hit) {
+  const ServiceRule* rule = hits_[hit];
+  if (has_any(rule->skip_when_annotation, service_.annotations())) return;
+  for (const auto& annotation : rule->annotations) claim({&annotation, rule, hit, rule->is_exact});
 }
 
 // A rule in audit or warn must not change what enforced rules do: an annotation that it claims

@@ -45,7 +45,7 @@ class WantedAnnotations {
   [[nodiscard]] const std::vector<kube::ServicePort>& ports();
 
  private:
-  void claim_own_annotations(bool of_exact_rules);
+  void claim_own_annotations(std::size_t hit);
   void claim(const Claim& wanted);
 
   const kube::AdmissionRequest& request_;

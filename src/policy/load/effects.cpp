@@ -4,7 +4,6 @@
 #include <cstddef>
 #include <functional>
 #include <map>
-#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -32,11 +31,7 @@ using Verbs = std::array<std::string_view, mode_count>;
 constexpr Verbs refusing{"ignores", "records", "warns of", "refuses"};
 constexpr Verbs adding{"does not add", "records a lack of", "warns of a lack of", "adds"};
 
-std::string first_few(std::span<const std::string> names) {
-  constexpr std::size_t shown = 3;
-  if (names.size() <= shown) return joined(names);
-  return joined(names.first(shown)) + " and " + std::to_string(names.size() - shown) + " more";
-}
+constexpr std::size_t shown_names = 3;
 
 // "ingestion.rate_limit_bytes above 50MB, for shop, until 2027-01-15"
 std::string breach_of(const Limit& limit) {
@@ -48,8 +43,8 @@ std::string breach_of(const Limit& limit) {
   if (limit.required || limit.forbidden)
     ways.emplace_back(limit.required ? "if it is missing" : "if it is set");
   std::string text = limit.path + ' ' + joined(ways, " or ");
-  if (!limit.tenants.empty()) text += ", for " + first_few(limit.tenants);
-  if (!limit.except.empty()) text += ", except for " + first_few(limit.except);
+  if (!limit.tenants.empty()) text += ", for " + first_few(limit.tenants, shown_names);
+  if (!limit.except.empty()) text += ", except for " + first_few(limit.except, shown_names);
   return limit.until ? text + ", until " + text_of_day(*limit.until) : text;
 }
 
@@ -96,8 +91,8 @@ class EffectList {
     const std::string name = std::string(section) + '/' + rule.name;
     const Globs& namespaces = rule.filter.namespaces;
     add(name, rule.mode, namespaces, refusing,
-        "a bad " + first_few(rule.keys) +
-            (rule.filter.names.empty() ? "" : " in " + first_few(rule.filter.names)));
+        "a bad " + first_few(rule.keys, shown_names) +
+            (rule.filter.names.empty() ? "" : " in " + first_few(rule.filter.names, shown_names)));
     for (const Limit& limit : rule.limits) add_limit(name, rule.mode, namespaces, limit);
     if (protects_tenants(rule))
       add(name, rule.mode, namespaces, refusing, "a change or a deletion that it does not allow");
@@ -131,15 +126,15 @@ class EffectList {
            const std::string& what) {
     NamespacesByMode places;
     for (const std::string& glob : namespaces.empty() ? Globs{"*"} : namespaces)
-      sort_by_mode(glob, mode, places);
+      split_by_mode(glob, mode, places);
     if (places.size() == 1) places.begin()->second = namespaces.empty() ? Globs{"all"} : namespaces;
     for (const auto& [local, names] : places)
-      effects_.push_back({name, local, first_few(names),
+      effects_.push_back({name, local, first_few(names, shown_names),
                           std::string(verbs.at(static_cast<std::size_t>(local))) + ' ' + what});
   }
 
   // Splits the namespaces of one glob by the entries of namespaceModes that match them first.
-  void sort_by_mode(const std::string& glob, Mode mode, NamespacesByMode& places) const {
+  void split_by_mode(const std::string& glob, Mode mode, NamespacesByMode& places) const {
     const Globs own{glob};
     if (!model_.exempt.namespaces.empty() && includes(model_.exempt.namespaces, own))
       mode = Mode::off;
