@@ -9,6 +9,7 @@ import (
 	"log"
 	"os"
 
+	"github.com/fluxcd/cli-utils/pkg/kstatus/polling"
 	"github.com/fluxcd/pkg/ssa"
 	"github.com/fluxcd/pkg/ssa/normalize"
 	"github.com/fluxcd/pkg/ssa/utils"
@@ -46,7 +47,7 @@ func apply(kubeconfig string, options ssa.ApplyOptions) (map[string]string, erro
 		return nil, err
 	}
 	owner := ssa.Owner{Field: "kustomize-controller", Group: "kustomize.toolkit.fluxcd.io"}
-	manager := ssa.NewResourceManager(cluster, nil, owner)
+	manager := ssa.NewResourceManager(cluster, polling.NewStatusPoller(cluster, cluster.RESTMapper(), polling.Options{}), owner)
 	manager.SetOwnerLabels(objects, "tempo", "flux-system")
 	changes, err := manager.ApplyAllStaged(context.Background(), objects, options)
 	if err != nil {
