@@ -20,6 +20,8 @@ limits:
   tempoVersion: ""
   # -- The ConfigMap with the `tempo.yaml` that reads the limits. The webhook looks up there which retention a team falls back to
   tempoConfigMap: tempo-config
+  # -- More annotations for the ConfigMap with the limits, such as the `removalAnnotation` that the webhook's policy asks for when a team leaves
+  annotations: {}
 
 # -- `gateway` for the nginx gateway of open-source Tempo, or `admin-api` for Grafana Enterprise Traces
 backend: gateway

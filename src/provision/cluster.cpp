@@ -2,6 +2,7 @@
 
 #include <array>
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -25,6 +26,7 @@ namespace {
 constexpr const char* api_server = "the Kubernetes API server";
 constexpr const char* backend_label = "tempo-admission.io/backend";
 constexpr const char* valueless_annotation = "tempo-admission.io/valueless-keys";
+constexpr const char* limits_annotation = "tempo-admission.io/limits";
 constexpr std::size_t max_label_value = 63;
 
 struct SecretField {
@@ -146,7 +148,30 @@ Result<StoredConfigMap, Problem> Cluster::config_map_in(Json object) const {
   if (!annotations.is_object()) annotations = Json::object();
   annotations[std::string(tempo::backend_annotation)] = member(labels_, backend_label);
   return StoredConfigMap{std::move(version), body_of(object),
-                         valueless_keys_in(text_in(annotations, valueless_annotation))};
+                         valueless_keys_in(text_in(annotations, valueless_annotation)),
+                         text_in(annotations, limits_annotation)};
+}
+
+std::optional<Problem> Cluster::check_limits(const std::string& limits) const {
+  if (limits.empty()) return std::nullopt;
+  const std::string name = limits.substr(0, limits.find('@'));
+  const Resource subject{"ConfigMap", settings_.namespace_name + '/' + name};
+  const auto answer = send_({.target = path_of(settings_.namespace_name, "configmaps", name)});
+  if (!answer) return unanswered(subject, api_server, answer.error());
+  if (answer->is_success()) {
+    const Json object = json_in(*answer);
+    const auto stored =
+        text_in(member(member(object, "metadata"), "annotations"), limits_annotation);
+    if (stored.empty() || stored == limits) return std::nullopt;
+  } else if (answer->status != 404) {
+    return cluster_refusal(subject, answer->status, "get");
+  }
+  // Helm may be between its two writes.
+  return Problem{subject,
+                 "it lacks the limits of the declaration, so an upgrade was only partly stored",
+                 "correct what was refused, and upgrade again; until then only status: inactive "
+                 "and expiry take effect",
+                 Retry::briefly};
 }
 
 Result<Secret, Problem> Cluster::read(Secret secret) const {

@@ -2,6 +2,7 @@
 // name, so that a role can list what it allows.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "provision/admin_objects.hpp"
@@ -17,6 +18,7 @@ struct StoredConfigMap {
   std::string version;
   std::string json;  // annotated with the backend of this run, for which it is judged
   ValuelessKeys valueless;
+  std::string limits;  // "NAME@DIGEST" of the limits that were rendered with it; may be empty
 };
 
 // Borrows its arguments.
@@ -27,6 +29,10 @@ class Cluster {
   [[nodiscard]] Resource config_map_subject() const;
   [[nodiscard]] Result<StoredConfigMap, Problem> read_config_map() const;
   [[nodiscard]] Result<StoredConfigMap, Problem> as_if_stored(const Proposal& proposal) const;
+
+  // Returns a problem unless those limits are stored. Limits without a digest are from an earlier
+  // chart or from somebody's hand, and count as stored.
+  [[nodiscard]] std::optional<Problem> check_limits(const std::string& limits) const;
 
   // An absent Secret is no problem. One without our labels is, so it can never be written.
   [[nodiscard]] Result<Secret, Problem> read(Secret secret) const;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstddef>
 #include <map>
 #include <optional>
 #include <utility>
@@ -14,6 +15,7 @@
 #include "provision/valueless_keys.hpp"
 #include "provision/writes.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/crypto/digest.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
@@ -28,6 +30,7 @@ namespace {
 constexpr std::chrono::milliseconds first_pause{50};
 constexpr std::chrono::milliseconds longest_pause{5000};
 constexpr int brief_attempts = 4;
+constexpr std::size_t max_named_actions = 10;
 
 // Only a run that plans can have a proposal.
 struct Applying {};
@@ -38,6 +41,12 @@ Problem why_blocked(const Step& step) {
   if (step.waits_for.empty())
     return {subject, "the deadline has passed", "run again, with a longer --timeout"};
   return {subject, "it waits for " + step.waits_for, "fix that first, and run again"};
+}
+
+Changes with_problem(const Result<Changes, Problem>& read, const Problem& last) {
+  Changes plan = read ? *read : Changes{.problems = {read.error()}};
+  plan.problems.push_back(last);
+  return plan;
 }
 
 // There is one loop for all that needs another try: a server that is not ready, a conflict, a step
@@ -73,9 +82,12 @@ class Run {
 
   bool applies() const { return std::holds_alternative<Applying>(purpose_); }
 
+  const Proposal* proposal() const {
+    return applies() ? nullptr : std::get<const Proposal*>(purpose_);
+  }
+
   Result<StoredConfigMap, Problem> read_config_map() const {
-    const Proposal* const proposal = applies() ? nullptr : std::get<const Proposal*>(purpose_);
-    return proposal != nullptr ? cluster_.as_if_stored(*proposal) : cluster_.read_config_map();
+    return proposal() != nullptr ? cluster_.as_if_stored(*proposal()) : cluster_.read_config_map();
   }
 
   // Returns true if another round may get further.
@@ -120,32 +132,39 @@ class Run {
 
   Result<Changes, Problem> survey() const {
     const Surveyor surveyor{settings_, cluster_, admin_, dependencies_.now(), valueless_};
-    if (is_only_forbidden_) return survey_forbidden(surveyor);
-    if (!refusal_.empty()) return with_refusal(surveyor.revocations(declared_));
+    const Problem refusal{cluster_.config_map_subject(), refusal_,
+                          "until this is fixed, tokens are revoked but not issued"};
+    if (!refusal_.empty() && !is_only_forbidden_)
+      return with_problem(surveyor.revocations(declared_), refusal);
+    if (const auto unstored = cluster_.check_limits(limits_))
+      return hold_back_rest(surveyor.revocations(declared_), *unstored, surveyor);
+    if (is_only_forbidden_)
+      return hold_back_rest(surveyor.restrictions(declared_), refusal, surveyor);
     if (settings_.backend == Backend::gateway && applies())
       if (auto plan = surveyor.password_file(declared_); !plan || !plan->steps.empty()) return plan;
     return surveyor.everything(declared_);
   }
 
-  // A change that only takes access away succeeds, because its rollback would undo it.
-  Changes survey_forbidden(const Surveyor& surveyor) const {
-    auto plan = surveyor.restrictions(declared_);
-    if (!plan || !plan->steps.empty()) return with_refusal(plan);
-    plan = surveyor.everything(declared_);
-    if (!plan) return with_refusal(plan);
-    const auto held_back = std::erase_if(plan->steps, [](const Step& step) {
-      return !step.grants_nothing || !step.waits_for.empty();
-    });
-    Changes rest = with_refusal(plan);
-    rest.problems.back().is_tolerable = held_back == 0 || settings_.is_rollback;
-    return rest;
-  }
-
-  Changes with_refusal(const Result<Changes, Problem>& read) const {
-    Changes plan = read ? *read : Changes{.problems = {read.error()}};
-    plan.problems.push_back({cluster_.config_map_subject(), refusal_,
-                             "until this is fixed, tokens are revoked but not issued"});
-    return plan;
+  // Once `allowed` has no steps left, this says what else the declaration asks for. A change that
+  // only takes access away succeeds, because its rollback would undo it.
+  Changes hold_back_rest(const Result<Changes, Problem>& allowed, Problem why,
+                         const Surveyor& surveyor) const {
+    if (!allowed || !allowed->steps.empty()) return with_problem(allowed, why);
+    auto plan = surveyor.everything(declared_);
+    if (!plan) return with_problem(plan, why);
+    std::vector<std::string> held_back;
+    for (Step& step : std::exchange(plan->steps, {})) {
+      if (step.grants_nothing && step.waits_for.empty()) {
+        plan->steps.push_back(std::move(step));
+        continue;
+      }
+      for (const Action& action : step.actions)
+        held_back.push_back(action.verb + ' ' + action.subject.text());
+    }
+    if (!held_back.empty())
+      why.message += "; held back: " + first_few(held_back, max_named_actions);
+    why.is_tolerable = held_back.empty() || settings_.is_rollback;
+    return with_problem(plan, why);
   }
 
   void check(const StoredConfigMap& config_map) {
@@ -157,6 +176,7 @@ class Run {
     if (settings_.only_revokes) refusal_ = "the policy could not be loaded";
     is_only_forbidden_ = stored.is_only_forbidden && !settings_.only_revokes;
     valueless_ = config_map.valueless;
+    if (proposal() == nullptr) limits_ = config_map.limits;
     declared_ = std::move(stored.objects ? *stored.objects : stored.written);
     outcome_.hash = crypto::sha256_hex(stored.text);
     outcome_.findings = std::move(stored.findings);
@@ -210,6 +230,7 @@ class Run {
   bool is_only_forbidden_ =
       false;  // the refusal is the policy's, and declared_ is all that is meant
   ValuelessKeys valueless_;
+  std::string limits_;  // that must be stored before declared_ is followed
   std::map<std::string, Attempts> attempts_;
   std::vector<Problem> blocked_;   // the steps that the last round did not try
   std::optional<Problem> unread_;  // why the last round had no plan

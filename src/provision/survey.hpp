@@ -26,7 +26,8 @@ struct Surveyor {
   // Plans the gateway's password file alone, so that no token's Secret can hold up a revocation.
   [[nodiscard]] Result<Changes, Problem> password_file(
       const tempo::DeclaredObjects& declared) const;
-  // For a declaration with an error: plans only the end of what is inactive or has expired.
+  // For a declaration with an error, or without its limits: plans only the end of what is inactive
+  // or has expired.
   [[nodiscard]] Result<Changes, Problem> revocations(tempo::DeclaredObjects written) const;
   // For a declaration whose only errors are the policy's: plans the same, and at the gateway also
   // the end of all that it has removed.

@@ -196,4 +196,4 @@ def test_limits_that_the_webhook_refuses_hold_up_no_revocation(cluster, teams, s
     entries["other"] = {"status": "inactive", "limits": {"ingestion": {"rate_limit_byte": 1}}}
     helm, runs = tenants.upgrade()
     assert (helm.returncode, runs, "denied" in helm.stderr) == (1, [], True)
-    assert tenants.run().problems() == [] and not has_login(tenants, "write-other")
+    assert tenants.run().code == 0 and not has_login(tenants, "write-other")

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Puts what these tests run against into tests/e2e/.cache/bin, next to what tests/e2e/tools.sh puts there: kwok, Helm 4,
-# cert-manager's controllers and Flux's way to apply. Makes nothing that is already there.
+# cert-manager's controllers, Argo CD and Flux's way to apply. Makes nothing that is already there.
 # Where micromamba is missing, Helm 4 and Kubernetes' controllers are built, which takes many minutes.
 set -euo pipefail
 cd "$(dirname "$0")"
@@ -19,6 +19,7 @@ main() {
     export GOTOOLCHAIN=local GOFLAGS="-buildvcs=false -p=${JOBS:-$(nproc)}"
     go=$(../../scripts/find-go.sh "$go_needed" "$cache/go")
     local packages=(./cert-manager ./flux sigs.k8s.io/kwok/cmd/kwok)
+    fetch_argo_cd || echo "gitops: Argo CD needs micromamba and conda-forge; its tests will fail"
     fetch_helm || packages+=(helm.sh/helm/v4/cmd/helm)
     [[ -x $bin/kube-scheduler ]] || packages+=(k8s.io/kubernetes/cmd/kube-{controller-manager,scheduler})
     build "${packages[@]}"
@@ -32,6 +33,13 @@ fetch_helm() {
     micromamba create --yes --quiet --prefix "$cache/helm4" --override-channels --channel conda-forge \
         kubernetes-helm=4 >"$cache/helm4.log" 2>&1 || return 1
     ln -sf "$cache/helm4/bin/helm" "$bin/helm4"
+}
+
+# Argo CD's command line program has its controller and its repository server too.
+fetch_argo_cd() {
+    micromamba create --yes --quiet --prefix "$cache/argo-cd" --override-channels --channel conda-forge \
+        'argocd-cli>=3.2,<4' redis-server >"$cache/argo-cd.log" 2>&1 || return 1
+    ln -sf "$cache"/argo-cd/bin/{argocd,redis-server} "$bin"
 }
 
 build() {

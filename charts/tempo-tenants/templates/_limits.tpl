@@ -38,3 +38,15 @@ false. A null counts as not written, because Helm drops some nulls and keeps oth
 {{- end }}
 {{- end }}
 {{- end }}
+
+{{/*
+"NAME@DIGEST" of the limits, or nothing. Both ConfigMaps carry it, and the Job follows a declaration only while they agree.
+The digest covers all that the webhook checks.
+*/}}
+{{- define "tempo-tenants.limitsRevision" -}}
+{{- $limits := .Values.limits | default dict }}
+{{- if $limits.configMap }}
+{{- $checked := list (include "tempo-tenants.overrides" .) $limits.tempoVersion $limits.tempoConfigMap }}
+{{- $limits.configMap }}@{{ join "\n" $checked | sha256sum | trunc 16 }}
+{{- end }}
+{{- end }}

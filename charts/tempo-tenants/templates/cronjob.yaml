@@ -5,6 +5,9 @@ apiVersion: batch/v1
 kind: CronJob
 metadata:
   {{- include "tempo-tenants.metadata" . | nindent 2 }}
+  annotations:
+    # Argo CD stops a sync at a CronJob whose last run failed, so it comes after the Job that repairs the cause.
+    argocd.argoproj.io/sync-wave: "3"
 spec:
   schedule: {{ .Values.gateway.schedule | quote }}
   concurrencyPolicy: Forbid

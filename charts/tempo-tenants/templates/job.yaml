@@ -7,7 +7,8 @@ metadata:
   annotations:
     helm.sh/hook: post-install,post-upgrade{{ if not $ownRollback }},post-rollback{{ end }}
     helm.sh/hook-delete-policy: before-hook-creation
-    argocd.argoproj.io/hook: PostSync
+    argocd.argoproj.io/hook: Sync
+    argocd.argoproj.io/sync-wave: "2"
     argocd.argoproj.io/hook-delete-policy: BeforeHookCreation
 spec:
   {{- include "tempo-tenants.job" . | nindent 2 }}

@@ -19,9 +19,15 @@ metadata:
     app.kubernetes.io/version: {{ quote . }}
     {{- end }}
   annotations:
-    # Tempo's pods do not start without it.
-    helm.sh/resource-policy: keep
-    tempo-admission.io/tempo-config: {{ $limits.tempoConfigMap | default "tempo-config" | quote }}
+    {{- /* Tempo's pods do not start without this ConfigMap, so no tool may delete it. */}}
+    {{- $annotations := dict
+      "helm.sh/resource-policy" "keep"
+      "argocd.argoproj.io/sync-options" "Prune=false"
+      "argocd.argoproj.io/compare-options" "IgnoreExtraneous"
+      "kustomize.toolkit.fluxcd.io/prune" "disabled"
+      "tempo-admission.io/limits" (include "tempo-tenants.limitsRevision" .)
+      "tempo-admission.io/tempo-config" ($limits.tempoConfigMap | default "tempo-config") }}
+    {{- merge $annotations ($limits.annotations | default dict) | toYaml | nindent 4 }}
 data:
   overrides.yaml: |
     {{- $overrides | nindent 4 }}

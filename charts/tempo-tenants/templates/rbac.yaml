@@ -26,7 +26,7 @@ rules:
   {{- if eq $namespace $.Release.Namespace }}
   - apiGroups: [""]
     resources: [configmaps]
-    resourceNames: [{{ $account | quote }}]
+    resourceNames: {{ list $account ($.Values.limits).configMap | compact | toJson }}
     verbs: [get]
   {{- end }}
   {{- with $names }}{{/* A rule without names would allow all Secrets. */}}

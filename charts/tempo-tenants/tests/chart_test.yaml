@@ -43,7 +43,7 @@ tests:
   asserts:
   - isSubset:
       path: metadata.annotations
-      content: {helm.sh/hook: "post-install,post-upgrade,post-rollback", argocd.argoproj.io/hook: PostSync}
+      content: {helm.sh/hook: "post-install,post-upgrade,post-rollback", argocd.argoproj.io/hook: Sync}
   - contains: {path: &args "spec.template.spec.containers[0].args", content: --apply}
   - notExists: {path: spec.template.spec.volumes}
 

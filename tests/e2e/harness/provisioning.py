@@ -4,6 +4,7 @@ import base64
 import contextlib
 import json
 import os
+import re
 import subprocess
 import threading
 
@@ -136,9 +137,9 @@ class Tenants:
         waves = {}
         for each in yaml.safe_load_all(self.helm("template", CHART, "--values", self.folder / "values.yaml").stdout):
             notes = each["metadata"].get("annotations", {})
-            phase = {"PreSync": 0, None: 1, "PostSync": 2}[notes.get("argocd.argoproj.io/hook")]
+            phase = {"PreSync": 0, None: 1, "Sync": 1}[notes.get("argocd.argoproj.io/hook")]
             waves.setdefault((phase, int(notes.get("argocd.argoproj.io/sync-wave", 0))), []).append(each)
-        job, = waves.pop((2, 0))
+        job, = waves.pop((1, 2))
         for _, objects in sorted(waves.items()):
             applied = self.cluster.kubectl("apply", "--filename", "-", stdin=yaml.safe_dump_all(objects), check=False)
             if applied.returncode:
@@ -151,6 +152,14 @@ class Tenants:
 
     def run(self, timeout="60s"):
         return Run([f"--timeout={timeout}" if word.startswith("--timeout=") else word for word in self.command]).finish()
+
+    def run_cron_job(self):
+        stored = self.cluster.api.request("GET", f"/apis/batch/v1/namespaces/{self.namespace}/cronjobs/{NAME}").body
+        return Run(pod_command(self.cluster, stored | {"spec": stored["spec"]["jobTemplate"]["spec"]}, self.folder)).finish()
+
+    def writers(self):
+        """Returns the hash of each working token write-NAME, by that name."""
+        return dict(re.findall(r"\.write-(\w+):(\S+)", self.secret("tempo-gateway-htpasswd").get(".htpasswd", "")))
 
     def plan(self, *arguments):
         return Run([*(word for word in self.command if word != "--apply"), *arguments]).finish()
@@ -177,3 +186,10 @@ def declaration(*tenants):
                                 for scope, tenant in pairs],
             "tokens": [{"name": f"{scope}-{tenant}", "access_policy": f"{scope}-{tenant}", "expiration": "2099-01-01T02:00:00+02:00"}
                        for scope, tenant in pairs]}
+
+
+def policy_with_removal(annotation):
+    """Returns the default policy, which also refuses limits from which a tenant is gone that the annotation does not name."""
+    policy = yaml.safe_load((REPOSITORY / "src/policy/presets/default.yaml").read_text())
+    next(rule for rule in policy["tenants"] if rule["name"] == "overrides")["changes"] = {"removalAnnotation": annotation}
+    return yaml.safe_dump(policy)
