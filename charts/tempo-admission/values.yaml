@@ -191,6 +191,8 @@ scan:
   # -- Run a [scanner](../../docs/scan.md) of the objects that are stored already. It may list ConfigMaps, Services, workloads
   # and ServiceMonitors in all namespaces, and create Events; with `namespaceSelector`, it may list Namespaces too
   enabled: false
+  # -- Also check that nothing [bypasses declared tokens](../../docs/provisioning.md#ways-around-the-tokens). Grants `list` on Ingresses and NetworkPolicies
+  network: false
   # -- Also check the resources of tempo-operator. Grants `list` on TempoStacks and TempoMonolithics
   operator: false
   # -- Keep a [policy report](../../docs/scan.md#policy-reports) for each checked object. Grants writing such reports

@@ -274,6 +274,7 @@ int report_changes(const CheckCommand& command, const policy::Policy& policy, co
       check::compare(policy, command.options, before, after, pairs, check::Errors::reported);
   old.follow(pairs, std::move(comparison.refusals));
 
+  if (!command.is_quiet) print_notes(comparison.notes);
   Output output(command, inputs, &old);
   output.add_changes(in_users_files(std::move(comparison.report), inputs));
   for (std::size_t i = 0; i < runs.size(); ++i)

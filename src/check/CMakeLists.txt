@@ -42,6 +42,7 @@ add_room(check
     judge/object_evaluator.cpp
     judge/offending_values.cpp
     judge/open_gateways.cpp
+    judge/provisioning.cpp
     judge/scraped_twice.cpp
     judge/tenants_twice.cpp
     judge/unfinished_fixes.cpp

@@ -15,12 +15,14 @@
 #include "check/fix/fix_texts.hpp"
 #include "check/fix/upgrade_plan.hpp"
 #include "check/judge/neighbours.hpp"
+#include "check/judge/provisioning.hpp"
 #include "check/judge/upgrade_start.hpp"
 #include "check/resolve/listing.hpp"
 #include "check/resolve/parts.hpp"
 #include "check/resolve/resolve.hpp"
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/kube/json_patch.hpp"
@@ -130,6 +132,20 @@ CheckReport check_links(const policy::Policy& policy, const CheckOptions& option
   judge_links(links, options.namespace_name, policy::FindingCollector(policy.model(), options.now),
               report);
   return report;
+}
+
+void check_provisioning(const policy::Policy& policy, const CheckOptions& options,
+                        std::vector<ResolvedInstallation> parts, CheckReport& report) {
+  const policy::FindingCollector collector(policy.model(), options.now);
+  for (auto& [place, what, tempo] : provisioning_findings(policy, options, std::move(parts))) {
+    const Position position = what.position = {place.line, 1};
+    const std::string& space = place.namespace_name;
+    collector.add({.finding = {"check", policy::Mode::warn, {}, std::move(what)},
+                   .in_file = position,
+                   .installations = {tempo.text()}},
+                  report.results.emplace_back(
+                      result_for_line(place, space.empty() ? options.namespace_name : space)));
+  }
 }
 
 }  // namespace tempo_admission::check

@@ -36,10 +36,10 @@ std::vector<discovery::ExposedServices> chosen_services(
   std::vector<discovery::ExposedServices> chosen;
   for (const discovery::Installation& one : installations) {
     if (!counts_as_neighbour(one, known_by_values)) continue;
-    if (!one.release)
-      chosen.push_back(one.exposed);
-    else if (const auto made = of_releases.find(&one); made != of_releases.end())
-      chosen.push_back(made->second);
+    if (one.release && !of_releases.contains(&one)) continue;
+    for (auto& endpoint :
+         chosen.emplace_back(one.release ? of_releases.at(&one) : one.exposed).endpoints)
+      endpoint.has_tokens = !one.provisioning.declarations.empty();
   }
   return chosen;
 }

@@ -158,6 +158,8 @@ class RenderedSurvey {
     for (Installation& one : inner.installations) {
       move_to_render(render, one);
       one.tool = declared.tool;
+      // The output of one release does not show the others.
+      if (declared.provisioning.is_used()) one.provisioning = declared.provisioning;
       if (one.tempo_version.empty()) one.tempo_version = declared.tempo_version;
       one.gaps.insert(one.gaps.end(), render.gaps.begin(), render.gaps.end());
       for (const discovery::TempoFile& file : one.files)

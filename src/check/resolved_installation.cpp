@@ -23,6 +23,8 @@
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
+#include "tempo_admission/tempo/declared_objects.hpp"
+#include "tempo_admission/tempo/declared_tenants.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/setting.hpp"
 #include "tempo_admission/tempo/settings.hpp"
@@ -195,6 +197,22 @@ std::optional<std::string> path_of_tenants(std::string_view config, bool expands
   const tempo::Setting path =
       tempo::EffectiveConfig({.layers = {layer_of(contents)}}).value(tempo::overrides_path_field);
   return path.is_known() ? std::optional(path.text) : std::nullopt;
+}
+
+tempo::DeclaredObjects declared_objects(const ResolvedInstallation* declaration) {
+  if (declaration == nullptr) return {};
+  return tempo::read_written_objects(
+      {{declaration->sources.front().key, declaration->setup.texts.front().bytes}}, {});
+}
+
+std::map<std::string, tempo::DeclaredObjects::Tenant> declared_tenants(
+    const ResolvedInstallation& one, const ResolvedInstallations& all) {
+  std::map<std::string, tempo::DeclaredObjects::Tenant> tenants;
+  for (const Place& place : one.installation.provisioning.declarations)
+    for (const ResolvedInstallation& declaration : all.declarations)
+      if (declaration.installation.place.text() == place.text())
+        tenants.merge(declared_objects(&declaration).tenants);
+  return tenants;
 }
 
 Place TextSource::place_of(const policy::Text& text, Position position) const {

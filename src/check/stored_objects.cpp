@@ -16,6 +16,7 @@
 #include "check/input/cluster_texts.hpp"
 #include "check/judge/neighbours.hpp"
 #include "check/judge/open_gateways.hpp"
+#include "check/judge/provisioning.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/gap.hpp"
@@ -26,6 +27,7 @@
 #include "tempo_admission/check/check.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/plan.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/examine.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
@@ -45,6 +47,7 @@
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/policy/workload_change.hpp"
+#include "tempo_admission/tempo/declared_tenants.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
@@ -213,6 +216,10 @@ Result<void> StoredObjects::add(const StoredKind& kind, std::string_view json) {
   if (!value) return tl::unexpected(value.error());
   ++stored_.report.objects;
   const Item item{kind, json, stored_request(kind, kube::Object(*value))};
+  if (kind.is_of_network()) {
+    if (with_tokens_.contains(item.request.namespace_name)) keep(item, item.request.namespace_name);
+    return {};
+  }
   if (kind.kind != "ConfigMap" && may_be_prometheus(json))
     add_write_targets({item.file(), item.manifest()}, external_references_);
   if (kind.kind == "ConfigMap")
@@ -257,7 +264,11 @@ void StoredObjects::add_config_map(const Item& item) {
   if (!mounted_.contains(item.file()) && judged_keys(policy_, question_about(item)).empty() &&
       !is_our_gateway(item.request.object))
     return note_not_judged(item);
-  keep(item, item.request.namespace_name);
+  const kube::Object& object = item.request.object;
+  keep(item, item.request.namespace_name).has_team_limits =
+      object.labels().find("app.kubernetes.io/component") == "tenant-limits";
+  if (object.annotations().find(tempo::backend_annotation) == tempo::gateway_backend)
+    with_tokens_.emplace(item.request.namespace_name);
 }
 
 // Whatever its labels, a Service in front of Tempo's pods says which ports must be served.
@@ -370,13 +381,13 @@ void StoredObjects::note_missing(const Gap& gap, Namespace& objects) {
   const auto source = gap.source.substr(0, gap.source.rfind('/'));  // "ConfigMap/NAME"
   const bool exists = objects.contains(at.namespace_name + '/' + lower_case(source));
   const auto why = source + (exists ? " has no key " + in_quotes(at.key) : " does not exist");
-  note_for_workload(gap.place,
-                    diagnostic(code::scan_missing_file, {}, why + ": new pods need " + gap.path,
-                               "create the file, or correct its path"),
-                    objects);
+  note_for_object(gap.place,
+                  diagnostic(code::scan_missing_file, {}, why + ": new pods need " + gap.path,
+                             "create the file, or correct its path"),
+                  objects);
 }
 
-void StoredObjects::note_for_workload(const Place& place, Diagnostic what, Namespace& objects) {
+void StoredObjects::note_for_object(const Place& place, Diagnostic what, Namespace& objects) {
   const NotJudgedObject at = unseen_file({place, {}});
   auto& results = stored_.report.results;
   if (stored_.references.emplace(at.file, objects[at.file].reference).second) {
@@ -401,7 +412,7 @@ void StoredObjects::note_unread_retention(const discovery::Installation& one, Na
     if (reader.process.replicas == 0) continue;
     setup.containers = {reader.process};
     if (auto what = check_unread_retention(policy_, setup, code::scan_unread_retention))
-      note_for_workload(reader.place, *std::move(what), objects);
+      note_for_object(reader.place, *std::move(what), objects);
   }
 }
 
@@ -433,9 +444,29 @@ void StoredObjects::judge_namespace(Namespace objects) {
   std::vector<NamedText> texts = texts_of(std::move(manifests));
   CheckOptions options = options_;
   options.installations = installations;
-  take(options.tempo.upgraded_from ? plan_upgrade(policy_, options, texts)
-                                   : check_all(policy_, options, std::move(texts)),
-       objects);
+  if (options.tempo.upgraded_from) return take(plan_upgrade(policy_, options, texts), objects);
+  options.wants_parts |= std::ranges::any_of(
+      installations, [](const auto* one) { return one->provisioning.is_used(); });
+  CheckRun run = check_all(policy_, options, std::move(texts));
+  auto parts = options_.wants_parts ? run.parts : std::exchange(run.parts, {});
+  take(std::move(run), objects);
+  for (const discovery::Installation* one : installations)
+    if (one->provisioning.is_used()) parts.push_back({*one});
+  if (stored_.failures.empty()) judge_provisioning(std::move(parts), objects);
+}
+
+void StoredObjects::judge_provisioning(std::vector<ResolvedInstallation> parts,
+                                       Namespace& objects) {
+  const bool knows_policies = !stored_.unlisted_kinds.contains("NetworkPolicy");
+  for (ProvisioningFinding& found : provisioning_findings(policy_, options_, std::move(parts)))
+    if (knows_policies || found.what.code != code::manifest_no_network_policy.code)
+      note_for_object(found.place, std::move(found.what), objects);
+  const bool has_tempo =
+      std::ranges::any_of(objects, [](const auto& one) { return !one.second.pod_labels.empty(); });
+  for (const auto& [file, kept] : objects)
+    if (kept.has_team_limits && !has_tempo)
+      note_for_object({text_name(file), 1, file.substr(0, file.find('/'))},
+                      unread_limits(file.substr(file.rfind('/') + 1)), objects);
 }
 
 // Rings meet across namespaces, so this comes after all of them. A finding belongs to the object

@@ -3,9 +3,11 @@ add_room(discovery
     examine.cpp
     file_groups.cpp
     installations/draft.cpp
+    installations/chart_access.cpp
     installations/environments.cpp
     installations/leftovers.cpp
     installations/mounted_limits.cpp
+    installations/provisioning.cpp
     installations/readers.cpp
     installations/releases.cpp
     installations/renders.cpp
@@ -27,6 +29,7 @@ add_room(discovery
     text/trees.cpp
     text/variables.cpp
     tools/client_addresses.cpp
+    tools/access_objects.cpp
     tools/commands.cpp
     tools/compose.cpp
     tools/deployments.cpp
@@ -39,5 +42,5 @@ add_room(discovery
     tools/terraform.cpp
     tools/transformers.cpp
     tools/workloads.cpp
-  PUBLIC helm
-  PRIVATE tempo kube PkgConfig::re2)
+  PUBLIC helm kube
+  PRIVATE tempo PkgConfig::re2)

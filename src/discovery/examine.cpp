@@ -339,6 +339,9 @@ FileFacts examine(const FileText& file) {
   else
     facts.content = content_of_unparsed(file, parsed.error());
   facts.references = addresses_in(name, documents);
+  // What guards or bypasses declared tokens need not mention Tempo.
+  if (has_any_word(file.text, {"tenantsByName", "access_policies", "tempo-admission.io/tenants"}))
+    append(facts.linking, {"kind: NetworkPolicy", "kind: Ingress"});
   facts.has_variables = has_any_word(file.text, {"${"});
   if (!is_filled_in(file, facts)) return facts;
   const bool is_tempos =

@@ -12,6 +12,7 @@
 #include "discovery/installations/environments.hpp"
 #include "discovery/installations/leftovers.hpp"
 #include "discovery/installations/mounted_limits.hpp"
+#include "discovery/installations/provisioning.hpp"
 #include "discovery/installations/scopes.hpp"
 #include "discovery/installations/stray_values.hpp"
 #include "discovery/text/file_names.hpp"
@@ -243,6 +244,7 @@ Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> fi
   else
     conclude(std::move(found), scopes, repository, result);
   add_mounted_limits(result.installations, documents);
+  add_provisioning(result.installations, scopes, documents);
   add_leftovers(result.installations, std::move(taken), repository, result.unread);
   result.wanted = repository.names.missed_hidden();
   return result;

@@ -13,6 +13,7 @@
 #include "helm/object_metadata.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/helm/pod_spec.hpp"
 #include "tempo_admission/helm/texts.hpp"
 
@@ -172,6 +173,11 @@ void describe_pod(const ChartContainer& container, const Installation& installat
   if (is_known && pod.has_read_only_root)
     tempo.file_systems.push_back({.path = "/", .is = FileSystem::Is::read_only});
   add_mounts(pod, items_for(container, installation, "extraVolumeMounts"), tempo.file_systems);
+  if (is_known && !is_after_records(*installation.label) && !asks_for_injection(values)) {
+    tempo.mount_paths = {"/conf", "/runtime-config"};
+    for (const FileSystem& one : tempo.file_systems)
+      if (one.path != "/") tempo.mount_paths->push_back(one.path);
+  }
   for (const std::string_view key : probe_keys) {
     const auto path = path_in_force(key.substr(0, key.find('.')), container, values, release);
     if (!path.empty())

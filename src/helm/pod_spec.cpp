@@ -1,6 +1,7 @@
 // Source: Container, EnvVar, EnvFromSource and VolumeSource in Kubernetes' core/v1.
 #include "tempo_admission/helm/pod_spec.hpp"
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <span>
@@ -183,6 +184,12 @@ std::string mounted_part(std::string volume, const Value& mount) {
   const auto part = filled_text_at(mount, "subPath") + filled_text_at(mount, "subPathExpr");
   if (volume.empty() || part.empty()) return volume;
   return "directory " + in_quotes(part) + " of " + volume;
+}
+
+bool asks_for_injection(const yaml::Value& settings) {
+  return std::ranges::any_of(settings.members, [](const yaml::Member& member) {
+    return member.key.find("inject") != std::string::npos || asks_for_injection(member.value);
+  });
 }
 
 }  // namespace tempo_admission::helm

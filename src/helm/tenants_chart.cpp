@@ -220,11 +220,12 @@ class LimitsRenderer {
   void read_settings() {
     if (!is_mapping(member_at(values_, "limits"))) return;
     for (const Member& setting : members_at(values_, "limits")) {
-      if (is_one_of(setting.key, {"common", "otherTenants"})) {
+      if (is_one_of(setting.key, {"annotations", "common", "otherTenants"})) {
         if (is_mapping(&setting) && setting.key == "common") lay_over(common_, passed(setting));
       } else if (!is_one_of(setting.key, {"configMap", "tempoConfigMap", "tempoVersion"})) {
         refuse(setting, "unknown key " + in_quotes(setting.key) + " in 'limits'",
-               "use configMap, common, otherTenants, tempoConfigMap or tempoVersion; limits for "
+               "use configMap, common, otherTenants, annotations, tempoConfigMap or tempoVersion; "
+               "limits for "
                "all go in 'common'");
       } else if (!is_text(&setting.value) && !is_null(setting.value)) {
         refuse(setting, in_quotes(setting.key) + " must be a string", "quote it");
@@ -278,6 +279,8 @@ void add_limits(const Value& values, const Settings& settings, const Release& re
   TenantFile file = std::move(renderer).render();
   file.path = path;
   file.object = object_in_tenants_chart(release, file);
+  for (const Member& annotation : members_at(values, "limits.annotations"))
+    file.object.annotations[annotation.key] = text_at(annotation.value, "");
   if (file.config_map.empty() && file.is_empty && file.changes.empty()) return;
   if (file.config_map.empty() && !file.is_empty) {
     if (!release.is_complete)
@@ -314,8 +317,12 @@ void add_files_of_tenants_chart(const ReleaseValues& values, const Settings& set
              result);
 }
 
+const Value* values_of_tenants_chart(const ReleaseValues& values) {
+  return values_for_chart(values, "").first;
+}
+
 std::string config_map_of_limits(const ReleaseValues& values) {
-  const Value* own = values_for_chart(values, "").first;
+  const Value* own = values_of_tenants_chart(values);
   return std::string(own == nullptr ? "" : string_of(find_path(*own, "limits.configMap")));
 }
 

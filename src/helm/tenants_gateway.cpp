@@ -178,15 +178,20 @@ Diagnostics check_gateway(std::string_view nginx_config) {
 }
 
 // Source: templates/gateway of tempo-distributed.
+std::string our_gateway_in(const yaml::Value& values) {
+  if (!is_true(find_path(values, "gateway.enabled"))) return {};
+  const std::string config = NginxConfig(values).text() + '\n';
+  const bool has_tokens =
+      is_true(find_path(values, "gateway.basicAuth.enabled")) && names_tokens_passwords(values);
+  return is_our_gateway(config, has_tokens ? Passwords::of_tokens : Passwords::unknown) ? config
+                                                                                        : "";
+}
+
 std::optional<TenantFile> check_gateway_values(const Installation& installation,
                                                const Texts& texts) {
   const yaml::Value& values = *installation.values;
-  if (!is_true(find_path(values, "gateway.enabled"))) return std::nullopt;
+  if (our_gateway_in(values).empty()) return std::nullopt;
   const NginxConfig config(values);
-  const bool has_tokens =
-      is_true(find_path(values, "gateway.basicAuth.enabled")) && names_tokens_passwords(values);
-  if (!is_our_gateway(config.text(), has_tokens ? Passwords::of_tokens : Passwords::unknown))
-    return std::nullopt;
   TenantFile gateway;
   gateway.kind = TenantFile::Kind::gateway;
   gateway.text = config.text();

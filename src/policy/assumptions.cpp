@@ -38,6 +38,18 @@ std::optional<bool> expands_env(const Policy& policy, const Setup& setup, const 
   return expands_env(policy.model(), setup, terms);
 }
 
+std::vector<std::string> limited_fields(const Policy& policy, std::string_view namespace_name) {
+  std::vector<std::string> paths;
+  for (const TextRule& rule : policy.model().texts) {
+    const auto& namespaces = rule.filter.namespaces;
+    const bool is_here =
+        namespace_name.empty() || namespaces.empty() || matches_any(namespaces, namespace_name);
+    if (rule.format != TextFormat::overrides || rule.mode == Mode::off || !is_here) continue;
+    for (const auto& limit : rule.limits) paths.push_back(limit.path);
+  }
+  return paths;
+}
+
 std::vector<std::string> keys_for(const Policy& policy, TextFormat format) {
   std::vector<std::string> keys;
   for (const TextRule& rule : policy.model().texts)

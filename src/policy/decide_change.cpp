@@ -52,6 +52,9 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   // If the new files cannot be read, running pods go on with what they have.
   std::vector<LossCause> causes;
   if (!after.is_unreadable()) causes = loss_causes_between(kept, keeps);
+  for (LossCause& cause : causes)
+    cause.is_of_onboarded = change.onboarded.contains(cause.tenant) && kept.multitenancy.is_on() &&
+                            kept.block_of(cause.tenant) == nullptr;
   if (!change.is_upgrade && after.is_refused()) downgrade_if_losses_only_warn(causes, model);
   const Setting unread{.missing = std::string(new_file_is_refused)};
   if (change.hides_errors && causes.empty() && after.is_broken() && !before.is_broken())

@@ -20,7 +20,6 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/text_format.hpp"
-#include "tempo_admission/tempo/declared_objects.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
 
 namespace tempo_admission::policy {

@@ -22,6 +22,7 @@ add_room(tempo
     config/running/generator.cpp
     config/running/image.cpp
     config/running/listening.cpp
+    config/running/overrides_mount.cpp
     config/running/ports.cpp
     config/running/probes.cpp
     config/running/receiver_fields.cpp
@@ -48,6 +49,7 @@ add_room(tempo
     declared/label_matchers.cpp
     declared/name.cpp
     declared/objects.cpp
+    declared/access_changes.cpp
     declared/owners.cpp
     declared/reader.cpp
     declared/report.cpp

@@ -26,8 +26,13 @@ namespace {
 constexpr std::string_view object_before = "# the object before\n";
 constexpr std::string_view object_of_review = "# sent to a webhook that reads ConfigMaps\n";
 
+// An example that is a part of some values is tested in test_ways_around_tokens.py.
 std::vector<const FindingInfo*> findings_of_manifests() {
-  return findings_of({"service/", "annotation/", "configmap/", "tempo/", "manifest/", "change/"});
+  auto all =
+      findings_of({"service/", "annotation/", "configmap/", "tempo/", "manifest/", "change/"});
+  std::erase_if(
+      all, [](const FindingInfo* info) { return !option(bad_example(*info), "part-of").empty(); });
+  return all;
 }
 
 std::string text_limits(const FindingExample& example) {

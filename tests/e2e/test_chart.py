@@ -279,7 +279,8 @@ def test_the_component_for_reading_gives_the_pods_and_rights_of_the_chart(tmp_pa
 @pytest.mark.parametrize(("moved", "namespace"), [("", NAME), ("namespace: guard\n", "guard")])
 def test_the_components_for_events_and_scans_give_the_rights_of_the_chart(tmp_path, moved, namespace):
     shutil.copytree(MANIFESTS, tmp_path / "manifests")
-    components = [f"manifests/components/{name}" for name in ("events", "scan", "scan-operator", "scan-reports", "scan-annotate")]
+    components = [f"manifests/components/{name}"
+                  for name in ("events", "scan", "scan-network", "scan-operator", "scan-reports", "scan-annotate")]
     (tmp_path / "kustomization.yaml").write_text(f"{moved}resources: [manifests/overlays/enforce]\ncomponents: {components}\n")
 
     def parts(objects, role):
@@ -291,7 +292,7 @@ def test_the_components_for_events_and_scans_give_the_rights_of_the_chart(tmp_pa
                 without({"matchConditions"}, objects["ValidatingAdmissionPolicy", scanner]["spec"]),
                 *((objects["ClusterRole", name]["rules"], objects["ClusterRoleBinding", name]["subjects"]) for name in (role, scanner))]
 
-    values = "events.enabled=true,scan.enabled=true,scan.operator=true,scan.reports=true,scan.annotate=true"
+    values = "events.enabled=true,scan.enabled=true,scan.network=true,scan.operator=true,scan.reports=true,scan.annotate=true"
     assert parts(rendered(*GIVEN, "--set", values, namespace=namespace), NAME) == parts(kustomized(tmp_path), f"{NAME}-events")
 
 

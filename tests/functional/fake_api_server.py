@@ -12,6 +12,7 @@ from urllib.parse import parse_qsl, urlsplit
 from program import BINARY, Serve, clean_environment, run, wait_until
 
 TOKEN = "marker-of-the-token"
+PLURALS = {"Ingress": "ingresses", "NetworkPolicy": "networkpolicies"}
 
 
 @dataclass
@@ -105,7 +106,7 @@ class FakeApiServer:
         for obj in objects:
             metadata = {"namespace": "tempo", "uid": f"{obj['kind']}-{obj['metadata']['name']}", **obj["metadata"]}
             item = {key: value for key, value in obj.items() if key not in ("kind", "apiVersion")}
-            self.objects.setdefault(obj["kind"].lower() + "s", {})[metadata["uid"]] = {**item, "metadata": metadata}
+            self.objects.setdefault(PLURALS.get(obj["kind"], obj["kind"].lower() + "s"), {})[metadata["uid"]] = {**item, "metadata": metadata}
 
     def page(self, resource, query, namespace=""):
         items = [item for item in self.objects.get(resource, {}).values() if namespace in ("", item["metadata"]["namespace"])]

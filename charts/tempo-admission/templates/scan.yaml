@@ -48,6 +48,9 @@ rules:
   - {apiGroups: [apps], resources: [daemonsets, deployments, statefulsets], verbs: [list]}
   - {apiGroups: [monitoring.coreos.com], resources: [servicemonitors], verbs: [list]}
   - {apiGroups: [""], resources: [events], verbs: [create]}
+  {{- if .Values.scan.network }}
+  - {apiGroups: [networking.k8s.io], resources: [ingresses, networkpolicies], verbs: [list]}
+  {{- end }}
   {{- if .Values.scan.operator }}
   - {apiGroups: [tempo.grafana.com], resources: [tempomonolithics, tempostacks], verbs: [list]}
   {{- end }}

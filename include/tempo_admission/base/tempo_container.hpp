@@ -84,6 +84,8 @@ struct TempoContainer {
   bool has_released_image = false;
   std::optional<std::string> user = {};  // a number or a name; empty: the image's; nullopt: unknown
   std::vector<Probe> probes = {};
+  // The paths of all that is mounted; nullopt if there may be more.
+  std::optional<std::vector<std::string>> mount_paths = {};
 
   // The last value of a flag, in the same argument or the next one; empty if it is not set.
   [[nodiscard]] std::string_view value_of(std::string_view flag) const {

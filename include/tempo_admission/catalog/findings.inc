@@ -485,6 +485,20 @@ FINDING(manifest_remote_write, "manifest/remote-write", warning,
         "`check`: the metrics-generator writes to a Prometheus that does not take it")
 FINDING(manifest_client_tls, "manifest/client-tls", warning,
         "`check`: a client and Tempo's receiver, of which only one uses TLS")
+FINDING(manifest_unmounted_overrides, "manifest/unmounted-overrides", fatal_start,
+        "a file of overrides that no volume provides", .cause = Cause::missing)
+FINDING(manifest_tokens_not_checked, "manifest/tokens-not-checked", warning,
+        "declared tokens that no gateway asks for")
+FINDING(manifest_no_network_policy, "manifest/no-network-policy", warning,
+        "declared tokens, and pods of Tempo that any pod can reach without one")
+FINDING(manifest_gateway_bypassed, "manifest/gateway-bypassed", warning,
+        "declared tokens, and an Ingress or a Service that leads past the gateway")
+FINDING(manifest_user_configurable_limit, "manifest/user-configurable-limit", warning,
+        "a field that the policy limits, and that Tempo's API can replace")
+FINDING(manifest_team_without_rate, "manifest/team-without-rate", warning,
+        "a declared tenant under the block that stops undeclared ones")
+FINDING(manifest_no_retry_hint, "manifest/no-retry-hint", warning,
+        "a declared tenant whose block turns Tempo's retry hint off by omitting it")
 FINDING(manifest_would_not_start, "manifest/would-not-start", error,
         "a workload whose Tempo would not start with the ConfigMaps that it mounts")
 

@@ -47,6 +47,8 @@ using WebhookRefusals = std::map<std::pair<std::string, std::string>, std::set<s
 struct Comparison {
   CheckReport report;
   WebhookRefusals refusals;
+  std::vector<std::string> notes = {};
+  std::vector<std::pair<std::string, std::string>> access_changes = {};  // each after its place
 };
 
 // Reports lost traces, and what the policy's rules about changes refuse. There is one result for

@@ -14,6 +14,7 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/tempo/declared_objects.hpp"
 
 namespace tempo_admission::check {
 
@@ -61,6 +62,13 @@ struct ResolvedInstallations {
   // Declarations of tenants do not say which Tempo they are for.
   std::vector<ResolvedInstallation> declarations;
 };
+
+// What can be read of a declaration; nothing of null.
+[[nodiscard]] tempo::DeclaredObjects declared_objects(const ResolvedInstallation* declaration);
+
+// The tenants for which tokens are declared at the gateway of this Tempo, also inactive ones.
+[[nodiscard]] std::map<std::string, tempo::DeclaredObjects::Tenant> declared_tenants(
+    const ResolvedInstallation& one, const ResolvedInstallations& all);
 
 // The path from which a tempo.yaml reads its tenants: empty for none, and nullopt if the
 // environment decides.

@@ -42,6 +42,8 @@ struct StoredKind {
     return (group.empty() ? "" : std::string(group) + '/') + std::string(version);
   }
   [[nodiscard]] bool is_of_operator() const { return group == policy::operator_group; }
+  [[nodiscard]] bool is_of_network() const { return group == "networking.k8s.io"; }
+  [[nodiscard]] bool is_optional() const { return is_of_operator() || is_of_network(); }
 };
 
 // Objects must be handed in in this order: earlier kinds say which of the later ones are Tempo's.
@@ -53,6 +55,8 @@ inline constexpr std::array stored_kinds = {
     StoredKind{"", "ConfigMap", "configmaps"},
     StoredKind{"", "Service", "services"},
     StoredKind{"monitoring.coreos.com", "ServiceMonitor", "servicemonitors"},
+    StoredKind{"networking.k8s.io", "NetworkPolicy", "networkpolicies"},
+    StoredKind{"networking.k8s.io", "Ingress", "ingresses"},
     StoredKind{policy::operator_group, "TempoStack", "tempostacks", "v1alpha1"},
     StoredKind{policy::operator_group, "TempoMonolithic", "tempomonolithics", "v1alpha1"},
 };
@@ -95,7 +99,7 @@ struct StoredReport {
   std::vector<ResolvedInstallation> parts;  // of the installations, if the options ask for them
   std::map<std::string, NamespaceReadiness> namespaces;  // those with something of Tempo's
   std::vector<UnannotatedService> to_annotate;           // empty unless the webhook annotates
-  std::set<std::string> unlisted_kinds;  // of the operator; the scan is complete without them
+  std::set<std::string> unlisted_kinds;                  // the scan is complete without them
 };
 
 class StoredObjects {
@@ -109,6 +113,12 @@ class StoredObjects {
   // judged once. Error: it is not valid JSON.
   [[nodiscard]] Result<void> add(const StoredKind& kind, std::string_view json);
 
+  // Objects of the network matter only beside tokens for the gateway.
+  [[nodiscard]] bool has_tokens() const { return !with_tokens_.empty(); }
+
+  // Says that the scan may not list a kind that it can do without.
+  void skip(const StoredKind& kind) { stored_.unlisted_kinds.emplace(kind.kind); }
+
   // Judges what was kept as check_all() or plan_upgrade() does, but an object is denied only if the
   // webhook would deny an edit. A Service that lacks annotations has a finding: nothing adds them
   // until it is written. With `failures`, which say what was not listed, no file counts as missing.
@@ -120,7 +130,8 @@ class StoredObjects {
   struct Kept {
     std::string manifest;
     ObjectReference reference;
-    const StoredKind* kind = nullptr;             // one of stored_kinds
+    const StoredKind* kind = nullptr;  // one of stored_kinds
+    bool has_team_limits = false;
     std::string service_labels = {};              // as JSON; empty for other kinds
     std::string pod_labels = {};                  // the same of a workload's pods
     std::optional<policy::Finding> missing = {};  // the annotations that a Service lacks
@@ -138,7 +149,7 @@ class StoredObjects {
                                   std::string_view namespace_name) const;
   [[nodiscard]] policy::Question question_about(const Item& item) const;
   void note_not_judged(const Item& item);
-  void note_for_workload(const Place& place, Diagnostic what, Namespace& objects);
+  void note_for_object(const Place& place, Diagnostic what, Namespace& objects);
   void note_unread_retention(const discovery::Installation& one, Namespace& objects);
   void note_missing(const Gap& gap, Namespace& objects);
   // `is_sent`: the selectors of the webhook let the update through to it.
@@ -152,13 +163,15 @@ class StoredObjects {
   void judge_next_edit(kube::AdmissionRequest update, CheckResult& result);
   void sum_up_namespaces();
   void judge_namespace(Namespace objects);
+  void judge_provisioning(std::vector<ResolvedInstallation> parts, Namespace& objects);
   void judge_neighbours();
   void take(CheckRun run, Namespace& objects);
 
   policy::Policy policy_;
   CheckOptions options_;
   InstalledWebhook webhook_;
-  std::set<std::string, std::less<>> left_out_;  // namespaces, by the webhook's selector
+  std::set<std::string, std::less<>> left_out_;     // namespaces, by the webhook's selector
+  std::set<std::string, std::less<>> with_tokens_;  // namespaces
   kube::JsonReader reader_;
   std::map<std::string, Namespace, std::less<>> namespaces_;
   std::set<std::string> mounted_;  // the files of the objects that Tempo containers mount

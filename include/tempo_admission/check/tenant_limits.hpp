@@ -44,9 +44,24 @@ struct TenantLimits {
   std::map<std::string, Limits> tenants = {};         // what each block sets; "*" is for all others
   Limits omitted = {};                                // every field, for a block that omits it
   std::map<std::string, nlohmann::json> tokens = {};  // the active ones, of each declared tenant
+  // These two are true only if they are certain.
+  bool sends_retry_hints = false;   // to the tenants that have retry_info_enabled
+  bool has_user_overrides = false;  // which replace some of these limits
+
+  // The limit of a tenant, whether or not it has a block. `omitted` must have the path.
+  [[nodiscard]] const Limit& of(const std::string& tenant, std::string_view path) const {
+    const Limits& block = tenants.at(tenants.contains(tenant) ? tenant : "*");
+    const auto own = block.find(path);
+    return (own != block.end() ? own : omitted.find(path))->second;
+  }
 };
 
 // A value is known only if all versions and charts that may run agree on it.
+[[nodiscard]] TenantLimits limits_of_installation(const policy::Policy& policy,
+                                                  const policy::Terms& terms,
+                                                  const ResolvedInstallation& one);
+
+// The same for each Tempo, with its tokens.
 [[nodiscard]] std::vector<TenantLimits> tenant_limits(const policy::Policy& policy,
                                                       const policy::Terms& terms,
                                                       const ResolvedInstallations& all);

@@ -16,6 +16,7 @@
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/layer.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
+#include "tempo_admission/discovery/provisioning.hpp"
 #include "tempo_admission/helm/pod_spec.hpp"
 #include "tempo_admission/helm/release.hpp"
 
@@ -107,7 +108,7 @@ struct Container {
   bool is_evident = true;         // by its image or name; otherwise only its files can show it
   helm::ChartVersion chart = {};  // that rendered it
   // What a Service sees of it.
-  std::set<std::string> labels = {};  // of the pod: "KEY=VALUE"
+
   std::multimap<std::string, std::int64_t> ports = {};
   bool is_alone = true;  // false: a port that is not declared may be another container's
   std::vector<helm::DeclaredVariable> variables = {};  // of a pod
@@ -129,6 +130,7 @@ struct Declarations {
   std::vector<Container> containers = {};
   std::vector<Service> services = {};
   std::vector<Installation> resources = {};  // those of tempo-operator
+  std::vector<AccessObject> access = {};
 };
 
 // An object that may say something about objects in other files.

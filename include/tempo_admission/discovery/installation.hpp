@@ -17,6 +17,7 @@
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/discovery/layer.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
+#include "tempo_admission/discovery/provisioning.hpp"
 #include "tempo_admission/helm/release.hpp"
 
 namespace tempo_admission::discovery {
@@ -74,6 +75,7 @@ struct Mount {
   std::string path;
   std::string object;  // "ConfigMap/tempo"; empty: `source` is a path from the searched directory
   std::string source;  // of an object: the key, or empty for all keys
+  bool is_sub_path = false;  // the kubelet never updates it
 };
 
 // A container that runs Tempo.
@@ -84,6 +86,7 @@ struct WorkloadContainer {
   TempoContainer process = {};  // with the ports that clients are sent to
   std::vector<Mount> mounts = {};
   std::map<std::string, Place> probe_places = {};  // by Probe::key
+  std::set<std::string> labels = {};               // of the pod: "KEY=VALUE"
 };
 
 // A file, or a key of a ConfigMap or Secret, that an installation reads.
@@ -160,6 +163,7 @@ struct Installation {
   ExposedServices exposed = {};
   std::string render = {};  // the place of the render that made it, or that is judged in its place
   std::vector<MountedLimits> mounted_limits = {};  // tempo.yaml says which of them is read
+  Provisioning provisioning = {};
 };
 
 }  // namespace tempo_admission::discovery

@@ -66,6 +66,7 @@ struct ServiceEndpoint {
   bool is_known = false;  // false: what is missing may change anything here
   std::map<std::int64_t, AddressUse> listens = {};  // by port, as far as it is known
   bool needs_tenant = false;
+  bool has_tokens = false;                  // that are declared for its gateway
   std::map<AddressUse, bool> has_tls = {};  // of Tempo's receivers, as far as it is known
   WriteReceiver receiver = {};              // of a Prometheus
 };

@@ -76,4 +76,8 @@ void add_probe(const yaml::Value& parent, const std::string& path, std::vector<P
 // The part of a volume that an item of `volumeMounts` mounts; empty if `volume` is.
 [[nodiscard]] std::string mounted_part(std::string volume, const yaml::Value& mount);
 
+// Whether a key at any depth asks a webhook for more volumes, as vault.hashicorp.com/agent-inject
+// does.
+[[nodiscard]] bool asks_for_injection(const yaml::Value& settings);
+
 }  // namespace tempo_admission::helm

@@ -2,9 +2,11 @@
 // without which a declared token works for every tenant. Pure: any thread may call these.
 #pragma once
 
+#include <string>
 #include <string_view>
 
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/helm/texts.hpp"
 
 namespace tempo_admission::helm {
 
@@ -12,6 +14,9 @@ enum class Passwords : bool { unknown, of_tokens };
 
 // A gateway is ours if it has our passwords, or a part of the rules.
 [[nodiscard]] bool is_our_gateway(std::string_view nginx_config, Passwords passwords);
+
+// What values of tempo-distributed put into nginx.conf; empty unless they make a gateway of ours.
+[[nodiscard]] std::string our_gateway_in(const yaml::Value& values);
 
 [[nodiscard]] bool has_gateway_rules(std::string_view nginx_config);
 

@@ -13,6 +13,7 @@ struct PlannedObject {
   std::map<std::string, std::string> labels = {};
   std::set<std::string> unknown_labels = {};  // it has these, with values that are not known
   bool has_more_labels = true;                // or may have
+  std::map<std::string, std::string> annotations = {};  // it may have more
 
   [[nodiscard]] bool knows_label(const std::string& label) const {
     return labels.contains(label) || (!has_more_labels && !unknown_labels.contains(label));

@@ -59,7 +59,9 @@ struct Finding {
 
 // A change to one tenant, for the audit record. Values of secret fields are "<redacted>".
 struct TenantChange {
-  enum class What : std::uint8_t { added, removed, changed } what = What::changed;
+  // A change of `access` is about a declaration, and has only `after`: a line of
+  // tempo::access_changes().
+  enum class What : std::uint8_t { added, removed, changed, access } what = What::changed;
   std::string tenant;
   std::string field;  // scoped path; empty for added and removed
   std::string before;

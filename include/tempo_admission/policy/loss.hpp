@@ -3,7 +3,9 @@
 #pragma once
 
 #include <chrono>
+#include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -30,6 +32,7 @@ struct Change {
   bool changes_namespace = false;  // claims stay behind in the old one
   // Nobody reports the errors of the new files, so one that Tempo refuses is change/not-known.
   bool hides_errors = false;
+  std::set<std::string, std::less<>> onboarded = {};  // tenants that had no way to write
 };
 
 // A finding of change/loses-traces or change/not-known, for a FindingCollector.
@@ -39,6 +42,7 @@ struct Loss {
   const Text* text = nullptr;            // of the setup after the change, the one with the position
   std::vector<std::string> tenants = {};  // whose retention it is about; "*" stands for all others
   Handling handling = {};                 // its confirmation lives as long as the policy
+  bool is_of_onboarded = false;           // none of its tenants had a block, or a way to write
 };
 
 [[nodiscard]] std::vector<Loss> decide(const Policy& policy, const Change& change);

@@ -2,15 +2,12 @@
 // written or of how it is provisioned.
 #pragma once
 
+#include <cstddef>
+#include <limits>
 #include <map>
 #include <set>
 #include <string>
-#include <string_view>
 #include <vector>
-
-#include "tempo_admission/base/result.hpp"
-#include "tempo_admission/tempo/declared_tenants.hpp"
-#include "tempo_admission/yaml/limits.hpp"
 
 namespace tempo_admission::tempo {
 
@@ -22,17 +19,23 @@ struct DeclaredObjects {
     bool is_active = true;
     std::string cluster;
     std::string secret_namespace;
+
+    friend bool operator==(const Tenant&, const Tenant&) = default;
   };
   struct Realm {
     std::string tenant;
     std::string cluster;
     std::set<std::string> selectors;  // of its label policies
+
+    friend bool operator==(const Realm&, const Realm&) = default;
   };
   struct AccessPolicy {
     std::string display_name;
     bool is_active = true;
     std::vector<Realm> realms;
     std::set<std::string> scopes;
+
+    friend bool operator==(const AccessPolicy&, const AccessPolicy&) = default;
   };
   struct Token {
     std::string display_name;
@@ -42,6 +45,8 @@ struct DeclaredObjects {
     std::string secret_namespace;
     int generation = 1;                // of its value, which each rotation raises
     std::string old_value_until = {};  // RFC 3339; only after a rotation
+
+    friend bool operator==(const Token&, const Token&) = default;
   };
 
   // Each by its name.
@@ -50,15 +55,11 @@ struct DeclaredObjects {
   std::map<std::string, Token> tokens;
 };
 
-// Does not ask what the operator allows. The error is the first one that leaves the meaning of the
-// declaration unclear or that `backend` cannot carry out, which no policy can excuse.
-[[nodiscard]] Result<DeclaredObjects> read_declared_objects(
-    const std::vector<DeclaredTenantsPart>& parts, const yaml::Limits& limits,
-    std::string_view backend);
-
-// Returns what can be read of a declaration with any errors: names may be invalid, and references
-// may dangle. An object is inactive only if an entry of its name says exactly that.
-[[nodiscard]] DeclaredObjects read_written_objects(const std::vector<DeclaredTenantsPart>& parts,
-                                                   const yaml::Limits& limits);
+// What changes in who may do what, as one line for each object: "changed token ci: -status=active
+// +status=inactive". Also takes objects with errors, and repeats nothing that looks like a secret.
+// Beyond `most` objects, a last line counts the rest.
+[[nodiscard]] std::vector<std::string> access_changes(
+    const DeclaredObjects& before, const DeclaredObjects& after,
+    std::size_t most = std::numeric_limits<std::size_t>::max());
 
 }  // namespace tempo_admission::tempo

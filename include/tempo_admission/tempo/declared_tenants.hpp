@@ -12,6 +12,8 @@
 #include <vector>
 
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/tempo/declared_objects.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 #include "tempo_admission/yaml/document.hpp"
 
@@ -51,12 +53,24 @@ struct DeclaredTenantsJudgement : FileResult {
   std::vector<std::string> tenants;  // declared names, for the audit record
   // True if all parts could be read and have neither tenants nor access policies nor tokens.
   bool declares_nothing = true;
+  DeclaredObjects written;  // as read_written_objects() returns them
 };
 
 // Total: any bytes, no exception but std::bad_alloc. `settings.yaml` bounds bytes and nodes of all
 // parts together. A part that cannot be read is reported, and the others are still judged.
 [[nodiscard]] DeclaredTenantsJudgement judge_declared_tenants(
     const std::vector<DeclaredTenantsPart>& parts, const DeclaredTenantsSettings& settings);
+
+// Does not ask what the operator allows. The error is the first one that leaves the meaning of the
+// declaration unclear or that `backend` cannot carry out, which no policy can excuse.
+[[nodiscard]] Result<DeclaredObjects> read_declared_objects(
+    const std::vector<DeclaredTenantsPart>& parts, const yaml::Limits& limits,
+    std::string_view backend);
+
+// Returns what can be read of a declaration with any errors: names may be invalid, and references
+// may dangle. An object is inactive only if an entry of its name says exactly that.
+[[nodiscard]] DeclaredObjects read_written_objects(const std::vector<DeclaredTenantsPart>& parts,
+                                                   const yaml::Limits& limits);
 
 // Reports a credential for each line that contains one, up to `most` (at least 1). `text` may be
 // anything, not only a part.

@@ -17,7 +17,9 @@
 #include "tempo_admission/check/check.hpp"
 #include "tempo_admission/check/plan.hpp"
 #include "tempo_admission/check/rendered.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
@@ -56,8 +58,13 @@ std::size_t count_clients(const Inputs& inputs, std::span<const discovery::Link>
 CheckedLinks check_inputs(const CheckCommand& command, const policy::Policy& policy,
                           const Inputs& inputs, const TakeRun& take, StateReader* state) {
   CheckCommand asked = command;
-  asked.options.wants_parts = state != nullptr;
   const check::Plan& plan = inputs.plan;
+  // A Tempo and its declaration may be in different groups.
+  std::vector<check::ResolvedInstallation> parts;
+  for (const discovery::Installation& one : plan.installations)
+    if (one.provisioning.is_used() && !command.plans_upgrade) parts.push_back({one});
+  const bool has_teams = !parts.empty();
+  asked.options.wants_parts = state != nullptr || has_teams;
   GitIgnore git;
   check::ServicesByRelease of_releases;
   auto group = plan.groups.begin();
@@ -68,6 +75,7 @@ CheckedLinks check_inputs(const CheckCommand& command, const policy::Policy& pol
       },
       [&](check::CheckRun run) {
         of_releases.merge(run.exposed_services);
+        if (has_teams) parts.insert(parts.end(), run.parts.begin(), run.parts.end());
         if (state != nullptr) state->add(run, *group);
         if (group->is_rendered) check::trace(plan, reader_of(inputs), run);
         take(std::move(run), *group++);
@@ -75,8 +83,9 @@ CheckedLinks check_inputs(const CheckCommand& command, const policy::Policy& pol
   const auto links = check::links_in({.installations = plan.installations,
                                       .external_references = plan.surroundings,
                                       .of_releases = of_releases});
-  return {in_users_files(check::check_links(policy, command.options, links), inputs),
-          count_clients(inputs, links)};
+  check::CheckReport report = check::check_links(policy, command.options, links);
+  check::check_provisioning(policy, command.options, std::move(parts), report);
+  return {in_users_files(std::move(report), inputs), count_clients(inputs, links)};
 }
 
 check::CheckReport in_users_files(check::CheckReport report, const Inputs& inputs) {

@@ -4,6 +4,7 @@
 #include <nlohmann/json_fwd.hpp>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "app/command.hpp"
 #include "app/report/json_parts.hpp"
@@ -49,9 +50,15 @@ nlohmann::ordered_json readiness_json(const check::StoredReport& scan) {
 
 std::string note_of_unlisted(const check::StoredReport& scan) {
   if (scan.unlisted_kinds.empty()) return {};
-  return "no " + joined(scan.unlisted_kinds, " or ") +
-         " was checked; grant the verb 'list' on tempostacks and tempomonolithics in the API group "
-         "tempo.grafana.com, as the chart's scan.operator does";
+  std::vector<std::string> resources;
+  std::set<std::string> values;
+  for (const check::StoredKind& kind : check::stored_kinds) {
+    if (!is_one_of(kind.kind, scan.unlisted_kinds)) continue;
+    resources.push_back(std::string(kind.resource) + '.' + std::string(kind.group));
+    values.insert(kind.is_of_network() ? "scan.network" : "scan.operator");
+  }
+  return "no " + joined(scan.unlisted_kinds, " or ") + " was checked; grant the verb 'list' on " +
+         joined(resources) + ", or set the chart's " + joined(values, " and ");
 }
 
 void add_readiness(const check::StoredReport& scan, const ScanCommand& command,

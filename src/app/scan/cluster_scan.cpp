@@ -45,29 +45,25 @@ std::string list_failure(const check::StoredKind& kind,
 }
 
 std::set<std::string> namespaces_for(const check::StoredKind& kind, const ScanCommand& command,
-                                     std::set<std::string> given) {
+                                     const check::StoredObjects& objects) {
   if (kind.kind == "ServiceMonitor" && command.skips_service_monitors) return {};
-  if (kind.is_of_operator() && (command.plans_upgrade || command.options.wants_parts)) return {};
-  if (kind.kind != "Namespace") return given;
+  if (kind.is_of_network() && !objects.has_tokens()) return {};
+  if (kind.is_optional() && (command.plans_upgrade || command.options.wants_parts)) return {};
+  if (kind.kind != "Namespace") return scanned_namespaces(command);
   if (command.webhook.namespaces.requirements.empty()) return {};
   return {""};
 }
 
-// What could not be listed.
-struct Unlisted {
-  Lines failures;
-  std::set<std::string> optional_kinds;  // the roles of earlier releases do not grant them
-};
-
-Unlisted list_all(client::ApiServer& api, const ScanCommand& command, check::StoredObjects& objects,
-                  Progress& progress) {
+// Returns why objects could not be listed. The roles of earlier releases lack some kinds, which is
+// no failure.
+Lines list_all(client::ApiServer& api, const ScanCommand& command, check::StoredObjects& objects,
+               Progress& progress) {
   const client::Deadline deadline = client::Deadline::clock::now() + command.timeout;
-  const std::set<std::string> namespaces = scanned_namespaces(command);
-  std::set<std::string> without_objects = namespaces;
+  std::set<std::string> without_objects = scanned_namespaces(command);
   without_objects.erase("");
-  Unlisted unlisted;
+  Lines failures;
   for (const check::StoredKind& kind : check::stored_kinds) {
-    for (const std::string& name : namespaces_for(kind, command, namespaces)) {
+    for (const std::string& name : namespaces_for(kind, command, objects)) {
       const auto visit = [&](std::string_view json) {
         without_objects.erase(name);
         progress.add(1);
@@ -76,20 +72,19 @@ Unlisted list_all(client::ApiServer& api, const ScanCommand& command, check::Sto
       const auto last = api.list(collection_path(kind, name), visit, deadline);
       const unsigned status = last ? last->status : 0;
       if (is_whole_list(kind, status, api, deadline)) continue;
-      if (status == 403 && kind.is_of_operator())
-        unlisted.optional_kinds.emplace(kind.kind);
+      if (status == 403 && kind.is_optional())
+        objects.skip(kind);
       else
-        unlisted.failures.push_back("cannot list " + std::string(kind.resource) + ": " +
-                                    list_failure(kind, last, deadline));
-      if (status != 403) return unlisted;  // the other lists would fail alike
+        failures.push_back("cannot list " + std::string(kind.resource) + ": " +
+                           list_failure(kind, last, deadline));
+      if (status != 403) return failures;  // the other lists would fail alike
     }
   }
-  if (!unlisted.failures.empty()) return unlisted;
+  if (!failures.empty()) return failures;
   // The API server answers with empty lists for a namespace that does not exist.
   for (const std::string& name : without_objects)
-    unlisted.failures.push_back("no objects in the namespace " + in_quotes(name) +
-                                "; check its name");
-  return unlisted;
+    failures.push_back("no objects in the namespace " + in_quotes(name) + "; check its name");
+  return failures;
 }
 
 }  // namespace
@@ -126,10 +121,10 @@ check::StoredReport scan_cluster(client::ApiServer& api, const ScanCommand& comm
   options.tempo.kubectl = kubectl_for(command.cluster);
   check::StoredObjects objects(policy.policy, std::move(options), command.webhook);
   Progress progress(0);
-  Unlisted unlisted = list_all(api, command, objects, progress);
+  Lines failures = list_all(api, command, objects, progress);
   progress.show("; judging those of Tempo");
-  check::StoredReport stored = std::move(objects).judge(std::move(unlisted.failures));
-  stored.unlisted_kinds = std::move(unlisted.optional_kinds);
+  check::StoredReport stored = std::move(objects).judge(std::move(failures));
+
   redact_urls(stored.report);
   return stored;
 }

@@ -97,12 +97,17 @@ void add_findings(JsonWriter& line, const policy::Decision& decision) {
   line.number("findingCount", decision.findings.size());
 }
 
+bool is_of_access(const policy::TenantChange& change) {
+  return change.what == policy::TenantChange::What::access;
+}
+
 void add_tenant_changes(JsonWriter& line, const policy::Decision& decision) {
   using What = policy::TenantChange::What;
-  if (decision.changes.empty()) return;
+  if (std::ranges::all_of(decision.changes, is_of_access)) return;
   line.begin_list("tenantChanges");
-  for (std::size_t index = 0; index < std::min(decision.changes.size(), max_items); ++index) {
-    const policy::TenantChange& change = decision.changes[index];
+  std::size_t items = 0;
+  for (const policy::TenantChange& change : decision.changes) {
+    if (is_of_access(change) || items++ >= max_items) continue;
     line.begin_object();
     line.text("tenant", change.tenant);
     line.text("change", change.what == What::added     ? "added"
@@ -114,7 +119,15 @@ void add_tenant_changes(JsonWriter& line, const policy::Decision& decision) {
     line.end_object();
   }
   line.end_list();
-  line.number("tenantChangeCount", decision.changes.size());
+  line.number("tenantChangeCount", items);
+}
+
+void add_access_changes(JsonWriter& line, const policy::Decision& decision) {
+  if (std::ranges::none_of(decision.changes, is_of_access)) return;
+  line.begin_list("accessChanges");
+  for (const policy::TenantChange& change : decision.changes)
+    if (is_of_access(change)) line.item(change.after);
+  line.end_list();
 }
 
 // The kinds of files that Tempo would read.
@@ -141,6 +154,7 @@ void add_verdict(JsonWriter& line, const policy::Policy& policy, kube::Phase pha
   if (decision.tempo_accepts) line.boolean("tempoAccepts", *decision.tempo_accepts);
   if (decision.tempo_runs) line.boolean("tempoRuns", *decision.tempo_runs);
   add_tenant_changes(line, decision);
+  add_access_changes(line, decision);
 }
 
 }  // namespace

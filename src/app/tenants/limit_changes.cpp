@@ -122,8 +122,8 @@ class LimitChanges {
   void add_tenant(const TenantLimits& before, const TenantLimits& after, const std::string& name) {
     for (const auto& [path, omitted] : after.omitted) {
       if (!before.omitted.contains(path)) continue;
-      const check::Limit& old = limit_in(before, name, path);
-      const check::Limit& now = limit_in(after, name, path);
+      const check::Limit& old = before.of(name, path);
+      const check::Limit& now = after.of(name, path);
       if (old.text == now.text) continue;
       const bool decides = path == retention_field || path == "compaction.compaction_disabled";
       const bool deletes = decides && loses_traces(before, after, name);
@@ -187,8 +187,10 @@ void print_as_list(const std::vector<Facts>& losses, const std::vector<Facts>& c
 int print_changes(const policy::Policy& policy, const check::State& before,
                   const check::State& after, const TenantsCommand& command) {
   const auto pairs = check::pair_installations(before, after);
-  CheckReport report =
-      check::compare(policy, command.options, before, after, pairs, check::Errors::hidden).report;
+  check::Comparison comparison =
+      check::compare(policy, command.options, before, after, pairs, check::Errors::hidden);
+  print_notes(comparison.notes);
+  CheckReport& report = comparison.report;
   keep_losses(command, report);
   redact_urls(report);
 
@@ -205,11 +207,17 @@ int print_changes(const policy::Policy& policy, const check::State& before,
 
   const std::vector<Facts> losses = facts_of_losses(report);
   const std::vector<Facts> changes = std::move(changed).take();
-  if (command.format == ReportFormat::json)
-    print_document(
-        with_settings(json_part({{"losses", losses}, {"changes", changes}}, 0) + '\n', command));
-  else
+  Facts access = Facts::array();
+  for (const auto& [place, message] : comparison.access_changes)
+    access.push_back({{"declaration", place}, {"message", message}});
+  if (command.format == ReportFormat::json) {
+    const Facts all{{"losses", losses}, {"changes", changes}, {"accessChanges", access}};
+    print_document(with_settings(json_part(all, 0) + '\n', command));
+  } else {
     print_as_list(losses, changes, now.size() > 1, command);
+    for (const auto& [place, message] : comparison.access_changes)
+      print_item("- ", now.size() > 1 ? message + " (" + place + ')' : message, command);
+  }
   return exit_code(summarize(report), command.fail_on);
 }
 

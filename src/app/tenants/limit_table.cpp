@@ -141,13 +141,13 @@ void print_tables(const TenantLimits& one, const TenantsCommand& command) {
   if (!one.tokens.empty()) rows[0].emplace_back("tokens");
   for (const std::string& name : names_in(one, command)) {
     Lines& cells = rows.emplace_back(Lines{name});
-    for (const auto path : main_paths) cells.push_back(cell_of(limit_in(one, name, path)));
+    for (const auto path : main_paths) cells.push_back(cell_of(one.of(name, path)));
     if (!one.tokens.empty()) cells.push_back(tokens_cell(one, name));
   }
   print_rows(rows, command);
   if (command.tenant.empty()) return;
   for (const auto& [path, omitted] : one.omitted) {
-    const Limit& limit = limit_in(one, command.tenant, path);
+    const Limit& limit = one.of(command.tenant, path);
     fields.push_back({path, cell_of(limit), std::string(to_string(limit.from)),
                       limit.place.line > 0 ? limit.place.text() : ""});
   }
@@ -155,12 +155,6 @@ void print_tables(const TenantLimits& one, const TenantsCommand& command) {
 }
 
 }  // namespace
-
-const Limit& limit_in(const TenantLimits& one, const std::string& name, std::string_view path) {
-  const auto& block = one.tenants.at(one.tenants.contains(name) ? name : "*");
-  const auto own = block.find(path);
-  return (own != block.end() ? own : one.omitted.find(path))->second;
-}
 
 Lines names_in(const TenantLimits& one, const TenantsCommand& command) {
   Lines names;

@@ -9,10 +9,6 @@
 
 namespace tempo_admission::app {
 
-// The limit of a tenant, whether or not it has a block.
-[[nodiscard]] const check::Limit& limit_in(const check::TenantLimits& one, const std::string& name,
-                                           std::string_view path);
-
 // The tenants that have a block or are declared, with "*" last; or the one that the command names.
 [[nodiscard]] std::vector<std::string> names_in(const check::TenantLimits& one,
                                                 const TenantsCommand& command);

@@ -1,6 +1,7 @@
 #include "tempo_admission/check/comparison.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -23,6 +24,7 @@
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/tempo/declared_objects.hpp"
 #include "tempo_admission/tempo/text.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
@@ -94,7 +96,7 @@ class InstallationComparer {
 
   // `before` is the setup of pair.before, with its version.
   void add_losses(const InstallationPair& pair, const policy::Setup& before,
-                  CheckResult& result) const {
+                  const std::set<std::string, std::less<>>& onboarded, CheckResult& result) {
     const ResolvedInstallation& one = *pair.after;
     const policy::Setup after = setup_with_version(policy_, options_.tempo, one);
     std::string space = namespace_for_confirmations(one);
@@ -106,8 +108,16 @@ class InstallationComparer {
                                 .now = options_.now,
                                 .is_upgrade = options_.tempo.upgraded_from.has_value(),
                                 .changes_namespace = changes_namespace(pair),
-                                .hides_errors = errors_ == Errors::hidden};
+                                .hides_errors = errors_ == Errors::hidden,
+                                .onboarded = onboarded};
     for (policy::Loss& loss : decide(policy_, change)) {
+      if (loss.is_of_onboarded) {
+        notes_.push_back(
+            result.installation +
+            ": a new team loses nothing, unless older traces are stored under its name: " +
+            loss.finding.what.message);
+        continue;
+      }
       loss.finding.rule = "check";
       loss.finding.key = loss.file == TextFormat::config ? config_key : "overrides.yaml";
       const auto* text = loss.text ? &one.setup.texts[after.number_of(*loss.text)] : nullptr;
@@ -148,6 +158,7 @@ class InstallationComparer {
   }
 
   [[nodiscard]] WebhookRefusals take_refusals() { return std::move(refusals_); }
+  [[nodiscard]] std::vector<std::string> take_notes() { return std::move(notes_); }
 
   void add_unknown(std::string message, std::string hint, CheckResult& result) const {
     const auto loss = policy::unknown_change(policy_, result.namespace_name, options_.now,
@@ -168,14 +179,16 @@ class InstallationComparer {
                 result);
   }
 
-  [[nodiscard]] CheckResult of_pair(const InstallationPair& pair) {
+  [[nodiscard]] CheckResult of_pair(const InstallationPair& pair,
+                                    const std::set<std::string, std::less<>>& onboarded) {
     CheckResult result = result_for(pair.after != nullptr ? *pair.after : *pair.before, options_);
     if (pair.after == nullptr)
       add_unknown(
           "the installation is gone, or cannot be paired with a new one; traces may be lost",
           "if it has moved, compare its retention and its storage yourself", result);
     else if (pair.before->setup != pair.after->setup || changes_namespace(pair))
-      add_losses(pair, setup_with_version(policy_, options_.tempo, *pair.before), result);
+      add_losses(pair, setup_with_version(policy_, options_.tempo, *pair.before), onboarded,
+                 result);
     if (pair.after != nullptr && is_made_of_values(*pair.after))
       add_unread_chart(pair.before->installation.chart, pair.after->installation.chart, result);
     add_refused_changes(pair, TextFormat::overrides, result);
@@ -202,7 +215,28 @@ class InstallationComparer {
   policy::FindingCollector collector_{policy_.model(), options_.now};
   Errors errors_;
   WebhookRefusals refusals_;
+  std::vector<std::string> notes_;
 };
+
+std::vector<std::string> access_changes_in(const InstallationPair& pair) {
+  auto changes = tempo::access_changes(declared_objects(pair.before), declared_objects(pair.after));
+  for (const ResolvedInstallation* one : {pair.before, pair.after})
+    if (one != nullptr && has_secret(*one) && !changes.empty())
+      return {"access changes in values from a Secret"};
+  return changes;
+}
+
+// Those that are declared only now, and could not write before. "single-tenant" has all traces from
+// before multitenancy.
+std::set<std::string, std::less<>> onboarded_tenants(const InstallationPair& pair,
+                                                     const State& before, const State& after) {
+  if (pair.after == nullptr || !pair.before->installation.provisioning.enforces_tokens) return {};
+  const auto known = declared_tenants(*pair.before, before.installed);
+  std::set<std::string, std::less<>> names;
+  for (const auto& [name, tenant] : declared_tenants(*pair.after, after.installed))
+    if (!known.empty() && !known.contains(name) && name != "single-tenant") names.insert(name);
+  return names;
+}
 
 bool keep_if_found(CheckResult result, CheckReport& report) {
   if (result.findings.empty() && result.suppressed.empty()) return false;
@@ -218,27 +252,33 @@ Comparison compare(const policy::Policy& policy, const CheckOptions& options, co
   CheckReport report;
   std::set<std::string> reported;  // files
   for (const InstallationPair& pair : pairs)
-    if (pair.before != nullptr && keep_if_found(comparer.of_pair(pair), report) && pair.after)
+    if (pair.before != nullptr &&
+        keep_if_found(comparer.of_pair(pair, onboarded_tenants(pair, before, after)), report) &&
+        pair.after)
       reported.merge(files_behind(*pair.after));
   for (const std::string& file : unjudged_changes(before, after))
     if (!reported.contains(file)) keep_if_found(comparer.of_unjudged(file), report);
 
+  std::vector<std::pair<std::string, std::string>> access_changes;
   const State old{.installed = {.tempos = before.installed.declarations, .declarations = {}},
                   .name_of = before.name_of};
   const State now{.installed = {.tempos = after.installed.declarations, .declarations = {}},
                   .name_of = after.name_of};
   for (const InstallationPair& pair : pair_installations(old, now)) {
-    if (pair.before == nullptr) continue;
     CheckResult result = result_for(pair.after != nullptr ? *pair.after : *pair.before, options);
+    for (std::string& line : access_changes_in(pair))
+      access_changes.emplace_back(result.installation, std::move(line));
+    if (pair.before == nullptr) continue;
     comparer.add_refused_changes(pair, TextFormat::declared_tenants, result);
     keep_if_found(std::move(result), report);
   }
-  return {std::move(report), comparer.take_refusals()};
+  return {std::move(report), comparer.take_refusals(), comparer.take_notes(),
+          std::move(access_changes)};
 }
 
 CheckReport compare_upgrade(const policy::Policy& policy, const CheckOptions& options,
                             const State& before, const State& after) {
-  const InstallationComparer comparer(policy, options, Errors::reported);
+  InstallationComparer comparer(policy, options, Errors::reported);
   CheckReport report;
   for (const InstallationPair& pair : pair_installations(before, after)) {
     if (pair.before == nullptr || pair.after == nullptr) continue;
@@ -247,7 +287,7 @@ CheckReport compare_upgrade(const policy::Policy& policy, const CheckOptions& op
     if (!running || *running >= options.tempo.version.value().version) continue;
     today.version = policy::ChosenVersion{.version = *running, .doubt = {}, .others = {}};
     CheckResult result = result_for(*pair.after, options);
-    comparer.add_losses(pair, today, result);
+    comparer.add_losses(pair, today, {}, result);
     const helm::ChartVersion& chart = pair.before->installation.chart;
     const auto next = helm::chart_for(chart.name, to_string(options.tempo.version->version));
     if (next && is_made_of_values(*pair.before)) comparer.add_unread_chart(chart, *next, result);

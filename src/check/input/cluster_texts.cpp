@@ -35,7 +35,7 @@ std::vector<NamedText> texts_of(Manifests manifests) {
 // The file may also be in another source of a projected volume, or have a variable in its path.
 bool is_missing(const discovery::Installation& installation, const Gap& gap) {
   for (const discovery::WorkloadContainer& reader : installation.readers)
-    for (const auto& [path, object, source] : reader.mounts)
+    for (const auto& [path, object, source, is_sub_path] : reader.mounts)
       if (!object.starts_with("ConfigMap/") && gap.path.starts_with(path) &&
           gap.path.rfind('/') <= path.size())
         return false;

@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -72,13 +73,15 @@ Mismatch check_tenant(const Link& link, const ServiceEndpoint& endpoint) {
   if (client.use > AddressUse::otlp_http || !endpoint.needs_tenant || client.may_name_tenant ||
       has_proxy)
     return {};
-  return diagnostic(code::manifest_client_without_tenant, {},
-                    "no tenant is sent to " + in_quotes(endpoint.name) +
-                        ", which has multitenancy: " + loss_of(client.use),
-                    client.use == AddressUse::query
-                        ? "add jsonData: {httpHeaderName1: X-Scope-OrgID} and secureJsonData: "
-                          "{httpHeaderValue1: TENANT} to the data source"
-                        : "add headers: {X-Scope-OrgID: TENANT} to the exporter");
+  const char* header = client.use == AddressUse::query
+                           ? "add jsonData: {httpHeaderName1: X-Scope-OrgID} and secureJsonData: "
+                             "{httpHeaderValue1: TENANT} to the data source"
+                           : "add headers: {X-Scope-OrgID: TENANT} to the exporter";
+  return diagnostic(
+      code::manifest_client_without_tenant, {},
+      "no tenant is sent to " + in_quotes(endpoint.name) +
+          ", which has multitenancy: " + loss_of(client.use),
+      endpoint.has_tokens ? "name the gateway instead, and log in with a declared token" : header);
 }
 
 // A port that leads elsewhere may be a proxy's.
@@ -177,13 +180,24 @@ std::vector<Diagnostic> mismatches_of(const Link& link) {
   return all;
 }
 
+CheckResult result_for_line(const Place& place, const std::string& namespace_name) {
+  CheckResult result;
+  result.file = place.file;
+  result.line = place.line;
+  result.kind = "File";
+  result.namespace_name = namespace_name;
+  result.name = place.file.substr(place.file.rfind('/') + 1);
+  result.written = Written::file;
+  return result;
+}
+
 void judge_links(std::span<const Link> links, const std::string& namespace_name,
                  const policy::FindingCollector& collector, CheckReport& report) {
   std::set<std::tuple<std::string, Position, std::string>> said;  // overlays share their base
   for (const Link& link : links) {
     const auto& [file, line, unused] = link.reference.place;
     const Position position{line, std::max(link.reference.column, 1U)};
-    CheckResult result;
+    CheckResult result = result_for_line(link.reference.place, namespace_name);
     for (Diagnostic& what : mismatches_of(link)) {
       if (!said.emplace(file, position, subject_of(what)).second) continue;
       what.position = position;
@@ -195,12 +209,6 @@ void judge_links(std::span<const Link> links, const std::string& namespace_name,
                     result);
     }
     if (result.findings.empty() && result.suppressed.empty()) continue;
-    result.file = file;
-    result.line = line;
-    result.kind = "File";
-    result.namespace_name = namespace_name;
-    result.name = file.substr(file.rfind('/') + 1);
-    result.written = Written::file;
     report.results.push_back(std::move(result));
   }
 }

@@ -1,5 +1,6 @@
 #include "check/limits/possible_configs.hpp"
 
+#include <algorithm>
 #include <optional>
 #include <span>
 #include <string>
@@ -132,6 +133,12 @@ void PossibleConfigs::attribute_to(const tempo::Tenant& block, std::string_view 
     limit.place = installed_.place_of(*overrides_texts_.back(), written->value.position);
   if (is_own || selects_fallback)
     limit.from = block.name == "*" ? Limit::From::wildcard : Limit::From::tenant;
+}
+
+bool PossibleConfigs::sets(std::string_view field) const {
+  return !possible_.empty() && std::ranges::all_of(possible_, [&](const Possible& one) {
+    return one.config.value(field).is_on();
+  });
 }
 
 std::optional<Limit> PossibleConfigs::limit(const tempo::Tenant* block,

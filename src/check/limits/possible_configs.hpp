@@ -41,6 +41,9 @@ class PossibleConfigs {
   // agree, and nullopt if no version has the limit.
   [[nodiscard]] std::optional<Limit> limit(const tempo::Tenant* block, std::string_view path) const;
 
+  // Whether this switch or number of tempo.yaml is above zero in all configurations.
+  [[nodiscard]] bool sets(std::string_view field) const;
+
  private:
   struct Possible {
     tempo::EffectiveConfig config;

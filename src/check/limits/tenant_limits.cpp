@@ -17,7 +17,6 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/unknown_values.hpp"
-#include "tempo_admission/tempo/declared_objects.hpp"
 #include "tempo_admission/tempo/field.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 #include "tempo_admission/tempo/settings.hpp"
@@ -134,32 +133,9 @@ std::set<std::string> notes_on(const policy::ChosenVersion& chosen, const Possib
   return notes;
 }
 
-TenantLimits limits_of_installation(const policy::Policy& policy, const policy::Terms& terms,
-                                    const ResolvedInstallation& one) {
-  const policy::ChosenVersion chosen = setup_with_version(policy, terms, one).version.value();
-  std::vector<tempo::Version> versions = chosen.others;
-  versions.push_back(chosen.version);
-  UnknownLimits unknown(one.setup.gaps);
-  tempo::ConfigSettings process{chosen.process()};
-  // A tool's variable is read as one of Tempo's, so that the rest of the file still loads.
-  process.expand_env =
-      unknown.has_variables || policy::expands_env(policy, one.setup, terms).value_or(false);
-  const PossibleConfigs configs(one, process, versions);
-  unknown.are_all |= configs.has_several_overrides();
-
-  TenantLimits table{one.installation, notes_on(chosen, configs, unknown)};
-  for (const Gap& gap : one.setup.gaps) table.notes.insert(gap.reason);
-  unknown.are_all |= !configs.does_tempo_run();
-  add_shared_limits(configs, unknown, table);
-  for (const tempo::Tenant& block : configs.overrides().tenants)
-    table.tenants[block.name] = limits_of_block(block, configs, unknown, table.omitted);
-  return table;
-}
-
 // A declaration does not name its Tempo, so the nearest one gets it.
 void add_tokens(const ResolvedInstallation& found, std::vector<TenantLimits>& all) {
-  auto declared = tempo::read_written_objects(
-      {{found.sources.front().key, found.setup.texts.front().bytes}}, {});
+  auto declared = declared_objects(&found);
   const auto closeness = [&file = found.installation.place.file](const TenantLimits& one) {
     return discovery::closeness(one.installation.place.file, file);
   };
@@ -179,6 +155,30 @@ void add_tokens(const ResolvedInstallation& found, std::vector<TenantLimits>& al
 }
 
 }  // namespace
+
+TenantLimits limits_of_installation(const policy::Policy& policy, const policy::Terms& terms,
+                                    const ResolvedInstallation& one) {
+  const policy::ChosenVersion chosen = setup_with_version(policy, terms, one).version.value();
+  std::vector<tempo::Version> versions = chosen.others;
+  versions.push_back(chosen.version);
+  UnknownLimits unknown(one.setup.gaps);
+  tempo::ConfigSettings process{chosen.process()};
+  // A tool's variable is read as one of Tempo's, so that the rest of the file still loads.
+  process.expand_env =
+      unknown.has_variables || policy::expands_env(policy, one.setup, terms).value_or(false);
+  const PossibleConfigs configs(one, process, versions);
+  unknown.are_all |= configs.has_several_overrides();
+
+  TenantLimits table{one.installation, notes_on(chosen, configs, unknown)};
+  for (const Gap& gap : one.setup.gaps) table.notes.insert(gap.reason);
+  unknown.are_all |= !configs.does_tempo_run();
+  add_shared_limits(configs, unknown, table);
+  table.sends_retry_hints = configs.sets("distributor.retry_after_on_resource_exhausted");
+  table.has_user_overrides = configs.sets("overrides.user_configurable_overrides.enabled");
+  for (const tempo::Tenant& block : configs.overrides().tenants)
+    table.tenants[block.name] = limits_of_block(block, configs, unknown, table.omitted);
+  return table;
+}
 
 std::vector<TenantLimits> tenant_limits(const policy::Policy& policy, const policy::Terms& terms,
                                         const ResolvedInstallations& all) {

@@ -32,6 +32,7 @@ Creation stand_in_for(const Subject& subject, std::string_view text) {
   if (!subject.made.empty()) {
     const helm::TenantFile& made = subject.made.back();
     if (!made.chart.empty()) metadata["labels"]["helm.sh/chart"] = made.chart;
+    for (const auto& [key, value] : made.object.annotations) metadata["annotations"][key] = value;
     if (!made.backend.empty()) metadata["annotations"][tempo::backend_annotation] = made.backend;
   }
   const std::string& key = std::get<LooseFile>(subject.asked).key;

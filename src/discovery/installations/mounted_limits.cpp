@@ -1,21 +1,19 @@
 #include "discovery/installations/mounted_limits.hpp"
 
 #include <algorithm>
-#include <cstddef>
 #include <map>
 #include <set>
 #include <span>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
+#include "discovery/installations/site.hpp"
 #include "discovery/text/file_names.hpp"
 #include "discovery/text/object.hpp"
 #include "discovery/text/trees.hpp"
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/layers.hpp"
-#include "tempo_admission/discovery/nearest.hpp"
 #include "tempo_admission/helm/tenants_chart.hpp"
 
 namespace tempo_admission::discovery {
@@ -27,21 +25,34 @@ constexpr std::string_view key_of_limits = "overrides.yaml";
 struct User {
   Installation* installation = nullptr;
   std::set<std::string> paths = {};  // at which it has the limits
+  Site site = site_of(*installation);
 };
 using Users = std::map<std::string, std::vector<User>>;  // by the ConfigMap's name
-
-// Only the values of a release that may matter are merged.
-bool has_in_values(const Installation& one, Words words, Documents& documents) {
-  return one.release && !one.is_rendered &&
-         std::ranges::any_of(files_of(*one.release), [&](const std::string& file) {
-           return has_any_word(documents.text(file).value_or(""), words);
-         });
-}
 
 // The charts take these lists at the top, in shared blocks and for each component.
 void add_items(const Value& values, std::string_view list, std::vector<const Value*>& items) {
   for (const Value& item : items_at(values, list)) items.push_back(&item);
   for (const Member& member : values.members) add_items(member.value, list, items);
+}
+
+void add_mounter(Installation& one, Documents& documents, Users& mounters) {
+  for (const Mount& mount : mounts_of(one, documents)) {
+    const bool has_limits = mount.source.empty() || mount.source == key_of_limits;
+    if (!mount.object.starts_with("ConfigMap/") || !has_limits) continue;
+    auto& users = mounters[std::string(name_of(mount.object))];
+    if (users.empty() || users.back().installation != &one) users.push_back({&one});
+    const auto file = mount.source.empty() ? '/' + std::string(key_of_limits) : "";
+    users.back().paths.insert(shortest_path('/' + mount.path + file));
+  }
+}
+
+}  // namespace
+
+bool has_in_values(const Installation& one, Words words, Documents& documents) {
+  return one.release && !one.is_rendered &&
+         std::ranges::any_of(files_of(*one.release), [&](const std::string& file) {
+           return has_any_word(documents.text(file).value_or(""), words);
+         });
 }
 
 std::vector<Mount> mounts_of(const Installation& one, Documents& documents) {
@@ -61,46 +72,6 @@ std::vector<Mount> mounts_of(const Installation& one, Documents& documents) {
   return mounts;
 }
 
-void add_mounter(Installation& one, Documents& documents, Users& mounters) {
-  for (const Mount& mount : mounts_of(one, documents)) {
-    const bool has_limits = mount.source.empty() || mount.source == key_of_limits;
-    if (!mount.object.starts_with("ConfigMap/") || !has_limits) continue;
-    auto& users = mounters[std::string(name_of(mount.object))];
-    if (users.empty() || users.back().installation != &one) users.push_back({&one});
-    const auto file = mount.source.empty() ? '/' + std::string(key_of_limits) : "";
-    users.back().paths.insert(shortest_path('/' + mount.path + file));
-  }
-}
-
-// Zero if they are in different namespaces. The environments of one file differ in their values.
-std::pair<std::size_t, std::size_t> nearness(const Installation& a, const Installation& b) {
-  const auto space_of = [](const Installation& one) {
-    return one.recipe ? one.recipe->namespace_name : one.place.namespace_name;
-  };
-  const auto last_file_of = [](const Installation& one) {
-    const bool has_layers = one.release && !one.release->layers.empty();
-    return has_layers ? one.release->layers.back().address.file : one.place.file;
-  };
-  if (!space_of(a).empty() && !space_of(b).empty() && space_of(a) != space_of(b)) return {};
-  return {closeness(a.place.file, b.place.file) + 1, closeness(last_file_of(a), last_file_of(b))};
-}
-
-// Those of `users` that no other one is nearer than.
-std::vector<const Installation*> nearest_to(const Installation& one, std::span<const User> users) {
-  std::vector<const Installation*> nearest;
-  std::pair<std::size_t, std::size_t> most{1, 0};
-  for (const User& user : users) {
-    const auto own = nearness(one, *user.installation);
-    if (own < most) continue;
-    if (own > most) nearest.clear();
-    most = own;
-    nearest.push_back(user.installation);
-  }
-  return nearest;
-}
-
-}  // namespace
-
 void add_mounted_limits(std::span<Installation> installations, Documents& documents) {
   Users makers;
   for (Installation& one : installations)
@@ -112,13 +83,13 @@ void add_mounted_limits(std::span<Installation> installations, Documents& docume
   Users mounters;
   for (Installation& one : installations) add_mounter(one, documents, mounters);
   for (const auto& [name, releases] : makers) {
-    for (const auto& [tempo, paths] : mounters[name]) {
-      const auto meant = nearest_to(*tempo, releases);
+    for (const User& tempo : mounters[name]) {
+      const auto meant = nearest_to(tempo.site, releases);
       if (meant.size() != 1 ||
-          std::ranges::count(nearest_to(*meant[0], mounters[name]), tempo) == 0)
+          std::ranges::count(nearest_to(meant[0]->site, mounters[name]), &tempo) == 0)
         continue;
-      for (const std::string& path : paths)
-        tempo->mounted_limits.push_back({path, name, meant[0]->place});
+      for (const std::string& path : tempo.paths)
+        tempo.installation->mounted_limits.push_back({path, name, meant[0]->installation->place});
     }
   }
 }

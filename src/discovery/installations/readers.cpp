@@ -90,7 +90,7 @@ class ServicePorts {
     std::vector<ServiceEndpoint> endpoints;
     for (const std::string& name : names_that_may_select(container, scope)) {
       const Service* service = services_.at(&scope).find(name, container.origin.place);
-      if (service == nullptr || !std::ranges::includes(container.labels, service->selector))
+      if (service == nullptr || !std::ranges::includes(container.reader.labels, service->selector))
         continue;
       if (!scope.root && has_nearer_twin(container, service->origin.place)) continue;
       endpoints.push_back(endpoint_of(*service, name, container, ports));
@@ -102,7 +102,7 @@ class ServicePorts {
   [[nodiscard]] std::set<std::string> names_that_may_select(const Container& container,
                                                             const Scope& scope) const {
     std::set<std::string> names;
-    for (const std::string& label : container.labels)
+    for (const std::string& label : container.reader.labels)
       if (const auto found = selecting_.find({&scope, label}); found != selecting_.end())
         names.insert(found->second.begin(), found->second.end());
     return names;

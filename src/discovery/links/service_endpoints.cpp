@@ -8,6 +8,7 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "discovery/installations/chart_access.hpp"
 #include "discovery/installations/draft.hpp"
 #include "discovery/text/trees.hpp"
 #include "discovery/tools/client_addresses.hpp"
@@ -78,14 +79,6 @@ ServiceEndpoint release_endpoint(const InstallationDraft& found, Documents& docu
     endpoint.namespace_name = text_or(*own, "namespace", target_namespace(*object));
   }
   if (endpoint.namespace_name.empty()) endpoint.namespace_name = found.declared.namespace_name;
-  return endpoint;
-}
-
-// Source: "tempo.fullname" in the charts' _helpers.tpl.
-ServiceEndpoint with_full_name(ServiceEndpoint endpoint, const Value& values) {
-  const auto name = text_or(values, "nameOverride", "tempo");
-  if (!has_any_word(endpoint.name, {name})) endpoint.name += '-' + name;
-  endpoint.name = text_or(values, "fullnameOverride", endpoint.name);
   return endpoint;
 }
 
@@ -263,7 +256,8 @@ ExposedServices services_of_release(const MadeRelease& release, Documents& docum
   const Value none{};
   const Value* of_subchart = find_path(release.values.merged, one.release->subchart);
   const Value& values = of_subchart == nullptr ? none : *of_subchart;
-  const ServiceEndpoint endpoint = with_full_name(one.exposed.endpoints.front(), values);
+  ServiceEndpoint endpoint = one.exposed.endpoints.front();
+  endpoint.name = full_name_of(endpoint.name, values);
   const helm::TenantFile* config = known_config(release);
   if (config == nullptr)
     return described_services(one, {}, possible_endpoints(endpoint), documents);

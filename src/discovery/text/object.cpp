@@ -114,6 +114,7 @@ void note_unknown_keys(const Value& mapping, std::string_view known, const Docum
 }
 
 void declare(const Object& object, Documents& documents, Declarations& declared) {
+  add_access_object(*object.tree, object.origin.place, declared.access);
   if (object.kind == "ConfigMap" || object.kind == "Secret")
     return declared.stores.push_back(store_of(object, documents));
   if (object.kind == "Service") return declared.services.push_back(service_of(object));

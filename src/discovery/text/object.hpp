@@ -4,6 +4,7 @@
 
 #include <array>
 #include <map>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -110,6 +111,19 @@ void add_volume(const yaml::Value& source, const yaml::Value& mount, std::vector
 
 // "registry:5000/grafana/tempo" of "registry:5000/grafana/tempo:2.10.1@sha256:...".
 [[nodiscard]] std::string_view image_name(std::string_view image);
+
+// Adds the object if it has a say in whether declared tokens and limits take effect.
+void add_access_object(const yaml::Value& object, const Place& place,
+                       std::vector<AccessObject>& all);
+
+// Of a mapping from labels to their values.
+[[nodiscard]] kube::LabelSelector selector_for_labels(std::span<const yaml::Member> labels);
+
+// Whether one of a NetworkPolicy's peers stands for all pods, or for all addresses.
+[[nodiscard]] bool is_everybody(const yaml::Value& peer);
+
+// `ours` is the nginx.conf of a gateway that takes declared tokens.
+[[nodiscard]] AccessObject::Kind kind_of_gateway(std::string_view ours);
 
 // Adds what the object says about releases, their values and containers.
 void declare(const Object& object, Documents& documents, Declarations& declared);

@@ -93,6 +93,7 @@ struct ComposeService {
   std::optional<std::vector<std::string>> command = {};
   std::map<std::string, Mount> mounts = {};             // by path
   std::map<std::string, FileSystem> file_systems = {};  // by path
+  std::vector<std::string> secret_paths = {};
   std::vector<ExposedPort> ports = {};
   std::vector<Gap> gaps = {};
   helm::Environment environment = {};
@@ -190,6 +191,8 @@ class Project {
     process.environment = std::move(service.environment);
     process.environment.merge(service.of_env_files);
     for (const auto& [path, one] : service.file_systems) process.file_systems.push_back(one);
+    process.mount_paths = std::move(service.secret_paths);
+    for (const auto& [path, mount] : service.mounts) process.mount_paths->push_back(mount.path);
     for (auto& [path, mount] : service.mounts) container.reader.mounts.push_back(std::move(mount));
     return container;
   }
@@ -221,6 +224,10 @@ class Project {
       if (member.key == "env_file") merge_env_files(member.value, from, service);
     }
     for (const Value& config : items_at(*written, "configs")) add_config(config, service);
+    for (const Value& secret : items_at(*written, "secrets")) {
+      const auto target = text_of(secret, "target");
+      service.secret_paths.push_back(target.starts_with('/') ? target : "/run/secrets");
+    }
   }
 
   void extend(const Value& base, const std::string& file, const std::string& from,

@@ -80,6 +80,7 @@ void add_mount(const Value& mount, const Value& owner, const Object& workload,
     for (const Member& member : volume.members)
       if (is_listed(member.key, "configMap secret projected downwardAPI")) is = Is::of_keys;
   }
+  if (auto& paths = reader.process.mount_paths) paths->push_back(text_at(mount, "mountPath"));
   const auto storage = storage_of(mount, owner, workload);
   FileSystem& added = reader.process.file_systems.emplace_back(FileSystem{
       .path = text_at(mount, "mountPath"), .is = is, .volume = helm::mounted_part(storage, mount)});
@@ -145,7 +146,7 @@ std::optional<Container> pod_container(const Object& workload, const Value& owne
   container.release = release_label_of(*workload.tree);
   container.chart = chart_in_label(label_at(*workload.tree, "helm.sh/chart"));
   container.reader.process.directory = text_at(written, "workingDir");
-  container.labels = pairs_at(owner, "metadata.labels");
+  container.reader.labels = pairs_at(owner, "metadata.labels");
   container.is_alone = items_at(owner, "spec.containers").size() <= 1;
   container.reader.process.name = workload.kind + ' ' + in_quotes(workload.name);
   container.reader.process.replicas = number_at(*workload.tree, "spec.replicas");
@@ -154,6 +155,7 @@ std::optional<Container> pod_container(const Object& workload, const Value& owne
       container.ports.emplace(text_at(port, "name"), *number);
   if (text_at(written, "securityContext.readOnlyRootFilesystem") == "true")
     container.reader.process.file_systems = {{"/", FileSystem::Is::read_only}};
+  if (!helm::asks_for_injection(owner)) container.reader.process.mount_paths.emplace();
   for (const Value& mount : items_at(written, "volumeMounts"))
     add_mount(mount, owner, workload, container.reader);
   container.reader.process.user = text_or(written, "securityContext.runAsUser",
@@ -199,11 +201,12 @@ void add_volume(const Value& source, const Value& mount, std::vector<Mount>& mou
                       text_at(*from, "secretName");
   const auto part = text_at(mount, "subPath");
   const auto& items = items_at(*from, "items");
-  if (items.empty()) mounts.push_back({path, object, part});
+  if (items.empty()) mounts.push_back({path, object, part, !part.empty()});
   for (const Value& item : items) {
     const auto file = text_at(item, "path");
     if (part.empty() || part == file)
-      mounts.push_back({part.empty() ? path + '/' + file : path, object, text_at(item, "key")});
+      mounts.push_back(
+          {part.empty() ? path + '/' + file : path, object, text_at(item, "key"), !part.empty()});
   }
 }
 

@@ -80,6 +80,7 @@ std::string losses_in(const Decision& decision) {
 
 std::string change_text(const TenantChange& change) {
   const auto& [what, tenant, field, before, after] = change;
+  if (what == TenantChange::What::access) return one_line(after, max_item_bytes);
   if (what == TenantChange::What::changed)
     return one_line("changed " + tenant + " " + field + ": " + before + " -> " + after,
                     max_item_bytes);

@@ -41,7 +41,8 @@ struct LossCause {
   Position block_position = {};  // of the block that applies afterwards, if there is one
   // It is known only from another ConfigMap, which may be the next to change.
   bool rests_on_neighbour = false;
-  bool is_undo = false;  // it only takes back what the last change gave
+  bool is_undo = false;          // it only takes back what the last change gave
+  bool is_of_onboarded = false;  // as in Loss
   // What is from a fetched ConfigMap, and so must not be shown.
   struct Hidden {
     bool before = false;

@@ -144,7 +144,8 @@ auto grouping_key(const LossCause& cause) {
                     cause.changed_block.empty(), is_certain ? cause.kind : LossCause::Kind::storage,
                     is_certain && !cause.hidden.before ? cause.before->number : 0,
                     cause.hidden.after ? "" : new_value_of(cause), cause.rests_on_neighbour,
-                    hides_confirmation(cause), hides_block(cause), cause.is_undo);
+                    hides_confirmation(cause), hides_block(cause), cause.is_undo,
+                    cause.is_of_onboarded);
 }
 
 std::vector<CauseGroup> in_groups(const std::vector<LossCause>& causes, const Model& model,
@@ -236,6 +237,7 @@ Loss loss_of(const CauseGroup& group, const Model& model, const ChangeContext& c
             .handling = {.only_warns = only_warns_of(group, model, context),
                          .confirmation = group.confirmed_by}};
   if (needs_confirmation(group, model)) loss.finding.what.severity = Severity::error;
+  loss.is_of_onboarded = std::ranges::all_of(group.causes, &LossCause::is_of_onboarded);
   locate_loss(first, loss);
   if (is_secret) return loss;
   add_ways_on(group, context, loss.finding);

@@ -1,6 +1,7 @@
 #include "policy/judge/config_map_under_rule.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <map>
 #include <optional>
 #include <tuple>
@@ -11,6 +12,7 @@
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/revocation.hpp"
 #include "policy/tenants/tenant_names.hpp"
+#include "tempo_admission/tempo/declared_objects.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -195,6 +197,10 @@ class DeclaredJudge {
       diff.changes.push_back(whole_change(TenantChange::What::added, tenant));
     for (const auto& tenant : diff.removed)
       diff.changes.push_back(whole_change(TenantChange::What::removed, tenant));
+    constexpr std::size_t max_recorded = 100;
+    for (std::string& line : tempo::access_changes(before.written, after.written, max_recorded))
+      diff.changes.emplace_back(whole_change(TenantChange::What::access, {})).after =
+          std::move(line);
   }
 
   void note_leaving(const std::vector<std::string>& removed, bool is_known) {

@@ -16,6 +16,7 @@
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/declared_objects.hpp"
+#include "tempo_admission/tempo/declared_tenants.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 #include "tempo_admission/yaml/limits.hpp"
 

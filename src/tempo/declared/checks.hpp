@@ -92,6 +92,8 @@ struct NameFault {
 void check_declared(const Declaration& declaration, const DeclaredTenantsSettings& settings,
                     DeclaredReport& report);
 
+[[nodiscard]] DeclaredObjects objects_in(const Declaration& declaration);
+
 // A tenant owns its entry, each access policy whose realms are all its own, and their tokens.
 [[nodiscard]] ItemOwners owners_in(const Declaration& declaration);
 

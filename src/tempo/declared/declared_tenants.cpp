@@ -87,6 +87,7 @@ DeclaredTenantsJudgement judge_declared_tenants(const std::vector<DeclaredTenant
 
   for (const auto& tenant : declaration.tenants)
     if (tenant.name) judgement.tenants.emplace_back(tenant.name->text);
+  judgement.written = objects_in(declaration);
   report.finish(judgement, owners_in(declaration));
   judgement.declares_nothing = declaration.tenants.empty() && declaration.access_policies.empty() &&
                                declaration.tokens.empty() && judgement.diagnostics.empty();

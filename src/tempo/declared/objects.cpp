@@ -45,7 +45,10 @@ std::set<std::string> set_of_texts(const std::vector<LocatedText>& written) {
   return texts;
 }
 
-void add_objects(const Declaration& declaration, DeclaredObjects& objects) {
+}  // namespace
+
+DeclaredObjects objects_in(const Declaration& declaration) {
+  DeclaredObjects objects;
   for (const auto& tenant : declaration.tenants)
     objects.tenants[text_or_empty(tenant.name)] = {
         .display_name = text_or_empty(tenant.display_name),
@@ -72,9 +75,8 @@ void add_objects(const Declaration& declaration, DeclaredObjects& objects) {
         .secret_namespace = text_or_empty(token.secret_namespace),
         .generation = token.generation,
         .old_value_until = text_or_empty(token.old_value_until)};
+  return objects;
 }
-
-}  // namespace
 
 Result<DeclaredObjects> read_declared_objects(const std::vector<DeclaredTenantsPart>& parts,
                                               const yaml::Limits& limits,
@@ -91,12 +93,11 @@ Result<DeclaredObjects> read_declared_objects(const std::vector<DeclaredTenantsP
     if (leaves_meaning_unclear(finding)) return refusal(finding.code, ": " + finding.message);
   for (const auto& finding : judgement.unlisted)
     if (leaves_meaning_unclear(finding)) return refusal(finding.code, "");
-  return read_written_objects(parts, limits);
+  return judgement.written;
 }
 
 DeclaredObjects read_written_objects(const std::vector<DeclaredTenantsPart>& parts,
                                      const yaml::Limits& limits) {
-  DeclaredObjects objects;
   DeclaredReport unused(parts, 0);
   std::deque<yaml::Document> documents;
   Declaration declaration;
@@ -105,8 +106,7 @@ DeclaredObjects read_written_objects(const std::vector<DeclaredTenantsPart>& par
     if (!document) continue;
     read_declared(documents.emplace_back(*std::move(document)), part, unused, declaration);
   }
-  add_objects(declaration, objects);
-  return objects;
+  return objects_in(declaration);
 }
 
 }  // namespace tempo_admission::tempo

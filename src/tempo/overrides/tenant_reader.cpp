@@ -247,6 +247,12 @@ void TenantReader::check_rate_limit(const RawTenant& raw, const Tenant& tenant, 
     missing.push_back(spec);
   }
   if (missing.empty() || holds_tenants(block)) return;
+  // Such a block stops the tenants that have none of their own.
+  const bool stops_others = tenant.name == "*" && missing.size() == 2 &&
+                            std::ranges::all_of(missing, [&](const FieldSpec* spec) {
+                              return tenant.field(spec->path) != nullptr;
+                            });
+  if (stops_others && file_.tenants().size() > 1) return;
   const auto section = key_of(block, "ingestion", raw.key);
   const auto position = zero != nullptr ? zero->value.position : position_of(section);
   const auto words = [&] {
@@ -257,7 +263,9 @@ void TenantReader::check_rate_limit(const RawTenant& raw, const Tenant& tenant, 
                               : "every span of this tenant is refused: ") +
                        subject_of(missing) + (zero != nullptr ? " not above 0" : " not set") +
                        ", and tenants do not inherit defaults",
-                   rate_limit_hint(missing, section != raw.key)};
+                   stops_others
+                       ? "give each tenant that may send spans a block of its own, with a rate"
+                       : rate_limit_hint(missing, section != raw.key)};
   };
   report_.add(code::overrides_no_rate_limit, position, path, words);
 }

@@ -27,6 +27,7 @@ MOUNT = """defaults:
 TEMPO = PLAIN_TEMPO + MOUNT + "overrides: {per_tenant_override_config: /limits/overrides.yaml}\n"
 RATES = "ingestion: {rate_limit_bytes: 15000000, burst_size_bytes: 20000000}"
 OWN_TENANTS = f"per_tenant_overrides:\n  search: {{{RATES}}}\n  shop: {{{RATES}, compaction: {{block_retention: 720h}}}}\n"
+OF_TOKENS = ("manifest/tokens-not-checked", "manifest/no-network-policy")  # These Tempos have no gateway.
 VERSIONS = {"tempo-distributed": "2.26.2", "tempo-tenants": "0.1.0"}
 
 
@@ -81,13 +82,13 @@ def findings(*arguments):
         for one in result["findings"]:
             with open(one.get("file") or result["file"]) as file:
                 found.append((one["code"], file.read().splitlines()[one["fileLine"] - 1].strip()))
-    return found
+    return [one for one in found if one[0] not in OF_TOKENS]
 
 
 def tenants(*arguments):
     done = run("tenants", "--format", "json", *arguments)
     assert done.returncode == 0, done.stderr
-    return json.loads(done.stdout)
+    return {key: value for key, value in json.loads(done.stdout).items() if key != "accessChanges"}
 
 
 def retentions(folder):
@@ -114,7 +115,7 @@ def test_the_limits_are_those_of_the_one_tempo_that_mounts_them(tmp_path, way):
 def test_a_mistake_is_reported_once_at_its_line(tmp_path, way, tempo):
     common = "global: {max_bytes_per_trac: 1}"
     limits = LIMITS.replace("  common:\n", f"  common:\n    {common}\n").replace("block_retention", "block_retentio")
-    assert sorted(findings(both(tmp_path, tempo, limits, way))) == [
+    assert sorted(one for one in findings(both(tmp_path, tempo, limits, way)) if one[0] != "configmap/overrides-not-read") == [
         ("overrides/unknown-field", "compaction: {block_retentio: 720h}"),
         ("overrides/unknown-field", common),
     ]
@@ -149,7 +150,7 @@ def test_each_step_of_a_move_says_what_is_not_read_and_loses_nothing(tmp_path):
     steps = [PLAIN_TEMPO + OWN_TENANTS, PLAIN_TEMPO + MOUNT + OWN_TENANTS, TEMPO + OWN_TENANTS, TEMPO]
     folders = [both(tmp_path / str(number), tempo) for number, tempo in enumerate(steps)]
     not_read = ["configmap/overrides-not-read"]
-    assert [[code for code, _ in findings(folder)] for folder in folders] == [[], not_read, not_read, []]
+    assert [[code for code, _ in findings(folder)] for folder in folders] == [not_read, not_read, not_read, []]
     assert [losses(after, before) for before, after in zip(folders, folders[1:], strict=False)] == [[], [], []]
 
 

@@ -9,10 +9,12 @@ from generated_values import LIMITS, S3, findings_in, with_key
 from program import ROOT, run
 from repositories import an_object, config_map, container, deployment, text, write
 from stored_objects import TEMPO, monitor, querier
+from teams import FLAWS, USER_OVERRIDES, releases
 
 STORAGE = {"storage": {"trace": S3}}
 TENANT = json.dumps(LIMITS)
-STOP_TEMPO = {"manifest/unknown-flag", "manifest/read-only-path"}
+BASE_POLICY = "extends: default\ntenants: [{name: overrides, limits: [{path: cost_attribution.dimensions, forbidden: true}]}]\n"
+STOP_TEMPO = {"manifest/unknown-flag", "manifest/read-only-path", "manifest/unmounted-overrides"}
 OF_THE_WEBHOOK = {"manifest/would-not-start"}  # serve/test_rollouts_with_configmaps.py lowers and suppresses it
 # These are no findings of a run that ends well: the file could not be judged, and the exit code is 2.
 UNREAD = {"manifest/unreadable": "kind: Service\nmetadata: traces\n",
@@ -60,6 +62,8 @@ NEWER_TEMPO = deployment(container("grafana/tempo:2.10.8"))
 NEWER_TENANT = LIMITS | {"metrics_generator": {"max_active_entities": 10}}
 
 CHECKED = {
+    **{code: manifests(*releases(changes)) for code, changes in FLAWS.items()},
+    "manifest/user-configurable-limit": manifests(*releases(USER_OVERRIDES)),
     "values/ignored-key": values("querier: {replica: 2}\n"),
     "values/one-string": values(f"overrides: |\n  overrides:\n    shop: {TENANT}\n", "--namespace", "traces"),
     "values/second-document": values(f"per_tenant_overrides: {{a: {TENANT}}}\n---\nper_tenant_overrides: {{b: {TENANT}}}\n"),
@@ -106,7 +110,7 @@ def report_of(tmp_path, policy):
     """report_of(code, rules) is the exit code and the report for the input that has this code."""
 
     def ask(code, rules=""):
-        flags = ["--format", "json", "--policy", policy("extends: default\n" + rules)]
+        flags = ["--format", "json", "--policy", policy(BASE_POLICY + rules)]
         if code in SCANNED:
             with FakeApiServer(None, tmp_path) as api:
                 api.store(*SCANNED[code])

@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "tempo/declared/judged_declaration.hpp"
-#include "tempo_admission/tempo/declared_objects.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
 
 namespace tempo_admission::tempo::declared {

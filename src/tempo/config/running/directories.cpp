@@ -2,7 +2,6 @@
 // to its user, or beside its volume.
 #include <algorithm>
 #include <array>
-#include <filesystem>
 #include <map>
 #include <optional>
 #include <set>
@@ -73,11 +72,6 @@ constexpr auto traces_rows = std::to_array<TracesRow>({
 constexpr auto directories_of_image = std::to_array<std::string_view>(
     {"/etc/", "/home/", "/mnt/", "/opt/", "/root/", "/run/", "/srv/", "/tmp/", "/var/",
      "/var/cache/", "/var/lib/", "/var/tempo/", "/var/tmp/"});
-
-// From the root, with one slash at its end.
-std::string as_directory(std::string_view path, std::string_view from = {}) {
-  return (std::filesystem::path("/") / from / path / "").lexically_normal().string();
-}
 
 // Empty if it is not set, or if a variable decides.
 std::string directory_in(const TempoContainer& container, const DirectoryRow& row,

@@ -1,6 +1,7 @@
 #include "tempo/config/running/running_rule.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <set>
 #include <string>
 #include <string_view>
@@ -49,6 +50,10 @@ std::string first_and_more(const std::vector<std::string_view>& names) {
          (names.size() > 1 ? " and " + std::to_string(names.size() - 1) + " more" : "");
 }
 
+std::string as_directory(std::string_view path, std::string_view from) {
+  return (std::filesystem::path("/") / from / path / "").lexically_normal().string();
+}
+
 void report_at(const FindingInfo& code, std::string_view path, const Message& message,
                const StartReport& report) {
   const auto name = path_in_file(path);
@@ -65,6 +70,7 @@ void check_config_running(yaml::GoNode root, const ConfigReading& reading) {
   check_flags(report);
   check_probes(report);
   check_directories(report);
+  check_overrides_mount(report);
   check_redis(report);
   if (reading.report().tempo_rejects()) return;
   check_generator(report);

@@ -46,6 +46,7 @@ void check_storage(const StartReport& report);
 void check_flags(const StartReport& report);
 void check_probes(const StartReport& report);
 void check_directories(const StartReport& report);
+void check_overrides_mount(const StartReport& report);
 void check_variables(yaml::GoNode root, const ConfigReading& reading);
 
 // The -target of the container, else that of the file.
@@ -64,6 +65,9 @@ void check_variables(yaml::GoNode root, const ConfigReading& reading);
 [[nodiscard]] bool may_have_flag(std::string_view flag, const ConfigReading& reading);
 // "Deployment 'a'", "Deployment 'a' and 2 more". There must be a name.
 [[nodiscard]] std::string first_and_more(const std::vector<std::string_view>& names);
+
+// From the root, with one slash at its end.
+[[nodiscard]] std::string as_directory(std::string_view path, std::string_view from = {});
 
 // Reports at the field, or where the file would have it.
 void report_at(const FindingInfo& code, std::string_view path, const Message& message,

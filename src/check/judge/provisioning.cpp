@@ -1,0 +1,194 @@
+#include "check/judge/provisioning.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
+#include "tempo_admission/check/tenant_limits.hpp"
+#include "tempo_admission/discovery/provisioning.hpp"
+#include "tempo_admission/policy/assumptions.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
+#include "tempo_admission/policy/policy.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+using discovery::ProvisioningFlaw;
+
+// The starts of their paths. Source: modules/overrides/userconfigurable/client/limits.go of Tempo.
+constexpr auto user_configurable_fields = std::to_array<std::string_view>(
+    {"forwarders", "cost_attribution.dimensions", "metrics_generator.processors",
+     "metrics_generator.processor.service_graphs", "metrics_generator.processor.span_metrics",
+     "metrics_generator.processor.host_info", "metrics_generator.disable_collection",
+     "metrics_generator.collection_interval", "metrics_generator.trace_id_label_name",
+     "metrics_generator.ingestion_time_range_slack", "metrics_generator.generate_native_histograms",
+     "metrics_generator.native_histogram_"});
+
+constexpr const char* retry_field = "ingestion.retry_info_enabled";
+
+bool stops_tenant(const TenantLimits& limits, const std::string& tenant) {
+  return limits.of(tenant, "ingestion.rate_limit_bytes").value == 0;
+}
+
+// The block repeats the retention, because it replaces the one that these tenants have now.
+std::string offer_to_stop_undeclared(const TenantLimits& limits) {
+  const Limit& retention = limits.of("*", "compaction.block_retention");
+  if (limits.installation.mounted_limits.empty() || retention.size == 0 ||
+      stops_tenant(limits, "*"))
+    return {};
+  return "; until then, this stops undeclared tenants: limits.otherTenants: {\"*\": {ingestion: "
+         "{rate_limit_bytes: 0, burst_size_bytes: 0}, compaction: {block_retention: " +
+         retention.text + "}}}";
+}
+
+Diagnostic describe_flaw(const ProvisioningFlaw& flaw, const TenantLimits& limits) {
+  using enum ProvisioningFlaw::Kind;
+  const std::string any_pod = ": any pod can read and write every tenant without a token";
+  switch (flaw.kind) {
+    case no_gateway:
+      return diagnostic(code::manifest_tokens_not_checked, {},
+                        "no gateway asks for the declared tokens: every tenant can be read and "
+                        "written without one",
+                        "give gateway-values.yaml of the chart tempo-tenants to the release of "
+                        "tempo-distributed, as its last values file");
+    case no_network_policy:
+      return diagnostic(
+          code::manifest_no_network_policy, {}, "Tempo has no NetworkPolicy" + any_pod,
+          "set networkPolicy.enabled: true for tempo-tenants once all clients use the gateway" +
+              offer_to_stop_undeclared(limits));
+    case unselected_pods:
+      return diagnostic(
+          code::manifest_no_network_policy, {}, "no NetworkPolicy selects Tempo's pods" + any_pod,
+          "tempo-tenants needs networkPolicy.enabled, and in networkPolicy.tempoLabels only labels "
+          "that these pods have" +
+              (flaw.name.empty() ? "" : ", such as app.kubernetes.io/name: " + flaw.name));
+    case open_policy:
+      return diagnostic(code::manifest_no_network_policy, {},
+                        flaw.name + " admits everybody" + any_pod,
+                        "name only the peers that may reach every tenant, such as Prometheus");
+    case exposed:
+      return diagnostic(code::manifest_gateway_bypassed, {},
+                        flaw.name + " leads past the gateway, to ports that check no token",
+                        "expose only the gateway, with gateway.ingress or gateway.service.type, "
+                        "and move the clients there");
+    case frozen_limits:
+      return diagnostic(
+          code::configmap_overrides_not_read, {},
+          "Tempo sees no change of these limits until it restarts: it mounts them with subPath",
+          "mount the ConfigMap " + in_quotes(flaw.name) + " as a directory");
+    case unread_limits:
+      break;
+  }
+  return check::unread_limits(flaw.name);
+}
+
+void check_user_overrides(const std::vector<std::string>& limited, Diagnostics& found) {
+  for (const std::string& path : limited) {
+    const auto covers = [&](std::string_view start) { return path.starts_with(start); };
+    if (std::ranges::any_of(user_configurable_fields, covers))
+      found.push_back(diagnostic(
+          code::manifest_user_configurable_limit, {},
+          "the policy limits " + path +
+              ", but whoever reaches the query frontend can replace it through /api/overrides",
+          "copy what that API has stored into the tenants' limits, and turn off "
+          "overrides.user_configurable_overrides",
+          path));
+  }
+}
+
+// The cause is one, so one finding names all teams for which it is not suppressed.
+void add_for_teams(const std::vector<std::string>& teams, Diagnostic what,
+                   const policy::FindingCollector& collector, Diagnostics& found) {
+  std::map<bool, std::vector<std::string>> by_suppression;
+  for (const std::string& team : teams) {
+    what.tenant_name = team;
+    by_suppression[collector.suppresses(what)].push_back(team);
+  }
+  for (const auto& [is_suppressed, names] : by_suppression) {
+    what.tenant_name = names.front();
+    what.offending_value = joined(names);
+    found.emplace_back(what).message.insert(0, first_few(names, 3) + ": ");
+  }
+}
+
+void check_teams(const auto& declared, const TenantLimits& limits,
+                 const policy::FindingCollector& collector, Diagnostics& found) {
+  const bool has_hints = limits.sends_retry_hints && limits.omitted.contains(retry_field);
+  std::vector<std::string> stopped;
+  std::vector<std::string> without_hint;
+  for (const auto& [name, tenant] : declared) {
+    if (!tenant.is_active) continue;
+    if (!limits.tenants.contains(name) && stops_tenant(limits, name))
+      stopped.push_back(name);
+    else if (has_hints && !limits.of(name, retry_field).lost.empty())
+      without_hint.push_back(name);
+  }
+  add_for_teams(
+      stopped,
+      diagnostic(code::manifest_team_without_rate, {},
+                 "every span is refused, because a tenant without a block gets the rate 0",
+                 "set a rate and a burst in limits.common; a tenant of the list 'tenants' also "
+                 "needs an entry in limits.otherTenants"),
+      collector, found);
+  add_for_teams(
+      without_hint,
+      diagnostic(
+          code::manifest_no_retry_hint, {},
+          "spans above the rate are refused without a retry hint, so clients over gRPC drop them",
+          "add ingestion.retry_info_enabled: true to limits.common, or to each tenant's block"),
+      collector, found);
+}
+
+}  // namespace
+
+Diagnostic unread_limits(const std::string& config_map) {
+  return diagnostic(code::configmap_overrides_not_read, {},
+                    "no Tempo reads the limits in the ConfigMap " + in_quotes(config_map) +
+                        ": no team gets its rates or its retention",
+                    "mount it in a Tempo of the same namespace, and name its overrides.yaml in "
+                    "overrides.per_tenant_override_config");
+}
+
+std::vector<ProvisioningFinding> provisioning_findings(const policy::Policy& policy,
+                                                       const CheckOptions& options,
+                                                       std::vector<ResolvedInstallation> parts) {
+  const ResolvedInstallations all = join_parts(policy, options.tempo, std::move(parts));
+  std::vector<ProvisioningFinding> findings;
+  std::set<std::string> said;
+  for (const ResolvedInstallation& one : all.tempos) {
+    const discovery::Provisioning& provisioning = one.installation.provisioning;
+    const std::string space = one.namespace_name();
+    if (!provisioning.is_used() || policy::exempts_namespace(policy, space)) continue;
+    const auto add = [&](const Place& place, Diagnostic what) {
+      if (said.insert(place.text() + what.message).second)
+        findings.push_back(
+            {{place.file, place.line, space}, std::move(what), one.installation.place});
+    };
+    const TenantLimits limits = limits_of_installation(policy, options.tempo, one);
+    for (const ProvisioningFlaw& flaw : provisioning.flaws) {
+      Diagnostic what = describe_flaw(flaw, limits);
+      what.offending_value = flaw.name;
+      add(flaw.place, std::move(what));
+    }
+    if (provisioning.declarations.empty()) continue;
+    Diagnostics found;
+    if (limits.has_user_overrides)
+      check_user_overrides(policy::limited_fields(policy, space), found);
+    check_teams(declared_tenants(one, all), limits, {policy.model(), options.now, space}, found);
+    for (Diagnostic& what : found) add(provisioning.declarations.front(), std::move(what));
+  }
+  return findings;
+}
+
+}  // namespace tempo_admission::check

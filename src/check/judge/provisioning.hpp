@@ -1,0 +1,29 @@
+// Checks that declared tokens cannot be bypassed, and that declared tenants get their limits.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
+#include "tempo_admission/policy/policy.hpp"
+
+namespace tempo_admission::check {
+
+struct ProvisioningFinding {
+  Place place;  // with the namespace of its Tempo
+  Diagnostic what;
+  Place tempo;
+};
+
+// Each finding is there once, also if several Tempos share its place.
+[[nodiscard]] std::vector<ProvisioningFinding> provisioning_findings(
+    const policy::Policy& policy, const CheckOptions& options,
+    std::vector<ResolvedInstallation> parts);
+
+// For limits in a namespace without a Tempo.
+[[nodiscard]] Diagnostic unread_limits(const std::string& config_map);
+
+}  // namespace tempo_admission::check

@@ -1,0 +1,159 @@
+// Sources: the templates of tempo 2.2.4 and tempo-distributed 3.3.0, and charts/tempo-tenants.
+#include "discovery/installations/chart_access.hpp"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "discovery/text/object.hpp"
+#include "discovery/text/trees.hpp"
+#include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/layers.hpp"
+#include "tempo_admission/discovery/provisioning.hpp"
+#include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/helm/tenants_chart.hpp"
+#include "tempo_admission/helm/tenants_gateway.hpp"
+#include "tempo_admission/kube/label_selector.hpp"
+
+namespace tempo_admission::discovery {
+namespace {
+
+constexpr const char* pod_name_label = "app.kubernetes.io/name";
+
+// The keys with which a chart leads to Tempo's own ports from outside the cluster.
+struct ExposingKey {
+  std::string_view path;
+  std::string_view values = "true";
+  std::string_view only_with = {};  // another switch
+};
+constexpr auto exposing_keys = std::to_array<ExposingKey>({
+    {"ingress.enabled"},
+    {"queryFrontend.ingress.enabled", "true", "queryFrontend.query.enabled"},
+    {"tempoQuery.ingress.enabled"},
+    {"distributor.service.type", "LoadBalancer NodePort"},
+    {"queryFrontend.service.type", "LoadBalancer NodePort"},
+    {"service.type", "LoadBalancer NodePort"},
+});
+
+class ChartAccess {
+ public:
+  ChartAccess(const Installation& release, const Documents& documents, ReleaseAccess& access)
+      : release_(release), documents_(documents), access_(access) {}
+
+  void add_tenants_chart(const Value& values) {
+    const bool has_tokens =
+        !members_at(values, "tenantsByName").empty() || !items_at(values, "tokens").empty();
+    if (has_tokens && text_or(values, "backend", "gateway") == "gateway")
+      access_.shared.push_back({Kind::declaration, release_.place});
+    if (const auto name = text_at(values, "limits.configMap"); !name.empty())
+      access_.shared.push_back({Kind::limits, place_of(values, "limits.configMap"), name});
+    if (text_at(values, "networkPolicy.enabled") != "true") return;
+    const auto labels = members_at(values, "networkPolicy.tempoLabels");
+    kube::LabelSelector pods = selector_for_labels(labels);
+    if (std::ranges::count(labels, pod_name_label, &Member::key) == 0)
+      pods.requirements.push_back({pod_name_label, kube::SelectorOperator::in, {"tempo"}});
+    const bool is_open =
+        std::ranges::any_of(items_at(values, "networkPolicy.alsoFrom"), is_everybody);
+    access_.shared.push_back({is_open ? Kind::open_policy : Kind::network_policy,
+                              place_of(values, "networkPolicy.enabled"), "'networkPolicy.alsoFrom'",
+                              std::move(pods)});
+  }
+
+  void add_tempo(const Value& values) {
+    add_pods(values, "distributor", "distributor");
+    add_pods(values, "query-frontend", "queryFrontend");
+    const std::string name = full_name_of(release_name().value_or("tempo"), values);
+    for (const char* suffix : {"", "-distributor", "-distributor-discovery", "-query-frontend",
+                               "-query-frontend-discovery", "-querier"})
+      access_.tempo.services.insert(name + suffix);
+    if (const std::string config = helm::our_gateway_in(values); !config.empty())
+      access_.own.push_back({kind_of_gateway(config), release_.place});
+    for (const ExposingKey& key : exposing_keys) add_if_exposed(values, key);
+    for (const std::string routes : {"route", "queryFrontend.route"})
+      for (const Member& route : members_at(values, routes))
+        add_if_exposed(values, {routes + '.' + route.key + ".enabled"});
+    for (const Value& object : items_at(values, "extraObjects"))
+      add_access_object(object, place_of(object, "kind"), access_.own);
+  }
+
+ private:
+  using Kind = AccessObject::Kind;
+
+  [[nodiscard]] std::optional<std::string> release_name() const {
+    if (release_.tool == Tool::values || release_.exposed.endpoints.empty()) return std::nullopt;
+    return release_.exposed.endpoints.front().name;
+  }
+
+  // A value from a command line has no place of its own.
+  [[nodiscard]] Place place_of(const Value& values, std::string_view path) const {
+    const Value* value = find_path(values, path);
+    const Place place = value != nullptr ? documents_.place(*value) : Place();
+    return place.file.empty() ? release_.place : place;
+  }
+
+  void add_pods(const Value& values, const char* component, const std::string& block) {
+    PodLabels labels{{pod_name_label, text_or(values, "nameOverride", "tempo")},
+                     {"app.kubernetes.io/instance", release_name()},
+                     {"app.kubernetes.io/component", component},
+                     {"app.kubernetes.io/part-of", "memberlist"},
+                     {"app.kubernetes.io/managed-by", "Helm"},
+                     {"app.kubernetes.io/version", std::nullopt},
+                     {"helm.sh/chart", std::nullopt}};
+    const std::string own = block + ".podLabels";
+    for (const char* path : {"global.commonLabels", "global.podLabels", "podLabels",
+                             "defaults.podLabels", "tempo.podLabels", own.c_str()})
+      for (const Member& label : members_at(values, path))
+        labels[label.key] = text_at(label.value, "");
+    access_.tempo.pods.push_back(std::move(labels));
+  }
+
+  void add_if_exposed(const Value& values, const ExposingKey& key) {
+    if (is_listed(text_at(values, key.path), key.values) &&
+        (key.only_with.empty() || text_at(values, key.only_with) == "true"))
+      access_.own.push_back({Kind::ingress, place_of(values, key.path), in_quotes(key.path)});
+  }
+
+  const Installation& release_;
+  const Documents& documents_;
+  ReleaseAccess& access_;
+};
+
+// A variable or a parameter stands for one value, such as a password.
+bool may_hide_keys(const Gap& gap) {
+  return gap.kind == GapKind::patch || (gap.kind == GapKind::values && gap.only_value.empty());
+}
+
+}  // namespace
+
+std::string full_name_of(std::string release_name, const Value& values) {
+  const auto name = text_or(values, "nameOverride", "tempo");
+  if (!has_any_word(release_name, {name})) release_name += '-' + name;
+  return text_or(values, "fullnameOverride", std::move(release_name));
+}
+
+ReleaseAccess access_of_release(const Installation& release, Documents& documents) {
+  const MergedValues merged = merge_values(release.release.value(), documents);
+  if (!merged.is_enabled || !merged.failures.empty()) return {};
+  ReleaseAccess access{.is_complete = std::ranges::none_of(release.gaps, may_hide_keys) &&
+                                      std::ranges::none_of(merged.gaps, may_hide_keys)};
+  ChartAccess chart(release, documents, access);
+  if (const Value* values = helm::values_of_tenants_chart(merged.values))
+    chart.add_tenants_chart(*values);
+  const Value none{};
+  const Value* own = find_path(merged.values.merged, merged.values.release.subchart);
+  const Value& values = own == nullptr ? none : *own;
+  const bool is_lone_tempo =
+      release.tool == Tool::values && release.chart.name.empty() && access.shared.empty();
+  if (is_lone_tempo || is_listed(helm::base_name(release.chart.name), "tempo tempo-distributed"))
+    chart.add_tempo(values);
+  return access;
+}
+
+}  // namespace tempo_admission::discovery

@@ -1,0 +1,45 @@
+// A file of overrides that neither Tempo's image nor a volume has.
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tempo/config/running/running_rule.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/modules.hpp"
+
+namespace tempo_admission::tempo {
+namespace {
+
+bool may_be_mounted(std::string_view file, const TempoContainer& container) {
+  if (!container.has_released_image || !container.mount_paths) return true;
+  const std::string wanted = as_directory(file, container.directory);
+  return std::ranges::any_of(*container.mount_paths, [&](const std::string& mount) {
+    return mount.find_first_of("${") != mount.npos || wanted.starts_with(as_directory(mount));
+  });
+}
+
+}  // namespace
+
+void check_overrides_mount(const StartReport& report) {
+  constexpr std::string_view field = "overrides.per_tenant_override_config";
+  const auto& reading = report.reading();
+  const std::string_view file = reading.text(reading.in_form(field));
+  if (file.empty() || file.find_first_of("${") != file.npos || file == "/dev/null") return;
+  std::vector<std::string_view> names;
+  for (const TempoContainer& container : reading.settings().containers) {
+    const bool reads_it =
+        (modules_of(target_of(container, reading), reading.version()) & module::overrides) != 0 &&
+        !container.may_set("config.per-user-override-config");
+    if (reads_it && !may_be_mounted(file, container)) names.emplace_back(container.name);
+  }
+  if (names.empty()) return;
+  report_at(code::manifest_unmounted_overrides, field,
+            {"no volume of " + first_and_more(names) +
+                 " provides the file of overrides: Tempo does not start",
+             "mount its ConfigMap or its directory in every component, or correct the path"},
+            report);
+}
+
+}  // namespace tempo_admission::tempo
