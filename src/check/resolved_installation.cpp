@@ -67,6 +67,7 @@ void merge_part(ResolvedInstallation part, ResolvedInstallation& whole) {
   merge_flag(setup.expand_env, part.setup.expand_env);
   merge_flag(setup.likely_expand_env, part.setup.likely_expand_env);
   if (!part.setup.bundled_store.empty()) setup.bundled_store = part.setup.bundled_store;
+  setup.tenant_ids.merge(part.setup.tenant_ids);
   if (!part.setup.image_tag.empty()) setup.image_tag = part.setup.image_tag;
   for (std::size_t i = 0; i < part.sources.size(); ++i)
     if (std::ranges::find(setup.texts, part.setup.texts[i]) == setup.texts.end())

@@ -26,6 +26,7 @@
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/helm/charts.hpp"
+#include "tempo_admission/helm/operator_files.hpp"
 #include "tempo_admission/tempo/recognition.hpp"
 
 namespace tempo_admission::discovery {
@@ -195,7 +196,8 @@ void add_object(const Object& object, Documents& documents, FileFacts& facts) {
                 "ConfigMap Secret Service ServiceMonitor Deployment StatefulSet DaemonSet "
                 "ReplicaSet Pod Job CronJob TempoMonolithic TempoStack");
   const Value& tree = *object.tree;
-  if (concerns_others || object.kind == "AdmissionReview" || is_labelled_tempo(tree))
+  if (concerns_others || object.kind == "AdmissionReview" || is_labelled_tempo(tree) ||
+      helm::is_for_operator(tree))
     facts.content = Content::manifests;
   const auto containers = facts.declared.containers.size();
   declare(object, documents, facts.declared);

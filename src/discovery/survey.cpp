@@ -227,8 +227,9 @@ Survey survey(std::span<const FileFacts> facts, std::vector<std::string_view> fi
   }
 
   append(found, containers_with_files(scopes, repository, used));
-  scopes.for_each(&Declarations::resources,
-                  [&](auto& one, auto& scope) { found.push_back({one, &scope}); });
+  scopes.for_each(&Declarations::resources, [&](auto& one, auto& scope) {
+    add_data_of_stores(found.emplace_back(InstallationDraft{one, &scope}), scopes, repository);
+  });
   Survey result;
   add_lone_files(repository, used, found, result.unread);
   pair_unmounted_files(found, documents);
@@ -259,6 +260,8 @@ std::vector<std::string> linking_names(std::span<const FileFacts> facts) {
     names.insert(file.linking.begin(), file.linking.end());
     for (const ReleaseReference& release : file.declared.releases)
       add_linking_names(release, names);
+    for (const Installation& resource : file.declared.resources)
+      names.insert(name_of(resource.storage_secret));
     for (const Container& container : file.declared.containers)
       if (container.is_evident) add_names_of_stores(container, names);
   }

@@ -1,7 +1,8 @@
 embed_texts(
   OUT ${CMAKE_CURRENT_BINARY_DIR}/embedded_text.cpp
   NAMESPACE tempo_admission::helm
-  FILES charts/tempo.yaml charts/tempo.reported.yaml charts/tempo-distributed.yaml charts/tempo-distributed.reported.yaml)
+  FILES charts/tempo.yaml charts/tempo.reported.yaml charts/tempo-distributed.yaml charts/tempo-distributed.reported.yaml
+        charts/tempo-operator.yaml charts/tempo-operator.keys.yaml)
 set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/embedded_text.cpp PROPERTIES COMPILE_OPTIONS -Wno-overlength-strings)
 
 add_room(helm
@@ -17,6 +18,7 @@ add_room(helm
     images.cpp
     installed_config.cpp
     operator_files.cpp
+    operator_resource.cpp
     passage.cpp
     pod_spec.cpp
     running_tempo.cpp

@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <variant>
 #include <vector>
 #include "helm/value_trees.hpp"
@@ -173,6 +174,26 @@ SharedRelease nearest_release(std::string_view label) {
   ChartRelease oldest = recorded_chart(label).releases.front();
   oldest.tempo = tempo_before_records;
   return with_data(std::move(oldest));
+}
+
+SharedRelease operator_release(std::string_view section) {
+  static const Value data = read_records("tempo-operator.yaml");
+  static const Value keys = read_records("tempo-operator.keys.yaml");
+  static const auto releases = [] {
+    std::map<std::string_view, SharedRelease> all;
+    for (const std::string_view name : {"TempoStack", "TempoMonolithic", "tenant"}) {
+      ChartRelease release{name, string_of(find_member(data, "version")),
+                           string_of(find_member(data, "tempo"))};
+      if (const Member* of_kind = member_at(keys, name)) {
+        add_range(*of_kind, release);
+        add_range(*member_at(data, "both"), release);
+      }
+      add_range(*member_at(data, name), release);
+      all[name] = std::make_shared<const ChartRelease>(std::move(release));
+    }
+    return all;
+  }();
+  return releases.at(section);
 }
 
 Known known_of(std::string_view label) {

@@ -78,6 +78,10 @@ using SharedRelease = std::shared_ptr<const ChartRelease>;
 // oldest. The label must be of one of Tempo's charts.
 [[nodiscard]] SharedRelease nearest_release(std::string_view label);
 
+// The records of tempo-operator for "TempoStack", "TempoMonolithic" or "tenant". Their fields are
+// in the order in which they apply.
+[[nodiscard]] SharedRelease operator_release(std::string_view section);
+
 [[nodiscard]] Known known_of(std::string_view label);
 [[nodiscard]] inline bool is_recorded(std::string_view label) {
   return known_of(label) == Known::all;

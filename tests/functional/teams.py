@@ -3,7 +3,7 @@
 import yaml
 from generated_values import with_key
 from program import ROOT
-from repositories import flux
+from repositories import an_object, flux
 
 GATEWAY = yaml.safe_load((ROOT / "charts/tempo-tenants/gateway-values.yaml").read_text())
 TEAM = {"expiration": "2099-01-01T00:00:00Z"}
@@ -36,3 +36,11 @@ def releases(changes=None, teams_namespace="tracing"):
         values = with_key(with_key(values, path, None), path, value)
     return [flux("2.26.2", "tempo", "tracing", values=values["tempo"]),
             flux("0.1.0", "teams", teams_namespace, "tempo-tenants", values=values["teams"])]
+
+
+def stack_with_limits_by_name():
+    rates = {"ingestion": {"ingestionRateLimitBytes": 10**7, "ingestionBurstSizeBytes": 10**7}}
+    names = CLOSED["teams"]["tenantsByName"]
+    return an_object("tempo.grafana.com/v1alpha1", "TempoStack", spec={
+        "template": {"gateway": {"enabled": True}}, "limits": {"perTenant": dict.fromkeys(names, rates)},
+        "tenants": {"authentication": [{"tenantName": name, "tenantId": f"id-{name}"} for name in names]}})

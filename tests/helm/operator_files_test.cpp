@@ -33,22 +33,25 @@ TEST(OperatorFiles, HaveTheTenantsAsTheOperatorWritesThem) {
             "  team-a:\n"
             "    ingestion:\n"
             "      max_bytes_per_trace: 5\n"
+            "      max_traces_per_user: 0\n"
             "    read:\n"
             "      max_search_duration: 1h\n"
             "  team-b:\n"
             "    compaction:\n"
-            "      block_retention: 48h\n");
+            "      block_retention: 48h\n"
+            "    ingestion: null\n");
   EXPECT_EQ(file.origin->in_file({4, 7}), (Position{8, 21}));
 }
 
-TEST(OperatorFiles, HaveExtraConfigAsAPartOfTempoYaml) {
+TEST(OperatorFiles, HaveExtraConfigMergedIntoTempoYaml) {
   const std::vector<std::string> files{
       "apiVersion: tempo.grafana.com/v1alpha1\nkind: TempoMonolithic\nmetadata: {name: a}\n"
       "spec: {extraConfig: {tempo: {server: {log_level: warn}}}}\n"};
   const auto all = rendered(files);
-  ASSERT_EQ(all->files.size(), 1U);
-  EXPECT_EQ(all->files.front().kind, TenantFile::Kind::config_part);
-  EXPECT_EQ(all->files.front().text, "server:\n  log_level: warn\n");
+  const TenantFile& config = all->configs.at(0).back();
+  EXPECT_EQ(config.kind, TenantFile::Kind::config);
+  EXPECT_NE(config.text.find("  http_server_write_timeout: 30s\n  log_level: warn\n"),
+            std::string::npos);
 }
 
 TEST(OperatorFiles, StartWhereTheResourceDoes) {
@@ -77,9 +80,9 @@ TEST(OperatorFiles, AreTheSameInAList) {
   for (const std::string kind : {"TempoStackList", "List"}) {
     object.insert(0, "{apiVersion: v1, kind: " + kind + ", items: [").append("]}");
     const auto listed = rendered({object});
-    ASSERT_EQ(listed->files.size(), 2U) << object;
+    ASSERT_EQ(listed->files.size(), 1U) << object;
     EXPECT_EQ(listed->files[0].text, alone->files.at(0).text);
-    EXPECT_EQ(listed->files[1].text, alone->files.at(1).text);
+    EXPECT_EQ(listed->configs.at(0).back().text, alone->configs.at(0).back().text);
   }
 }
 

@@ -58,9 +58,11 @@ inline Result<TenantFiles> rendered(const std::vector<std::string>& files,
     if (!documents.parsed(name)) continue;
     for (const yaml::Value& document : *documents.parsed(name))
       for (const yaml::Value* object : objects_in(document))
-        if (is_for_operator(*object))
-          std::ranges::copy(operator_files(*object, documents.texts()),
-                            std::back_inserter(all.files));
+        if (is_for_operator(*object)) {
+          TenantFiles made = operator_files(*object, documents.texts());
+          move_all(made.files, all.files);
+          move_all(made.configs, all.configs);
+        }
   }
   return all;
 }

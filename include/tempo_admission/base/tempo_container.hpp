@@ -34,6 +34,11 @@ namespace tempo_admission {
   return std::ranges::find(true_words, value) != true_words.end();
 }
 
+// Variables that nobody has written: they stand for what tempo-operator fills in.
+inline constexpr std::string_view operator_variable_start = "${operator_";
+inline constexpr std::string_view operator_storage_variable = "operator_storage";
+inline constexpr std::string_view operator_duration_variable = "operator_duration";
+
 // A port of the container that clients are sent to.
 struct ExposedPort {
   std::int64_t number = 0;

@@ -485,6 +485,8 @@ FINDING(manifest_remote_write, "manifest/remote-write", warning,
         "`check`: the metrics-generator writes to a Prometheus that does not take it")
 FINDING(manifest_client_tls, "manifest/client-tls", warning,
         "`check`: a client and Tempo's receiver, of which only one uses TLS")
+FINDING(manifest_tenant_name, "manifest/tenant-name", warning,
+        "limits of a TempoStack under a tenant's name, where Tempo sees its ID")
 FINDING(manifest_unmounted_overrides, "manifest/unmounted-overrides", fatal_start,
         "a file of overrides that no volume provides", .cause = Cause::missing)
 FINDING(manifest_tokens_not_checked, "manifest/tokens-not-checked", warning,

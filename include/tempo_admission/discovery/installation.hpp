@@ -164,6 +164,9 @@ struct Installation {
   std::string render = {};  // the place of the render that made it, or that is judged in its place
   std::vector<MountedLimits> mounted_limits = {};  // tempo.yaml says which of them is read
   Provisioning provisioning = {};
+  // For tempo-operator: "Secret/NAME", and its fingerprints by key if it is among the files.
+  std::string storage_secret = {};
+  std::map<std::string, std::string> storage_data = {};
 };
 
 }  // namespace tempo_admission::discovery

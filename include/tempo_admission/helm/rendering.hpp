@@ -38,9 +38,8 @@ struct Settings {
 
 struct TenantFiles {
   std::vector<TenantFile> files;
-  std::vector<PossibleConfigs> configs;  // of charts; those of tempo-operator are among `files`
+  std::vector<PossibleConfigs> configs;
   std::vector<TenantFile> gateways;
-  std::vector<TenantFile> implied;  // parts of tempo.yaml that decide where traces stay; not judged
   std::vector<ExtraObject> objects;
   std::vector<UnreadValue> unread;
   std::vector<std::string> assumed;  // "tempo-distributed >=1.33", where nobody says the version

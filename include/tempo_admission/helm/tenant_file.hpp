@@ -37,6 +37,7 @@ struct RunningTempo {
   std::vector<TempoContainer> containers = {};
   std::vector<Image> images = {};  // of each container
   std::string bundled_store = {};  // "MinIO", if the release installs an object store
+  std::map<std::string, std::string> tenant_ids = {};  // by name, if a gateway replaces names
 };
 
 // The key of the values that sets a field of tempo.yaml.
@@ -65,6 +66,7 @@ struct TenantFile {
   std::string config_map;                  // in which tempo-tenants renders these limits
   std::string mounted_at;                  // the path at which a Tempo reads that ConfigMap's file
   bool is_replaced = false;                // Tempo reads such a file instead of this one
+  bool is_of_operator = false;
   // Of declared tenants: "tenantsByName.shop.write" for "tokens[0]".
   std::map<std::string, std::string> written_paths;
   // The rest is only for tempo.yaml.

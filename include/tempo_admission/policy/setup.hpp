@@ -4,7 +4,9 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -38,6 +40,7 @@ struct Setup {
   // Paths, in those containers, of overrides files that are known to be empty.
   std::vector<std::string> files_without_tenants = {};
   std::string bundled_store = {};  // an object store that is installed and removed with Tempo
+  std::map<std::string, std::string> tenant_ids = {};  // by name, if a gateway replaces names
 
   std::vector<Gap> gaps = {};  // none: nothing is known to be missing
 
@@ -45,6 +48,15 @@ struct Setup {
   [[nodiscard]] const Text* text(TextFormat format) const {
     const auto found = std::ranges::find(texts, format, &Text::format);
     return found == texts.end() ? nullptr : &*found;
+  }
+
+  // The names that a gateway replaces and that are nobody's ID. A block under one applies to
+  // nobody.
+  [[nodiscard]] std::set<std::string> replaced_names() const {
+    std::set<std::string> names;
+    for (const auto& [name, id] : tenant_ids) names.insert(name);
+    for (const auto& [name, id] : tenant_ids) names.erase(id);
+    return names;
   }
 
   // The index in `texts` of one of them.

@@ -38,8 +38,9 @@ constexpr std::uint64_t max_resource_steps = 1'000'000;
 std::optional<CheckRun> check_resource(const Rollout& rollout, const policy::Policy& policy,
                                        const kube::Object& object) {
   Effort effort(max_resource_steps);
-  auto manifest = manifest_of(object.json(), rollout.form(max_resource_values, max_resource_bytes),
-                              {resource_field}, effort);
+  auto manifest =
+      manifest_of(object.json(), rollout.form(max_resource_values, max_resource_bytes),
+                  {resource_field, "status.tempoVersion", "status.operatorVersion"}, effort);
   if (!manifest) return std::nullopt;
   CheckOptions options = rollout.options();
   options.wants_parts = true;

@@ -17,6 +17,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/result.hpp"
@@ -25,6 +26,7 @@
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
@@ -63,8 +65,9 @@ const TenantFile& file_for(std::span<const TenantFile> files, tempo::Version ver
 
 // Whether the finding holds whatever templates and unknown values make of the file.
 bool is_certain(const Diagnostic& what, const TenantFile& file, const LineIndex& text) {
-  if (what.position.known() && text.line(what.position.line).find("{{") != std::string_view::npos)
-    return false;
+  const std::string_view line = what.position.known() ? text.line(what.position.line) : "";
+  if (line.find("{{") != line.npos || line.find(operator_variable_start) != line.npos) return false;
+  if (file.is_of_operator && what.code == code::config_legacy_overrides.code) return false;
   if (what.code == code::configmap_plaintext_credential.code) return true;
   if (file.kind == TenantFile::Kind::config_part)
     return what.tempo_rejects || (what.from_policy && is_in_users_text(what, file));
@@ -81,6 +84,7 @@ bool counts_in_chart(const Diagnostic& what, const CheckOptions& options, tempo:
       file.is_exact && (options.tempo.version || (installed && installed->version == version));
   if (what.stops_tempo())
     return runs_chart && std::ranges::none_of(file.changes, &Diagnostic::stops_tempo);
+  if (file.is_of_operator) return file.is_whole && what.from_policy;
   // The new chart writes these blocks for components that the old one did not run.
   if (what.code == code::config_changed_default.code)
     return !what.path.starts_with("live_store.") && !what.path.starts_with("block_builder.");
@@ -91,6 +95,7 @@ bool counts_in_chart(const Diagnostic& what, const CheckOptions& options, tempo:
 struct VersionResult {
   InputResult checked;
   bool loads = false;  // the whole file, so that its rules could run
+  tempo::Version version = tempo::default_version;
 
   [[nodiscard]] const std::vector<ReportedFinding>& findings() const {
     return checked.result.findings;
@@ -129,7 +134,7 @@ VersionResult result_for_version(InputResult checked, const CheckOptions& option
                 [&](const SuppressedReport& one) { return !counts(one.reported.finding.what); });
   result.suppressed_count = result.suppressed.size();
   if (!has_verdict) result.tempo_accepts = result.tempo_runs = std::nullopt;
-  return {std::move(checked), loads};
+  return {std::move(checked), loads, version};
 }
 
 // A version that refuses only the chart's own fields comes last. Fewer refusals are better, and
@@ -154,9 +159,27 @@ std::pair<std::string, Position> cause_of(const ReportedFinding& found, const Te
   return {what.code, file.key_of ? file.key_of(what.path).position : Position()};
 }
 
+// A later operator may run the newest Tempo, so a field that only it knows is no certain error.
+void excuse_newer_fields(CheckResult& result) {
+  for (ReportedFinding& found : result.findings) {
+    const Diagnostic& what = found.finding.what;
+    const bool is_newer = what.code == code::config_unknown_field.code &&
+                          tempo::is_config_field(what.path, tempo::known_versions.back()) &&
+                          !tempo::is_config_field(what.path, tempo::Version::v2_10);
+    if (!is_newer) continue;
+    downgrade(found);
+    result.tempo_accepts = result.tempo_runs = std::nullopt;
+  }
+}
+
 // Where several versions may run, the values are refused only if all refuse them. Other findings
 // need the vote of every version that loads the file.
 InputResult agreed(std::vector<VersionResult> by_version) {
+  // The recorded operator's file is for Tempo 2, and a later Tempo skips the blocks that it lacks.
+  const auto is_too_new = [](const VersionResult& one) {
+    return one.checked.rendered_config->is_of_operator && one.version >= tempo::Version::v3_0;
+  };
+  if (!is_too_new(by_version.front())) std::erase_if(by_version, is_too_new);
   if (by_version.size() == 1) return std::move(by_version.front().checked);
   std::ranges::reverse(by_version);
   InputResult best = std::ranges::min_element(by_version, {}, rank_of)->checked;
@@ -171,6 +194,12 @@ InputResult agreed(std::vector<VersionResult> by_version) {
     };
     return std::ranges::any_of(by_version, objects);
   });
+  if (!best.rendered_config->is_of_operator) return best;
+  excuse_newer_fields(best.result);
+  for (const VersionResult& one : by_version)
+    if (one.loads)
+      best.result.tempo_loaded_by =
+          best.result.tempo_loaded_by | tempo::VersionSet::of(one.version);
   return best;
 }
 

@@ -222,8 +222,9 @@ Result<InputResult> ObjectEvaluator::evaluate_file(const CheckInput& input, std:
 std::optional<InputResult> ObjectEvaluator::without_rules(const CheckInput& input) {
   const auto request = reader_.read(*input.subject);
   if (!request) return std::nullopt;
-  const bool may_be_tempos =
-      discovery::says_tempo(request->name) || is_labelled_tempo(request->object);
+  const bool may_be_tempos = discovery::says_tempo(request->name) ||
+                             discovery::says_tempo(request->kind.group) ||
+                             is_labelled_tempo(request->object);
   if (options_.is_search && !may_be_tempos) return std::nullopt;
   return empty_result(input, *request);
 }

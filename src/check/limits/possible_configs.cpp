@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -10,7 +9,6 @@
 #include "check/limits/limit_text.hpp"
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/tenant_limits.hpp"
-#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
@@ -47,10 +45,9 @@ PossibleConfigs::PossibleConfigs(const ResolvedInstallation& installed,
                                  tempo::ConfigSettings process,
                                  const std::vector<tempo::Version>& versions)
     : installed_(installed), process_(std::move(process)) {
-  const bool is_of_operator = installed.installation.tool == discovery::Tool::tempo_operator;
   for (const tempo::Text& text : installed.setup.texts) {
     const bool is_config = text.format == tempo::TextFormat::config;
-    if (is_config && is_of_operator) operator_parts_.push_back(&text);
+
     if (text.is_whole && !text.is_secret)
       (is_config ? config_texts_ : overrides_texts_).push_back(&text);
   }
@@ -67,29 +64,28 @@ std::vector<tempo::Version> PossibleConfigs::read_configs(
   std::vector<tempo::Version> loading;
   for (const tempo::Version version : versions) {
     process_.version = version;
-    bool loads = !has_config() && add_if_loaded(operator_parts_);
-    for (const tempo::Text* text : config_texts_) loads |= add_if_loaded({&text, 1});
+    bool loads = !has_config() && add_if_loaded(nullptr);
+    for (const tempo::Text* text : config_texts_) loads |= add_if_loaded(text);
     if (loads) loading.push_back(version);
   }
   loads_config_ = !loading.empty();
-  if (!loads_config_) add({});
+  if (!loads_config_) add(nullptr);
   return loading;
 }
 
-bool PossibleConfigs::add_if_loaded(std::span<const tempo::Text* const> layers) {
-  if (!layers.empty() &&
-      tempo::judge_config(layers.front()->bytes, process_).tempo_accepts == false)
+bool PossibleConfigs::add_if_loaded(const tempo::Text* text) {
+  if (text != nullptr && tempo::judge_config(text->bytes, process_).tempo_accepts == false)
     return false;
-  add(layers);
+  add(text);
   return true;
 }
 
-void PossibleConfigs::add(std::span<const tempo::Text* const> layers) {
+void PossibleConfigs::add(const tempo::Text* text) {
   tempo::ConfigSources sources{.version = process_.version,
                                .has_known_defaults = !process_.is_newer && !process_.is_older,
                                .containers = process_.containers,
                                .overrides = &overrides_};
-  for (const tempo::Text* text : layers)
+  if (text != nullptr)
     sources.layers.push_back(
         layer_of(contents_.emplace_back(tempo::config_contents(text->bytes, process_)), text));
   possible_.push_back({tempo::EffectiveConfig(std::move(sources))});
@@ -102,7 +98,7 @@ void PossibleConfigs::read_overrides(std::vector<tempo::Version> versions) {
   const std::string_view text =
       overrides_texts_.empty() ? std::string_view("overrides: {}") : overrides_texts_.back()->bytes;
   overrides_ = tempo::judge_overrides_of_any(text, {process_}, versions);
-  overrides_.hides_tenants |= overrides_texts_.empty() && operator_parts_.empty();
+  overrides_.hides_tenants |= overrides_texts_.empty();
 }
 
 Limit PossibleConfigs::limit_in(const Possible& one, const tempo::Tenant* block,

@@ -4,7 +4,6 @@
 
 #include <deque>
 #include <optional>
-#include <span>
 #include <string_view>
 #include <vector>
 #include "tempo_admission/check/resolved_installation.hpp"
@@ -52,16 +51,15 @@ class PossibleConfigs {
 
   void attribute_to(const tempo::Tenant& block, std::string_view path, Limit& limit) const;
   std::vector<tempo::Version> read_configs(const std::vector<tempo::Version>& versions);
-  bool add_if_loaded(std::span<const tempo::Text* const> layers);
-  void add(std::span<const tempo::Text* const> layers);
+  bool add_if_loaded(const tempo::Text* text);
+  void add(const tempo::Text* text);
   void read_overrides(std::vector<tempo::Version> versions);
   [[nodiscard]] Limit limit_in(const Possible& one, const tempo::Tenant* block,
                                std::string_view path) const;
 
   const ResolvedInstallation& installed_;
   tempo::ConfigSettings process_;
-  std::vector<const tempo::Text*> config_texts_;    // whole alternatives
-  std::vector<const tempo::Text*> operator_parts_;  // of one tempo.yaml; a later one wins
+  std::vector<const tempo::Text*> config_texts_;  // whole alternatives
   std::vector<const tempo::Text*> overrides_texts_;
   std::deque<tempo::ConfigContents> contents_;
   tempo::OverridesJudgement overrides_;

@@ -177,6 +177,10 @@ TenantLimits limits_of_installation(const policy::Policy& policy, const policy::
   table.has_user_overrides = configs.sets("overrides.user_configurable_overrides.enabled");
   for (const tempo::Tenant& block : configs.overrides().tenants)
     table.tenants[block.name] = limits_of_block(block, configs, unknown, table.omitted);
+  for (const std::string& name : one.setup.replaced_names())
+    if (name != "*") table.tenants.erase(name);
+  for (const auto& [name, id] : one.setup.tenant_ids)
+    table.tenants.try_emplace(id, table.tenants["*"]);
   return table;
 }
 

@@ -89,7 +89,9 @@ void move_to_key(ReportedFinding& found, const TenantFile& file, std::string& ad
   if (!stops_tempo && file.key_of) what.position = file.key_of(what.path).position;
   if (!what.position.known()) what.position = file.position;
   if (is_rejection(found) || (stops_tempo && is_in_config(what.path)))
-    what.message = "in the tempo.yaml of the chart: " + what.message;
+    what.message = (file.is_of_operator ? "in the tempo.yaml of the operator: "
+                                        : "in the tempo.yaml of the chart: ") +
+                   what.message;
   const bool is_charts_flag = file.tempo.chart == "tempo" && what.path == "-mem-ballast-size-mbs";
   if (is_rejection(found) || is_charts_flag) what.hint = std::exchange(advice, {});
 }
@@ -118,12 +120,27 @@ void word_for_declaration(ReportedFinding& found, const TenantFile& file) {
 }
 
 // The resource has other names for limits, and people write those; `extraConfig` has Tempo's own.
-void word_for_operator(ReportedFinding& found, TenantFile::Kind kind) {
+void word_for_operator(ReportedFinding& found, const TenantFile& file) {
   auto& what = found.finding.what;
   what.edits.clear();
   what.no_edits_because.clear();
   found.edits_in_file.clear();
-  if (kind != TenantFile::Kind::overrides) return;
+  if (file.kind != TenantFile::Kind::overrides) {
+    if (what.code == code::config_unknown_field.code &&
+        what.hint.find("'defaults") != std::string::npos)
+      what.hint =
+          "the operator writes spec.limits.global, spec.size and the generator's processors as "
+          "flat limits; write those in spec.extraConfig.tempo.overrides flat too, without "
+          "'defaults'";
+    if (is_in_config(what.path)) found.written_path = file.key_of(what.path).path;
+    return;
+  }
+  if (what.code == code::configmap_defaults_lost.code)
+    what.hint = "repeat them in spec.limits.perTenant, as far as it has such fields";
+  if (what.code == code::configmap_single_tenant.code) {
+    what.hint = "declare the tenants in spec.tenants, or name this one single-tenant";
+    return;
+  }
   if (what.path.ends_with("ingestion.max_bytes_per_trace")) {
     what.hint = "remove maxBytesPerTrace: tempo-operator writes it where Tempo refuses it";
     return;

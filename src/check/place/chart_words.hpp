@@ -26,6 +26,6 @@ void word_for_limits(ReportedFinding& found);
 // For a finding in the declaration that tempo-tenants renders.
 void word_for_declaration(ReportedFinding& found, const helm::TenantFile& file);
 
-void word_for_operator(ReportedFinding& found, helm::TenantFile::Kind kind);
+void word_for_operator(ReportedFinding& found, const helm::TenantFile& file);
 
 }  // namespace tempo_admission::check

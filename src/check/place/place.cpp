@@ -76,7 +76,7 @@ class FindingPlacer {
     if (!subject_.made.back().config_map.empty()) word_for_limits(found);
     if (subject_.made.back().kind == helm::TenantFile::Kind::declared_tenants)
       word_for_declaration(found, subject_.made.back());
-    if (group_.installations.empty()) return word_for_operator(found, subject_.made.back().kind);
+    if (subject_.made.back().is_of_operator) word_for_operator(found, subject_.made.back());
     const bool has_keys = configs.size() == 1 && configs.front().back().key_of;
     if (rendered_config_ == nullptr && has_keys)
       name_keys(found.finding.what, configs.front().back());

@@ -183,7 +183,6 @@ class PartCollector {
     if (known.chart.name.empty() && !group.made->configs.empty())
       known.chart.name = group.made->configs.back().back().tempo.chart;
     if (!group.made->is_only_tenants_chart()) parts_.push_back({known});
-    for (const TenantFile& file : group.made->implied) add_made_file(source, group, known, file);
     for (const helm::PossibleConfigs& renderings : group.made->configs)
       for (const TenantFile& rendered_config : renderings)
         add_made_file(source, group, known, rendered_config);
@@ -209,7 +208,8 @@ class PartCollector {
                   .setup = {.image_tag = label.empty() ? file.tempo.image_tag : label,
                             .likely_expand_env = file.tempo.some_expand_env,
                             .containers = file.tempo.containers,
-                            .bundled_store = file.tempo.bundled_store}};
+                            .bundled_store = file.tempo.bundled_store,
+                            .tenant_ids = file.tempo.tenant_ids}};
     for (const CheckInput& input : group.inputs)
       if (input.subject->made.data() == &file) add_stand_in(input, text.source);
     for (const JoinedFiles::File& part : source.parts->files())

@@ -13,6 +13,8 @@
 #include "check/resolve/values.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/utf16.hpp"
+#include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -90,7 +92,8 @@ class Resolver {
     // This is not a finding, because other files may have objects.
     if (subjects->empty()) known_.notes.push_back(source.file + ": has no Kubernetes object");
     for (Subject& subject : *subjects) add_batch(Batch::Of::object, source, std::move(subject));
-    if (mentions_operator(source.text))
+    if (mentions_operator(has_utf16_mark(source.text) ? as_utf8(source.text).value_or("")
+                                                      : source.text))
       resolve_resources(policy_, options_, {source.file, source.text}, resolved_);
   }
 

@@ -124,6 +124,7 @@ class ValuesResolver {
   [[nodiscard]] std::vector<const yaml::Value*> resources();
   [[nodiscard]] helm::Settings settings_for(const Installation& installation,
                                             const yaml::Value& values) const;
+  [[nodiscard]] helm::OperatorContext context_of(const yaml::Value& resource) const;
   void apply_chart(const Installation& installation, bool is_shared, std::vector<MadeRelease>& all);
   void add_release(MadeRelease release);
   void add_groups(const InputGroup& empty, const helm::TenantFiles& made);
@@ -253,20 +254,32 @@ std::vector<const yaml::Value*> ValuesResolver::resources() {
     if (const auto& parsed = read_.documents.parsed(file.name))
       for (const yaml::Value& document : *parsed)
         for (const yaml::Value* object : helm::objects_in(document))
-          if (helm::is_for_operator(*object)) all.push_back(object);
+          if (helm::is_for_operator(*object) && !helm::kind_of_resource(*object).empty())
+            all.push_back(object);
   return all;
 }
 
+helm::OperatorContext ValuesResolver::context_of(const yaml::Value& resource) const {
+  helm::OperatorContext context{helm::tempo_of_resource(resource)};
+  const std::string place = read_.documents.place(resource).text();
+  for (const Installation* one : options_.installations)
+    if (one->place.text() == place)
+      context = {.tempo_version = one->tempo_version, .storage = one->storage_data};
+  const auto chosen =
+      policy::config_versions(policy_, {.image_tag = context.tempo_version}, options_.tempo, {},
+                              helm::text_at(resource, "metadata.namespace"))
+          .front();
+  const tempo::Version oldest = chosen.others.empty() ? chosen.version : chosen.others.front();
+  context.runs_tempo_3 = oldest >= tempo::Version::v3_0;
+  return context;
+}
+
 void ValuesResolver::add_resources() {
-  helm::TenantFiles& made = read_.made.emplace_back();
-  const helm::Texts& texts = read_.documents.texts();
   for (const yaml::Value* resource : resources()) {
-    std::ranges::move(helm::operator_files(*resource, texts), std::back_inserter(made.files));
-    made.implied.push_back(helm::operator_storage(*resource, texts));
+    add_groups({}, read_.made.emplace_back(helm::operator_files(*resource, read_.documents.texts(),
+                                                                context_of(*resource))));
+    why_empty_.clear();
   }
-  if (made.implied.empty()) return;
-  if (!made.files.empty()) why_empty_.clear();
-  add_groups({}, made);
 }
 
 void ValuesResolver::add_not_judged(const helm::UnreadValue& value, const InputGroup& group) {

@@ -88,6 +88,9 @@ helm::Environment data_of_store(const ConfigObject* store, Repository& repositor
 
 void add_data_of_stores(InstallationDraft& found, const Scopes& scopes, Repository& repository) {
   Installation& one = found.installation;
+  if (one.tool == Tool::tempo_operator)
+    one.storage_data =
+        data_of_store(scopes.store(one.storage_secret, {one.place}, *found.scope), repository);
   if (!found.is_tempos || !one.release || !one.recipe) return;
   Origin from{.place = one.place};
   from.place.namespace_name = one.recipe->namespace_name;

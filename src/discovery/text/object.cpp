@@ -73,6 +73,21 @@ void note_unknown_keys(const Value& mapping, const std::string& prefix, std::str
   }
 }
 
+Installation resource_of(const Object& object) {
+  Installation one{.place = object.origin.place,
+                   .tool = Tool::tempo_operator,
+                   .name = object.name,
+                   .resource_kind = std::string(helm::kind_of_resource(*object.tree)),
+                   .tempo_version = helm::tempo_of_resource(*object.tree),
+                   .gaps = object.origin.gaps,
+                   .build = object.origin.build,
+                   .storage_secret = "Secret/" + helm::storage_secret_of(*object.tree)};
+  if (one.resource_kind.empty())
+    one.gaps.push_back(
+        {one.place, "its kind is neither TempoStack nor TempoMonolithic", GapKind::file});
+  return one;
+}
+
 }  // namespace
 
 std::vector<Object> objects_of(const std::string& file, Documents& documents) {
@@ -118,13 +133,7 @@ void declare(const Object& object, Documents& documents, Declarations& declared)
   if (object.kind == "ConfigMap" || object.kind == "Secret")
     return declared.stores.push_back(store_of(object, documents));
   if (object.kind == "Service") return declared.services.push_back(service_of(object));
-  if (helm::is_for_operator(*object.tree))
-    return declared.resources.push_back({.place = object.origin.place,
-                                         .tool = Tool::tempo_operator,
-                                         .name = object.name,
-                                         .resource_kind = object.kind,
-                                         .gaps = object.origin.gaps,
-                                         .build = object.origin.build});
+  if (helm::is_for_operator(*object.tree)) return declared.resources.push_back(resource_of(object));
   append(declared.containers, containers_in(object, documents));
   add_references(object, documents, declared);
 }

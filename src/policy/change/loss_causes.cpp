@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <set>
 #include <span>
+#include <string>
 #include <string_view>
 #include <tuple>
 #include <utility>
@@ -66,6 +67,7 @@ class Comparison {
     compare_storage();
     if (!before_.multitenancy.is_same(after_.multitenancy))
       causes_.push_back(cause_in(Kind::multitenancy, before_.multitenancy, after_.multitenancy));
+    compare_tenant_ids();
     compare_retentions();
     return std::move(causes_);
   }
@@ -99,6 +101,16 @@ class Comparison {
       return;
     if (!after_.volume.text.empty())
       causes_.back().missing = "the new volume may or may not have the same files";
+  }
+
+  // Traces are stored under the ID, and stay within reach while any name has it.
+  void compare_tenant_ids() {
+    std::set<std::string_view> reached;
+    for (const auto& [name, id] : after_.tenant_ids) reached.insert(id.text);
+    for (const auto& [name, id] : before_.tenant_ids)
+      if (after_.tenant_ids.contains(name) && !reached.contains(id.text))
+        causes_.emplace_back(cause_in(Kind::tenant_id, id, after_.tenant_ids.at(name))).tenant =
+            name;
   }
 
   bool add_if_changed(Kind kind, const Setting& before, const Setting& after) {
@@ -151,7 +163,8 @@ class Comparison {
                       const TenantBlock* new_block) {
     const Setting& before = before_.retention_with(old_block);
     const Setting& after = after_.retention_with(new_block);
-    if (!may_get_shorter(before, after)) return;
+    if (!may_get_shorter(before, after) || before_.replaced_names.contains(std::string(name)))
+      return;
     LossCause& cause = causes_.emplace_back(cause_in(Kind::retention, before, after));
     cause.affects = name.empty() ? LossCause::Affects::others : LossCause::Affects::tenant;
     cause.tenant = name;

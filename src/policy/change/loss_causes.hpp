@@ -19,6 +19,7 @@ struct LossCause {
     volume,
     bundled_store,
     multitenancy,
+    tenant_id,
     overrides_path
   };
   // Whose retention it is, if that is not one tenant with a name.

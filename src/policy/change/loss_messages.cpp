@@ -101,6 +101,8 @@ std::string what_storage_does(const LossCause& cause) {
                  : "the volume that holds the traces changes";
     case LossCause::Kind::bundled_store:
       return "the bundled MinIO is dropped; its volume is deleted with all stored traces";
+    case LossCause::Kind::tenant_id:
+      return std::string(cause.tenant) + ": the tenantId changes; its stored traces cannot be read";
     case LossCause::Kind::multitenancy:
       if (!is_certain) return "multitenancy may be switched";
       return cause.after->is_on()
@@ -125,6 +127,9 @@ std::string how_to_keep_retention(const LossCause& cause, std::string_view write
   const auto value =
       in_largest_unit(static_cast<std::uint64_t>(cause.before->number), units_for_go);
   const std::string entry = "compaction.block_retention: " + value;
+  if (writer == "TempoStack" && !cause.changed_block.empty())
+    return "to keep them, set spec.retention.perTenant." + std::string(cause.changed_block) +
+           ".traces: " + value + ", beside the tenant's limits";
   // A block with nothing else would have no rate limit, and Tempo would refuse all spans.
   if (cause.loses_block)
     return "to keep them, keep the tenant's overrides, with its limits and " + entry;
@@ -133,13 +138,15 @@ std::string how_to_keep_retention(const LossCause& cause, std::string_view write
            (cause.changed_block == "*" ? " in the overrides of '*'" : " in the tenant's overrides");
   if (!cause.after->flag.empty())
     return "to keep them, set the flag -" + std::string(cause.after->flag) + " to " + value;
-  // The user may have set it with a key that wins over the one in retention_keys, as
-  // tempo.structuredConfig does. Naming the latter would then keep nothing.
-  if (!writer.empty() && has_place_in_users_file(*cause.after))
-    return "to keep them, change this retention to " + value;
   const auto key = std::ranges::find_if(retention_keys, [&](const RetentionKey& row) {
     return row.writer == writer && row.field == cause.after->field;
   });
+  // The user may have set it with a key that wins over the one in retention_keys, as
+  // tempo.structuredConfig does. Naming the latter would then keep nothing.
+  if (!writer.empty() && has_place_in_users_file(*cause.after))
+    return "to keep them, change this retention to " + value +
+           (writer == "TempoStack" ? " (spec.retention.global.traces, unless extraConfig has one)"
+                                   : "");
   if (key != retention_keys.end())
     return "to keep them, set " + std::string(key->key) + ": " + value + " in " +
            std::string(key->holder);
@@ -164,7 +171,13 @@ std::string how_to_keep(const LossCause& cause, std::string_view writer) {
       return cause.after->is_on()
                  ? "query older traces with the header X-Scope-OrgID: single-tenant"
                  : "keep multitenancy on until the stored traces have expired";
+    case LossCause::Kind::tenant_id:
+      return "keep the tenantId, or give the old one to another tenantName until its traces have "
+             "expired";
     default:
+      if (writer == "TempoStack")
+        return "keep the old bucket, or copy the blocks first; if the operator's ConfigMap is then "
+               "refused, its pods get the new credentials and the old bucket";
       return "keep the old place, or copy the blocks to the new one first";
   }
 }

@@ -69,6 +69,8 @@ RetentionAndStorage retention_and_storage(tempo::ConfigSources files, const Setu
   const tempo::EffectiveConfig config = effective_config(std::move(files), setup);
   RetentionAndStorage state{config.retentions()};
   state.multitenancy = config.multitenancy();
+  for (const auto& [name, id] : setup.tenant_ids) state.tenant_ids[name].text = id;
+  state.replaced_names = setup.replaced_names();
   if (!config.has_config()) {
     state.backend = {.missing = state.of_process.missing};
     return state;

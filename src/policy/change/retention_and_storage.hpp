@@ -2,6 +2,8 @@
 // of changes or findings.
 #pragma once
 
+#include <map>
+#include <set>
 #include <string>
 #include <vector>
 #include "tempo_admission/policy/setup.hpp"
@@ -22,6 +24,8 @@ struct RetentionAndStorage : tempo::Retentions {
   Setting volume = {};             // that holds the local path; an empty text if none does
   std::string bundled_store = {};  // that holds the bucket
   Setting multitenancy = {};
+  std::map<std::string, Setting> tenant_ids = {};  // these two as in Setup
+  std::set<std::string> replaced_names = {};
 };
 
 // What a Tempo with these files runs with, given the flags and the gaps of its setup. Borrows the

@@ -9,7 +9,9 @@
 #include "policy/tenants/field_limits.hpp"
 #include "policy/tenants/tenant_changes.hpp"
 #include "policy/tenants/tenant_fields.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 
 namespace tempo_admission::policy {
@@ -64,6 +66,14 @@ bool asks_whether_set(const Limit& limit) {
   return limit.is_section || limit.required || limit.forbidden;
 }
 
+// tempo-operator writes its file for the Tempo that it runs, and nobody can change the form.
+bool is_operators_choice(const Diagnostic& what, const kube::Object& config_map) {
+  return what.severity == Severity::warning &&
+         is_one_of(what.code, {code::config_unknown_field.code, code::config_legacy_overrides.code,
+                               code::config_legacy_overrides_disabled.code}) &&
+         config_map.labels().find("app.kubernetes.io/managed-by") == "tempo-operator";
+}
+
 class ConfigJudge {
  public:
   explicit ConfigJudge(ConfigMapUnderRule& config_map) : config_map_(config_map) {}
@@ -95,7 +105,8 @@ class ConfigJudge {
     const auto accepts = accepted_by_tempo(judgement);
     verdict_.add(accepts, accepts == judgement.tempo_accepts ? judgement.tempo_runs : std::nullopt);
     verdict_.note_versions(judgement);
-    for (const auto& what : judgement.diagnostics) note(what, is_old(what));
+    for (const auto& what : judgement.diagnostics)
+      if (!is_operators_choice(what, config_map_.request.object)) note(what, is_old(what));
     // Without a path, a finding is old only while the text is.
     const bool are_old = config_map_.rule.ratchet && is_same_text_ && config_map_.keeps_version();
     findings_.note_unlisted(text_->key, judgement, after_.effort(),

@@ -15,8 +15,9 @@ namespace {
 
 // tests/functional/policy/test_suppressed_tenants.py holds this to the findings themselves.
 bool may_have_tenant(const std::string& name) {
-  if (is_one_of(name, {code::manifest_tenant_twice.code, code::manifest_team_without_rate.code,
-                       code::manifest_no_retry_hint.code, code::manifest_webhook_refuses.code}))
+  if (is_one_of(name, {code::manifest_tenant_twice.code, code::manifest_tenant_name.code,
+                       code::manifest_team_without_rate.code, code::manifest_no_retry_hint.code,
+                       code::manifest_webhook_refuses.code}))
     return true;
   const Globs of_whole_objects{"annotation/*",    "config/*",         "manifest/*",
                                "scan/*",          "service/*",        "tempo/*",

@@ -29,6 +29,8 @@ std::string first_variable_in(std::string_view text) {
   const std::string_view rest = text.substr(start, max_name_bytes);
   const auto is_in_name = [](char c) { return is_letter_or_digit(c) || c == '_'; };
   const std::string name(rest.begin(), std::ranges::find_if_not(rest, is_in_name));
+  if (name == operator_storage_variable) return "the storage Secret";
+  if (name == operator_duration_variable) return "a duration that is not valid";
   return name.empty() ? "a variable" : "the variable " + name;
 }
 

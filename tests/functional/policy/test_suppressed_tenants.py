@@ -9,7 +9,7 @@ from changed_installations import LIMITS, Tempo, config_map_of, kept, report_of
 from program import ROOT, run
 from repositories import config_map, container, deployment, text, write
 from reviews import overrides, review
-from teams import FLAWS, releases
+from teams import FLAWS, releases, stack_with_limits_by_name
 
 TEAMS = ("team-a", "team-b")
 CATALOG = (ROOT / "include/tempo_admission/catalog/findings.inc").read_text()
@@ -152,6 +152,7 @@ OWN_CASES = {
     "change/not-known": shortened("${A}", "${B}"),
     "manifest/tenant-twice": Case(text(of_release("one"), of_release("two"))),
     "manifest/webhook-refuses": for_a_newer_image(),
+    "manifest/tenant-name": Case(text(stack_with_limits_by_name())),
     **{code: Case(text(*releases(FLAWS[code]))) for code in ("manifest/team-without-rate", "manifest/no-retry-hint")},
 }
 OF_A_TENANT = [code for code in SUPPRESSIBLE if code.split("/")[1] not in OF_NO_TENANT.get(code.split("/")[0], "").split()]

@@ -9,7 +9,7 @@ from generated_values import LIMITS, S3, findings_in, with_key
 from program import ROOT, run
 from repositories import an_object, config_map, container, deployment, text, write
 from stored_objects import TEMPO, monitor, querier
-from teams import FLAWS, USER_OVERRIDES, releases
+from teams import FLAWS, USER_OVERRIDES, releases, stack_with_limits_by_name
 
 STORAGE = {"storage": {"trace": S3}}
 TENANT = json.dumps(LIMITS)
@@ -62,6 +62,7 @@ NEWER_TEMPO = deployment(container("grafana/tempo:2.10.8"))
 NEWER_TENANT = LIMITS | {"metrics_generator": {"max_active_entities": 10}}
 
 CHECKED = {
+    "manifest/tenant-name": manifests(stack_with_limits_by_name()),
     **{code: manifests(*releases(changes)) for code, changes in FLAWS.items()},
     "manifest/user-configurable-limit": manifests(*releases(USER_OVERRIDES)),
     "values/ignored-key": values("querier: {replica: 2}\n"),

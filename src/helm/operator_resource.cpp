@@ -1,0 +1,134 @@
+#include "helm/operator_resource.hpp"
+
+#include <array>
+#include <cstddef>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "helm/chart_data.hpp"
+#include "helm/value_trees.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/go_duration.hpp"
+#include "tempo_admission/base/nearest_name.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/helm/texts.hpp"
+
+namespace tempo_admission::helm {
+namespace {
+
+constexpr std::size_t max_unknown_keys = 20;
+
+// The CRD takes any string for these, and the operator then cannot decode the object. Source: the
+// fields of type metav1.Duration in api/tempo/v1alpha1.
+constexpr auto duration_keys = std::to_array<std::string_view>(
+    {"maxDuration", "maxSearchDuration", "servicesQueryDuration", "timeout", "traces"});
+
+class ResourceDecoder {
+ public:
+  ResourceDecoder(const ChartRelease& kind, bool is_newer, const Texts& texts, Diagnostics& found)
+      : kind_(kind), is_newer_(is_newer), texts_(texts), found_(found) {}
+
+  // `path` is as in the records, with * for a key or an item of the user's.
+  void decode(Value& value, const std::string& path) {
+    if (const std::string inner = path + ".*"; kind_.keys.contains(inner)) {
+      for (Value& item : value.items) decode(item, inner);
+      for (Member& member : value.members) decode(member.value, inner);
+    }
+    if (!kind_.keys.contains(path)) return;
+    for (Member& member : std::exchange(value.members, {}))
+      if (decode_member(member, path)) value.members.push_back(std::move(member));
+  }
+
+ private:
+  // Returns false if the member counts as not written.
+  bool decode_member(Member& member, const std::string& parent) {
+    if (kind_.ignores(parent, member.key)) {
+      report_unknown(member, parent);
+      return false;
+    }
+    const Value& value = member.value;
+    if (is_null(value) || (value.kind == NodeKind::sequence && value.items.empty())) return false;
+    const std::string path = path_below(parent, member.key);
+    if (is_one_of(member.key, duration_keys) && !kind_.keys.contains(path))
+      return decode_duration(member, path);
+    decode(member.value, path);
+    return true;
+  }
+
+  bool decode_duration(Member& member, const std::string& path) {
+    const std::string text = text_at(member.value, "");
+    if (text.find_first_of("${") != text.npos) return true;
+    if (const auto length = parse_go_duration(text)) return *length != 0;
+    found_
+        .emplace_back(diagnostic(
+            code::config_wrong_type, texts_.place(member),
+            in_quotes(text) + " is not a valid duration: tempo-operator cannot read this resource",
+            "write it in hours, such as 720h for 30 days", path))
+        .offending_value = text;
+    member.value.scalar = "${" + std::string(operator_duration_variable) + '}';
+    return true;
+  }
+
+  void report_unknown(const Member& member, const std::string& parent) {
+    if (++unknown_keys_ > max_unknown_keys) return;
+    const auto meant = nearest_name(member.key, kind_.keys.at(parent));
+    if (is_newer_ && !(meant && is_one_slip(member.key, *meant))) return;
+    const std::string path = path_below(parent, member.key);
+    std::string hint = meant ? "did you mean " + in_quotes(*meant) + '?'
+                             : "remove it, unless your operator has it";
+    if (path == "spec.retention")
+      hint = "write the retention in spec.extraConfig.tempo.compactor.compaction.block_retention";
+    lower_to_warning(found_.emplace_back(diagnostic(
+        code::manifest_unknown_field, texts_.place(member),
+        "a " + std::string(kind_.name) + " of tempo-operator " + std::string(kind_.version) +
+            " has no " + in_quotes(path) + ": the API server refuses or drops it",
+        std::move(hint), path)));
+  }
+
+  const ChartRelease& kind_;
+  bool is_newer_;
+  const Texts& texts_;
+  Diagnostics& found_;
+  std::size_t unknown_keys_ = 0;
+};
+
+// The gateway sends a tenant's ID to Tempo. Source: authentication/http.go of observatorium/api.
+void read_tenant_ids(const Texts& texts, DecodedResource& resource) {
+  const Value& tree = resource.tree;
+  std::set<std::string> ids;
+  for (const auto& [gateway, list] :
+       {std::pair("spec.template.gateway.enabled", "spec.tenants.authentication"),
+        {"spec.multitenancy.enabled", "spec.multitenancy.authentication"}})
+    for (const Value& tenant : items_at(tree, list))
+      if (is_true(find_path(tree, gateway)))
+        resource.tenant_ids[text_at(tenant, "tenantName")] =
+            *ids.insert(text_at(tenant, "tenantId")).first;
+  for (const char* blocks : {"spec.limits.perTenant", "spec.retention.perTenant"})
+    for (const Member& block : members_at(tree, blocks))
+      if (resource.tenant_ids.contains(block.key) && !ids.contains(block.key))
+        resource.findings
+            .emplace_back(diagnostic(code::manifest_tenant_name, texts.place(block),
+                                     "this block applies to nobody: Tempo knows the tenant " +
+                                         in_quotes(block.key) + " only by its tenantId",
+                                     "write " + in_quotes(resource.tenant_ids.at(block.key)) +
+                                         " as its key, and leave the tenantId as it is",
+                                     path_below(blocks, block.key)))
+            .tenant_name = block.key;
+}
+
+}  // namespace
+
+DecodedResource decode_resource(const Value& object, const ChartRelease& kind, bool is_newer,
+                                const Texts& texts) {
+  DecodedResource resource{object};
+  ResourceDecoder(kind, is_newer, texts, resource.findings)
+      .decode(make_member(resource.tree, "spec").value, "spec");
+  read_tenant_ids(texts, resource);
+  return resource;
+}
+
+}  // namespace tempo_admission::helm
