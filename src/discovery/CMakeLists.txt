@@ -30,6 +30,7 @@ add_room(discovery
     text/variables.cpp
     tools/client_addresses.cpp
     tools/access_objects.cpp
+    tools/application_set.cpp
     tools/commands.cpp
     tools/compose.cpp
     tools/deployments.cpp

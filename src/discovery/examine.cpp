@@ -148,7 +148,11 @@ Content content_of_lines(const FileText& file) {
   if (is_named && has_kind) return Content::manifests;
   if (has_template(text)) return may_hold_settings(file) ? Content::unrendered : Content::other;
   if (has_kind) return Content::manifests;
-  if (is_named_like_values(file.path) || has_top_key(text, "tempo")) return Content::values;
+  const auto has_key = [&](const char* key) { return has_top_key(text, key); };
+  if (is_named_like_values(file.path) ||
+      std::ranges::any_of(std::array{"tempo", "tenantsByName", "per_tenant_overrides"}, has_key) ||
+      (has_key("access_policies") && has_any_word(text, {"traces:"})))
+    return Content::values;
   return is_named ? Content::manifests : Content::unreadable;
 }
 
@@ -206,6 +210,7 @@ void add_object(const Object& object, Documents& documents, FileFacts& facts) {
   for (const Value& source : items_at(tree, "spec.postBuild.substituteFrom"))
     facts.linking.push_back(text_at(source, "name"));
   if (find_path(tree, "spec.postBuild") != nullptr) facts.has_post_build = true;
+  if (object.kind == "Service") facts.service_names.push_back(object.name);
   if (!concerns_others) return;
   facts.objects.push_back({.kind = object.kind,
                            .namespace_name = object.first_namespace,

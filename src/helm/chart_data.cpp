@@ -52,7 +52,8 @@ struct RecordedChart {
   explicit RecordedChart(std::string_view chart)
       : name(chart),
         data(read_records(std::string(chart) + ".yaml")),
-        reported(read_records(std::string(chart) + ".reported.yaml")) {
+        reported(read_records(std::string(chart) + ".reported.yaml")),
+        shapes(read_records(std::string(chart) + ".shapes.yaml")) {
     for (const Member& tempo : members_at(data, "releases"))
       for (const Value& version : tempo.value.items)
         releases.push_back({.name = name, .version = string_of(&version), .tempo = tempo.key});
@@ -82,6 +83,7 @@ struct RecordedChart {
   std::string_view name;
   Value data;
   Value reported;
+  Value shapes;
   std::vector<ChartRelease> releases;  // ascending; without the data of their ranges
 };
 
@@ -123,6 +125,13 @@ void add_range(const Member& range, ChartRelease& release) {
     make_member(release.defaults, one.key).value = one.value;
 }
 
+void add_shapes(const Member& range, ChartRelease& release) {
+  for (const Member& section : range.value.members)
+    for (const Member& group : section.value.members)
+      for (const std::string_view path : strings_at(group.value, ""))
+        release.shapes.push_back({path, section.key == "lists", group.key});
+}
+
 SharedRelease with_data(ChartRelease release) {
   const std::string label = release.label();
   const RecordedChart& chart = recorded_chart(release.name);
@@ -130,6 +139,8 @@ SharedRelease with_data(ChartRelease release) {
     if (is_in_range(label, range.key)) add_range(range, release);
   for (const Member& range : ranges_in(chart.reported))
     if (release.known != Known::all && is_in_range(label, range.key)) add_range(range, release);
+  for (const Member& range : chart.shapes.members)
+    if (is_in_range(label, range.key)) add_shapes(range, release);
   std::ranges::sort(release.fields, {}, [](const ChartField& field) {
     return std::tuple(-std::ranges::count(field.path, '.'), field.path, string_of(field.value));
   });

@@ -9,6 +9,9 @@
 //   defaults    the chart's own values, as far as fields and containers need them
 //   templates   the digest of the chart's own `config`
 //
+// charts/*.shapes.yaml has such ranges from scripts/chart_shapes.py:
+//   mappings, lists   the keys for which Helm fails unless they have that shape, by their condition
+//
 // charts/*.reported.yaml has the same form, for releases whose files were not read. They are taken
 // for the recorded release before them. A range there says that users have described their
 // tempo.yaml, and adds to it. `complete_to` is the release up to which none is missing.
@@ -23,6 +26,7 @@
 #include <string_view>
 #include <vector>
 
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
@@ -42,6 +46,19 @@ struct ChartContainer {
   std::vector<std::string_view> arguments;  // in the order of the command line
   std::vector<std::string_view> tags;       // the first that is set counts
   Conditions conditions;
+
+  // Whether it gets what the block `defaults` adds to pods: its flags show that.
+  [[nodiscard]] bool takes_defaults() const { return is_one_of("defaults.extraArgs", arguments); }
+  // The key of the values for this container alone: "backendWorker".
+  [[nodiscard]] std::string_view own_block() const {
+    return tags.front().substr(0, tags.front().find('.'));
+  }
+};
+
+struct ChartShape {
+  std::string_view path;
+  bool is_list = false;
+  std::string_view only_with = {};  // a switch that is off by default
 };
 
 // Of a release of a chart. Each includes those before it.
@@ -57,6 +74,7 @@ struct ChartRelease {
   std::vector<ChartField> fields = {};  // a field comes before the mappings that contain it
   std::vector<ChartContainer> containers = {};
   yaml::Value defaults = {};
+  std::vector<ChartShape> shapes = {};
 
   [[nodiscard]] std::string label() const { return std::string(name) + '-' + std::string(version); }
   // Whether the mapping at `parent` has a fixed set of keys, and this is not one of them.

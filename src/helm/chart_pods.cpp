@@ -24,12 +24,6 @@ bool is_of_single_chart(const ChartContainer& container) {
   return container.name == "tempo";
 }
 
-// The key of the values for this container alone: "backendWorker".
-std::string_view own_block_of(const ChartContainer& container) {
-  const std::string_view tag = container.tags.front();
-  return tag.substr(0, tag.find('.'));
-}
-
 // The items of the lists of this name in each block that applies to the container, its own last.
 std::vector<Value> items_for(const ChartContainer& container, const Installation& installation,
                              std::string_view list) {
@@ -43,9 +37,10 @@ std::vector<Value> items_for(const ChartContainer& container, const Installation
     const Value* outer = installation.outer_global;
     const bool is_passed_down = outer != nullptr && find_member(*outer, list) != nullptr;
     add(is_passed_down ? outer : find_member(*installation.values, "global"));
-    add(find_member(*installation.values, "defaults"));
+    if (container.takes_defaults() || !installation.label)
+      add(find_member(*installation.values, "defaults"));
   }
-  add(find_member(*installation.values, own_block_of(container)));
+  add(find_member(*installation.values, container.own_block()));
   return items;
 }
 
@@ -53,7 +48,7 @@ std::vector<Value> items_for(const ChartContainer& container, const Installation
 std::string path_in_force(std::string_view key, const ChartContainer& container,
                           const Value& values, const ChartRelease& release) {
   for (const std::string_view block :
-       {own_block_of(container), std::string_view("tempo"), std::string_view("defaults")})
+       {container.own_block(), std::string_view("tempo"), std::string_view("defaults")})
     if (auto path = path_below(block, key); release.reads(path) && is_true(find_path(values, path)))
       return path;
   return {};
@@ -77,6 +72,7 @@ struct ChartPod {
   std::string claim = {};           // of that volume; empty: it is not a claim
   std::string data_mount = {};      // where the chart mounts it; empty: nowhere
   bool has_tmp = false;             // an emptyDir at /tmp
+  std::string storage_class = {};   // of the claim
 };
 
 ChartPod single_pod(const Installation& installation) {
@@ -95,6 +91,7 @@ ChartPod single_pod(const Installation& installation) {
   if (is_true(find_path(values, "persistence.enabled"))) {
     pod.claim = claim_of_template(pod.own_volume, full_name_of(installation));
     pod.data_mount = "/var/tempo";
+    pod.storage_class = text_at(values, "persistence.storageClassName");
   }
   pod.has_tmp = is_true(find_path(values, "tempo.metricsGenerator.enabled"));
   return pod;
@@ -103,7 +100,7 @@ ChartPod single_pod(const Installation& installation) {
 ChartPod component_pod(const ChartContainer& container, const Installation& installation,
                        const ChartRelease& release) {
   const Value& values = *installation.values;
-  const std::string_view block = own_block_of(container);
+  const std::string_view block = container.own_block();
   const auto setting = [&](std::string_view context, std::string_view field,
                            std::string_view of_chart) {
     const auto own = path_below(block, context);
@@ -126,11 +123,13 @@ ChartPod component_pod(const ChartContainer& container, const Installation& inst
   if (container.name == "ingester" && is_true(find_path(values, "ingester.persistence.enabled")) &&
       !is_true(find_path(values, "ingester.persistence.inMemory")))
     pod.claim = claim_of_template(pod.own_volume, full_name_of(installation) + "-ingester");
+  pod.storage_class = text_at(values, "ingester.persistence.storageClass");
   return pod;
 }
 
 FileSystem mount_of(const std::string& name, std::string path, const ChartPod& pod) {
   FileSystem mount{.path = std::move(path), .volume = name == pod.own_volume ? pod.claim : ""};
+  if (!mount.volume.empty()) mount.storage_class = pod.storage_class;
   for (const Value& volume : pod.volumes)
     if (mount.volume.empty() && text_at(volume, "name") == name)
       mount.volume = lasting_volume(volume);

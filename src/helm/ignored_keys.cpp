@@ -119,8 +119,8 @@ std::string key_of_field(std::string_view field, const KeyReader& reader) {
   return key.is_switch ? "" : std::move(key.path);
 }
 
-// For the first key at or below `key` that is written as a field of tempo.yaml.
-std::string advice_for_field(const IgnoredKey& key, const KeyReader& reader) {
+// For a key that is written as a field of tempo.yaml; else empty.
+std::string key_for_field_like(const IgnoredKey& key, const KeyReader& reader) {
   const std::string path = key.path();
   auto levels = names_in_path(path);
   std::erase_if(levels, [](std::string_view name) { return name == "tempo" || name == "config"; });
@@ -131,6 +131,13 @@ std::string advice_for_field(const IgnoredKey& key, const KeyReader& reader) {
   for (const auto& [written, other] : other_names)
     if (meant.empty() && written == field && key.member->value.members.empty())
       meant = key_of_field(other, reader);
+  return meant;
+}
+
+// For the first key at or below `key` that is written as a field of tempo.yaml.
+std::string advice_for_field(const IgnoredKey& key, const KeyReader& reader) {
+  const std::string path = key.path();
+  const std::string meant = key_for_field_like(key, reader);
   if (!meant.empty()) return "move '" + reader.root + path + "' to '" + reader.root + meant + "'";
   for (const Member& below : key.member->value.members)
     if (auto advice = advice_for_field({path, &below}, reader); !advice.empty()) return advice;
@@ -163,6 +170,52 @@ std::string advice_for(const IgnoredKey& key, const KeyReader& reader) {
     if (const auto same = same_key_elsewhere({key.path(), &below}, release))
       return ask(*same) + " move '" + reader.root + path_below(key.path(), below.key) + "' there";
   return "remove it";
+}
+
+// A value that decides how long traces stay, or where.
+struct MisplacedValue {
+  std::string written;
+  std::string applied;
+  std::string key;  // that the chart reads for it
+};
+
+// `meant` is the key that the chart reads in place of this one, if that is known.
+void add_misplaced(const IgnoredKey& key, std::string meant, const KeyReader& reader,
+                   std::vector<MisplacedValue>& all) {
+  const ChartRelease& release = *reader.values.release;
+  const Value& value = key.member->value;
+  if (meant.empty() || !release.reads(meant)) meant = same_key_elsewhere(key, release).value_or("");
+  for (const Member& below : value.members)
+    add_misplaced({key.path(), &below}, meant.empty() ? "" : path_below(meant, below.key), reader,
+                  all);
+  if (value.kind != NodeKind::scalar) return;
+  if (auto of_field = key_for_field_like(key, reader); !of_field.empty())
+    meant = std::move(of_field);
+  const bool is_switch = meant.ends_with("persistence.enabled");
+  const bool matters =
+      is_switch || std::ranges::any_of(std::array{".retention", ".block_retention", "trace.backend",
+                                                  ".bucket", "local.path"},
+                                       [&](const char* end) { return meant.ends_with(end); });
+  const std::string applied = text_at(reader.values.at(meant), "");
+  if (matters && (is_switch || !applied.empty()))
+    all.push_back({text_at(value, ""), applied.empty() ? "false" : applied, meant});
+}
+
+// Moving a value onto a key that is set would change nothing, or replace what runs.
+void say_what_applies(const IgnoredKey& key, const KeyReader& reader, Diagnostic& found) {
+  const auto beside = nearest_name(key.member->key, reader.values.release->keys.at(key.parent));
+  std::vector<MisplacedValue> all;
+  add_misplaced(key, beside ? path_below(key.parent, *beside) : "", reader, all);
+  const auto differing = std::ranges::find_if(
+      all, [](const MisplacedValue& one) { return one.written != one.applied; });
+  if (differing != all.end())
+    found.message +=
+        ": " + differing->written + " is written, and " + differing->applied + " applies";
+  for (const MisplacedValue& one : all)
+    if (const auto quoted = in_quotes(reader.root + one.key);
+        found.hint.find(quoted) != std::string::npos &&
+        find_path(*reader.values.users, one.key) != nullptr)
+      found.hint = "remove it: " + quoted + " is set already, and decides";
 }
 
 // `more` continues the message.
@@ -204,7 +257,13 @@ bool is_unlikely_to_come(const IgnoredKey& key, const ChartRelease& release) {
 
 Diagnostic describe_ignored(const IgnoredKey& key, const KeyReader& reader) {
   const auto tenants = key_of_tenants_like(key, *reader.values.release);
-  if (!tenants) return about_member(*key.member, key.path(), "", advice_for(key, reader), reader);
+  if (!tenants) {
+    Diagnostic found = about_member(*key.member, key.path(), "", advice_for(key, reader), reader);
+    // lost_retention() reports what only older releases read.
+    if (!versions_that_read(*reader.values.release, key.parent, key.member->key))
+      say_what_applies(key, reader, found);
+    return found;
+  }
   auto error = about_member(*key.member, key.path(), ": these tenants are not rendered",
                             "did you mean '" + reader.root + *tenants + "'?", reader);
   error.severity = Severity::error;

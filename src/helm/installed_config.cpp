@@ -16,6 +16,7 @@
 #include "helm/installation.hpp"
 #include "helm/moved_keys.hpp"
 #include "helm/passage.hpp"
+#include "helm/unusable_values.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -86,8 +87,11 @@ std::size_t count_ignored(const ChartValues& values) {
 // Makes the files of one installation.
 class ConfigWriter {
  public:
-  ConfigWriter(const Installation& installation, const Texts& texts)
-      : installation_(installation), users_(*installation.values), texts_(texts) {}
+  ConfigWriter(const Installation& installation, const Texts& texts, HasField has_field)
+      : installation_(installation),
+        users_(*installation.values),
+        texts_(texts),
+        has_field_(has_field) {}
 
   // Its name and place, without content.
   [[nodiscard]] TenantFile empty_file(const ChartValues& values) const {
@@ -123,6 +127,7 @@ class ConfigWriter {
     }
     Passage passage(texts_);
     Value config = chart_config(values, fields, passage);
+    if (is_after_records(file.chart)) add_new_fields(values, fields, config);
     if (Value part = values.at(structured_config);
         values.release->reads(structured_config) && !is_null(part) && passage.pass(part, ""))
       overlay(config, std::move(part), Nulls::replace);
@@ -155,6 +160,20 @@ class ConfigWriter {
   }
 
  private:
+  // A later chart is taken to pass a new key on like its neighbours, if its Tempo has that field.
+  void add_new_fields(const ChartValues& values, std::span<const ChartField> fields,
+                      Value& config) const {
+    const auto parent_of = [](std::string_view path) { return path.substr(0, path.rfind('.')); };
+    for (const IgnoredKey& key : ignored_keys(values)) {
+      const auto beside = std::ranges::find(fields, key.parent, [&](const ChartField& field) {
+        return parent_of(source_of(*field.value));
+      });
+      if (beside == fields.end() || key.parent.empty()) continue;
+      const std::string field = path_below(parent_of(beside->path), key.member->key);
+      if (has_field_(field, values.release->tempo)) make_member(config, field) = *key.member;
+    }
+  }
+
   [[nodiscard]] std::function<ValuesKey(std::string_view)> keys_of(
       const ChartValues& values, std::vector<ChartField> fields) const {
     return [values, fields = std::move(fields), root = installation_.root,
@@ -170,6 +189,7 @@ class ConfigWriter {
   const Installation& installation_;
   const Value& users_;
   const Texts& texts_;
+  HasField has_field_;
 };
 
 // The last file is the one for the findings about the values as a whole.
@@ -319,7 +339,7 @@ ChartValues values_to_read(const ChartValues& today, const Settings& settings) {
 
 void add_config(const Installation& installation, const std::vector<ChartValues>& releases,
                 const Texts& texts, const Settings& settings, TenantFiles& result) {
-  const ConfigWriter writer(installation, texts);
+  const ConfigWriter writer(installation, texts, settings.has_field);
   const ChartValues& today = releases.back();
   const bool is_upgrade = !settings.upgrade_to.empty();
   const ChartValues read = values_to_read(today, settings);
@@ -349,6 +369,7 @@ void add_config(const Installation& installation, const std::vector<ChartValues>
       file.changes.push_back(*std::move(outdated));
   add_ignored_keys(installation, today, reader, file.changes);
   add_moved_settings(installation, today, reader, file.changes);
+  if (!is_upgrade) add_unusable_values(installation, releases, texts, file.changes);
 }
 
 }  // namespace tempo_admission::helm

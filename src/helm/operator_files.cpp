@@ -157,7 +157,8 @@ class OperatorWriter {
       process.file_systems.push_back(
           {.path = "/var/tempo",
            .volume =
-               claim_of_template("tempo-storage", "tempo-" + text_at(object_, "metadata.name"))});
+               claim_of_template("tempo-storage", "tempo-" + text_at(object_, "metadata.name")),
+           .storage_class = text_at(object_, "spec.storage.traces.storageClassName")});
     for (const ChartContainer& container : kind_->containers) {
       if (!values_.hold(container.conditions)) continue;
       process.arguments = {"-config.file=/conf/tempo.yaml", "-config.expand-env=true",

@@ -54,6 +54,7 @@ std::vector<ExposedPort> ports_of(const Installation& installation, const ChartV
 // Only of the components whose number a rule needs.
 std::optional<std::int64_t> replicas_of(const ChartContainer& container, const Value& written,
                                         const ChartValues& values) {
+  if (container.name == "tempo") return number_of(find_path(written, "replicas"));
   if (container.name == "ingester" && !values.hold({"ingester.autoscaling.enabled"}) &&
       !values.hold({"ingester.zoneAwareReplication.enabled"}))
     return number_of(find_path(written, "ingester.replicas"));

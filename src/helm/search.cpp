@@ -80,9 +80,9 @@ std::string assumed_label(const Value& values, std::string_view holder, std::str
   if (holder == provisioner || find_member(values, "structuredConfig"))
     return "tempo-distributed-2.0.0";
   const Value* overrides = find_member(values, "overrides");
-  const bool is_old = find_member(values, "global_overrides") != nullptr;
-  const bool is_new = find_member(values, "per_tenant_overrides") != nullptr ||
-                      (!is_old && has_config_key(overrides));
+
+  const bool is_new =
+      find_member(values, "per_tenant_overrides") != nullptr || has_config_key(overrides);
   if (name == "tempo" || (name != distributed_chart && holder == block_name))
     return is_new ? "tempo-1.19.0" : "tempo-1.18.0";
   if (is_new) return "tempo-distributed-1.33.0";

@@ -145,6 +145,11 @@ class Renderer {
         code::values_ignored_key, file.position,
         "this version of the chart does not read '" + found.path + "'", std::move(hint)));
     offer_move(found, file.changes.back());
+    if (!installation_.label &&
+        yaml::write_as_go(found.member->value).text.find("block_retention") != std::string::npos)
+      result_.unread.push_back({file.path, file.position,
+                                "has a retention that only other versions of the chart read; name "
+                                "the version, or remove the key"});
     // Tenants are lost for certain only where the chart's release is known.
     if (!has_defaults && installation_.label && is_recorded(found.label) &&
         found.member->key != "structuredConfig")

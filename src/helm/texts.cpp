@@ -5,6 +5,7 @@
 #include <utility>
 
 #include <algorithm>
+#include "helm/value_trees.hpp"
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -109,8 +110,8 @@ const Value* find_path(const Value& value, std::string_view path) {
 
 std::string text_at(const Value& value, std::string_view path) {
   const Value* at = find_path(value, path);
-  if (at == nullptr || at->kind != NodeKind::scalar || !at->source || is_null(*at)) return {};
-  return std::string(at->source.text());
+  if (at == nullptr || at->kind != NodeKind::scalar || is_null(*at)) return {};
+  return std::string(at->source ? at->source.text() : string_of(at));
 }
 
 std::span<const Value> items_at(const Value& value, std::string_view path) {

@@ -67,16 +67,23 @@ def change(folder, workspace, event, base, base_is_in, files):
     other = repository(folder / "base", {"clusters/tempo.yaml": config_map(base), **files})
     commit = run("git", "rev-parse", "HEAD", cwd=other).stdout.strip()
     run("git", "remote", "set-url", "origin", str(other if base_is_in == "origin" else folder / "gone"), cwd=workspace)
-    if base_is_in == "checkout":
+    if base_is_in in ("checkout", "merge"):
         run("git", "fetch", str(other), "main:base", cwd=workspace)
-    write(folder, {"event.json": json.dumps(EVENTS[event](commit))})
+    payload = EVENTS[event](commit)
+    if base_is_in == "merge":  # The target branch has gone on since the event, and has the checked files too.
+        head = run("git", "rev-parse", "HEAD", cwd=workspace).stdout.strip()
+        commit_tree = ["git", "-c", "user.name=a", "-c", "user.email=a@example.com", "commit-tree", "HEAD^{tree}", "-m", "Merge"]
+        tip = run(*commit_tree, cwd=workspace).stdout.strip()
+        run("git", "reset", run(*commit_tree, "-p", tip, "-p", head, cwd=workspace).stdout.strip(), cwd=workspace)
+        payload["pull_request"]["head"] = {"sha": head}
+    write(folder, {"event.json": json.dumps(payload)})
     return ["--eventpath", str(folder / "event.json")]
 
 
 def act(folder, overrides, base=None, base_is_in="origin", event="pull_request", settings=(), **inputs):
     """Runs the page's workflow on a repository with these overrides, perhaps with other inputs."""
     given = "".join(f"\n          {name.replace('_', '-')}: {json.dumps(value)}" for name, value in inputs.items())
-    workflow = snippet(WORKFLOW).replace("pull_request", event).rstrip("\n") + (f"\n        with:{given}\n" if given else "\n")
+    workflow = snippet(WORKFLOW).replace("[pull_request, merge_group]", event).rstrip("\n") + (f"\n        with:{given}\n" if given else "\n")
     before, after = [{SETTINGS: text} for text in settings] or [{}, {}]
     workspace = repository(folder / "repository", {WORKFLOW: workflow, "clusters/tempo.yaml": config_map(overrides), **after})
     codeql = re.search(r"github/codeql-action/upload-sarif@(\w+)", (ROOT / ACTION).read_text(encoding="utf-8"))[1]
@@ -122,6 +129,15 @@ def test_old_findings_fail_unless_that_is_requested(folder):
     assert done.returncode == 1 and "### New findings" in done.stdout and "### All findings" in done.stdout, done.stdout
 
 
+def test_old_findings_pass_in_a_merge_queue_too(folder):
+    assert act(folder, BAD, base=BAD, event="merge_group", only_new=True).returncode == 0
+
+
+def test_a_loss_on_the_target_branch_is_not_that_of_the_pull_request(folder):
+    done = act(folder, SHORT, base=LONG, base_is_in="merge", fail_on="loss")
+    assert done.returncode == 0, done.stdout
+
+
 def test_new_findings_fail(folder):
     assert act(folder, BAD, base=GOOD, only_new=True).returncode == 1
 
@@ -142,7 +158,7 @@ def test_without_the_base_all_findings_count(folder, overrides, status):
     ({"fail_on": "loss", "event": "push"}, 1), ({"fail_on": "loss", "event": "merge_group"}, 1)], ids=str)
 def test_a_loss_starts_the_summary_and_fails_on_request(folder, inputs, status):
     done = act(folder, SHORT, base=LONG, **inputs)
-    assert done.returncode == status and uploaded(folder) is not None, done.stdout
+    assert done.returncode == status and (uploaded(folder) is None) == (inputs.get("event") == "merge_group"), done.stdout
     assert re.search(rf"Summary - ### New findings\s+\*\*This change may lose stored traces[^#]*{LOSS}", done.stdout), done.stdout
 
 

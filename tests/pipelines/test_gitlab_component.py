@@ -42,7 +42,8 @@ def pipeline(folder, overrides, base=None, kind="merge request", settings=(), **
     """The page's pipeline in a shallow clone of a branch with these overrides, two commits after a base with others."""
     text = re.sub(r"component: \S+", f"local: {COMPONENT}", snippet(".gitlab-ci.yml"))
     text = re.sub(r"https://\S+", f"file://{folder}/release", text)
-    text += "".join(f"      {name.replace('_', '-')}: {json.dumps(value)}\n" for name, value in inputs.items())
+    given = "".join(f"      {name.replace('_', '-')}: {json.dumps(value)}\n" for name, value in inputs.items())
+    text = text.replace("\ntempo-admission:", f"\n{given}tempo-admission:")
     before, after = [{SETTINGS: text} for text in settings] or [{}, {}]
     origin = repository(folder / "origin", {
         ".gitlab-ci.yml": text, "clusters/tempo.yaml": config_map(base or overrides), **before,

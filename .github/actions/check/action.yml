@@ -80,8 +80,12 @@ runs:
         COMMIT: >-
           ${{ github.event.pull_request.base.sha || github.event.merge_group.base_sha ||
           github.event.ref == format('refs/heads/{0}', github.event.repository.default_branch) && github.event.before || '' }}
+        PULL_HEAD: ${{ github.event.pull_request.head.sha }}
         TOKEN: ${{ github.token }}
       run: |
+        # The event's base can be older than the commit that was merged. A shallow clone still names the parents.
+        mapfile -t parents < <(git cat-file -p HEAD 2>/dev/null | sed -n '/^$/q; s/^parent //p')
+        if ((${#parents[@]} == 2)) && [[ ${parents[1]} == "$PULL_HEAD" ]]; then COMMIT=${parents[0]}; fi
         # The first push of a branch follows a commit of zeros.
         if [[ -z ${COMMIT//0/} ]]; then exit 0; fi
         base=$(mktemp -d "$RUNNER_TEMP/tempo-admission-base.XXXXXX")
@@ -107,7 +111,7 @@ runs:
         ARGUMENTS: ${{ inputs.args }}
         BASE: ${{ steps.base.outputs.directory }}
         BASE_IS_MISSING: ${{ steps.base.outputs.missing }}
-        ONLY_NEW: ${{ github.event.pull_request.base.sha && inputs.only-new }}
+        ONLY_NEW: ${{ (github.event.pull_request.base.sha || github.event.merge_group.base_sha) && inputs.only-new }}
         FAIL_ON: ${{ inputs.fail-on }}
         TEMPO_ADMISSION_POLICY: ${{ inputs.policy }}
         TEMPO_ADMISSION_TEMPO_VERSION: ${{ inputs.tempo-version }}
@@ -171,9 +175,9 @@ runs:
         # Always all findings: code scanning closes the alerts that are left out.
         check --format sarif >"$sarif" 2>/dev/null || true
 
-    # Not after exit code 2: it would close the alerts of files that could not be read.
+    # Not after exit code 2: it would close the alerts of files that could not be read. The ref of a merge queue may be gone.
     - name: Upload the findings
-      if: inputs.upload == 'true' && steps.check.outputs.status < 2
+      if: inputs.upload == 'true' && steps.check.outputs.status < 2 && github.event_name != 'merge_group'
       uses: github/codeql-action/upload-sarif@9e907b5e64f6b83e7804b09294d44122997950d6 # v4.32.3
       with:
         sarif_file: ${{ steps.check.outputs.sarif }}

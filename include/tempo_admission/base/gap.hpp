@@ -39,8 +39,9 @@ struct Gap {
   std::string source = {};
   std::optional<Renderer> closed_by = {};  // the real program knows what is missing here
   bool is_of_unknown_chart = false;        // the file is for a chart whose templates are not known
-  std::string only_value = {};  // the path in the values, if only that one value is not known
-  bool is_unread_text = false;  // the file at `place` has settings that were not read at all
+  std::string only_value = {};     // the path in the values, if only that one value is not known
+  bool is_unread_text = false;     // the file at `place` has settings that were not read at all
+  bool is_of_later_chart = false;  // only this release of a known chart is not known
 
   friend bool operator==(const Gap&, const Gap&) = default;
 };

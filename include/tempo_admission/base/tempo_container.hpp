@@ -62,6 +62,8 @@ struct FileSystem {
   // something may hand it over to Tempo's user.
   enum class Owner : std::uint8_t { unknown, as_in_image, root };
   Owner owner = Owner::unknown;
+  // Of a claim whose declaration is known; empty for the cluster's default.
+  std::optional<std::string> storage_class = {};
 
   friend bool operator==(const FileSystem&, const FileSystem&) = default;
 };

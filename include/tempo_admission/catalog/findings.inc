@@ -234,6 +234,10 @@ FINDING(config_unexpanded_env, "config/unexpanded-env", warning,
         "`${NAME}` in a tempo.yaml that a container reads without `-config.expand-env`")
 FINDING(config_scheduler_retention, "config/scheduler-retention", warning,
         "a retention that is set for the scheduler, although the workers delete the blocks")
+FINDING(config_bucket_in_endpoint, "config/bucket-in-endpoint", warning,
+        "an S3 endpoint that is the host of the bucket itself")
+FINDING(config_message_size, "config/message-size", warning,
+        "a limit for traces above the size of a gRPC message: such a trace cannot be read")
 FINDING(config_udp_without_tenant, "config/udp-without-tenant", warning,
         "a UDP receiver with multitenancy: its spans name no tenant and are dropped")
 FINDING(config_redis_mode, "config/redis-mode", warning,

@@ -122,6 +122,12 @@ struct Service {
   bool is_headless = false;
 };
 
+struct VolumeClaim {
+  Origin origin;
+  std::string volume;  // as FileSystem::volume names it
+  std::string storage_class;
+};
+
 // What the objects of a file, or of one run of kustomize, say.
 struct Declarations {
   std::vector<ReleaseReference> releases = {};
@@ -131,6 +137,7 @@ struct Declarations {
   std::vector<Service> services = {};
   std::vector<Installation> resources = {};  // those of tempo-operator
   std::vector<AccessObject> access = {};
+  std::vector<VolumeClaim> claims = {};
 };
 
 // An object that may say something about objects in other files.
@@ -166,6 +173,7 @@ struct FileFacts {
   std::vector<std::pair<std::string, bool>> deployed = {};
   std::vector<std::string> linking = {};  // names of objects that have variables for those
   std::vector<std::string> keys = {};     // of mappings at the top, if it is not an object
+  std::vector<std::string> service_names = {};
   std::vector<ObjectMark> objects = {};
   std::vector<Correction> corrections = {};
   std::vector<AddressReference> references = {};

@@ -61,6 +61,8 @@ struct ServiceEndpoint {
   std::string namespace_name = {};
   std::map<std::int64_t, std::int64_t> targets = {};  // by its ports; 0: not a port of Tempo's
   std::int64_t pods = 1;
+  // Not empty for a name that only Tempo's other chart makes: the Service that this one has.
+  std::string instead = {};
   // The rest describes the installation.
   Place place = {};
   bool is_known = false;  // false: what is missing may change anything here
@@ -85,6 +87,7 @@ struct ExternalReferences {
   std::vector<AddressReference> mentions = {};
   // By file or directory: the directories of the Compose files that mount it.
   std::map<std::string, std::set<std::string>> mounted = {};
+  std::set<std::string> service_names = {};  // of those that are written as manifests
   bool is_one_cluster = false;  // the files stand for stored objects, which have no lines
 };
 

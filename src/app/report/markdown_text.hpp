@@ -9,8 +9,25 @@
 
 namespace tempo_admission::app {
 
+// Whether this character would make a list or a rule of a line: as in "1. x", "- x" and "---".
+[[nodiscard]] inline bool starts_list(std::string_view line, std::size_t at) {
+  if (line[at] == '-' || line[at] == '+') return at == line.find_first_not_of(' ');
+  const bool ends_word = at + 1 == line.size() || line[at + 1] == ' ';
+  return at > 0 && (line[at] == '.' || line[at] == ')') && ends_word &&
+         at == line.find_first_not_of(" 0123456789");
+}
+
+// The line in "file:12:3" is not taken for a name.
+[[nodiscard]] inline bool starts_emoji(std::string_view text) {
+  if (!text.starts_with(':')) return false;
+  const auto end = text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_+-", 1);
+  if (end == text.npos || text[end] != ':') return false;
+  return text.find_first_not_of("0123456789", 1) < end || text.starts_with(":100:") ||
+         text.starts_with(":1234:");
+}
+
 // One line in which nothing is markup, for CommonMark and for what GitHub and GitLab add to it:
-// tables, formulas, and addresses that become links.
+// tables, formulas, emoji, and addresses that become links.
 [[nodiscard]] inline std::string markdown_text(std::string_view text) {
   constexpr std::string_view markup = "\\`*_{}[]<>|#~&$@";
   const std::string line = one_terminal_line(text);
@@ -18,8 +35,11 @@ namespace tempo_admission::app {
   for (std::size_t i = 0; i < line.size(); ++i) {
     const bool is_in_address = std::string_view(line).substr(i).starts_with("://") ||
                                (line[i] == '.' && escaped.ends_with("www"));
-    if (is_in_address || markup.find(line[i]) != std::string_view::npos) escaped += '\\';
+    if (is_in_address || starts_list(line, i) || markup.find(line[i]) != std::string_view::npos)
+      escaped += '\\';
     escaped += line[i];
+    // Emoji are replaced after Markdown is read, so only an element can break their names.
+    if (starts_emoji(std::string_view(line).substr(i))) escaped += "<span></span>";
   }
   return escaped;
 }

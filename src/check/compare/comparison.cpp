@@ -11,6 +11,7 @@
 #include "check/compare/unjudged_changes.hpp"
 #include "check/judge/upgrade_start.hpp"
 #include "check/resolve/loose_file.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/options.hpp"
@@ -64,6 +65,26 @@ bool is_made_of_values(const ResolvedInstallation& one) {
   return one.installation.release && !one.installation.is_rendered;
 }
 
+// No published patch release of the charts has changed a retention, a bucket or multitenancy.
+bool is_same_minor(const helm::ChartVersion& before, const helm::ChartVersion& after) {
+  const auto minor_of = [](const helm::ChartVersion& chart) {
+    const std::string label = helm::label_of(chart).value_or("");
+    return label.ends_with(helm::or_later) ? ""
+                                           : label.substr(0, label.find('.', label.find('.') + 1));
+  };
+  return !minor_of(before).empty() && minor_of(before) == minor_of(after);
+}
+
+// Leaves the doubt about a chart only if both states have it, so that it is no change by itself.
+void excuse_patch_release(policy::Setup& before, policy::Setup& after) {
+  const auto doubts = [](const policy::Setup& setup) {
+    return std::ranges::any_of(setup.gaps, &Gap::is_of_later_chart);
+  };
+  if (doubts(before) == doubts(after)) return;
+  for (policy::Setup* setup : {&before, &after})
+    std::erase_if(setup->gaps, std::mem_fn(&Gap::is_of_later_chart));
+}
+
 std::string_view writer_of(const discovery::Installation& installation) {
   if (!installation.resource_kind.empty()) return installation.resource_kind;
   return helm::base_name(installation.chart.name);
@@ -95,10 +116,12 @@ class InstallationComparer {
       : policy_(policy), options_(options), errors_(errors) {}
 
   // `before` is the setup of pair.before, with its version.
-  void add_losses(const InstallationPair& pair, const policy::Setup& before,
+  void add_losses(const InstallationPair& pair, policy::Setup before,
                   const std::set<std::string, std::less<>>& onboarded, CheckResult& result) {
     const ResolvedInstallation& one = *pair.after;
-    const policy::Setup after = setup_with_version(policy_, options_.tempo, one);
+    policy::Setup after = setup_with_version(policy_, options_.tempo, one);
+    if (is_same_minor(pair.before->installation.chart, one.installation.chart))
+      excuse_patch_release(before, after);
     std::string space = namespace_for_confirmations(one);
     if (space.empty() && options_.names_namespace()) space = options_.namespace_name;
     const policy::Change change{.before = before,
@@ -171,7 +194,9 @@ class InstallationComparer {
                         CheckResult& result) const {
     const auto label = helm::label_of(after);
     const bool is_said = !result.findings.empty() || !result.suppressed.empty();
-    if (is_said || !label || label == helm::label_of(before) || helm::is_recorded(after)) return;
+    if (is_said || !label || label == helm::label_of(before) || helm::is_recorded(after) ||
+        is_same_minor(before, after))
+      return;
     add_unknown("the chart changes to " + after.name + ' ' + after.version +
                     ", whose templates are not known here; traces may be lost",
                 "compare the retention and the storage that both charts render; check --base "

@@ -37,7 +37,8 @@ std::string_view why_left(const CheckOptions& options, const Fixed& fixed,
     return "--fix cannot edit a tenant written as an alias, as JSON, with escapes or in another "
            "unusual form";
   return options.input == InputKind::helm_values
-             ? "in Helm values, only names and single values are corrected"
+             ? "in Helm values, only names, single values and flat tenants in block style are "
+               "corrected"
              : "--fix cannot edit text that is encoded, folded or escaped";
 }
 

@@ -198,8 +198,7 @@ InputResult agreed(std::vector<VersionResult> by_version) {
   excuse_newer_fields(best.result);
   for (const VersionResult& one : by_version)
     if (one.loads)
-      best.result.tempo_loaded_by =
-          best.result.tempo_loaded_by | tempo::VersionSet::of(one.version);
+      best.result.loaded_by = best.result.loaded_by | tempo::VersionSet::of(one.version);
   return best;
 }
 

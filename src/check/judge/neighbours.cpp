@@ -66,6 +66,18 @@ Mismatch check_port(const Link& link, const ServiceEndpoint& endpoint) {
                     hint);
 }
 
+// A name without a namespace may be that of another cluster's Tempo.
+Mismatch check_name(const Link& link, const ServiceEndpoint& endpoint) {
+  const discovery::AddressReference& client = link.reference;
+  if (client.use > AddressUse::otlp_http || endpoint.namespace_name.empty() ||
+      client.place.namespace_name != endpoint.namespace_name)
+    return {};
+  return diagnostic(code::manifest_client_port, {},
+                    "this release has no Service " + in_quotes(endpoint.name) +
+                        ", which is a name of Tempo's other chart: " + loss_of(client.use),
+                    "write " + endpoint.instead);
+}
+
 Mismatch check_tenant(const Link& link, const ServiceEndpoint& endpoint) {
   const discovery::AddressReference& client = link.reference;
   const auto target = endpoint.targets.find(client.port);
@@ -169,10 +181,11 @@ std::string subject_of(const Diagnostic& what) {
 
 std::vector<Diagnostic> mismatches_of(const Link& link) {
   std::vector<Diagnostic> all;
-  for (const auto rule : {check_port, check_tenant, check_tls, check_write_receiver,
+  for (const auto rule : {check_name, check_port, check_tenant, check_tls, check_write_receiver,
                           check_write_path, check_headless, check_ring}) {
     const auto holds = [&](const ServiceEndpoint& endpoint) {
-      return endpoint.is_known && rule(link, endpoint);
+      const bool exists = endpoint.instead.empty();
+      return endpoint.is_known && exists != (rule == check_name) && rule(link, endpoint);
     };
     if (std::ranges::all_of(link.endpoints, holds))
       all.push_back(rule(link, link.endpoints.front()).value_or(Diagnostic()));

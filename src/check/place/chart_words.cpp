@@ -38,7 +38,8 @@ bool may_stop_tempo(const ReportedFinding& found) {
 void add_own_key(ReportedFinding& found, const TenantFile& file) {
   Diagnostic& what = found.finding.what;
   const bool needs_other_chart = is_rejection(found) && what.code != code::config_dies_on_null.code;
-  if (what.hint.empty() || needs_other_chart || !is_in_config(what.path)) return;
+  if (what.hint.empty() || needs_other_chart || !is_in_config(what.path) || what.path == "target")
+    return;
   const helm::ValuesKey key = file.key_of(what.path);
   if (key.is_switch) return;
   what.hint += key.path.empty() ? std::string(without_key)

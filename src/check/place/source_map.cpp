@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <span>
@@ -15,6 +16,7 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/result.hpp"
+#include "tempo_admission/tempo/scoped_edit.hpp"
 #include "tempo_admission/yaml/nested_entries.hpp"
 #include "tempo_admission/yaml/text_origin.hpp"
 
@@ -41,6 +43,12 @@ std::string nested_fields(std::span<const std::string_view> fields, const std::s
   return text.append(is_flow ? open.size() : 0, '}');
 }
 
+bool is_about_flat_tenants(const Diagnostic& what) {
+  return is_one_of(what.code,
+                   {code::overrides_legacy_deprecated.code, code::overrides_legacy_format.code,
+                    code::overrides_mixed_formats.code});
+}
+
 }  // namespace
 
 void SourceMap::write_defaults(const yaml::TextOrigin& origin, ReportedFinding& found) {
@@ -63,6 +71,19 @@ void SourceMap::write_defaults(const yaml::TextOrigin& origin, ReportedFinding& 
   }
 }
 
+// A chart writes the tenants anew, so each is converted where the values have it.
+void SourceMap::convert_tenants(const yaml::TextOrigin& origin, const LineIndex& rendered,
+                                ReportedFinding& found) {
+  constexpr std::uint32_t tenant_column = 3;
+  if (!blocks_) blocks_.emplace(file_);
+  for (std::size_t i = 0; i < found.edits_in_file.size(); ++i) {
+    auto line = found.finding.what.edits[i].begin.line;
+    while (line > 1 && rendered.line(line).find_first_not_of(' ') >= tenant_column) --line;
+    if (const auto key = origin.in_file({line, tenant_column}))
+      found.edits_in_file[i] = tempo::scoped_edit(file_, *blocks_, *key, tempo::LimitsOf::tenant);
+  }
+}
+
 ReportedFinding SourceMap::locate(policy::Finding finding, std::string_view text) {
   ReportedFinding found{.finding = std::move(finding), .in_file = {}, .excerpt = {}};
   const std::string& key = found.finding.key;
@@ -77,6 +98,8 @@ ReportedFinding SourceMap::locate(policy::Finding finding, std::string_view text
     if (what.position.known()) found.in_file = origin->second.in_file(what.position);
     if (what.code == code::configmap_defaults_lost.code && !what.edits.empty())
       write_defaults(origin->second, found);
+    else if (is_about_flat_tenants(what) && !origin->second.spots.empty())
+      convert_tenants(origin->second, own_text().lines, found);
     else
       for (std::size_t i = 0; i < what.edits.size(); ++i)
         found.edits_in_file[i] =

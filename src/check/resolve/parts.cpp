@@ -13,9 +13,11 @@
 #include "check/resolve/loose_file.hpp"
 #include "check/resolve/made_files.hpp"
 #include "check/resolve/resolved.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/helm/charts.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/kube/planned_object.hpp"
@@ -195,7 +197,11 @@ class PartCollector {
     if (group.installations.empty()) installation.place = source.place_of(file.position.line);
     if (group.is_secret) installation.gaps.push_back({{}, "values are in a Secret"});
     if (file.kind == TenantFile::Kind::config && !file.is_exact && !file.chart.empty())
-      installation.gaps.push_back({{}, "the chart's tempo.yaml is not known"});
+      installation.gaps.push_back(
+          {.place = {},
+           .reason = "the chart's tempo.yaml is not known",
+           .is_of_later_chart = std::ranges::any_of(group.gaps, &Gap::is_of_later_chart) ||
+                                helm::is_after_records(file.chart)});
     const std::string label = deciding_label(file);
     ReadText text{.text = {.format = format_of(file),
                            .bytes = file.text,

@@ -98,10 +98,11 @@ void describe_chart(Installation& installation) {
   installation.chart = {std::string(helm::base_name(chart.name)), chart.version, chart.repository};
   if (!chart.version.empty() && installation.chart.name != helm::tenants_chart &&
       installs_tempo(chart.name) && !helm::chosen_release(chart))
-    installation.gaps.push_back(
-        {installation.place,
-         "this version of the chart is not known here; try --render, or check what helm template "
-         "prints"});
+    installation.gaps.push_back({.place = installation.place,
+                                 .reason = "this version of the chart is not known here; try "
+                                           "--render, or check what helm template "
+                                           "prints",
+                                 .is_of_later_chart = true});
 }
 
 }  // namespace

@@ -155,6 +155,9 @@ class ReaderSurvey {
       : scopes_(scopes), repository_(repository), ports_(scopes), used_(used) {}
 
   std::vector<InstallationDraft> run() {
+    scopes_.for_each(&Declarations::claims, [this](auto& one, auto& scope) {
+      claims_[&scope].add(one.volume, one.origin.place, one);
+    });
     scopes_.for_each(&Declarations::containers,
                      [this](auto& one, auto& scope) { add_container(one, one.origin, scope); });
     scopes_.for_each(&Declarations::stores, [this](auto& one, auto& scope) {
@@ -339,6 +342,9 @@ class ReaderSurvey {
     tempo.containers.push_back(&container);
     WorkloadContainer& reader = installation.readers.emplace_back(container.reader);
     reader.process.environment.merge(environment_in_pod(container, origin, scope));
+    for (auto& mounted : reader.process.file_systems)
+      if (const VolumeClaim* claim = claims_[&scope].find(mounted.volume, origin.place))
+        mounted.storage_class = claim->storage_class;
     append(tempo.found.endpoints, ports_.of(container, scope, reader.process.ports));
     if (config)
       tempo.found.config =
@@ -400,6 +406,7 @@ class ReaderSurvey {
       numbers_;
   Nearest<Tempo> by_store_;  // that its containers mount
   std::map<const Scope*, Nearest<Tempo>> by_release_;
+  std::map<const Scope*, Nearest<const VolumeClaim>> claims_;
 };
 
 }  // namespace

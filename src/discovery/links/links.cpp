@@ -61,8 +61,9 @@ class Linker {
   void add(const ExposedServices& exposed) {
     for (const AddressReference& own : exposed.addresses) {
       Link link{.reference = own, .endpoints = exposed.endpoints};
-      std::erase_if(link.endpoints,
-                    [&](const ServiceEndpoint& endpoint) { return !names_service(own, endpoint); });
+      std::erase_if(link.endpoints, [&](const ServiceEndpoint& endpoint) {
+        return !names_service(own, endpoint) || !endpoint.instead.empty();
+      });
       if (own.use == AddressUse::remote_write) {
         link.endpoints = write_targets_.endpoints_for(own, exposed.place.file);
         for (ServiceEndpoint& endpoint : link.endpoints) endpoint.place = exposed.place;
@@ -76,7 +77,8 @@ class Linker {
         links_.push_back(std::move(link));
     }
     for (const ServiceEndpoint& endpoint : exposed.endpoints)
-      endpoints_.emplace(endpoint.name + ' ' + endpoint.place.file, &endpoint);
+      if (endpoint.instead.empty() || !external_references_.service_names.contains(endpoint.name))
+        endpoints_.emplace(endpoint.name + ' ' + endpoint.place.file, &endpoint);
   }
 
   // The nearest endpoints count. A file that Compose mounts reaches only the services of that
@@ -88,13 +90,14 @@ class Linker {
       rings_.emplace(file, Ring{.reference = reference, .name = name_of_place(reference.place)});
     has_ring_flag_ |= reference.use == AddressUse::ring_flag;
     if (reference.use >= AddressUse::ring) return;
-    std::map<std::tuple<std::size_t, bool, bool>, std::vector<ServiceEndpoint>> by_closeness;
+    std::map<std::tuple<bool, std::size_t, bool, bool>, std::vector<ServiceEndpoint>> by_closeness;
     for (const auto& [key, endpoint] : around(endpoints_, reference.name + ' ' + file)) {
       const std::string& home = endpoint->place.file;
       if (projects.empty() ? names_service(reference, *endpoint) && !are_apart(file, home)
                            : is_in_project(reference, *endpoint, projects))
-        by_closeness[{closeness(home, file), home == file, endpoint->is_known}].push_back(
-            *endpoint);
+        by_closeness[{endpoint->instead.empty(), closeness(home, file), home == file,
+                      endpoint->is_known}]
+            .push_back(*endpoint);
     }
     if (!by_closeness.empty()) links_.push_back({reference, by_closeness.rbegin()->second});
   }
@@ -189,6 +192,8 @@ void conclude(std::vector<InstallationDraft> found, const Scopes& scopes, Reposi
       if (entry.is_replaced) replaced.insert({entry.place.file, repository.source_of(entry)});
   });
   for (const FileFacts& facts : repository.facts) {
+    result.external_references.service_names.insert(facts.service_names.begin(),
+                                                    facts.service_names.end());
     if (facts.is_compose) add_project(facts.file, repository.documents, result.external_references);
     if (!replaced.contains(facts.file))
       std::ranges::copy(facts.references, std::back_inserter(result.external_references.mentions));

@@ -14,6 +14,7 @@
 #include "discovery/tools/client_addresses.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/links.hpp"
@@ -98,6 +99,19 @@ std::vector<ServiceEndpoint> chart_endpoints(ServiceEndpoint endpoint, const Val
   frontend.targets[last_number(http, 0)] = ports[0].number;
   frontend.pods = last_number(text_at(values, "queryFrontend.replicas"), 1);
   return {endpoint, frontend};
+}
+
+void add_names_of_other_chart(const ServiceEndpoint& named,
+                              std::vector<ServiceEndpoint>& endpoints) {
+  if (endpoints.size() == 2) {
+    endpoints.emplace_back(named).instead = in_quotes(endpoints[0].name) + " for spans, and " +
+                                            in_quotes(endpoints[1].name) + " for queries";
+  } else if (endpoints.size() == 1) {
+    for (const char* suffix : {"-distributor", "-query-frontend", "-gateway"}) {
+      endpoints.emplace_back(named).name += suffix;
+      endpoints.back().instead = in_quotes(named.name);
+    }
+  }
 }
 
 // Only the names are known of them.
@@ -263,7 +277,9 @@ ExposedServices services_of_release(const MadeRelease& release, Documents& docum
     return described_services(one, {}, possible_endpoints(endpoint), documents);
   const Value tree = tree_of_config(*config, documents);
   const Process process{.config = &tree, .containers = config->tempo.containers};
-  return described_services(one, process, chart_endpoints(endpoint, values, *config), documents);
+  auto endpoints = chart_endpoints(endpoint, values, *config);
+  if (items_at(values, "extraObjects").empty()) add_names_of_other_chart(endpoint, endpoints);
+  return described_services(one, process, std::move(endpoints), documents);
 }
 
 }  // namespace tempo_admission::discovery

@@ -132,6 +132,9 @@ void declare(const Object& object, Documents& documents, Declarations& declared)
   add_access_object(*object.tree, object.origin.place, declared.access);
   if (object.kind == "ConfigMap" || object.kind == "Secret")
     return declared.stores.push_back(store_of(object, documents));
+  if (object.kind == "PersistentVolumeClaim")
+    return declared.claims.push_back({object.origin, "claim " + in_quotes(object.name),
+                                      text_at(*object.tree, "spec.storageClassName")});
   if (object.kind == "Service") return declared.services.push_back(service_of(object));
   if (helm::is_for_operator(*object.tree)) return declared.resources.push_back(resource_of(object));
   append(declared.containers, containers_in(object, documents));

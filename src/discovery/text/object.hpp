@@ -35,6 +35,7 @@ struct Object {
   std::vector<Manifest> manifests = {};
   std::vector<Entry> generated = {};               // they win over the keys in `tree`
   std::map<std::string, std::string> labels = {};  // that kustomize adds
+  bool is_element = false;  // of an ApplicationSet, whose place stands for all that it declares
 };
 
 // The documents of a file, with the items of Lists in their place. None if it is not valid YAML.

@@ -9,6 +9,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <vector>
 #include "discovery/text/file_names.hpp"
@@ -449,6 +450,10 @@ void note_includes(const std::string& file, Repository& repository,
                    std::vector<Container>& containers) {
   const auto here = directory_of(file);
   for (const Value& item : items_at(repository.documents.top_of(file), "include")) {
+    // Looking a hidden file up makes the search read it.
+    std::ignore = repository.names.from(here, text_or(item, "path", text_at(item, "")));
+    for (const Value& path : items_at(item, "path"))
+      std::ignore = repository.names.from(here, text_at(path, ""));
     const bool has_more =
         mentions(item, {"env_file", "project_directory"}) || !items_at(item, "path").empty();
     for (Container& container : containers) {

@@ -13,6 +13,7 @@
 #include "discovery/text/object.hpp"
 #include "discovery/text/trees.hpp"
 #include "discovery/text/variables.hpp"
+#include "discovery/tools/application_set.hpp"
 #include "discovery/tools/tools.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -110,7 +111,8 @@ class ReferenceReader {
  private:
   [[nodiscard]] Origin origin_of(const Value& value) const {
     Origin origin = object_.origin;
-    if (Place place = documents_.place(value); place.file == origin.place.file)
+    if (Place place = documents_.place(value);
+        place.file == origin.place.file && !object_.is_element)
       origin.place.line = place.line;
     return origin;
   }
@@ -203,8 +205,10 @@ class ReferenceReader {
                              .name = text_or(mapping, "name", object_.name)};
     read_chart(mapping, row, release);
     release.release_name = text_or(mapping, "helm.releaseName", text_of(mapping, "releaseName"));
-    release.target_namespace = text_of(mapping, "targetNamespace") + text_of(mapping, "namespace") +
-                               text_of(*object_.tree, "spec.destination.namespace");
+    release.target_namespace =
+        text_of(mapping, "targetNamespace") + text_of(mapping, "namespace") +
+        text_of(*object_.tree, object_.is_element ? "spec.template.spec.destination.namespace"
+                                                  : "spec.destination.namespace");
     add_gaps_of_keys(mapping, row, release.origin);
     for (const auto& [path, word] : row.outer)
       if (const Value* outer = find_cell(*object_.tree, path); outer && mentions(*outer, {word}))
@@ -328,7 +332,9 @@ void set_chart_name(const std::string& name, ReleaseReference& release) {
 }
 
 void add_references(const Object& object, Documents& documents, Declarations& declared) {
-  ReferenceReader(object, documents, declared).read();
+  const std::vector<Object> applications = applications_of_set(object, documents);
+  if (applications.empty()) ReferenceReader(object, documents, declared).read();
+  for (const Object& one : applications) ReferenceReader(one, documents, declared).read();
 }
 
 }  // namespace tempo_admission::discovery

@@ -84,6 +84,9 @@ void add_mount(const Value& mount, const Value& owner, const Object& workload,
   const auto storage = storage_of(mount, owner, workload);
   FileSystem& added = reader.process.file_systems.emplace_back(FileSystem{
       .path = text_at(mount, "mountPath"), .is = is, .volume = helm::mounted_part(storage, mount)});
+  for (const Value& claim : items_at(*workload.tree, "spec.volumeClaimTemplates"))
+    if (text_at(claim, "metadata.name") == text_at(mount, "name"))
+      added.storage_class = text_at(claim, "spec.storageClassName");
   if (storage.starts_with("claim "))
     added.owner =
         helm::owner_of_claim(text_at(mount, "name"), text_at(owner, "spec.securityContext.fsGroup"),

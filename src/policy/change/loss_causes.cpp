@@ -97,10 +97,16 @@ class Comparison {
 
   // Traces that were on no volume never outlived their pod.
   void compare_volumes() {
-    if (before_.volume.text.empty() || !add_if_changed(Kind::volume, before_.volume, after_.volume))
-      return;
-    if (!after_.volume.text.empty())
-      causes_.back().missing = "the new volume may or may not have the same files";
+    if (before_.volume.text.empty()) return;
+    if (add_if_changed(Kind::volume, before_.volume, after_.volume)) {
+      if (!after_.volume.text.empty())
+        causes_.back().missing = "the new volume may or may not have the same files";
+    } else if (before_.storage_class && after_.storage_class &&
+               add_if_changed(Kind::volume, *before_.storage_class, *after_.storage_class)) {
+      causes_.back().missing =
+          "a claim cannot change its storage class, so the change is refused or the claim is "
+          "replaced";
+    }
   }
 
   // Traces are stored under the ID, and stay within reach while any name has it.

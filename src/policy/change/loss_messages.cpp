@@ -30,6 +30,9 @@ struct RetentionKey {
   std::string_view field;
   std::string_view key;
   std::string_view holder = "the chart's values";
+  // The chart's usual key, to which --fix moves a retention. `key` wins over it, so it is named
+  // only where the values are known.
+  std::string_view usual_key = {};
 };
 constexpr auto retention_keys = std::to_array<RetentionKey>({
     {"tempo", "compactor.compaction.block_retention", "tempo.retention"},
@@ -38,7 +41,8 @@ constexpr auto retention_keys = std::to_array<RetentionKey>({
     {"tempo-distributed", "compactor.compaction.block_retention",
      "compactor.config.compaction.block_retention"},
     {"tempo-distributed", "backend_worker.compaction.block_retention",
-     "backendWorker.config.compaction.block_retention"},
+     "backendWorker.config.compaction.block_retention", "the chart's values",
+     "backendScheduler.config.provider.compaction.compaction.block_retention"},
     {"TempoStack", "compactor.compaction.block_retention", "spec.retention.global.traces",
      "the resource"},
     {"TempoMonolithic", "compactor.compaction.block_retention",
@@ -147,9 +151,11 @@ std::string how_to_keep_retention(const LossCause& cause, std::string_view write
     return "to keep them, change this retention to " + value +
            (writer == "TempoStack" ? " (spec.retention.global.traces, unless extraConfig has one)"
                                    : "");
+  const bool knows_values = cause.after->layer != nullptr && cause.after->layer->made_for;
   if (key != retention_keys.end())
-    return "to keep them, set " + std::string(key->key) + ": " + value + " in " +
-           std::string(key->holder);
+    return "to keep them, set " +
+           std::string(knows_values && !key->usual_key.empty() ? key->usual_key : key->key) + ": " +
+           value + " in " + std::string(key->holder);
   const std::string field(cause.after->field.empty() ? "the retention" : cause.after->field);
   return "to keep them, set " + field + " to " + value;
 }

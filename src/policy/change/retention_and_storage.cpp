@@ -31,15 +31,18 @@ constexpr auto backend_fields = std::to_array<BackendFields>({
 });
 
 // Of the file systems above the path, the deepest one holds it.
-Setting volume_at(const Setting& path, const Setup& setup) {
-  if (setup.containers.empty()) return {.missing = "the volumes of Tempo are not known"};
+void add_volume_at(const Setting& path, const Setup& setup, RetentionAndStorage& state) {
+  if (setup.containers.empty()) state.volume.missing = "the volumes of Tempo are not known";
   const FileSystem* holder = nullptr;
   for (const TempoContainer& container : setup.containers)
     for (const FileSystem& one : container.file_systems) {
       const bool is_above = (path.text + '/').starts_with(one.path + '/');
       if (is_above && (holder == nullptr || one.path.size() > holder->path.size())) holder = &one;
     }
-  return {.text = holder != nullptr ? holder->volume : ""};
+  if (holder == nullptr) return;
+  state.volume.text = holder->volume;
+  if (holder->storage_class)
+    state.storage_class = Setting{.text = "class " + *holder->storage_class};
 }
 
 // A backend that a variable chooses may be any of them.
@@ -77,7 +80,7 @@ RetentionAndStorage retention_and_storage(tempo::ConfigSources files, const Setu
   }
   state.backend = config.value("storage.trace.backend");
   add_address(config, state);
-  if (state.backend.text == "local") state.volume = volume_at(state.address.front(), setup);
+  if (state.backend.text == "local") add_volume_at(state.address.front(), setup, state);
   if (state.backend.text == "s3") state.bundled_store = setup.bundled_store;
   return state;
 }

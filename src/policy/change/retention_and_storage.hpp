@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -21,8 +22,9 @@ struct RetentionAndStorage : tempo::Retentions {
   Setting backend = {};
   std::vector<Setting> address = {};  // in that backend: bucket and prefix, or the path
   Setting endpoint = {};
-  Setting volume = {};             // that holds the local path; an empty text if none does
-  std::string bundled_store = {};  // that holds the bucket
+  Setting volume = {};  // that holds the local path; an empty text if none does
+  std::optional<Setting> storage_class = {};  // of that volume, if it is known
+  std::string bundled_store = {};             // that holds the bucket
   Setting multitenancy = {};
   std::map<std::string, Setting> tenant_ids = {};  // these two as in Setup
   std::set<std::string> replaced_names = {};

@@ -13,6 +13,7 @@
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/message_size.hpp"
 #include "tempo_admission/tempo/version.hpp"
 #include "tempo_admission/yaml/limits.hpp"
 
@@ -124,6 +125,26 @@ void check_processors(const BothFiles& files, Diagnostics& found) {
       "set metrics_generator.processors to [service-graphs, span-metrics] in each tenant, and in "
       "'overrides.defaults'"));
   found.back().hint_paths = {"overrides.defaults"};
+}
+
+// The tenant with the largest traces stands for the rest.
+void check_trace_sizes(const BothFiles& files, Diagnostics& found) {
+  const tempo::Field* largest = nullptr;
+  std::int64_t most = 0;
+  for (const tempo::Tenant& tenant : files.tenants) {
+    const tempo::Field* limit = tenant.field("global.max_bytes_per_trace");
+    const auto* bytes = limit ? std::get_if<std::int64_t>(&limit->value.value) : nullptr;
+    if (bytes == nullptr || *bytes <= most) continue;
+    most = *bytes;
+    largest = limit;
+  }
+  const auto size_of = [&](std::string_view field) {
+    const tempo::Setting size = files.config.effective().value(field);
+    return size.is_on() ? std::optional(size.number) : std::nullopt;
+  };
+  if (largest == nullptr) return;
+  if (auto what = tempo::check_message_sizes(most, size_of))
+    found.emplace_back(*std::move(what)).position = largest->value.position;
 }
 
 bool are_forwarders_known(const ReadConfig& config) {
@@ -269,6 +290,7 @@ Diagnostics check_both_files(const BothFiles& files, Effort& effort) {
   const bool is_read = found.empty();
   if (!is_read && files.tenants.empty()) return {};
   if (is_read) check_processors(files, found);
+  if (is_read) check_trace_sizes(files, found);
   check_multitenancy(files, found);
   const bool knows_forwarders = are_forwarders_known(files.config);
   for (const auto& tenant : files.tenants) {

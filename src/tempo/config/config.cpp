@@ -16,11 +16,11 @@
 #include "tempo/env/env_findings.hpp"
 #include "tempo/findings/messages.hpp"
 #include "tempo/findings/report.hpp"
-#include "tempo/findings/scoped_edit.hpp"
 #include "tempo/findings/version_search.hpp"
 #include "tempo/schema/field_value.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/scoped_edit.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 #include "tempo_admission/yaml/nested_entries.hpp"
 

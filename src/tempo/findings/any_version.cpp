@@ -32,6 +32,16 @@ void withdraw_edits(Diagnostic& what) {
 
 }  // namespace
 
+Misfit misfit_of(const FileResult& result) {
+  Misfit misfit{std::ranges::count_if(result.unlisted, &UnlistedFinding::stops_tempo), 0};
+  for (const Diagnostic& what : result.diagnostics) {
+    if (!what.stops_tempo()) continue;
+    ++misfit.first;
+    misfit.second -= std::ranges::count(what.path, '.');
+  }
+  return misfit;
+}
+
 AnyVersion::AnyVersion(const std::vector<Version>& newest, FileResult& result) : combined_(result) {
   take_diagnostics(newest, combined_);
 }
@@ -47,24 +57,25 @@ void AnyVersion::add(const std::vector<Version>& versions, FileResult& result) {
 AnyVersion::Entry& AnyVersion::entry_for(Diagnostic&& what) {
   const auto known = by_location_.find({what.position, what.path});
   if (known != by_location_.end())
-    for (Entry* entry : known->second.entries)
+    for (Entry* entry : known->second)
       if (entry->what.code == what.code) return *entry;
   Entry& entry = entries_.emplace_back(Entry{std::move(what)});
-  entry.here = &by_location_.try_emplace(known, {entry.what.position, entry.what.path})->second;
-  entry.here->entries.push_back(&entry);
+  by_location_.try_emplace(known, {entry.what.position, entry.what.path})->second.push_back(&entry);
   return entry;
 }
 
 void AnyVersion::take_diagnostics(const std::vector<Version>& versions, FileResult& result) {
   versions_.insert(versions_.end(), versions.rbegin(), versions.rend());
   if (result.tempo_runs == false) stopping_versions_ += versions.size();
+  if (const Misfit misfit = misfit_of(result);
+      !least_misfit_ || (result.is_complete && misfit < *least_misfit_)) {
+    least_misfit_ = misfit;
+    best_ = versions.back();
+  }
   Versions these;
   for (const Version version : versions) these.set(static_cast<std::size_t>(version));
   for (Diagnostic& what : std::exchange(result.diagnostics, {})) {
-    const bool stops_tempo = what.stops_tempo();
-    Entry& entry = entry_for(std::move(what));
-    entry.versions |= these;
-    if (stops_tempo) entry.here->stopped |= these;
+    entry_for(std::move(what)).versions |= these;
   }
 }
 
@@ -76,16 +87,14 @@ std::string AnyVersion::prefix_of(const Entry& entry) {
   return "Tempo " + list_of(versions) + effect_of(entry.what, versions.size());
 }
 
-// Leaves an entry without a code if another one says the same.
+// If no version runs with the file, an entry that the best one lacks is left without a code.
 void AnyVersion::settle(Entry& entry, bool is_stopped_by_all) const {
   auto& what = entry.what;
-  const bool is_of_newest = entry.versions[static_cast<std::size_t>(versions_.front())];
-  if (what.stops_tempo() && is_stopped_by_all) {
-    const bool is_common = entry.here->stopped.count() == versions_.size();
-    if (is_common && !is_of_newest) return what.code.clear();
-    if (is_common || (!has_common_stop_ && is_of_newest)) return;
-  }
   const bool is_ours = what.severity == Severity::error && !what.stops_tempo();  // no version's
+  if (is_stopped_by_all && !is_ours) {
+    if (!entry.versions[static_cast<std::size_t>(best_)]) return what.code.clear();
+    if (what.stops_tempo()) return;
+  }
   if (is_ours || (entry.versions.count() == versions_.size() && !what.stops_tempo())) return;
   what.message.insert(0, prefix_of(entry));
   lower_to_warning(what);
@@ -94,9 +103,6 @@ void AnyVersion::settle(Entry& entry, bool is_stopped_by_all) const {
 
 void AnyVersion::finish() {
   const bool is_stopped_by_all = stopping_versions_ == versions_.size();
-  has_common_stop_ = std::ranges::any_of(entries_, [&](const Entry& entry) {
-    return entry.here->stopped.count() == versions_.size();
-  });
   std::vector<Entry*> kept;
   for (auto& entry : entries_) {
     settle(entry, is_stopped_by_all);

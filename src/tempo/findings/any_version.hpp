@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <deque>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -15,6 +16,10 @@
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::tempo {
+
+// Lower if a version fits a file better: fewer findings stop it, or it stops deeper in the file.
+using Misfit = std::pair<std::ptrdiff_t, std::ptrdiff_t>;
+[[nodiscard]] Misfit misfit_of(const FileResult& result);
 
 class AnyVersion {
  public:
@@ -30,15 +35,9 @@ class AnyVersion {
  private:
   using Location = std::pair<Position, std::string_view>;  // with the path of an entry
   using Versions = std::bitset<static_cast<std::size_t>(newest_release) + 1>;  // indexed by Version
-  struct Entry;
-  struct Findings {               // at one location
-    std::vector<Entry*> entries;  // one for each code
-    Versions stopped;
-  };
   struct Entry {
     Diagnostic what;
     Versions versions = {};
-    Findings* here = nullptr;
   };
 
   Entry& entry_for(Diagnostic&& what);
@@ -48,10 +47,11 @@ class AnyVersion {
 
   FileResult& combined_;
   std::deque<Entry> entries_;  // never moved: by_location_ borrows from them
-  std::map<Location, Findings> by_location_;
+  std::map<Location, std::vector<Entry*>> by_location_;  // one entry for each code
   std::vector<Version> versions_;
   std::size_t stopping_versions_ = 0;
-  bool has_common_stop_ = false;
+  Version best_ = default_version;  // the newest with the lowest misfit
+  std::optional<Misfit> least_misfit_;
 };
 
 }  // namespace tempo_admission::tempo

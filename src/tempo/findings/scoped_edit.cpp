@@ -1,4 +1,4 @@
-#include "tempo/findings/scoped_edit.hpp"
+#include "tempo_admission/tempo/scoped_edit.hpp"
 
 #include <vector>
 

@@ -22,6 +22,8 @@ struct VersionSearch {
   VersionSet loading = {};
   VersionSet refusing = {};
   bool may_run = false;  // with a version whose findings are listed
+  VersionSet lacking_fields = {};
+  Misfit least_misfit = {};  // of those versions
 
   // Notes what `result` shows, and returns the versions that it stands for.
   std::vector<Version> settle(Version version, const FileResult& result) {
@@ -30,6 +32,8 @@ struct VersionSearch {
     if (result.tempo_accepts == true) loading = loading | alike;
     if (result.tempo_accepts == false) refusing = refusing | alike;
     if (result.tempo_accepts) refusing = refusing | ~notes.having_fields;
+    // A field that no version has says nothing about which one fits.
+    if (!notes.having_fields.empty()) lacking_fields = lacking_fields | ~notes.having_fields;
     std::vector<Version> same;
     std::erase_if(pending, [&](Version other) {
       const bool is_same = other == version || notes.same_findings.contains(other);
@@ -43,7 +47,9 @@ struct VersionSearch {
   std::optional<Depth> next(bool is_complete) {
     for (; !pending.empty(); pending.pop_back()) {
       if (pending.back() >= oldest_listed) return Depth::findings;
-      if (refusing.contains(pending.back()) || !is_complete) continue;
+      const bool may_fit_better =
+          !may_run && least_misfit.first > 1 && !lacking_fields.contains(pending.back());
+      if ((refusing.contains(pending.back()) && !may_fit_better) || !is_complete) continue;
       if (!may_run) return Depth::findings;
       if (!loading.contains(pending.back())) return Depth::verdict;
     }
@@ -62,12 +68,18 @@ void search_versions(Version newest, const std::vector<Version>& others, FileRes
   const auto possible = search.pending;
   const auto like_newest = search.settle(newest, result);
   search.may_run = result.tempo_runs != false;
+  search.least_misfit = misfit_of(result);
   std::optional<AnyVersion> findings;  // once two results differ
   while (const auto depth = search.next(result.is_complete)) {
     const Version version = search.pending.back();
     FileResult& older = read(version, *depth);
     const auto same = search.settle(version, older);
-    if (version < search.oldest_listed && (search.may_run || older.tempo_runs != true)) continue;
+    const Misfit misfit = misfit_of(older);
+    const bool fits_better =
+        older.tempo_runs == true ||
+        (older.tempo_runs == false && older.is_complete && misfit < search.least_misfit);
+    if (version < search.oldest_listed && (search.may_run || !fits_better)) continue;
+    search.least_misfit = std::min(search.least_misfit, misfit);
     search.may_run |= older.tempo_runs != false;
     if (!findings) findings.emplace(like_newest, result);
     findings->add(same, older);

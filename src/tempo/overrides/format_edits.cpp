@@ -6,10 +6,10 @@
 #include <set>
 
 #include "tempo/findings/quoting.hpp"
-#include "tempo/findings/scoped_edit.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/scoped_edit.hpp"
 
 namespace tempo_admission::tempo {
 namespace {

@@ -87,6 +87,20 @@ void check_quorum(const StartReport& report) {
       report);
 }
 
+// The target `all` keeps its rings in memory, whatever the file says (cmd/tempo/main.go).
+void check_single_binary(const StartReport& report) {
+  const auto& reading = report.reading();
+  for (const TempoContainer& container : reading.settings().containers)
+    if (target_of(container, reading) == "all" && container.replicas > 1)
+      report_at(code::config_broken_ring, "target",
+                {std::to_string(*container.replicas) + " replicas of " + container.name +
+                     " run the target 'all' and do not know each other: a query misses the recent "
+                     "traces of the other pods",
+                 "run one replica, or Tempo's components apart, as tempo-distributed does; with "
+                 "local storage, the traces of a removed pod stay on its volume"},
+                report);
+}
+
 // A live-store reads the partition of its ordinal, so those of several zones count once. A
 // block-builder reads partitions_per_instance of them (modules/blockbuilder/config.go).
 void check_partitions(const StartReport& report) {
@@ -131,6 +145,7 @@ void check_partitions(const StartReport& report) {
 void check_ring(const StartReport& report) {
   check_members(report);
   check_quorum(report);
+  check_single_binary(report);
   check_partitions(report);
 }
 

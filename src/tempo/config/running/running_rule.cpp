@@ -13,6 +13,7 @@
 #include "tempo/findings/report.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/message_size.hpp"
 #include "tempo_admission/tempo/modules.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 
@@ -61,6 +62,19 @@ void report_at(const FindingInfo& code, std::string_view path, const Message& me
                                 [&] { return message; });
 }
 
+void check_trace_size(const StartReport& report) {
+  const auto& reading = report.reading();
+  for (const char* path :
+       {"overrides.defaults.global.max_bytes_per_trace", "overrides.<legacy>.max_bytes_per_trace"})
+    if (reading.node(path))
+      if (auto what =
+              check_message_sizes(reading.number(path).value_or(0),
+                                  [&](std::string_view field) { return reading.number(field); }))
+        report_at(code::config_message_size, path,
+                  {.message = what->message, .hint = what->hint, .hint_paths = what->hint_paths},
+                  report);
+}
+
 void check_config_running(yaml::GoNode root, const ConfigReading& reading) {
   const StartScene scene(reading);
   const StartReport report(reading, scene);
@@ -76,6 +90,7 @@ void check_config_running(yaml::GoNode root, const ConfigReading& reading) {
   check_generator(report);
   check_ring(report);
   check_storage(report);
+  check_trace_size(report);
   check_variables(root, reading);
 }
 

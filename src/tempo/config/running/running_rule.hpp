@@ -43,6 +43,7 @@ void check_generator(const StartReport& report);
 void check_redis(const StartReport& report);
 void check_ring(const StartReport& report);
 void check_storage(const StartReport& report);
+void check_trace_size(const StartReport& report);
 void check_flags(const StartReport& report);
 void check_probes(const StartReport& report);
 void check_directories(const StartReport& report);

@@ -74,6 +74,24 @@ void check_overrides_storage(const StartReport& report) {
                 report);
 }
 
+// The client adds the bucket to the host or to the path (minio/minio issue 18427).
+void check_s3_endpoint(const StartReport& report) {
+  constexpr std::string_view path = "storage.trace.s3.endpoint";
+  const auto& reading = report.reading();
+  const std::string_view host = reading.text(path);
+  const std::string start = std::string(reading.text("storage.trace.s3.bucket")) + ".s3";
+  const bool is_of_bucket = (host.starts_with(start + '.') || host.starts_with(start + '-')) &&
+                            host.find(".amazonaws.com") != host.npos;
+  if (!is_of_bucket || reading.text("storage.trace.backend") != "s3" ||
+      may_have_flag(path, reading))
+    return;
+  report_at(
+      code::config_bucket_in_endpoint, path,
+      {"the endpoint starts with the bucket, which Tempo adds again: it cannot list its blocks",
+       "remove the bucket from the endpoint, so that it starts with 's3'"},
+      report);
+}
+
 constexpr std::string_view of_worker = "backend_worker.compaction.block_retention";
 
 // A variable, a flag and a default of the overrides each win over what the file shows there.
@@ -113,6 +131,7 @@ void check_retention(const StartReport& report) {
 void check_storage(const StartReport& report) {
   check_overrides_storage(report);
   check_retention(report);
+  check_s3_endpoint(report);
   const auto& reading = report.reading();
   const std::string block = "storage.trace.";
   if (!report.scene().runs(module::store) || may_have_flag(block + "backend", reading)) return;

@@ -241,6 +241,8 @@ std::vector<std::string_view> targets_of(Version version) {
 std::string target_hint(std::string_view name, Version version) {
   if (!is_target(name)) return did_you_mean(name, targets_of(version));
   const auto successor = successor_of_target(name);
+  if (successor == "all")
+    return "removed in 3.0; run all instead, with one replica, or the components apart";
   if (!successor.empty()) return "removed in 3.0; run " + std::string(successor) + " instead";
   return "it is a target of Tempo " + list_of(versions_with_target(name));
 }

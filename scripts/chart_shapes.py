@@ -1,0 +1,90 @@
+#!/usr/bin/env python3
+"""Writes src/helm/charts/CHART.shapes.yaml: the keys for which Helm fails unless they are a mapping, or a list.
+
+    scripts/chart_shapes.py DIRECTORY [HELM]
+
+DIRECTORY has every recorded release, unpacked as CHART-VERSION. Helm is asked about the first and the last release that has a key,
+and about those between them only while the answers differ.
+"""
+
+import json
+import subprocess
+import sys
+from collections import defaultdict
+from functools import cache
+from itertools import groupby
+from pathlib import Path
+from typing import Any, NamedTuple
+
+import yaml  # type: ignore[import-untyped]
+from chart_data import HELM, OUTPUT, Record, at, load, nested, numbers, read_records
+
+WRONG = {"mappings": False, "lists": {"a": "b"}}
+
+
+class Shape(NamedTuple):
+    section: str  # a key of WRONG
+    switch: str  # without which the chart does not look at the key; may be empty
+    path: str
+
+
+def shapes_in(chart: Path, record: Record) -> set[Shape]:
+    """Of the first two levels: the mappings with fixed keys, and the lists that add something to a pod."""
+    defaults = load((chart / "values.yaml").read_text())
+    parents = {name for section, name, _ in record.facts if section == "keys"}
+    paths = {f"{name}.{json.loads(key)}".lstrip(".") for section, name, key in record.facts if section == "keys" and "." not in name}
+    shapes = set()
+    for path in paths:
+        keys = tuple(path.split("."))
+        switch = f"{keys[0]}.enabled" if len(keys) > 1 and at(defaults, (keys[0], "enabled")) is False else ""
+        if path in parents:
+            shapes.add(Shape("mappings", switch, path))
+        elif keys[-1].startswith("extra") and at(defaults, keys) == []:
+            shapes.add(Shape("lists", switch, path))
+    return shapes
+
+
+@cache
+def renders(chart: Path, values: str) -> bool:
+    command = [HELM, "template", "release", str(chart), "--values", "-"]
+    return subprocess.run(command, input=values, capture_output=True, text=True, check=False).returncode == 0
+
+
+def is_needed(shape: Shape, chart: Path) -> bool:
+    given: dict[str, Any] = {"ingest.kafka.address": "kafka"} | ({shape.switch: True} if shape.switch else {})
+    wrong = {path: value for path, value in given.items() if not path.startswith(shape.path + ".")} | {shape.path: WRONG[shape.section]}
+    right_values, wrong_values = (json.dumps(nested((tuple(path.split(".")), one[path]) for path in one)) for one in (given, wrong))
+    return not renders(chart, wrong_values) and renders(chart, right_values)
+
+
+def charts_that_need(shape: Shape, charts: list[Path]) -> set[Path]:
+    first, last = is_needed(shape, charts[0]), is_needed(shape, charts[-1])
+    if first == last:
+        return set(charts) if first else set()
+    if len(charts) == 2:
+        return {charts[0] if first else charts[-1]}
+    middle = len(charts) // 2
+    return charts_that_need(shape, charts[:middle + 1]) | charts_that_need(shape, charts[middle:])
+
+
+def record_shapes(name: str, directory: Path) -> None:
+    records = read_records((OUTPUT / f"{name}.yaml").read_text())
+    versions = {directory / f"{name}-{version}": version for version in sorted(records, key=numbers)}
+    having = defaultdict(list)
+    for chart in filter(Path.is_dir, versions):
+        for shape in shapes_in(chart, records[versions[chart]]):
+            having[shape].append(chart)
+    ranges: dict[str, Any] = {}
+    for shape, charts in sorted(having.items()):
+        for holds, run in groupby(filter(Path.is_dir, versions), charts_that_need(shape, charts).__contains__):
+            within = [versions[chart] for chart in run]
+            if holds:
+                sections = ranges.setdefault(f"{name} >={within[0]} <={within[-1]}", {})
+                sections.setdefault(shape.section, {}).setdefault(shape.switch, []).append(shape.path)
+    head = "# Written by scripts/chart_shapes.py. src/helm/chart_data.hpp explains the sections.\n"
+    (OUTPUT / f"{name}.shapes.yaml").write_text(head + yaml.safe_dump(ranges, default_flow_style=None, width=120))
+
+
+if __name__ == "__main__":
+    for chart_name in ("tempo", "tempo-distributed"):
+        record_shapes(chart_name, Path(sys.argv[1]))

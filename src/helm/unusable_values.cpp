@@ -1,0 +1,113 @@
+#include "helm/unusable_values.hpp"
+
+#include <algorithm>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "helm/chart_config.hpp"
+#include "helm/chart_data.hpp"
+#include "helm/installation.hpp"
+#include "helm/value_trees.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/helm/texts.hpp"
+
+namespace tempo_admission::helm {
+namespace {
+
+bool breaks_shape(const Value& users, const ChartShape& shape) {
+  const Value* value = find_path(users, shape.path);
+  if (value == nullptr || is_null(*value) ||
+      string_of(value).find_first_of("${") != std::string_view::npos)
+    return false;
+  const bool is_wrong = shape.is_list ? !value->members.empty() : value->kind != NodeKind::mapping;
+  const Value* enabled =
+      find_path(users, path_below(shape.path.substr(0, shape.path.find('.')), "enabled"));
+  return is_wrong && (enabled == nullptr ? shape.only_with.empty() : is_true(enabled));
+}
+
+std::string how_to_shape(const ChartShape& shape, const Value& value, const ChartRelease& release) {
+  if (shape.is_list) return "write each item after a '- '";
+  const std::string text = text_at(value, "");
+  const bool is_switch =
+      is_one_of(text, {"true", "false"}) && !release.ignores(shape.path, "enabled");
+  return is_switch
+             ? "write {enabled: " + text + '}'
+             : "write its keys below it, such as " + first_few(release.keys.at(shape.path), 3);
+}
+
+void add_wrong_shapes(const Installation& installation, std::span<const ChartValues> releases,
+                      const Texts& texts, Diagnostics& found) {
+  const Value& users = *installation.values;
+  // A release whose files were not read has no shapes.
+  const auto recorded =
+      std::find_if(releases.rbegin(), releases.rend(),
+                   [](const ChartValues& one) { return !one.release->shapes.empty(); });
+  if (recorded == releases.rend()) return;
+  // The template for tempo.yaml may be the only one that reads the key.
+  const bool is_certain = (!installation.label || is_recorded(*installation.label)) &&
+                          !has_any_path(users, {"config", "useExternalConfig"});
+  for (const ChartShape& shape : recorded->release->shapes) {
+    if (!breaks_shape(users, shape)) continue;
+    const Member& member = *member_at(users, shape.path);
+    const std::string path = installation.root + std::string(shape.path);
+    found.push_back(diagnostic(
+        code::values_not_rendered, texts.place(member),
+        "Helm fails: " + in_quotes(path) + " must be a " + (shape.is_list ? "list" : "mapping"),
+        how_to_shape(shape, member.value, *recorded->release), path));
+    const bool holds_for_all = std::all_of(recorded, releases.rend(), [&](const ChartValues& one) {
+      return std::ranges::count(one.release->shapes, shape.path, &ChartShape::path) > 0;
+    });
+    if (!is_certain || !holds_for_all) lower_to_warning(found.back());
+  }
+}
+
+// The chart `tempo` writes "-KEY=VALUE", and the key of an item is its number.
+void add_listed_flags(const Installation& installation, const Texts& texts, Diagnostics& found) {
+  const Member* flags = member_at(*installation.values, "tempo.extraArgs");
+  if (flags == nullptr || flags->value.items.empty()) return;
+  const std::string path = installation.root + "tempo.extraArgs";
+  found.push_back(diagnostic(
+      code::manifest_unknown_flag, texts.place(*flags),
+      "the chart turns the list " + in_quotes(path) + " into the flag -0: Tempo does not start",
+      "write a mapping without the dashes, such as {config.expand-env: true}", path));
+}
+
+void add_skipped_defaults(const Installation& installation, const ChartValues& values,
+                          const Texts& texts, Diagnostics& found) {
+  const auto& containers = values.release->containers;
+  if (std::ranges::none_of(containers, &ChartContainer::takes_defaults)) return;
+  std::vector<std::string_view> keys;
+  std::vector<std::string_view> blocks;
+  for (const ChartContainer& container : containers) {
+    if (container.takes_defaults() || !values.hold(container.conditions)) continue;
+    for (const std::string_view key :
+         {"extraEnv", "extraEnvFrom", "extraVolumes", "extraVolumeMounts"}) {
+      if (!values.hold({path_below("defaults", key), '!' + path_below(container.own_block(), key)}))
+        continue;
+      if (!is_one_of(key, keys)) keys.push_back(key);
+      if (!is_one_of(container.own_block(), blocks)) blocks.push_back(container.own_block());
+    }
+  }
+  if (keys.empty()) return;
+  found.push_back(diagnostic(
+      code::values_ignored_key, texts.place(*member_at(*values.users, "defaults")),
+      "the chart " + values.release->label() + " does not give the " + joined(keys) +
+          " of 'defaults' to: " + joined(blocks),
+      "repeat them there, or use the chart 2.25.4 or later", installation.root + "defaults"));
+}
+
+}  // namespace
+
+void add_unusable_values(const Installation& installation, std::span<const ChartValues> releases,
+                         const Texts& texts, Diagnostics& found) {
+  if (!installation.label && !installation.is_named) return;
+  add_wrong_shapes(installation, releases, texts, found);
+  if (releases.back().release->name == "tempo") add_listed_flags(installation, texts, found);
+  if (installation.label) add_skipped_defaults(installation, releases.back(), texts, found);
+}
+
+}  // namespace tempo_admission::helm
