@@ -13,6 +13,7 @@ COPY docs/findings docs/findings
 COPY include include
 COPY src src
 RUN cmake --preset "$PRESET" -DTEMPO_ADMISSION_TESTS=OFF && cmake --build --preset "$PRESET" -j "$JOBS"
+COPY LICENSE ./
 COPY scripts/image-root.sh scripts/
 RUN scripts/image-root.sh "build/$PRESET/tempo-admission" /image
 

@@ -16,7 +16,10 @@ ldd "$program" | grep -o '/[^ ]*' | while read -r library; do
     file=$(realpath "$library")
     package=$({ dpkg-query --search "$file" "${file#/usr}" 2>/dev/null || true; } | sed -n '1s/:.*//p')
     dpkg-query --status "$package" >"$root/var/lib/dpkg/status.d/$package"
+    install -D -m 644 "/usr/share/doc/$package/copyright" "$root/usr/share/doc/$package/copyright"
 done
+cp --recursive /usr/share/common-licenses "$root/usr/share" # the copyright files refer to these texts
+install -D -m 644 "$(dirname "$0")/../LICENSE" "$root/usr/share/doc/tempo-admission/copyright"
 cp --dereference /etc/os-release /etc/debian_version "$root/etc"
 
 printf 'nonroot:x:65532:65532::/:/nonexistent\n' >"$root/etc/passwd"
