@@ -19,7 +19,8 @@ from typing import Any, NamedTuple
 import yaml  # type: ignore[import-untyped]
 from chart_data import HELM, OUTPUT, Record, at, load, nested, numbers, read_records
 
-WRONG = {"mappings": False, "lists": {"a": "b"}}
+# A key is recorded in a section if Helm fails for each of these values.
+WRONG: dict[str, list[Any]] = {"blocks": [False], "mappings": [True, ["a"], "two words"], "lists": [{"a": "b"}, "two words"]}
 
 
 class Shape(NamedTuple):
@@ -29,7 +30,7 @@ class Shape(NamedTuple):
 
 
 def shapes_in(chart: Path, record: Record) -> set[Shape]:
-    """Of the first two levels: the mappings with fixed keys, and the lists that add something to a pod."""
+    """Of the first two levels: the blocks, which have fixed keys, and the keys whose default is a mapping or a list."""
     defaults = load((chart / "values.yaml").read_text())
     parents = {name for section, name, _ in record.facts if section == "keys"}
     paths = {f"{name}.{json.loads(key)}".lstrip(".") for section, name, key in record.facts if section == "keys" and "." not in name}
@@ -38,9 +39,9 @@ def shapes_in(chart: Path, record: Record) -> set[Shape]:
         keys = tuple(path.split("."))
         switch = f"{keys[0]}.enabled" if len(keys) > 1 and at(defaults, (keys[0], "enabled")) is False else ""
         if path in parents:
-            shapes.add(Shape("mappings", switch, path))
-        elif keys[-1].startswith("extra") and at(defaults, keys) == []:
-            shapes.add(Shape("lists", switch, path))
+            shapes.add(Shape("blocks", switch, path))
+        if isinstance(default := at(defaults, keys), dict | list):
+            shapes.add(Shape("lists" if isinstance(default, list) else "mappings", switch, path))
     return shapes
 
 
@@ -50,11 +51,15 @@ def renders(chart: Path, values: str) -> bool:
     return subprocess.run(command, input=values, capture_output=True, text=True, check=False).returncode == 0
 
 
+def as_values(settings: dict[str, Any]) -> str:
+    return json.dumps(nested((tuple(path.split(".")), value) for path, value in settings.items()))
+
+
 def is_needed(shape: Shape, chart: Path) -> bool:
     given: dict[str, Any] = {"ingest.kafka.address": "kafka"} | ({shape.switch: True} if shape.switch else {})
-    wrong = {path: value for path, value in given.items() if not path.startswith(shape.path + ".")} | {shape.path: WRONG[shape.section]}
-    right_values, wrong_values = (json.dumps(nested((tuple(path.split(".")), one[path]) for path in one)) for one in (given, wrong))
-    return not renders(chart, wrong_values) and renders(chart, right_values)
+    beside = {path: value for path, value in given.items() if not path.startswith(shape.path + ".")}
+    always_fails = not any(renders(chart, as_values(beside | {shape.path: wrong})) for wrong in WRONG[shape.section])
+    return always_fails and renders(chart, as_values(given))
 
 
 def charts_that_need(shape: Shape, charts: list[Path]) -> set[Path]:
@@ -75,8 +80,12 @@ def record_shapes(name: str, directory: Path) -> None:
         for shape in shapes_in(chart, records[versions[chart]]):
             having[shape].append(chart)
     ranges: dict[str, Any] = {}
+    recorded: dict[str, set[Path]] = defaultdict(set)  # a block is a mapping too, so Helm is not asked again
     for shape, charts in sorted(having.items()):
-        for holds, run in groupby(filter(Path.is_dir, versions), charts_that_need(shape, charts).__contains__):
+        left = [chart for chart in charts if chart not in recorded[shape.path]]
+        needing = charts_that_need(shape, left) if left else set()
+        recorded[shape.path] |= needing
+        for holds, run in groupby(filter(Path.is_dir, versions), needing.__contains__):
             within = [versions[chart] for chart in run]
             if holds:
                 sections = ranges.setdefault(f"{name} >={within[0]} <={within[-1]}", {})

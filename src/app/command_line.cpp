@@ -27,8 +27,9 @@ void refuse_fail_on_loss(const ReportCommand& command, const std::string& needed
 }
 
 constexpr const char* about =
-    "Checks Grafana Tempo's configuration in files, in a cluster, and as an admission webhook.\n"
-    "Start with 'tempo-admission check .' in your repository.";
+    "An admission webhook for Grafana Tempo: it annotates Services, and refuses writes that\n"
+    "would stop Tempo or lose traces ('serve'). It also checks repositories ('check') and\n"
+    "clusters ('scan'), and creates declared tenants ('provision').";
 
 constexpr const char* footnote =
     "A flag can also be set by the environment variable beside it (TEMPO_ADMISSION_POLICY); the\n"

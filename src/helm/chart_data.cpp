@@ -129,7 +129,8 @@ void add_shapes(const Member& range, ChartRelease& release) {
   for (const Member& section : range.value.members)
     for (const Member& group : section.value.members)
       for (const std::string_view path : strings_at(group.value, ""))
-        release.shapes.push_back({path, section.key == "lists", group.key});
+        release.shapes.push_back(
+            {path, section.key == "lists", section.key != "blocks", group.key});
 }
 
 SharedRelease with_data(ChartRelease release) {

@@ -10,7 +10,8 @@
 //   templates   the digest of the chart's own `config`
 //
 // charts/*.shapes.yaml has such ranges from scripts/chart_shapes.py:
-//   mappings, lists   the keys for which Helm fails unless they have that shape, by their condition
+//   blocks            the keys for which Helm fails unless they are a mapping, by their condition
+//   mappings, lists   those for which it fails unless they have that shape, or are empty or false
 //
 // charts/*.reported.yaml has the same form, for releases whose files were not read. They are taken
 // for the recorded release before them. A range there says that users have described their
@@ -58,6 +59,7 @@ struct ChartContainer {
 struct ChartShape {
   std::string_view path;
   bool is_list = false;
+  bool may_be_empty = false;
   std::string_view only_with = {};  // a switch that is off by default
 };
 

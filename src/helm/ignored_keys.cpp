@@ -166,6 +166,10 @@ std::string advice_for(const IgnoredKey& key, const KeyReader& reader) {
   if (auto advice = advice_for_field(key, reader); !advice.empty()) return advice;
   if (const auto beside = nearest_name(key.member->key, release.keys.at(key.parent)))
     return ask(path_below(key.parent, *beside));
+  for (const std::string_view beside : release.keys.at(key.parent))
+    if (is_one_of(folded(beside),
+                  {"additional" + folded(key.member->key), "extra" + folded(key.member->key)}))
+      return ask(path_below(key.parent, beside));
   for (const Member& below : key.member->value.members)
     if (const auto same = same_key_elsewhere({key.path(), &below}, release))
       return ask(*same) + " move '" + reader.root + path_below(key.path(), below.key) + "' there";

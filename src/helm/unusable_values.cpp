@@ -23,7 +23,9 @@ bool breaks_shape(const Value& users, const ChartShape& shape) {
   if (value == nullptr || is_null(*value) ||
       string_of(value).find_first_of("${") != std::string_view::npos)
     return false;
-  const bool is_wrong = shape.is_list ? !value->members.empty() : value->kind != NodeKind::mapping;
+  const bool may_be_yaml = string_of(value).find_first_of(":[\n") != std::string_view::npos;
+  if (shape.may_be_empty && (!is_true(value) || may_be_yaml)) return false;
+  const bool is_wrong = value->kind != (shape.is_list ? NodeKind::sequence : NodeKind::mapping);
   const Value* enabled =
       find_path(users, path_below(shape.path.substr(0, shape.path.find('.')), "enabled"));
   return is_wrong && (enabled == nullptr ? shape.only_with.empty() : is_true(enabled));
@@ -31,6 +33,7 @@ bool breaks_shape(const Value& users, const ChartShape& shape) {
 
 std::string how_to_shape(const ChartShape& shape, const Value& value, const ChartRelease& release) {
   if (shape.is_list) return "write each item after a '- '";
+  if (!release.keys.contains(shape.path)) return "write each entry as 'KEY: VALUE'";
   const std::string text = text_at(value, "");
   const bool is_switch =
       is_one_of(text, {"true", "false"}) && !release.ignores(shape.path, "enabled");

@@ -1,15 +1,31 @@
 # Written by scripts/chart_shapes.py. src/helm/chart_data.hpp explains the sections.
 tempo >=1.10.0 <=2.2.4:
-  mappings:
+  blocks:
     ? ''
     : [networkPolicy]
     networkPolicy.enabled: [networkPolicy.egress]
+tempo >=1.11.0 <=2.2.4:
+  mappings:
+    ? ''
+    : [global]
+tempo >=1.15.0 <=2.2.4:
+  mappings:
+    ? ''
+    : [tempo.receivers]
+tempo >=1.20.0 <=2.2.4:
+  mappings:
+    ? ''
+    : [service.labels]
 tempo >=1.8.0 <=2.2.4:
+  blocks:
+    ? ''
+    : [persistence, service, serviceAccount, serviceMonitor, tempo, tempo.metricsGenerator, tempoQuery]
+    tempoQuery.enabled: [tempoQuery.ingress, tempoQuery.service]
   lists:
     ? ''
     : [extraVolumes, tempo.extraVolumeMounts]
     tempoQuery.enabled: [tempoQuery.extraVolumeMounts]
   mappings:
     ? ''
-    : [persistence, service, serviceAccount, serviceMonitor, tempo, tempo.metricsGenerator, tempoQuery]
-    tempoQuery.enabled: [tempoQuery.ingress, tempoQuery.service]
+    : [annotations, extraLabels, podAnnotations, podLabels, service.annotations, serviceAccount.annotations, serviceAccount.labels]
+    serviceMonitor.enabled: [serviceMonitor.additionalLabels, serviceMonitor.annotations]

@@ -246,7 +246,8 @@ void TenantReader::check_rate_limit(const RawTenant& raw, const Tenant& tenant, 
     if (zero == nullptr) zero = field;
     missing.push_back(spec);
   }
-  if (missing.empty() || holds_tenants(block)) return;
+  // A block at the wrong level has a finding of its own, and a rate would not repair it.
+  if (missing.empty() || holds_tenants(block) || tenant.name == "defaults") return;
   // Such a block stops the tenants that have none of their own.
   const bool stops_others = tenant.name == "*" && missing.size() == 2 &&
                             std::ranges::all_of(missing, [&](const FieldSpec* spec) {

@@ -51,11 +51,19 @@ def at_aws(host):
     (SINGLE, {"persistence": True}, {"persistence": {"enabled": True}}, "error", "must be a mapping"),
     (PARTS, {"gateway": {"enabled": True, "ingress": True}}, {"gateway.enabled": False}, "error", "must be a mapping"),
     (PARTS, {"querier.extraArgs": {"log.level": "warn"}}, {"querier.extraArgs": ["-log.level=warn"]}, "error", "must be a list"),
+    (SINGLE, {"podAnnotations": ["a: b"]}, {"podAnnotations": []}, "error", "must be a mapping"),
+    (SINGLE, {"extraVolumes": "data"}, {"extraVolumes": {}}, "error", "must be a list"),
+    (("tempo", "1.10.3"), {"tempo.overrides.defaults.global.max_bytes_per_trace": 1}, {"tempo": {}}, "warning", "is a tenant here"),
     (SINGLE, {"tempo.extraArgs": ["-log.level=warn"]}, {"tempo.extraArgs": {"log.level": "warn"}}, "error", "the flag -0")])
 def test_a_mistake_is_one_finding_and_its_twin_none(tmp_path, chart, wrong, repair, severity, words):
     found = found_in(tmp_path, {"a.yaml": release(chart, wrong)})
     assert [(one["severity"], words in one["message"]) for one in found] == [(severity, True)], found
     assert found_in(tmp_path, {"a.yaml": release(chart, wrong | repair)}) == []
+
+
+def test_a_hint_names_the_key_that_differs_by_a_prefix(tmp_path):
+    found, = found_in(tmp_path, {"a.yaml": release(SINGLE, {"serviceMonitor.labels.release": "metrics"})})
+    assert found["hint"] == "did you mean 'serviceMonitor.additionalLabels'?"
 
 
 def test_no_hint_advises_what_is_written(tmp_path):
