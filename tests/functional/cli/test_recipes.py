@@ -4,6 +4,8 @@ A page in docs/recipes needs nothing but Markdown:
 
 - Each `sh` block runs in `bash -e -o pipefail`, in the directory in which the block before it ended. Variables do not carry over.
 - The `text` block that comes next is its whole output, with standard error. Without one, it must print nothing.
+- A page that says "in a copy of [`examples/NAME`]" starts in that folder.
+- A `diff` block edits the file that its first line names. Its old lines must occur there exactly once.
 - `<!-- exit 1 -->` on the line above the block gives its exit code, which is 0 otherwise.
 - `<!-- not typed: REASON -->` on that line skips the block, for example because it needs a cluster.
 
@@ -21,7 +23,8 @@ import pytest
 from program import BINARY, ROOT, clean_environment
 
 DOCS = ROOT / "docs"
-OTHER_PAGES = ("first-run.md", "check.md", "fixing.md", "tenants.md", "keeping-traces.md", "team-limits.md", "settings.md")
+OTHER_PAGES = ("first-run.md", "check.md", "fixing.md", "tenants.md", "keeping-traces.md", "team-limits.md", "settings.md",
+               "ignoring.md")
 PAGES = [*(DOCS / name for name in OTHER_PAGES), *sorted((DOCS / "recipes").glob("*.md"))]
 NOW = "2026-12-27T00:00:00Z"  # the hint that confirms a loss has a date
 BLOCK = re.compile(r"^(?:<!-- (?P<note>[^\n]*) -->\n)?```(?P<language>\w*)\n(?P<body>.*?)^```$", re.DOTALL | re.MULTILINE)
@@ -34,6 +37,19 @@ class Step:
     output: re.Match | None = None  # the `text` block
 
 
+@dataclass
+class Edit:
+    diff: str
+    output = None
+
+    def apply(self, directory):
+        name, *lines = self.diff.splitlines(keepends=True)
+        file = directory / name.removeprefix("# ").strip()
+        old, new = ("".join(line[1:] for line in lines if line[0] != other) for other in "+-")
+        assert file.read_text().count(old) == 1, f"this diff does not apply:\n{self.diff}"
+        file.write_text(file.read_text().replace(old, new))
+
+
 def steps(markdown):
     found = []
     awaits_output = False
@@ -43,6 +59,8 @@ def steps(markdown):
         if language == "text":
             assert awaits_output, f"no typed command prints this:\n{block[0]}"
             found[-1].output = block
+        if language == "diff":
+            found.append(Edit(block["body"]))
         awaits_output = language == "sh" and not note.startswith("not typed: ")
         if awaits_output:
             exit_code = re.fullmatch(r"exit (\d+)", note)
@@ -57,7 +75,8 @@ class Terminal:
     def __init__(self, folder):
         self.directory = folder / "clone"
         self.last_directory = folder / "last-directory"
-        shutil.copytree(ROOT / "examples", self.directory / "examples")
+        for name in ("examples", "charts/tempo-tenants"):
+            shutil.copytree(ROOT / name, self.directory / name)
         (folder / "bin").mkdir()
         (folder / "bin" / "tempo-admission").symlink_to(Path(BINARY).resolve())
         (folder / ".gitconfig").write_text("[user]\nname = Example\nemail = example@example.com\n")
@@ -82,8 +101,13 @@ def trimmed(output):
 def with_real_output(markdown, folder):
     """The page with what its commands print now. Fails for a wrong exit code, and for output that has no block."""
     terminal = Terminal(folder)
+    if start := re.search(r"in a copy of \[`(examples/[\w-]+)`]", markdown):
+        terminal.directory /= start[1]
     parts, copied = [], 0
     for step in steps(markdown):
+        if isinstance(step, Edit):
+            step.apply(terminal.directory)
+            continue
         exit_code, printed = terminal.type(step.commands)
         assert exit_code == step.exit_code, f"exit code {exit_code} of\n{step.commands}\n{printed}"
         if step.output is None:
@@ -117,6 +141,7 @@ def test_wrong_output_is_replaced_and_the_directory_carries_over(tmp_path):
     ("<!-- not typed: needs a cluster -->\n```sh\nfalse\n```\n\n```text\ninvented\n```\n", "no typed command"),
     ("<!-- exits 1 -->\n```sh\nfalse\n```\n", "unknown note"),
     ("```\nfalse\n```\n", "no language"),
+    ("```diff\n# examples/fixed/values.yaml\n-absent: 1\n```\n", "does not apply"),
 ])
 def test_a_planted_mistake_is_found(page, complaint, tmp_path):
     with pytest.raises(AssertionError, match=complaint):
