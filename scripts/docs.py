@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
-"""Writes what is generated: the list of all codes in docs/findings.md, parts of the Helm chart (chart.py), and the picture in
-the README (refusal_picture.py).
+"""Writes what is generated: the list of all codes in docs/findings.md, and parts of the Helm chart (chart.py).
 
     scripts/docs.py PROGRAM           write the files
     scripts/docs.py --check PROGRAM   fail if a file differs from what would be written
@@ -14,7 +13,6 @@ import sys
 from pathlib import Path
 
 import chart
-import refusal_picture
 
 ROOT = Path(__file__).resolve().parents[1]
 DOCS = ROOT / "docs"
@@ -35,7 +33,6 @@ def main():
     index = DOCS / "findings.md"
     texts = {index: MARKED.sub(lambda m: f"{m[1]}\n{table(json.loads(printed.stdout))}\n{m[2]}", index.read_text(encoding="utf-8"))}
     texts |= chart.generated(program)
-    texts[DOCS / "refusal.svg"] = refusal_picture.picture((DOCS / "tutorial.md").read_text(encoding="utf-8"))
     differences = []
     for path, after in texts.items():
         before = path.read_text(encoding="utf-8") if path.exists() else ""

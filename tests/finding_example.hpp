@@ -13,7 +13,8 @@ namespace tempo_admission {
 
 struct FindingExample {
   std::string options;
-  std::string text;  // empty if the page has no example
+  std::string text;          // empty if the page has no example
+  bool is_fragment = false;  // it may get other findings than the one that it is about
 };
 
 // The block of YAML below the line that starts with this title.
@@ -26,7 +27,9 @@ inline FindingExample example_of(const FindingInfo& info, std::string_view title
   };
   const std::string block =
       between(page_section(info).markdown, "\n\n" + std::string(title), "```\n");
-  return {.options = between(block, "<!-- ", " -->"), .text = between(block, "```yaml\n", "```")};
+  return {.options = between(block, "<!-- ", " -->"),
+          .text = between(block, "```yaml\n", "```"),
+          .is_fragment = block.starts_with(" (a fragment)")};
 }
 
 inline FindingExample bad_example(const FindingInfo& info) {

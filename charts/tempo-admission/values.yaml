@@ -40,9 +40,9 @@ policy:
   operatorMode: ""
   # -- What cannot be seen from an object, such as `{expandEnv: true}`
   tempo: {}
-  # -- Which objects without Tempo's name label are judged
+  # -- Which objects without Tempo's name label are checked
   recognize: {}
-  # -- More `namespaces` and `users` that are not judged
+  # -- More `namespaces` and `users` that are not checked
   exempt: {}
   # -- What the YAML of one ConfigMap may cost
   textLimits: {}
@@ -65,14 +65,14 @@ policyCheck:
   # it is bad. `false` turns off the chart's only hook
   enabled: true
 
-# -- For a policy that judges more objects than the preset: the block that `tempo-admission policy webhooks` prints for Helm
+# -- For a policy that checks more objects than the preset: the block that `tempo-admission policy webhooks` prints for Helm
 webhooks:
   mutating: []
   validating: []
 
-# -- Only objects in these namespaces are sent, out of those that the policy judges. It can only narrow
+# -- Only objects in these namespaces are sent, out of those that the policy checks. It can only narrow
 namespaceSelector: {}
-# -- Only objects with these labels are sent, out of those that the policy judges. It can only narrow, and whoever writes an
+# -- Only objects with these labels are sent, out of those that the policy checks. It can only narrow, and whoever writes an
 # object writes its labels
 objectSelector: {}
 # -- Annotations for both webhook configurations, added to `admissions.enforcer/disabled: "true"`, which keeps AKS from

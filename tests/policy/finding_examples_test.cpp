@@ -106,6 +106,11 @@ TEST_P(TenantExamples, TheGoodOneDoesNot) {
   EXPECT_FALSE(has(codes_of_tenants(good_example(*GetParam())), GetParam()->code));
 }
 
+TEST_P(TenantExamples, TheGoodOneGetsNoFindingOrIsMarkedAsAFragment) {
+  const auto good = good_example(*GetParam());
+  EXPECT_NE(codes_of_tenants(good).empty(), good.is_fragment);
+}
+
 INSTANTIATE_TEST_SUITE_P(All, TenantExamples, testing::ValuesIn(findings_of({"tenants/"})),
                          name_of);
 

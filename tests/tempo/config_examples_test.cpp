@@ -61,6 +61,11 @@ TEST_P(ConfigExamples, TheGoodOneIsLoadedAndDoesNot) {
   EXPECT_EQ(find(judgement, GetParam()->code), nullptr);
 }
 
+TEST_P(ConfigExamples, TheGoodOneGetsNoFindingOrIsMarkedAsAFragment) {
+  const auto good = good_example(*GetParam());
+  EXPECT_NE(judged(good).diagnostics.empty(), good.is_fragment);
+}
+
 INSTANTIATE_TEST_SUITE_P(All, ConfigExamples, testing::ValuesIn(findings_of({"config/"})),
                          [](const auto& instance) {
                            std::string name(instance.param->code);

@@ -65,6 +65,11 @@ std::string name_of(const testing::TestParamInfo<const FindingInfo*>& info) {
   return name;
 }
 
+TEST_P(DeclaredExamples, TheGoodOneGetsNoFindingOrIsMarkedAsAFragment) {
+  const auto good = good_example(*GetParam());
+  EXPECT_NE(codes_found(good).empty(), good.is_fragment);
+}
+
 INSTANTIATE_TEST_SUITE_P(All, DeclaredExamples,
                          testing::ValuesIn(findings_of({"declared/", "yaml/duplicate-key"})),
                          name_of);

@@ -118,6 +118,11 @@ std::string name_of(const testing::TestParamInfo<const FindingInfo*>& info) {
   return name;
 }
 
+TEST_P(OverridesExamples, TheGoodOneGetsNoFindingOrIsMarkedAsAFragment) {
+  const auto good = good_example(*GetParam());
+  EXPECT_NE(codes_found(good).empty(), good.is_fragment);
+}
+
 INSTANTIATE_TEST_SUITE_P(All, OverridesExamples, testing::ValuesIn(findings_with_examples()),
                          name_of);
 

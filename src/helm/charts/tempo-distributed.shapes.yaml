@@ -1,17 +1,17 @@
 # Written by scripts/chart_shapes.py. src/helm/chart_data.hpp explains the sections.
 tempo-distributed >=1.13.0 <=2.26.2:
-  mappings:
+  blocks:
     ? ''
     : [ingester.zoneAwareReplication]
 tempo-distributed >=1.16.0 <=2.26.2:
-  mappings:
+  blocks:
     ? ''
     : [compactor.autoscaling]
 tempo-distributed >=1.22.1 <=3.3.0:
   lists:
     memcachedExporter.enabled: [memcachedExporter.extraArgs]
 tempo-distributed >=1.26.0 <=3.3.0:
-  mappings:
+  blocks:
     ? ''
     : [tempo.service]
 tempo-distributed >=1.30.0 <=2.16.4:
@@ -19,64 +19,98 @@ tempo-distributed >=1.30.0 <=2.16.4:
     ? ''
     : [compactor.extraContainers]
 tempo-distributed >=1.32.6 <=2.26.2:
-  mappings:
+  blocks:
     ? ''
     : [provisioner]
 tempo-distributed >=1.34.0 <=3.3.0:
-  mappings:
+  blocks:
     ? ''
     : [querier.rollingUpdate]
+tempo-distributed >=1.39.0 <=3.3.0:
+  mappings:
+    gateway.enabled: [gateway.annotations]
 tempo-distributed >=1.39.2 <=2.15.1:
   lists:
     ? ''
     : [distributor.extraContainers]
 tempo-distributed >=1.40.0 <=3.3.0:
-  mappings:
+  blocks:
     ? ''
     : [ingress]
+  mappings:
+    ingress.enabled: [ingress.annotations, ingress.paths]
+tempo-distributed >=1.40.2 <=2.26.2:
+  mappings:
+    ? ''
+    : [minio]
+tempo-distributed >=1.40.2 <=3.3.0:
+  mappings:
+    ? ''
+    : [rollout_operator]
+tempo-distributed >=1.41.2 <=3.3.0:
+  mappings:
+    ? ''
+    : [memcached.livenessProbe]
 tempo-distributed >=1.42.1 <=3.3.0:
   lists:
     gateway.enabled: [gateway.extraContainers]
-tempo-distributed >=1.52.0 <=2.26.2:
+tempo-distributed >=1.47.4 <=2.26.2:
   mappings:
+    ? ''
+    : [compactor.annotations]
+tempo-distributed >=1.47.4 <=3.3.0:
+  mappings:
+    ? ''
+    : [distributor.annotations, querier.annotations, queryFrontend.annotations]
+tempo-distributed >=1.52.0 <=2.26.2:
+  blocks:
     ? ''
     : [ingester.serviceDiscovery]
 tempo-distributed >=1.52.0 <=3.3.0:
-  mappings:
+  blocks:
     metricsGenerator.enabled: [metricsGenerator.serviceDiscovery]
-tempo-distributed >=1.57.0 <=3.3.0:
+tempo-distributed >=1.52.6 <=2.26.2:
   mappings:
+    ? ''
+    : [ingester.labels]
+tempo-distributed >=1.53.1 <=3.3.0:
+  mappings:
+    ? ''
+    : [serviceAccount.labels]
+tempo-distributed >=1.57.0 <=3.3.0:
+  blocks:
     ? ''
     : [queryFrontend.mcp_server]
 tempo-distributed >=1.58.0 <=3.3.0:
-  mappings:
+  blocks:
     metricsGenerator.enabled: [metricsGenerator.persistence]
-tempo-distributed >=1.9.0 <=2.16.4:
+tempo-distributed >=1.59.0 <=2.26.2:
   mappings:
+    ? ''
+    : [ingester.podDisruptionBudget]
+tempo-distributed >=1.9.0 <=2.16.4:
+  blocks:
     ? ''
     : [compactor.dnsConfigOverides]
 tempo-distributed >=1.9.0 <=2.26.2:
+  blocks:
+    ? ''
+    : [compactor, compactor.config, compactor.service, enterpriseFederationFrontend, ingester, ingester.appProtocol, ingester.autoscaling,
+      ingester.config, ingester.persistence, ingester.service, traces.opencensus]
   lists:
     ? ''
     : [compactor.extraArgs, compactor.extraVolumeMounts, compactor.extraVolumes, ingester.extraArgs, ingester.extraVolumeMounts,
       ingester.extraVolumes]
   mappings:
     ? ''
-    : [compactor, compactor.config, compactor.service, enterpriseFederationFrontend, ingester, ingester.appProtocol, ingester.autoscaling,
-      ingester.config, ingester.persistence, ingester.service, traces.opencensus]
+    : [compactor.podAnnotations, compactor.podLabels, ingester.annotations, ingester.podAnnotations, ingester.podLabels]
 tempo-distributed >=1.9.0 <=2.6.4:
-  mappings:
+  blocks:
     ? ''
     : [compactor.image, distributor.image, ingester.image, querier.image]
     metricsGenerator.enabled: [metricsGenerator.image]
 tempo-distributed >=1.9.0 <=3.3.0:
-  lists:
-    ? ''
-    : [distributor.extraArgs, distributor.extraVolumeMounts, distributor.extraVolumes, extraObjects, querier.extraArgs, querier.extraVolumeMounts,
-      querier.extraVolumes, queryFrontend.extraArgs, queryFrontend.extraVolumeMounts, queryFrontend.extraVolumes]
-    gateway.enabled: [gateway.extraVolumeMounts, gateway.extraVolumes]
-    metricsGenerator.enabled: [metricsGenerator.extraArgs, metricsGenerator.extraVolumeMounts, metricsGenerator.extraVolumes]
-  mappings:
+  blocks:
     ? ''
     : [distributor, distributor.appProtocol, distributor.autoscaling, distributor.config, distributor.service, distributor.serviceDiscovery,
       enterprise, gateway, memcached, memcached.image, memcached.service, memcachedExporter, metaMonitoring, metaMonitoring.grafanaAgent,
@@ -88,6 +122,21 @@ tempo-distributed >=1.9.0 <=3.3.0:
     gateway.enabled: [gateway.autoscaling, gateway.basicAuth, gateway.image, gateway.ingress, gateway.nginxConfig, gateway.service]
     memcachedExporter.enabled: [memcachedExporter.image]
     metricsGenerator.enabled: [metricsGenerator.appProtocol, metricsGenerator.config, metricsGenerator.service]
+  lists:
+    ? ''
+    : [distributor.extraArgs, distributor.extraVolumeMounts, distributor.extraVolumes, extraObjects, querier.extraArgs, querier.extraVolumeMounts,
+      querier.extraVolumes, queryFrontend.extraArgs, queryFrontend.extraVolumeMounts, queryFrontend.extraVolumes]
+    gateway.enabled: [gateway.extraVolumeMounts, gateway.extraVolumes]
+    metricsGenerator.enabled: [metricsGenerator.extraArgs, metricsGenerator.extraVolumeMounts, metricsGenerator.extraVolumes,
+      metricsGenerator.ports]
+  mappings:
+    ? ''
+    : [distributor.podAnnotations, distributor.podLabels, global, memberlist, memcached.podLabels, metaMonitoring.serviceMonitor,
+      prometheusRule, querier.podAnnotations, querier.podLabels, queryFrontend.image, queryFrontend.podAnnotations, queryFrontend.podLabels,
+      serviceAccount.annotations, tempo.podAnnotations, tempo.podLabels, tempo.structuredConfig]
+    gateway.enabled: [gateway.podAnnotations, gateway.podLabels]
+    metricsGenerator.enabled: [metricsGenerator.annotations, metricsGenerator.podAnnotations, metricsGenerator.podLabels]
+    prometheusRule.enabled: [prometheusRule.annotations, prometheusRule.labels]
 tempo-distributed >=2.1.0 <=2.16.1:
   lists:
     ? ''
@@ -101,33 +150,52 @@ tempo-distributed >=2.1.0 <=3.3.0:
     ? ''
     : [memcached.extraContainers, queryFrontend.extraContainers]
 tempo-distributed >=2.11.0 <=3.3.0:
-  lists:
-    memcachedBloom.enabled: [memcachedBloom.extraContainers]
-    memcachedFrontendSearch.enabled: [memcachedFrontendSearch.extraContainers]
-    memcachedParquetFooter.enabled: [memcachedParquetFooter.extraContainers]
-  mappings:
+  blocks:
     ? ''
     : [memcachedBloom, memcachedFrontendSearch, memcachedParquetFooter]
     memcachedBloom.enabled: [memcachedBloom.service]
     memcachedFrontendSearch.enabled: [memcachedFrontendSearch.service]
     memcachedParquetFooter.enabled: [memcachedParquetFooter.service]
+  lists:
+    memcachedBloom.enabled: [memcachedBloom.extraContainers]
+    memcachedFrontendSearch.enabled: [memcachedFrontendSearch.extraContainers]
+    memcachedParquetFooter.enabled: [memcachedParquetFooter.extraContainers]
+  mappings:
+    memcachedBloom.enabled: [memcachedBloom.annotations, memcachedBloom.livenessProbe, memcachedBloom.podLabels]
+    memcachedFrontendSearch.enabled: [memcachedFrontendSearch.annotations, memcachedFrontendSearch.livenessProbe, memcachedFrontendSearch.podLabels]
+    memcachedParquetFooter.enabled: [memcachedParquetFooter.annotations, memcachedParquetFooter.livenessProbe, memcachedParquetFooter.podLabels]
 tempo-distributed >=2.12.0 <=2.26.2:
   lists:
     ? ''
     : [compactor.extraEnv, ingester.extraEnv]
+  mappings:
+    ? ''
+    : [compactor.resources, ingester.resources]
 tempo-distributed >=2.12.0 <=3.3.0:
   lists:
     ? ''
     : [distributor.extraEnv, querier.extraEnv, queryFrontend.extraEnv]
     metricsGenerator.enabled: [metricsGenerator.extraEnv]
+  mappings:
+    ? ''
+    : [distributor.resources, querier.resources, queryFrontend.resources]
+    metricsGenerator.enabled: [metricsGenerator.resources]
+tempo-distributed >=2.13.0 <=3.3.0:
+  mappings:
+    ? ''
+    : [route]
+    gateway.enabled: [gateway.route]
 tempo-distributed >=2.16.0 <=3.3.0:
+  blocks:
+    ? ''
+    : [defaults]
   lists:
     ? ''
     : [defaults.extraArgs, defaults.extraEnv, defaults.extraEnvFrom, defaults.extraVolumeMounts, defaults.extraVolumes, distributor.extraEnvFrom,
       distributor.extraPorts]
   mappings:
     ? ''
-    : [defaults]
+    : [defaults.podAnnotations, defaults.podLabels, defaults.resources]
 tempo-distributed >=2.16.2 <=3.3.0:
   lists:
     ? ''
@@ -137,44 +205,74 @@ tempo-distributed >=2.16.5 <=2.26.2:
     ? ''
     : [compactor.extraEnvFrom, compactor.extraPorts]
 tempo-distributed >=2.17.0 <=2.26.2:
+  blocks:
+    backendScheduler.enabled: [backendScheduler.config, backendScheduler.service]
   lists:
     backendScheduler.enabled: [backendScheduler.extraArgs, backendScheduler.extraEnv, backendScheduler.extraEnvFrom, backendScheduler.extraPorts,
       backendScheduler.extraVolumeMounts, backendScheduler.extraVolumes]
   mappings:
-    backendScheduler.enabled: [backendScheduler.config, backendScheduler.service]
+    backendScheduler.enabled: [backendScheduler.annotations, backendScheduler.image, backendScheduler.labels, backendScheduler.podAnnotations,
+      backendScheduler.podLabels, backendScheduler.resources]
 tempo-distributed >=2.17.0 <=3.3.0:
-  mappings:
+  blocks:
     ? ''
     : [backendScheduler]
 tempo-distributed >=2.17.3 <=3.3.0:
   lists:
     ? ''
-    : [queryFrontend.extraEnvFrom]
+    : [queryFrontend.extraEnvFrom, queryFrontend.extraPorts]
+tempo-distributed >=2.17.5 <=2.26.2:
+  mappings:
+    ? ''
+    : [compactor.dnsConfigOverides]
+    backendScheduler.enabled: [backendScheduler.dnsConfigOverides]
+tempo-distributed >=2.23.3 <=2.26.2:
+  mappings:
+    ? ''
+    : [compactor.podDisruptionBudget]
 tempo-distributed >=2.24.0 <=2.26.2:
+  blocks:
+    blockBuilder.enabled: [blockBuilder.config, blockBuilder.service]
+    liveStore.enabled: [liveStore.service]
   lists:
     blockBuilder.enabled: [blockBuilder.extraArgs, blockBuilder.extraEnv, blockBuilder.extraEnvFrom, blockBuilder.extraPorts,
       blockBuilder.extraVolumeMounts, blockBuilder.extraVolumes]
     liveStore.enabled: [liveStore.extraArgs, liveStore.extraEnv, liveStore.extraEnvFrom, liveStore.extraPorts, liveStore.extraVolumeMounts,
       liveStore.extraVolumes]
   mappings:
-    blockBuilder.enabled: [blockBuilder.config, blockBuilder.service]
-    liveStore.enabled: [liveStore.service]
+    blockBuilder.enabled: [blockBuilder.annotations, blockBuilder.image, blockBuilder.labels, blockBuilder.podAnnotations,
+      blockBuilder.podLabels, blockBuilder.resources]
+    liveStore.enabled: [liveStore.annotations, liveStore.image, liveStore.labels, liveStore.podAnnotations, liveStore.podLabels,
+      liveStore.resources]
 tempo-distributed >=2.24.0 <=3.3.0:
-  mappings:
+  blocks:
     ? ''
     : [blockBuilder, ingest, ingest.kafka, liveStore]
 tempo-distributed >=2.25.1 <=3.3.0:
-  mappings:
+  blocks:
     ? ''
     : [tests, tests.integration]
 tempo-distributed >=2.25.4 <=2.26.2:
   lists:
     ? ''
-    : [ingester.extraEnvFrom]
+    : [ingester.extraEnvFrom, ingester.extraPorts]
 tempo-distributed >=2.25.4 <=3.3.0:
   lists:
     metricsGenerator.enabled: [metricsGenerator.extraEnvFrom]
+tempo-distributed >=2.6.5 <=2.26.2:
+  mappings:
+    ? ''
+    : [compactor.image, ingester.image]
+tempo-distributed >=2.6.5 <=3.3.0:
+  mappings:
+    ? ''
+    : [distributor.image, querier.image]
+    metricsGenerator.enabled: [metricsGenerator.image]
 tempo-distributed >=3.0.0 <=3.3.0:
+  blocks:
+    ? ''
+    : [backendScheduler.config, backendScheduler.service, backendWorker, backendWorker.autoscaling, backendWorker.config,
+      backendWorker.service, blockBuilder.config, blockBuilder.service, liveStore.service]
   lists:
     ? ''
     : [backendScheduler.extraArgs, backendScheduler.extraEnv, backendScheduler.extraEnvFrom, backendScheduler.extraPorts,
@@ -184,9 +282,12 @@ tempo-distributed >=3.0.0 <=3.3.0:
       liveStore.extraEnv, liveStore.extraEnvFrom, liveStore.extraPorts, liveStore.extraVolumeMounts, liveStore.extraVolumes]
   mappings:
     ? ''
-    : [backendScheduler.config, backendScheduler.service, backendWorker, backendWorker.autoscaling, backendWorker.config,
-      backendWorker.service, blockBuilder.config, blockBuilder.service, liveStore.service]
+    : [backendScheduler.annotations, backendScheduler.image, backendScheduler.labels, backendScheduler.podAnnotations, backendScheduler.podLabels,
+      backendScheduler.resources, backendWorker.annotations, backendWorker.image, backendWorker.labels, backendWorker.podAnnotations,
+      backendWorker.podLabels, backendWorker.resources, blockBuilder.annotations, blockBuilder.image, blockBuilder.labels,
+      blockBuilder.podAnnotations, blockBuilder.podLabels, blockBuilder.resources, liveStore.annotations, liveStore.image,
+      liveStore.labels, liveStore.podAnnotations, liveStore.podLabels, liveStore.resources]
 tempo-distributed >=3.2.0 <=3.3.0:
-  mappings:
+  blocks:
     ? ''
     : [blockBuilder.podDisruptionBudget, liveStore.podDisruptionBudget]

@@ -1,8 +1,45 @@
 """The output that the README shows is what the program prints."""
 
+import json
 import re
 
+import yaml
 from program import ROOT, run
+from reviews import annotations_added, overrides, review
+
+TENANTS = """overrides:
+  shop:
+    ingestion:
+      rate_limit_bytes: 30000000
+      burst_size_bytes: 30000000
+      max_trace_per_user: 10000
+"""
+
+
+def block(language):
+    return re.search(rf"```{language}\n(.*?)```", (ROOT / "README.md").read_text(), re.DOTALL)[1]
+
+
+def answer(folder, obj):
+    (folder / "policy.yaml").write_text(block("yaml"))
+    printed = run("review", "--phase", "mutate", "--policy", folder / "policy.yaml", "-", stdin=review(obj)).stdout
+    return json.loads(printed)["response"]
+
+
+def test_the_service_gets_the_marked_lines(tmp_path):
+    lines = block("diff").splitlines(keepends=True)
+    before, after = (yaml.safe_load("".join(line[1:] for line in lines if line[0] in marks)) for marks in (" ", " +"))
+    before["metadata"]["namespace"] = "tempo"
+    assert annotations_added(answer(tmp_path, before | {"apiVersion": "v1"})) == after["metadata"]["annotations"]
+
+
+def test_the_policy_gives_the_refusal_beside_it(tmp_path):
+    assert answer(tmp_path, overrides(TENANTS))["status"]["message"] == block("text").rstrip()
+
+
+def test_the_three_commands_are_those_that_the_tests_of_the_install_page_type():
+    page = (ROOT / "docs/install.md").read_text()
+    assert [command in page for command in re.split(r"(?m)^#.*\n", block("sh"))[1:]] == [True] * 3
 
 
 def test_the_readme_shows_what_check_prints_for_the_example():
