@@ -416,6 +416,16 @@ void StoredObjects::note_unread_retention(const discovery::Installation& one, Na
   }
 }
 
+void StoredObjects::note_gaps(const discovery::Installation& one, Namespace& objects) {
+  for (const Gap& gap : one.gaps) {
+    const NotJudgedObject unseen = unseen_file(gap);
+    if (stored_.failures.empty() && !options_.tempo.upgraded_from && is_missing(one, gap))
+      note_missing(gap, objects);
+    else
+      not_judged_[unseen.file + '/' + unseen.key] = unseen;
+  }
+}
+
 void StoredObjects::judge_namespace(Namespace objects) {
   Manifests manifests;
   for (const auto& [file, kept] : objects) manifests.emplace(text_name(file), kept.manifest);
@@ -433,13 +443,7 @@ void StoredObjects::judge_namespace(Namespace objects) {
                                             one.chart,
                                             one.tempo_version,
                                             one.gaps.empty()});
-    for (const Gap& gap : one.gaps) {
-      const NotJudgedObject unseen = unseen_file(gap);
-      if (stored_.failures.empty() && !options_.tempo.upgraded_from && is_missing(one, gap))
-        note_missing(gap, objects);
-      else
-        not_judged_[unseen.file + '/' + unseen.key] = unseen;
-    }
+    note_gaps(one, objects);
   }
   std::vector<NamedText> texts = texts_of(std::move(manifests));
   CheckOptions options = options_;

@@ -137,6 +137,13 @@ bool may_hold_settings(const FileText& file) {
          (!is_object || has_match(file.text, of_settings));
 }
 
+bool has_top_keys_of_values(std::string_view text) {
+  const auto has_key = [&](const char* key) { return has_top_key(text, key); };
+  return std::ranges::any_of(std::array{"tempo", "tenantsByName", "per_tenant_overrides"},
+                             has_key) ||
+         (has_key("access_policies") && has_any_word(text, {"traces:"}));
+}
+
 // Of a text that is not valid YAML. Whoever judges it says why.
 Content content_of_lines(const FileText& file) {
   const std::string_view text = file.text;
@@ -148,11 +155,7 @@ Content content_of_lines(const FileText& file) {
   if (is_named && has_kind) return Content::manifests;
   if (has_template(text)) return may_hold_settings(file) ? Content::unrendered : Content::other;
   if (has_kind) return Content::manifests;
-  const auto has_key = [&](const char* key) { return has_top_key(text, key); };
-  if (is_named_like_values(file.path) ||
-      std::ranges::any_of(std::array{"tempo", "tenantsByName", "per_tenant_overrides"}, has_key) ||
-      (has_key("access_policies") && has_any_word(text, {"traces:"})))
-    return Content::values;
+  if (is_named_like_values(file.path) || has_top_keys_of_values(text)) return Content::values;
   return is_named ? Content::manifests : Content::unreadable;
 }
 

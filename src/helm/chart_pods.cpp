@@ -149,6 +149,14 @@ void add_mounts(const ChartPod& pod, std::span<const Value> extra, std::vector<F
   }
 }
 
+// The charts mount Tempo's two files themselves.
+std::vector<std::string> all_mount_paths(const TempoContainer& tempo) {
+  std::vector<std::string> paths{"/conf", "/runtime-config"};
+  for (const FileSystem& one : tempo.file_systems)
+    if (one.path != "/") paths.push_back(one.path);
+  return paths;
+}
+
 }  // namespace
 
 Environment environment_in_chart(const ChartContainer& container,
@@ -172,11 +180,8 @@ void describe_pod(const ChartContainer& container, const Installation& installat
   if (is_known && pod.has_read_only_root)
     tempo.file_systems.push_back({.path = "/", .is = FileSystem::Is::read_only});
   add_mounts(pod, items_for(container, installation, "extraVolumeMounts"), tempo.file_systems);
-  if (is_known && !is_after_records(*installation.label) && !asks_for_injection(values)) {
-    tempo.mount_paths = {"/conf", "/runtime-config"};
-    for (const FileSystem& one : tempo.file_systems)
-      if (one.path != "/") tempo.mount_paths->push_back(one.path);
-  }
+  if (is_known && !is_after_records(*installation.label) && !asks_for_injection(values))
+    tempo.mount_paths = all_mount_paths(tempo);
   for (const std::string_view key : probe_keys) {
     const auto path = path_in_force(key.substr(0, key.find('.')), container, values, release);
     if (!path.empty())

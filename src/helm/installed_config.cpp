@@ -134,11 +134,7 @@ class ConfigWriter {
     file.changes = passage.take_changes();
     file.key_of = keys_of(values, std::move(fields));
     if (users_template.empty()) file.kind = TenantFile::Kind::config;
-    const auto written = yaml::write_as_go(config);
-    file.text = written.text;
-    if (!written.starts.empty()) file.origin.emplace();
-    for (const auto& [position, source, text] : written.starts)
-      file.origin->spots[position] = texts_.place(source, text);
+    write_text(config, file);
     return file;
   }
 
@@ -160,6 +156,14 @@ class ConfigWriter {
   }
 
  private:
+  void write_text(const Value& config, TenantFile& file) const {
+    const auto written = yaml::write_as_go(config);
+    file.text = written.text;
+    if (!written.starts.empty()) file.origin.emplace();
+    for (const auto& [position, source, text] : written.starts)
+      file.origin->spots[position] = texts_.place(source, text);
+  }
+
   // A later chart is taken to pass a new key on like its neighbours, if its Tempo has that field.
   void add_new_fields(const ChartValues& values, std::span<const ChartField> fields,
                       Value& config) const {

@@ -80,7 +80,6 @@ std::string assumed_label(const Value& values, std::string_view holder, std::str
   if (holder == provisioner || find_member(values, "structuredConfig"))
     return "tempo-distributed-2.0.0";
   const Value* overrides = find_member(values, "overrides");
-
   const bool is_new =
       find_member(values, "per_tenant_overrides") != nullptr || has_config_key(overrides);
   if (name == "tempo" || (name != distributed_chart && holder == block_name))

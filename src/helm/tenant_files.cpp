@@ -129,6 +129,14 @@ class Renderer {
       file.origin->spots[{position.line + 1, position.column + 2}] = texts_.place(source, text);
   }
 
+  void note_retention_of_other_versions(const Found& found, const TenantFile& file) {
+    if (!installation_.label &&
+        yaml::write_as_go(found.member->value).text.find("block_retention") != std::string::npos)
+      result_.unread.push_back({file.path, file.position,
+                                "has a retention that only other versions of the chart read; name "
+                                "the version, or remove the key"});
+  }
+
   void report_ignored(const Found& found, TenantFile& file) {
     const bool has_defaults = found.member->key == "global_overrides" ||
                               find_member(found.member->value, "defaults") != nullptr;
@@ -145,11 +153,7 @@ class Renderer {
         code::values_ignored_key, file.position,
         "this version of the chart does not read '" + found.path + "'", std::move(hint)));
     offer_move(found, file.changes.back());
-    if (!installation_.label &&
-        yaml::write_as_go(found.member->value).text.find("block_retention") != std::string::npos)
-      result_.unread.push_back({file.path, file.position,
-                                "has a retention that only other versions of the chart read; name "
-                                "the version, or remove the key"});
+    note_retention_of_other_versions(found, file);
     // Tenants are lost for certain only where the chart's release is known.
     if (!has_defaults && installation_.label && is_recorded(found.label) &&
         found.member->key != "structuredConfig")

@@ -225,8 +225,7 @@ class LimitsRenderer {
       } else if (!is_one_of(setting.key, {"configMap", "tempoConfigMap", "tempoVersion"})) {
         refuse(setting, "unknown key " + in_quotes(setting.key) + " in 'limits'",
                "use configMap, common, otherTenants, annotations, tempoConfigMap or tempoVersion; "
-               "limits for "
-               "all go in 'common'");
+               "limits for all go in 'common'");
       } else if (!is_text(&setting.value) && !is_null(setting.value)) {
         refuse(setting, in_quotes(setting.key) + " must be a string", "quote it");
       }

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include <algorithm>
-#include "helm/value_trees.hpp"
+#include <variant>
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -111,7 +111,9 @@ const Value* find_path(const Value& value, std::string_view path) {
 std::string text_at(const Value& value, std::string_view path) {
   const Value* at = find_path(value, path);
   if (at == nullptr || at->kind != NodeKind::scalar || is_null(*at)) return {};
-  return std::string(at->source ? at->source.text() : string_of(at));
+  if (at->source) return std::string(at->source.text());
+  const auto* made = std::get_if<std::string>(&at->scalar);
+  return made == nullptr ? "" : *made;
 }
 
 std::span<const Value> items_at(const Value& value, std::string_view path) {

@@ -39,6 +39,13 @@ bool has_secret(const Change& change) {
          std::ranges::any_of(change.after.texts, &Text::is_secret);
 }
 
+void mark_onboarded(const Change& change, const RetentionAndStorage& kept,
+                    std::vector<LossCause>& causes) {
+  for (LossCause& cause : causes)
+    cause.is_of_onboarded = change.onboarded.contains(cause.tenant) && kept.multitenancy.is_on() &&
+                            kept.block_of(cause.tenant) == nullptr;
+}
+
 }  // namespace
 
 std::vector<Loss> decide(const Policy& policy, const Change& change) {
@@ -52,9 +59,7 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   // If the new files cannot be read, running pods go on with what they have.
   std::vector<LossCause> causes;
   if (!after.is_unreadable()) causes = loss_causes_between(kept, keeps);
-  for (LossCause& cause : causes)
-    cause.is_of_onboarded = change.onboarded.contains(cause.tenant) && kept.multitenancy.is_on() &&
-                            kept.block_of(cause.tenant) == nullptr;
+  mark_onboarded(change, kept, causes);
   if (!change.is_upgrade && after.is_refused()) downgrade_if_losses_only_warn(causes, model);
   const Setting unread{.missing = std::string(new_file_is_refused)};
   if (change.hides_errors && causes.empty() && after.is_broken() && !before.is_broken())

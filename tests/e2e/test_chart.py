@@ -358,3 +358,14 @@ def test_values_of_ci(cluster, cert_manager, values):
         started = subprocess.run([binary(), *container["args"]], text=True, capture_output=True, timeout=60, env={})
         lacks_its_pod = "tempo-admission: /etc/tempo-admission/" in started.stderr or "not running in a pod" in started.stderr
         assert started.returncode == 2 and lacks_its_pod, started.stderr
+
+
+def test_neither_the_preset_nor_enforcing_grants_a_permission():
+    objects = rendered(*GIVEN, "--set", "policy.preset=recommended,mode=enforce,failurePolicy=Fail")
+    assert [kind for kind, _ in objects if "Role" in kind] == []
+
+
+def test_the_mode_of_a_namespace_does_not_change_what_fails_closed():
+    closed, registration = (*GIVEN, "--set", "mode=enforce,failurePolicy=Fail"), ("ValidatingWebhookConfiguration", NAME)
+    auditing = rendered(*closed, "--set-json", 'policy.namespaceModes=[{"namespaces": ["staging"], "mode": "audit"}]')
+    assert auditing[registration] == rendered(*closed)[registration]

@@ -46,10 +46,10 @@ tenants:
   key: overrides.yaml
   format: overrides
   limits:
-  - {path: global.max_bytes_per_trace, max: 9000000}
+  - {path: global.max_bytes_per_trace, max: 4000000}
 """
 
-TENANT = LIMITS | {"global": {"max_bytes_per_trace": 5000000}}
+TENANT = LIMITS | {"global": {"max_bytes_per_trace": 3000000}}
 TENANT = with_key(TENANT, "ingestion.max_traces_per_user", 10000)
 FOREIGN_ORG_ID = {"remote_write_headers": {"X-Scope-OrgID": "shared"}}
 GENERATOR = {"storage": {"path": "/var/tempo/generator", "remote_write": REMOTE_WRITE}}
@@ -98,7 +98,7 @@ FAULTS = {
     "config-limit-in-production": {"namespace": "production", "config.server.log_level": "debug"},
     "config-limit-in-staging": {"namespace": "staging", "config.server.log_level": "debug"},
     "tenant-limit-in-production": {"namespace": "production", "tenants.shop.global.max_bytes_per_trace": 20000000},
-    "tenant-limit-in-staging": {"namespace": "staging", "tenants.shop.global.max_bytes_per_trace": 20000000},
+    "tenant-limit-in-staging": {"namespace": "staging", "tenants.shop.global.max_bytes_per_trace": 5000000},
 }
 
 

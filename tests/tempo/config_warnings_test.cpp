@@ -58,7 +58,8 @@ std::multiset<std::string> ours(const FileResult& judgement, Version version) {
       "config/incomplete-storage", "config/unreachable-receiver", "config/idle-generator",
       "config/broken-ring",        "config/invalid-receiver",     "config/unknown-value",
       "config/interval",           "config/out-of-range",         "config/scheduler-retention",
-      "config/contradiction",      "config/query-shards",         "config/redis-mode"};
+      "config/contradiction",      "config/query-shards",         "config/redis-mode",
+      "config/message-size"};
   std::multiset<std::string> codes;
   for (const auto& diagnostic : judgement.diagnostics) {
     if (of_running_tempo.contains(diagnostic.code)) continue;

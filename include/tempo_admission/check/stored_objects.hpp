@@ -151,6 +151,7 @@ class StoredObjects {
   void note_not_judged(const Item& item);
   void note_for_object(const Place& place, Diagnostic what, Namespace& objects);
   void note_unread_retention(const discovery::Installation& one, Namespace& objects);
+  void note_gaps(const discovery::Installation& one, Namespace& objects);
   void note_missing(const Gap& gap, Namespace& objects);
   // `is_sent`: the selectors of the webhook let the update through to it.
   void note_unguarded(const kube::AdmissionRequest& update, bool is_sent,

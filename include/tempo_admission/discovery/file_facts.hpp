@@ -108,7 +108,6 @@ struct Container {
   bool is_evident = true;         // by its image or name; otherwise only its files can show it
   helm::ChartVersion chart = {};  // that rendered it
   // What a Service sees of it.
-
   std::multimap<std::string, std::int64_t> ports = {};
   bool is_alone = true;  // false: a port that is not declared may be another container's
   std::vector<helm::DeclaredVariable> variables = {};  // of a pod

@@ -84,12 +84,12 @@ void put_items(std::string& text, const char* title, const std::vector<Item>& it
     const auto& what = found->finding.what;
     auto hint = what.hint.substr(0, what.hint.find('\n'));
     if (hint.ends_with(':')) hint.pop_back();  // more lines follow
-    std::string line = "- " + place_of(result, *found) + ": " + what.message;
+    std::string line = place_of(result, *found) + ": " + what.message;
     if (result.kind == "Secret" && !what.path.empty()) line += ": " + what.path;
     if (!hint.empty()) line += "; " + hint;
     if (found->after_fix == FixOutcome::fixed) line += " (--fix can do this)";
     if (found->after_fix == FixOutcome::commented_out) line += " (--fix only comments it out)";
-    text += escape(line) + '\n';
+    text += "- " + escape(line) + '\n';
   }
   text += '\n';
 }
@@ -108,9 +108,9 @@ std::string page_of_losses(const CheckReport& report, bool is_markdown) {
   for (const CheckResult& result : report.results)
     for (const Item found : losses_in(result)) {
       const Diagnostic& what = found->finding.what;
-      std::string line = "- " + place_of(result, *found) + ": " + what.message;
+      std::string line = place_of(result, *found) + ": " + what.message;
       if (!what.hint.empty()) line += "; " + what.hint.substr(0, what.hint.find('\n'));
-      text += escape(line) + '\n';
+      text += "- " + escape(line) + '\n';
       if (!what.hint.empty() && !found->finding.confirmation.empty())
         text += "  " + escape(found->finding.confirmation) + '\n';
     }
@@ -272,7 +272,7 @@ std::string end_of_page(const CheckReport& report, const std::vector<Part>& part
   if (unjudged.empty()) return summary;
   std::string text = "Not judged:\n\n";
   for (const auto& [object, reason] : unjudged)
-    text += escape("- " + object + ": " + reason) + '\n';
+    text += "- " + escape(object + ": " + reason) + '\n';
   text += '\n' + summary;
   const bool has_plan = !parts.empty() || has_verdict(report);
   if (has_plan)

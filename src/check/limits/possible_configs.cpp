@@ -47,7 +47,6 @@ PossibleConfigs::PossibleConfigs(const ResolvedInstallation& installed,
     : installed_(installed), process_(std::move(process)) {
   for (const tempo::Text& text : installed.setup.texts) {
     const bool is_config = text.format == tempo::TextFormat::config;
-
     if (text.is_whole && !text.is_secret)
       (is_config ? config_texts_ : overrides_texts_).push_back(&text);
   }

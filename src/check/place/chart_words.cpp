@@ -82,6 +82,10 @@ void adapt_hint(ReportedFinding& found, const TenantFile& file) {
     add_own_key(found, file);
 }
 
+std::string maker_of(const TenantFile& file) {
+  return file.is_of_operator ? "the operator" : "the chart";
+}
+
 void move_to_key(ReportedFinding& found, const TenantFile& file, std::string& advice) {
   Diagnostic& what = found.finding.what;
   const bool stops_tempo = may_stop_tempo(found);
@@ -90,9 +94,7 @@ void move_to_key(ReportedFinding& found, const TenantFile& file, std::string& ad
   if (!stops_tempo && file.key_of) what.position = file.key_of(what.path).position;
   if (!what.position.known()) what.position = file.position;
   if (is_rejection(found) || (stops_tempo && is_in_config(what.path)))
-    what.message = (file.is_of_operator ? "in the tempo.yaml of the operator: "
-                                        : "in the tempo.yaml of the chart: ") +
-                   what.message;
+    what.message.insert(0, "in the tempo.yaml of " + maker_of(file) + ": ");
   const bool is_charts_flag = file.tempo.chart == "tempo" && what.path == "-mem-ballast-size-mbs";
   if (is_rejection(found) || is_charts_flag) what.hint = std::exchange(advice, {});
 }

@@ -100,8 +100,7 @@ void describe_chart(Installation& installation) {
       installs_tempo(chart.name) && !helm::chosen_release(chart))
     installation.gaps.push_back({.place = installation.place,
                                  .reason = "this version of the chart is not known here; try "
-                                           "--render, or check what helm template "
-                                           "prints",
+                                           "--render, or check what helm template prints",
                                  .is_of_later_chart = true});
 }
 

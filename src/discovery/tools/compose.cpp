@@ -193,8 +193,10 @@ class Project {
     process.environment.merge(service.of_env_files);
     for (const auto& [path, one] : service.file_systems) process.file_systems.push_back(one);
     process.mount_paths = std::move(service.secret_paths);
-    for (const auto& [path, mount] : service.mounts) process.mount_paths->push_back(mount.path);
-    for (auto& [path, mount] : service.mounts) container.reader.mounts.push_back(std::move(mount));
+    for (auto& [path, mount] : service.mounts) {
+      process.mount_paths->push_back(mount.path);
+      container.reader.mounts.push_back(std::move(mount));
+    }
     return container;
   }
 

@@ -91,6 +91,13 @@ std::string what_retention_does(std::span<const LossCause> causes) {
                                           : "; traces older than " + after + " are deleted");
 }
 
+std::string what_multitenancy_does(const LossCause& cause) {
+  if (!cause.is_certain()) return "multitenancy may be switched";
+  return cause.after->is_on()
+             ? "multitenancy is switched on; stored traces belong to the tenant 'single-tenant'"
+             : "multitenancy is switched off; the traces of all tenants cannot be read";
+}
+
 std::string what_storage_does(const LossCause& cause) {
   const bool is_certain = cause.is_certain();
   const std::string field(cause.after->field);
@@ -108,10 +115,7 @@ std::string what_storage_does(const LossCause& cause) {
     case LossCause::Kind::tenant_id:
       return std::string(cause.tenant) + ": the tenantId changes; its stored traces cannot be read";
     case LossCause::Kind::multitenancy:
-      if (!is_certain) return "multitenancy may be switched";
-      return cause.after->is_on()
-                 ? "multitenancy is switched on; stored traces belong to the tenant 'single-tenant'"
-                 : "multitenancy is switched off; the traces of all tenants cannot be read";
+      return what_multitenancy_does(cause);
     default:
       if (is_certain)
         return "the storage moves: " + field + " changes; stored traces cannot be read";
@@ -124,22 +128,9 @@ bool has_place_in_users_file(const Setting& setting) {
   return setting.layer != nullptr && setting.layer->in_users_file(setting.position).known();
 }
 
-std::string how_to_keep_retention(const LossCause& cause, std::string_view writer) {
-  if (!cause.before->is_known()) return "check that the retention does not get shorter";
-  if (cause.before->number == for_ever)
-    return "to keep them, leave compaction disabled, or set a retention that covers them all";
-  const auto value =
-      in_largest_unit(static_cast<std::uint64_t>(cause.before->number), units_for_go);
-  const std::string entry = "compaction.block_retention: " + value;
-  if (writer == "TempoStack" && !cause.changed_block.empty())
-    return "to keep them, set spec.retention.perTenant." + std::string(cause.changed_block) +
-           ".traces: " + value + ", beside the tenant's limits";
-  // A block with nothing else would have no rate limit, and Tempo would refuse all spans.
-  if (cause.loses_block)
-    return "to keep them, keep the tenant's overrides, with its limits and " + entry;
-  if (!cause.changed_block.empty())
-    return "to keep them, set " + entry +
-           (cause.changed_block == "*" ? " in the overrides of '*'" : " in the tenant's overrides");
+// For a retention that is in no block of a tenant.
+std::string how_to_set_for_all(const LossCause& cause, std::string_view writer,
+                               const std::string& value) {
   if (!cause.after->flag.empty())
     return "to keep them, set the flag -" + std::string(cause.after->flag) + " to " + value;
   const auto key = std::ranges::find_if(retention_keys, [&](const RetentionKey& row) {
@@ -158,6 +149,25 @@ std::string how_to_keep_retention(const LossCause& cause, std::string_view write
            value + " in " + std::string(key->holder);
   const std::string field(cause.after->field.empty() ? "the retention" : cause.after->field);
   return "to keep them, set " + field + " to " + value;
+}
+
+std::string how_to_keep_retention(const LossCause& cause, std::string_view writer) {
+  if (!cause.before->is_known()) return "check that the retention does not get shorter";
+  if (cause.before->number == for_ever)
+    return "to keep them, leave compaction disabled, or set a retention that covers them all";
+  const auto value =
+      in_largest_unit(static_cast<std::uint64_t>(cause.before->number), units_for_go);
+  const std::string entry = "compaction.block_retention: " + value;
+  if (writer == "TempoStack" && !cause.changed_block.empty())
+    return "to keep them, set spec.retention.perTenant." + std::string(cause.changed_block) +
+           ".traces: " + value + ", beside the tenant's limits";
+  // A block with nothing else would have no rate limit, and Tempo would refuse all spans.
+  if (cause.loses_block)
+    return "to keep them, keep the tenant's overrides, with its limits and " + entry;
+  if (!cause.changed_block.empty())
+    return "to keep them, set " + entry +
+           (cause.changed_block == "*" ? " in the overrides of '*'" : " in the tenant's overrides");
+  return how_to_set_for_all(cause, writer, value);
 }
 
 std::string how_to_keep(const LossCause& cause, std::string_view writer) {

@@ -58,6 +58,10 @@ WantedAnnotations::WantedAnnotations(const Review& review, const kube::Object& s
     most += rule.annotations.size() + model.common_annotations.size();
   }
   claims_.reserve(most);
+  claim_annotations(model);
+}
+
+void WantedAnnotations::claim_annotations(const Model& model) {
   // A rule that insists on a value comes first, so that no other can lift its demand.
   for (std::size_t hit = 0; hit < hits_.size(); ++hit)
     if (hits_[hit]->is_exact) claim_own_annotations(hit);

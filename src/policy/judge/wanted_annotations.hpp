@@ -45,6 +45,7 @@ class WantedAnnotations {
   [[nodiscard]] const std::vector<kube::ServicePort>& ports();
 
  private:
+  void claim_annotations(const Model& model);
   void claim_own_annotations(std::size_t hit);
   void claim(const Claim& wanted);
 

@@ -25,6 +25,12 @@ struct VersionSearch {
   VersionSet lacking_fields = {};
   Misfit least_misfit = {};  // of those versions
 
+  // Whether this reading gets further than all before it, of which none runs.
+  [[nodiscard]] bool is_better_fit(const FileResult& result) const {
+    if (may_run || !result.tempo_runs) return false;
+    return *result.tempo_runs || (result.is_complete && misfit_of(result) < least_misfit);
+  }
+
   // Notes what `result` shows, and returns the versions that it stands for.
   std::vector<Version> settle(Version version, const FileResult& result) {
     const VersionNotes& notes = result.versions;
@@ -74,12 +80,8 @@ void search_versions(Version newest, const std::vector<Version>& others, FileRes
     const Version version = search.pending.back();
     FileResult& older = read(version, *depth);
     const auto same = search.settle(version, older);
-    const Misfit misfit = misfit_of(older);
-    const bool fits_better =
-        older.tempo_runs == true ||
-        (older.tempo_runs == false && older.is_complete && misfit < search.least_misfit);
-    if (version < search.oldest_listed && (search.may_run || !fits_better)) continue;
-    search.least_misfit = std::min(search.least_misfit, misfit);
+    if (version < search.oldest_listed && !search.is_better_fit(older)) continue;
+    search.least_misfit = std::min(search.least_misfit, misfit_of(older));
     search.may_run |= older.tempo_runs != false;
     if (!findings) findings.emplace(like_newest, result);
     findings->add(same, older);

@@ -232,6 +232,36 @@ std::string TenantReader::rate_limit_hint(const std::vector<const FieldSpec*>& m
   return "write, for example, " + fields + (is_flat ? "" : " in 'ingestion'");
 }
 
+bool is_positive(const Field* field) {
+  return field != nullptr && std::get<std::int64_t>(field->value.value) > 0;
+}
+
+// Such a block stops the tenants that have none of their own.
+bool is_closed_wildcard(const Tenant& tenant) {
+  return tenant.name == "*" &&
+         std::ranges::all_of(required_rate_limits(), [&](const FieldSpec* spec) {
+           const Field* field = tenant.field(spec->path);
+           return field != nullptr && !is_positive(field);
+         });
+}
+
+std::string why_spans_are_refused(const Tenant& tenant,
+                                  const std::vector<const FieldSpec*>& missing) {
+  // The bucket starts full, and only the rate refills it.
+  const bool has_burst = is_positive(tenant.field(required_rate_limits()[1]->path));
+  const bool has_zero = std::ranges::any_of(
+      missing, [&](const FieldSpec* spec) { return tenant.field(spec->path) != nullptr; });
+  return (has_burst ? "spans of this tenant are refused once its burst is used up: "
+                    : "every span of this tenant is refused: ") +
+         subject_of(missing) + (has_zero ? " not above 0" : " not set") +
+         ", and tenants do not inherit defaults";
+}
+
+// Such a block has a finding of its own, and a rate would not repair it.
+bool is_at_wrong_level(const Tenant& tenant, GoNode block) {
+  return tenant.name == "defaults" || holds_tenants(block);
+}
+
 // A tenant replaces the defaults as a whole: a rate limit that is not set is 0.
 void TenantReader::check_rate_limit(const RawTenant& raw, const Tenant& tenant, const Path& path) {
   const GoNode block = raw.block;
@@ -240,30 +270,17 @@ void TenantReader::check_rate_limit(const RawTenant& raw, const Tenant& tenant, 
   const Field* zero = nullptr;  // the first that is set to 0
   for (const auto* spec : required_rate_limits()) {
     const auto* field = tenant.field(spec->path);
-    if (field != nullptr ? std::get<std::int64_t>(field->value.value) > 0
-                         : is_reported(block, *spec))
-      continue;
+    if (field != nullptr ? is_positive(field) : is_reported(block, *spec)) continue;
     if (zero == nullptr) zero = field;
     missing.push_back(spec);
   }
-  // A block at the wrong level has a finding of its own, and a rate would not repair it.
-  if (missing.empty() || holds_tenants(block) || tenant.name == "defaults") return;
-  // Such a block stops the tenants that have none of their own.
-  const bool stops_others = tenant.name == "*" && missing.size() == 2 &&
-                            std::ranges::all_of(missing, [&](const FieldSpec* spec) {
-                              return tenant.field(spec->path) != nullptr;
-                            });
+  if (missing.empty() || is_at_wrong_level(tenant, block)) return;
+  const bool stops_others = is_closed_wildcard(tenant);
   if (stops_others && file_.tenants().size() > 1) return;
   const auto section = key_of(block, "ingestion", raw.key);
   const auto position = zero != nullptr ? zero->value.position : position_of(section);
   const auto words = [&] {
-    // The bucket starts full, and only the rate refills it.
-    const auto* burst = tenant.field(required_rate_limits()[1]->path);
-    const bool has_burst = burst != nullptr && std::get<std::int64_t>(burst->value.value) > 0;
-    return Message{(has_burst ? "spans of this tenant are refused once its burst is used up: "
-                              : "every span of this tenant is refused: ") +
-                       subject_of(missing) + (zero != nullptr ? " not above 0" : " not set") +
-                       ", and tenants do not inherit defaults",
+    return Message{why_spans_are_refused(tenant, missing),
                    stops_others
                        ? "give each tenant that may send spans a block of its own, with a rate"
                        : rate_limit_hint(missing, section != raw.key)};

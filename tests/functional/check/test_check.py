@@ -375,7 +375,7 @@ def test_several_values_files_are_merged_and_each_finding_names_its_own(tmp_path
     ("per_tenant_overrides:\n  a: {}\n  a: {}\n", "values/lost-value", 3),
     ("per_tenant_overrides: |\n  overrides:\n    a: {}\n", "overrides/wrong-type", 1),
     ("overrides:\n  defaults: {}\n  team-a: {}\n", "config/unknown-field", 3),
-    ("global_overrides: {}\noverrides:\n  defaults: {}\n", "overrides/tenant-named-defaults", 3),
+    ("per_tenant_overrides:\n  defaults: {}\n", "overrides/tenant-named-defaults", 2),
 ])
 def test_values_are_judged_as_helm_renders_them(tmp_path, text, code, line):
     file = tmp_path / "values.yaml"

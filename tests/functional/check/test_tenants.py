@@ -151,11 +151,11 @@ def test_a_cluster_is_read_as_its_manifests_are(certs, tmp_path):
     assert found["shop"][RATE]["line"] == 3
 
 
-def test_the_operator_has_tenants_and_unknown_defaults(tmp_path):
+def test_the_operator_has_tenants_and_leaves_tempos_defaults(tmp_path):
     stack = ("apiVersion: tempo.grafana.com/v1alpha1\nkind: TempoStack\nmetadata: {name: a}\n"
              "spec:\n  limits: {perTenant: {shop: {ingestion: {ingestionRateLimitBytes: 7}}}}\n")
     found = rows(tmp_path, {"stack.yaml": stack})
-    assert [pair(found["shop"][RATE]), pair(found["*"][RATE])] == [(7, "tenant"), (None, "unknown")]
+    assert [pair(found["shop"][RATE]), pair(found["*"][RATE])] == [(7, "tenant"), (15000000, "builtin")]
 
 
 def test_the_wildcard_is_for_all_others(tmp_path):
@@ -231,7 +231,8 @@ def test_a_change_lists_a_shorter_retention_first(tmp_path):
 
 def test_moved_lines_and_other_units_change_nothing(tmp_path):
     write(tmp_path / "main", {**COMPOSED, "tempo.yaml": "\n" + CONFIG.replace("30d", "720h")})
-    assert json.loads(output(tmp_path / "new", COMPOSED, "--base", "../main", "--format", "json")) == {"losses": [], "changes": []}
+    printed = output(tmp_path / "new", COMPOSED, "--base", "../main", "--format", "json")
+    assert json.loads(printed) == {"losses": [], "changes": [], "accessChanges": []}
 
 
 def test_an_installation_that_comes_or_goes_is_a_change(tmp_path):

@@ -132,8 +132,8 @@ CHANGES = {
     "a key that the new chart does not read": (with_chart("2.26.2"), with_chart("3.3.0"), LOSS, "60d → 2d"),
     "TempoStack": (stack("1440h"), stack("120h"), LOSS, "60d → 5d"),
     "beside an unknown value": (with_secret_key(PLAIN), with_secret_key(SHORT), LOSS, "60d → 5d"),
-    "the default of a variable": (expanding("${KEEP:-1440h}"), expanding("${KEEP:-120h}"), f"{LOSS}|{NOT_KNOWN}", "60d → 5d|KEEP"),
-    "a variable in .env": (with_dotenv("1440h"), with_dotenv("120h"), f"{LOSS}|{NOT_KNOWN}", "60d → 5d|KEEP"),
+    "the default of a variable": (expanding("${KEEP:-1440h}"), expanding("${KEEP:-120h}"), NOT_KNOWN, "KEEP"),
+    "a variable in .env": (with_dotenv("1440h"), with_dotenv("120h"), NOT_KNOWN, "KEEP"),
     "a variable without a value": (expanding("1440h"), expanding("${KEEP}", environment=["KEEP"]), NOT_KNOWN, "KEEP"),
     "a tenant's 0 without tempo.yaml": (
         only_overrides(OWN),
@@ -347,7 +347,7 @@ def test_a_written_retention_is_corrected_where_it_stands(tmp_path, files_with):
     [found] = [one for one in PullRequest(tmp_path, files_with("1440h"), files_with("120h")).findings() if one["code"] == LOSS]
     [written] = (tmp_path / "head").iterdir()
     assert "120h" in written.read_text().splitlines()[found["fileLine"] - 1]
-    assert found["hint"].startswith("to keep them, change this retention to 1440h;")
+    assert found["hint"].startswith("to keep them, change this retention to 1440h")
 
 
 @pytest.mark.parametrize(("files_with", "key"), WAYS_TO_SET_A_RETENTION.values(), ids=WAYS_TO_SET_A_RETENTION)

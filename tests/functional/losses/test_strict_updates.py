@@ -99,6 +99,14 @@ def test_the_old_compactor_is_not_restarted_on_the_file_of_tempo_3_but_may_be_sc
     assert cluster.write(changed(COMPACTOR, lambda one: one["spec"].update(replicas=0))).is_allowed
 
 
+def test_a_workload_follows_its_file_and_never_holds_it_up(cluster):
+    store(cluster, RUNTIME, CONFIG, COMPACTOR)
+    moved = edited(COMPACTOR, "pier-config", "pier-next")
+    assert "pier-next" in cluster.write(moved).refusal
+    assert cluster.write(edited(CONFIG, "pier-config", "pier-next")).is_allowed
+    assert cluster.write(moved).is_allowed
+
+
 def test_the_refusal_of_a_flag_names_it(cluster):
     store(cluster, RUNTIME, CONFIG, COMPACTOR)
     assert "log.levl" in cluster.write(edited(COMPACTOR, '"-target', '"-log.levl=debug", "-target')).refusal

@@ -31,9 +31,8 @@ RETENTION, LIMIT, BURST = "compaction.block_retention", "ingestion.rate_limit_by
 
 def application_set(elements, **source):
     template = {"spec": {"source": {"repoURL": "https://example.com"} | source}}
-    return an_object(
-        "argoproj.io/v1alpha1", "ApplicationSet", spec={"generators": [{"list": {"elements": elements}}], "template": template}
-    )
+    generators = [{"matrix": {"generators": [{"clusters": {}}, {"list": {"elements": elements}}]}}]
+    return an_object("argoproj.io/v1alpha1", "ApplicationSet", spec={"generators": generators, "template": template})
 
 
 def tenants(root, files, *arguments):
@@ -261,10 +260,10 @@ def test_the_operator_knows_no_days(tmp_path, retention, errors):
 
 
 def test_a_stack_shows_the_limits_that_it_sets(tmp_path):
-    extra = {"tempo": {"overrides": {"defaults": {"ingestion": {"max_traces_per_user": 9}}}}}
+    extra = {"tempo": {"overrides": {"max_traces_per_user": 9}}}
     written = {"global": {"ingestion": {"ingestionRateLimitBytes": 7000, "maxTracesPerUser": 5}}}
     known = limits(tmp_path, stack({"global": {"traces": "100h"}}, limits=written, extraConfig=extra))
-    assert [known.get(field) for field in (RETENTION, LIMIT, BURST, "ingestion.max_traces_per_user")] == ["100h0m0s", 7000, None, 9]
+    assert [known.get(field) for field in (RETENTION, LIMIT, BURST, "ingestion.max_traces_per_user")] == ["100h0m0s", 7000, 20000000, 9]
 
 
 def test_a_failed_render_keeps_the_findings_of_the_files(tmp_path):

@@ -150,7 +150,9 @@ CONTAINERS = {
 @pytest.mark.parametrize(("place", "files"), CONTAINERS.values(), ids=CONTAINERS)
 def test_a_container_is_followed_to_its_configuration(repository, place, files):
     code, report, errors = repository.write(files).check()
-    assert (code, [error.split()[0] for error in errors]) == (1, [place])
+    mounts_one_file = "subPath" in str(files) or "main.yaml:ro" in str(files)
+    assert (code, errors[0].split()[0]) == (1, place)
+    assert [error.split()[1] for error in errors[1:]] == ["manifest/unmounted-overrides"] * mounts_one_file
     assert [one["reason"] for one in report["notJudged"]] == ["Tempo reads '/conf/limits.yaml', which is not among the checked files"]
     assert [one["tempoVersion"] for one in report["installations"]] == ["2.10.1"]
     assert [result["tempoVersionFrom"] for result in report["results"]] == ["image"]

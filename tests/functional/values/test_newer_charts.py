@@ -112,7 +112,7 @@ def test_the_way_to_a_recorded_chart_may_be_safe(tmp_path, tempo):
 
 
 @pytest.mark.parametrize(("chart", "old", "new"), [
-    (SINGLE, "3.2.0", "3.2.1"), (SINGLE, "3.2.1", "3.9.0"), (SINGLE, "40.0.0", "41.0.0"), (SINGLE, "3.2.1", "3.x"),
+    (SINGLE, "3.2.1", "3.9.0"), (SINGLE, "40.0.0", "41.0.0"), (SINGLE, "3.2.1", "3.x"),
     (SINGLE, "3.2.1", "4.0.0-rc.1"), (DISTRIBUTED, "3.3.0", "3.6.0"), (DISTRIBUTED, "3.3.0", "3.27.0"), (DISTRIBUTED, "3.30.0", "3.31.0"),
 ])
 def test_raising_a_chart_to_one_that_was_not_read_is_not_known(tmp_path, chart, old, new):

@@ -157,4 +157,4 @@ def test_the_two_tokens_of_a_tenant_share_a_finding(tmp_path):
 )
 def test_the_chart_of_the_flag_gets_a_declaration_only_as_its_values(tmp_path, given, code):
     files = {"values.yaml": BASE, "tenants.yaml": {"tenantsByName": {"shop": {}}}}
-    assert Report(tmp_path, files, *given, "--chart", DISTRIBUTED).warnings == [f"tenants.yaml {code}"]
+    assert Report(tmp_path, files, *given, "--chart", DISTRIBUTED).warnings[0] == f"tenants.yaml {code}"

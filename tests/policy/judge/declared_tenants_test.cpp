@@ -65,7 +65,8 @@ TEST(DeclaredTenants, AreAllowedWhereEverythingFits) {
   EXPECT_THAT(decision.findings, testing::IsEmpty());
   EXPECT_EQ(decision.tempo_accepts, std::nullopt);
   EXPECT_EQ(decision.tempo_version, std::nullopt);
-  EXPECT_EQ(audit_value(decision, "tenant-changes"), "added team-a");
+  EXPECT_THAT(audit_value(decision, "tenant-changes"),
+              testing::StartsWith("added team-a; added token write-team-a: "));
 }
 
 TEST(DeclaredTenants, AreRefusedWhereAReferenceDangles) {
