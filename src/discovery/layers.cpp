@@ -49,7 +49,7 @@ bool is_harmless(std::span<const std::string_view> path) {
 
 // As YAML. To --set, only these words and whole numbers are not strings, and "{a,b}" is a list.
 std::string typed_as_set(std::string_view text) {
-  if (text.starts_with('{') && text.ends_with('}')) {
+  if (text.starts_with('{') && text.ends_with('}') && !has_template(text)) {
     std::vector<std::string> items;
     for (const auto item : split(text.substr(1, text.size() - 2), ','))
       items.push_back(typed_as_set(item));

@@ -238,11 +238,21 @@ class ReferenceReader {
     return std::make_shared<const Variables>(std::move(variables));
   }
 
+  // What an element of an ApplicationSet has filled in is not written at that address.
+  [[nodiscard]] Layer parameter_layer(const Value& value, Holds holds, const Address& at,
+                                      const std::string& name) const {
+    Layer layer{.address = at, .parameter = name, .typing = typing_of(value, holds)};
+    if (!object_.is_element || value.source) return layer;
+    layer.address = {object_.origin.place.file};
+    layer.text = text_at(value, "");
+    layer.line = object_.origin.place.line;
+    return layer;
+  }
+
   void add_parameters(const Value& value, Holds holds, const Address& at, const std::string& name,
                       ReleaseReference& release) {
     if (!name.empty() && value.kind != NodeKind::mapping)
-      return release.layers.push_back(
-          {.layer = {.address = at, .parameter = name, .typing = typing_of(value, holds)}});
+      return release.layers.push_back({.layer = parameter_layer(value, holds, at, name)});
     for (const Member& member : value.members)
       add_parameters(member.value, holds, at.below(member.key),
                      name.empty() ? member.key : name + '.' + member.key, release);

@@ -53,7 +53,7 @@ def at_aws(host):
     (PARTS, {"querier.extraArgs": {"log.level": "warn"}}, {"querier.extraArgs": ["-log.level=warn"]}, "error", "must be a list"),
     (SINGLE, {"podAnnotations": ["a: b"]}, {"podAnnotations": []}, "error", "must be a mapping"),
     (SINGLE, {"extraVolumes": "data"}, {"extraVolumes": {}}, "error", "must be a list"),
-    (("tempo", "1.10.3"), {"tempo.overrides.defaults.global.max_bytes_per_trace": 1}, {"tempo": {}}, "warning", "is a tenant here"),
+    (("tempo", "1.10.3"), {"tempo.overrides.defaults.global.max_bytes_per_trace": 1}, {"tempo.overrides": None}, "warning", "a tenant"),
     (SINGLE, {"tempo.extraArgs": ["-log.level=warn"]}, {"tempo.extraArgs": {"log.level": "warn"}}, "error", "the flag -0")])
 def test_a_mistake_is_one_finding_and_its_twin_none(tmp_path, chart, wrong, repair, severity, words):
     found = found_in(tmp_path, {"a.yaml": release(chart, wrong)})
@@ -63,7 +63,7 @@ def test_a_mistake_is_one_finding_and_its_twin_none(tmp_path, chart, wrong, repa
 
 def test_a_hint_names_the_key_that_differs_by_a_prefix(tmp_path):
     found, = found_in(tmp_path, {"a.yaml": release(SINGLE, {"serviceMonitor.labels.release": "metrics"})})
-    assert found["hint"] == "did you mean 'serviceMonitor.additionalLabels'?"
+    assert found["hint"] == "did you mean 'spec.values.serviceMonitor.additionalLabels'?"
 
 
 def test_no_hint_advises_what_is_written(tmp_path):
@@ -132,6 +132,17 @@ def test_each_element_of_an_application_set_is_a_release_with_its_values(tmp_pat
                                  "north.yaml": good, "south.yaml": good | {"replica": 1}})
     assert found["file"].endswith("south.yaml")
     assert [one["complete"] for one in check_json(tmp_path)[1]["installations"]] == [True, True]
+
+
+@pytest.mark.parametrize(("template", "keep", "codes", "is_complete"), [
+    ("{{keep}}", "96h", [], True), ("{{keep}}", "4d", ["config/wrong-type"], True), ("{{ lower .keep }}", "96H", [], False)])
+def test_an_element_fills_in_a_parameter_or_leaves_it_unknown(tmp_path, template, keep, codes, is_complete):
+    helm = {"parameters": [{"name": "tempo.retention", "value": template}]}
+    source = {"repoURL": "https://example.com", "chart": "tempo", "targetRevision": "2.2.4", "helm": helm}
+    spec = {"generators": [{"list": {"elements": [{"keep": keep}]}}], "template": {"spec": {"source": source}}}
+    found = found_in(tmp_path, {"set.yaml": an_object("argoproj.io/v1alpha1", "ApplicationSet", spec=spec)})
+    assert [one["code"] for one in found] == codes
+    assert [one["complete"] for one in check_json(tmp_path)[1]["installations"]] == [is_complete]
 
 
 @pytest.mark.parametrize("item", [".parts/a.yaml", {"path": [".parts/a.yaml"]}])
