@@ -23,6 +23,7 @@ main() {
     step "image $tag" make_image
     step "root of the image" unpack
     step "size" check_size
+    step "licences" check_licences
     step "one decision" ask_one
 }
 
@@ -95,6 +96,13 @@ check_size() {
     bytes=$(du -sb "$root" | cut -f1)
     echo "image: $(numfmt --to=si --suffix=B "$bytes") in $(find "$root" -type f | wc -l) files"
     ((bytes < most_mb * 1000000)) || { echo "image: larger than $most_mb MB" >&2; return 1; }
+}
+
+check_licences() {
+    local package
+    for package in tempo-admission "$root"/var/lib/dpkg/status.d/*; do
+        [[ -s $root/usr/share/doc/${package##*/}/copyright ]] || { echo "image: no licence for ${package##*/}" >&2; return 1; }
+    done
 }
 
 # A Secret's volume, then what the Deployment asks of the image: its program, its user, a root that nobody can write.

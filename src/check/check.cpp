@@ -21,6 +21,7 @@
 #include "check/resolve/parts.hpp"
 #include "check/resolve/resolve.hpp"
 #include "check/resolve/resolved.hpp"
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"

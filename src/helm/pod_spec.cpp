@@ -14,6 +14,7 @@
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
 namespace {

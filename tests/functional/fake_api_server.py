@@ -106,7 +106,8 @@ class FakeApiServer:
         for obj in objects:
             metadata = {"namespace": "tempo", "uid": f"{obj['kind']}-{obj['metadata']['name']}", **obj["metadata"]}
             item = {key: value for key, value in obj.items() if key not in ("kind", "apiVersion")}
-            self.objects.setdefault(PLURALS.get(obj["kind"], obj["kind"].lower() + "s"), {})[metadata["uid"]] = {**item, "metadata": metadata}
+            plural = PLURALS.get(obj["kind"], obj["kind"].lower() + "s")
+            self.objects.setdefault(plural, {})[metadata["uid"]] = {**item, "metadata": metadata}
 
     def page(self, resource, query, namespace=""):
         items = [item for item in self.objects.get(resource, {}).values() if namespace in ("", item["metadata"]["namespace"])]

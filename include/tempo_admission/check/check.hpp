@@ -6,6 +6,7 @@
 
 #include <span>
 #include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "tempo_admission/helm/rendering.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
 

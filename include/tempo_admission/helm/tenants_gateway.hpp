@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "tempo_admission/base/diagnostic.hpp"
-#include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::helm {
 

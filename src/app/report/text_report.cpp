@@ -53,7 +53,7 @@ enum class Rule : std::uint8_t { named, left_out };
 
 bool names_rule(const policy::Finding& finding, Rule rule) {
   const bool is_built_in = is_one_of(finding.rule, {"check", "scan", "helm", "kubernetes"});
-  return finding.what.from_policy || (rule == Rule::named && !is_built_in);
+  return !is_built_in && (finding.what.from_policy || rule == Rule::named);
 }
 
 // "rule overrides (enforce), overrides.yaml team-a.ingestion.rate_limit_byte": the path names the

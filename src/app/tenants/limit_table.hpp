@@ -2,7 +2,6 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 #include <vector>
 #include "app/command.hpp"
 #include "tempo_admission/check/tenant_limits.hpp"

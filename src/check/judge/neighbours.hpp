@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"

@@ -11,6 +11,7 @@
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/provisioning.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
 

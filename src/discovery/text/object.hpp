@@ -14,7 +14,9 @@
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/layer.hpp"
+#include "tempo_admission/discovery/provisioning.hpp"
 #include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {

@@ -12,6 +12,7 @@
 #include "discovery/text/trees.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/yaml/value.hpp"
 
 namespace tempo_admission::discovery {
 namespace {
