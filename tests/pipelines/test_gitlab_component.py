@@ -65,6 +65,8 @@ def pipeline(folder, overrides, base=None, kind="merge request", settings=(), **
         "default branch": {"CI_COMMIT_BRANCH": "main", "CI_COMMIT_BEFORE_SHA": start},
         "base is missing": {"CI_MERGE_REQUEST_DIFF_BASE_SHA": COMMIT},
         "schedule": {"CI_COMMIT_BRANCH": "main", "CI_COMMIT_BEFORE_SHA": "0" * 40}}[kind]}
+    if "CI_MERGE_REQUEST_DIFF_BASE_SHA" in variables:
+        variables |= {"CI_PIPELINE_SOURCE": "merge_request_event", "CI_OPEN_MERGE_REQUESTS": "a/b!1"}
     return run("gitlab-ci-local", "--force-shell-executor", *(f"--variable={name}={value}" for name, value in variables.items()),
                cwd=workspace)
 

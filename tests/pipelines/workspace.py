@@ -35,7 +35,7 @@ def snippets():
 
 
 def snippet(name):
-    return snippets()[name].replace("COMMIT", COMMIT)
+    return snippets()[name].replace("@COMMIT", f"@{COMMIT}")
 
 
 def config_map(overrides):
