@@ -347,7 +347,8 @@ def test_a_written_retention_is_corrected_where_it_stands(tmp_path, files_with):
     [found] = [one for one in PullRequest(tmp_path, files_with("1440h"), files_with("120h")).findings() if one["code"] == LOSS]
     [written] = (tmp_path / "head").iterdir()
     assert "120h" in written.read_text().splitlines()[found["fileLine"] - 1]
-    assert found["hint"].startswith("to keep them, change this retention to 1440h")
+    hint = found["hint"].replace(" (spec.retention.global.traces, unless extraConfig has one)", "")
+    assert hint.startswith("to keep them, change this retention to 1440h;")
 
 
 @pytest.mark.parametrize(("files_with", "key"), WAYS_TO_SET_A_RETENTION.values(), ids=WAYS_TO_SET_A_RETENTION)

@@ -157,4 +157,5 @@ def test_the_two_tokens_of_a_tenant_share_a_finding(tmp_path):
 )
 def test_the_chart_of_the_flag_gets_a_declaration_only_as_its_values(tmp_path, given, code):
     files = {"values.yaml": BASE, "tenants.yaml": {"tenantsByName": {"shop": {}}}}
-    assert Report(tmp_path, files, *given, "--chart", DISTRIBUTED).warnings[0] == f"tenants.yaml {code}"
+    codes = [code] if "--values" in given else [code, "manifest/no-network-policy"]
+    assert Report(tmp_path, files, *given, "--chart", DISTRIBUTED).warnings == [f"tenants.yaml {one}" for one in codes]
