@@ -61,6 +61,10 @@ class FindingCollector {
   [[nodiscard]] bool suppresses(const Diagnostic& what) const;
   [[nodiscard]] bool suppresses(const tempo::UnlistedFinding& what, std::string_view tenant) const;
 
+  // True if the finding about a tenant's name stands for this warning: a block named `defaults` is
+  // probably no tenant at all. A policy that suppresses that finding says that it is one.
+  [[nodiscard]] bool follows_from_name(const Diagnostic& what) const;
+
   // Instructions that it takes at most to look for the suppression of one finding.
   [[nodiscard]] std::uint64_t instructions() const;
 

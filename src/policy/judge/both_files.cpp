@@ -67,12 +67,14 @@ void check_multitenancy(const BothFiles& files, Diagnostics& found) {
   // The cause is one, so the first tenant that is not suppressed stands for the rest.
   std::optional<Diagnostic> what;
   for (const tempo::Tenant& tenant : files.tenants) {
-    // "defaults" is at the wrong level, which has a finding of its own.
-    if (is_one_of(tenant.name, {only_tenant, wildcard_tenant, "defaults"})) continue;
-    what = warning_of(code::configmap_single_tenant,
-                      "this tenant is never used, because multitenancy is off: every span "
-                      "belongs to the tenant 'single-tenant'",
-                      &tenant, turn_on + ", or name it single-tenant");
+    if (is_one_of(tenant.name, {only_tenant, wildcard_tenant})) continue;
+    Diagnostic unused =
+        warning_of(code::configmap_single_tenant,
+                   "this tenant is never used, because multitenancy is off: every span "
+                   "belongs to the tenant 'single-tenant'",
+                   &tenant, turn_on + ", or name it single-tenant");
+    if (files.collector.follows_from_name(unused)) continue;
+    what = std::move(unused);
     if (!files.collector.suppresses(*what)) break;
   }
   if (!what) return;

@@ -5,6 +5,7 @@
 #include <string_view>
 #include "policy/model/model.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/suppression.hpp"
 #include "tempo_admission/tempo/findings.hpp"
@@ -55,6 +56,16 @@ bool FindingCollector::suppresses(const tempo::UnlistedFinding& what,
   const Concern concern{.tenant = tenant, .namespace_name = namespace_name_};
   return !what.stops_tempo() &&
          find_suppression(model_.suppressions, what.code, concern, now_) != nullptr;
+}
+
+bool FindingCollector::follows_from_name(const Diagnostic& what) const {
+  if (what.tenant_name != "defaults" || severity_of(what) == Severity::error) return false;
+  const bool concerns_spans = what.code == code::overrides_no_rate_limit.code ||
+                              what.code == code::configmap_single_tenant.code;
+  const Concern concern{.tenant = what.tenant_name, .namespace_name = namespace_name_};
+  return concerns_spans &&
+         find_suppression(model_.suppressions, code::overrides_tenant_named_defaults.code, concern,
+                          now_) == nullptr;
 }
 
 std::uint64_t FindingCollector::instructions() const {

@@ -121,6 +121,7 @@ void TenantFindings::note_unlisted_error(const std::string& key, std::string_vie
 }
 
 void TenantFindings::keep(const std::string& key, Diagnostic&& what, const Handling& handling) {
+  if (collector_.follows_from_name(what)) return;
   if (what.code == code::yaml_too_costly.code) covers_spent_effort_ = true;
   if (withholds_edits_) tempo::withhold_edits(what);
   std::pair place_and_code(what.position, what.code);

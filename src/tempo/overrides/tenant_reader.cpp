@@ -257,11 +257,6 @@ std::string why_spans_are_refused(const Tenant& tenant,
          ", and tenants do not inherit defaults";
 }
 
-// Such a block has a finding of its own, and a rate would not repair it.
-bool is_at_wrong_level(const Tenant& tenant, GoNode block) {
-  return tenant.name == "defaults" || holds_tenants(block);
-}
-
 // A tenant replaces the defaults as a whole: a rate limit that is not set is 0.
 void TenantReader::check_rate_limit(const RawTenant& raw, const Tenant& tenant, const Path& path) {
   const GoNode block = raw.block;
@@ -274,7 +269,8 @@ void TenantReader::check_rate_limit(const RawTenant& raw, const Tenant& tenant, 
     if (zero == nullptr) zero = field;
     missing.push_back(spec);
   }
-  if (missing.empty() || is_at_wrong_level(tenant, block)) return;
+  // A block that holds tenants has a finding of its own, and a rate would not repair it.
+  if (missing.empty() || holds_tenants(block)) return;
   const bool stops_others = is_closed_wildcard(tenant);
   if (stops_others && file_.tenants().size() > 1) return;
   const auto section = key_of(block, "ingestion", raw.key);

@@ -176,3 +176,18 @@ def test_a_suppression_holds_for_its_tenant_alone(tmp_path, policy, name):
     of_second, of_first = map(left_despite, case.tenants)
     assert of_first and of_second and not of_first & of_second
     assert left_despite(*case.tenants) == set()
+
+
+@pytest.mark.parametrize(("rules", "codes"), [
+    ({}, {"overrides/tenant-named-defaults"}),
+    ({"suppressions": [{"code": "overrides/tenant-named-defaults", "tenants": ["defaults"], "reason": "a team has this name"}]},
+     {"overrides/no-rate-limit", "configmap/single-tenant"}),
+    ({"severity": {"overrides/no-rate-limit": "error"}}, {"overrides/tenant-named-defaults", "overrides/no-rate-limit"}),
+])
+def test_the_name_defaults_stands_for_other_warnings_only_while_it_is_reported(tmp_path, policy, rules, codes):
+    one = overrides(blocks({"global": {"max_bytes_per_trace": 1000000}}, ["defaults"]))
+    one["data"]["tempo.yaml"] = text({"multitenancy_enabled": False})
+    write(tmp_path, {"input.yaml": review(one)})
+    report = report_of(run("check", "--policy", policy(text({"extends": "default"} | rules)), "--format=json", "input.yaml", cwd=tmp_path))
+    found = {finding["code"] for result in report["results"] for finding in result["findings"]}
+    assert found & {"overrides/tenant-named-defaults", "overrides/no-rate-limit", "configmap/single-tenant"} == codes
