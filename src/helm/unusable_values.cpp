@@ -18,17 +18,21 @@
 namespace tempo_admission::helm {
 namespace {
 
+// A template reads a component's values only if the component is enabled.
+bool is_component_enabled(const Value& users, const ChartShape& shape) {
+  const std::string_view component = shape.path.substr(0, shape.path.find('.'));
+  const Value* enabled = find_path(users, path_below(component, "enabled"));
+  return enabled == nullptr ? shape.only_with.empty() : is_true(enabled);
+}
+
 bool breaks_shape(const Value& users, const ChartShape& shape) {
   const Value* value = find_path(users, shape.path);
-  if (value == nullptr || is_null(*value) ||
-      string_of(value).find_first_of("${") != std::string_view::npos)
-    return false;
+  if (value == nullptr || is_null(*value)) return false;
+  const bool may_be_substituted = string_of(value).find_first_of("${") != std::string_view::npos;
   const bool may_be_yaml = string_of(value).find_first_of(":[\n") != std::string_view::npos;
-  if (shape.may_be_empty && (!is_true(value) || may_be_yaml)) return false;
-  const bool is_wrong = value->kind != (shape.is_list ? NodeKind::sequence : NodeKind::mapping);
-  const Value* enabled =
-      find_path(users, path_below(shape.path.substr(0, shape.path.find('.')), "enabled"));
-  return is_wrong && (enabled == nullptr ? shape.only_with.empty() : is_true(enabled));
+  const bool is_tolerated = shape.may_be_empty && (!is_true(value) || may_be_yaml);
+  const bool fits = value->kind == (shape.is_list ? NodeKind::sequence : NodeKind::mapping);
+  return !fits && !may_be_substituted && !is_tolerated && is_component_enabled(users, shape);
 }
 
 std::string how_to_shape(const ChartShape& shape, const Value& value, const ChartRelease& release) {
