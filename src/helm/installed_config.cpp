@@ -159,9 +159,7 @@ class ConfigWriter {
   void write_text(const Value& config, TenantFile& file) const {
     const auto written = yaml::write_as_go(config);
     file.text = written.text;
-    if (!written.starts.empty()) file.origin.emplace();
-    for (const auto& [position, source, text] : written.starts)
-      file.origin->spots[position] = texts_.place(source, text);
+    if (!written.starts.empty()) file.origin = origin_of(written, texts_);
   }
 
   // A later chart is taken to pass a new key on like its neighbours, if its Tempo has that field.

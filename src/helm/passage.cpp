@@ -13,7 +13,9 @@
 #include "tempo_admission/base/utf8.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/helm/texts.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
+#include "tempo_admission/yaml/text_origin.hpp"
 #include "tempo_admission/yaml/written_value.hpp"
 
 namespace tempo_admission::helm {
@@ -205,6 +207,13 @@ void Passage::compare_text(const Value& value, const std::string& field) {
               : "Helm turns this unquoted string into a number, which changes its text";
   add(diagnostic(code::values_changed_value, texts_.place(value.source, value.text), message,
                  is_word ? "quote it: " + in_quotes(value.source.text(), '"') : "quote it"));
+}
+
+yaml::TextOrigin origin_of(const yaml::WrittenValue& written, const Texts& texts) {
+  yaml::TextOrigin origin;
+  for (const auto& [position, source, text] : written.starts)
+    origin.spots[position] = texts.place(source, text);
+  return origin;
 }
 
 }  // namespace tempo_admission::helm

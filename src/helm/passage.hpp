@@ -10,9 +10,14 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/helm/texts.hpp"
+#include "tempo_admission/yaml/text_origin.hpp"
 #include "tempo_admission/yaml/value.hpp"
+#include "tempo_admission/yaml/written_value.hpp"
 
 namespace tempo_admission::helm {
+
+// Where the user wrote each key and value of a text that toYaml has made.
+[[nodiscard]] yaml::TextOrigin origin_of(const yaml::WrittenValue& written, const Texts& texts);
 
 class Passage {
  public:

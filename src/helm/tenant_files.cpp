@@ -125,8 +125,8 @@ class Renderer {
     file.origin.emplace().spots[{1, 1}] = file.position;
     if (!has_tenants) file.kind = TenantFile::Kind::declared_tenants;
     file.text = below(has_tenants ? "overrides" : "tenants", written.text);
-    for (const auto& [position, source, text] : written.starts)
-      file.origin->spots[{position.line + 1, position.column + 2}] = texts_.place(source, text);
+    for (const auto& [position, place] : origin_of(written, texts_).spots)
+      file.origin->spots[{position.line + 1, position.column + 2}] = place;
   }
 
   void note_retention_of_other_versions(const Found& found, const TenantFile& file) {

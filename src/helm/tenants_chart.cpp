@@ -140,10 +140,8 @@ TenantFile rendered_declaration(Value values, const Texts& texts) {
   file.changes = passage.take_changes();
   expand_short_form(values, texts, file);
   yaml::WrittenValue written = can_be_written ? yaml::write_as_go(values) : yaml::WrittenValue();
+  file.origin = origin_of(written, texts);
   file.text = std::move(written.text);
-  auto& spots = file.origin.emplace().spots;
-  for (const auto& [position, source, text] : written.starts)
-    spots[position] = texts.place(source, text);
   file.position = values.members.empty() ? texts.place(values.source, values.text)
                                          : texts.place(values.members.front().written,
                                                        values.members.front().value.text);
@@ -252,10 +250,8 @@ class LimitsRenderer {
   void write(const Value& file) {
     for (Diagnostic& change : passage_.take_changes()) file_.changes.push_back(std::move(change));
     yaml::WrittenValue written = can_be_written_ ? yaml::write_as_go(file) : yaml::WrittenValue();
+    file_.origin = origin_of(written, texts_);
     file_.text = std::move(written.text);
-    auto& spots = file_.origin.emplace().spots;
-    for (const auto& [position, source, text] : written.starts)
-      spots[position] = source ? texts_.place(source, text) : file_.position;
   }
 
   const Value& values_;
