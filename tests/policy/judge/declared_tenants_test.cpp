@@ -65,8 +65,11 @@ TEST(DeclaredTenants, AreAllowedWhereEverythingFits) {
   EXPECT_THAT(decision.findings, testing::IsEmpty());
   EXPECT_EQ(decision.tempo_accepts, std::nullopt);
   EXPECT_EQ(decision.tempo_version, std::nullopt);
-  EXPECT_THAT(audit_value(decision, "tenant-changes"),
-              testing::StartsWith("added team-a; added token write-team-a: "));
+  EXPECT_EQ(
+      audit_value(decision, "tenant-changes"),
+      "added team-a; added token write-team-a: access_policy=write-team-a "
+      "expiration=2027-01-01T00:00:00Z status=active; added access policy write-team-a: "
+      "scope=traces:write status=active tenant=team-a@tempo; added tenant team-a: status=active");
 }
 
 TEST(DeclaredTenants, AreRefusedWhereAReferenceDangles) {
