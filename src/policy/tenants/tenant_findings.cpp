@@ -121,11 +121,11 @@ void TenantFindings::note_unlisted_error(const std::string& key, std::string_vie
 }
 
 void TenantFindings::keep(const std::string& key, Diagnostic&& what, const Handling& handling) {
-  if (collector_.follows_from_name(what)) return;
   if (what.code == code::yaml_too_costly.code) covers_spent_effort_ = true;
   if (withholds_edits_) tempo::withhold_edits(what);
   std::pair place_and_code(what.position, what.code);
-  if (!collector_.add({rule_.name, rule_.mode, key, std::move(what)}, noted_, handling)) {
+  if (collector_.follows_from_name(what) ||
+      !collector_.add({rule_.name, rule_.mode, key, std::move(what)}, noted_, handling)) {
     suppressed_.insert(std::move(place_and_code));
     return;
   }

@@ -191,3 +191,11 @@ def test_the_name_defaults_stands_for_other_warnings_only_while_it_is_reported(t
     report = report_of(run("check", "--policy", policy(text({"extends": "default"} | rules)), "--format=json", "input.yaml", cwd=tmp_path))
     found = {finding["code"] for result in report["results"] for finding in result["findings"]}
     assert found & {"overrides/tenant-named-defaults", "overrides/no-rate-limit", "configmap/single-tenant"} == codes
+
+
+def test_a_tenant_that_is_an_alias_of_defaults_keeps_its_warning(tmp_path):
+    file = "overrides:\n  defaults: &common\n    ingestion: {max_traces_per_user: 5}\n  shop: *common\n"
+    write(tmp_path, {"input.yaml": review(overrides(file))})
+    report = report_of(run("check", "--format=json", "input.yaml", cwd=tmp_path))
+    findings = [finding for result in report["results"] for finding in result["findings"]]
+    assert [one["path"] for one in findings if one["code"] == "overrides/no-rate-limit"] == ["shop"]
