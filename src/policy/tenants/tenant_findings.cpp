@@ -90,18 +90,21 @@ void TenantFindings::note_unlisted(
   count_more(result.more_diagnostics - std::min(suppressed, result.more_diagnostics), errors);
 }
 
-// A finding is listed for the first tenant that has it, where it may be suppressed.
+// A finding is listed for the first tenant that has it, where it may be left out. Its words may
+// name that tenant, so the next one gets the catalog's.
 void TenantFindings::note_repeat(const std::string& key, const tempo::UnlistedFinding& finding,
                                  std::string_view tenant) {
   if (suppressed_.empty() || suppressed_.erase({finding.position, std::string(finding.code)}) == 0)
     return;
+  const FindingInfo* info = find_finding(finding.code);
   keep(key,
        {.code = std::string(finding.code),
         .severity = Severity::warning,
-        .message = "this tenant shares a finding that is suppressed only for another",
+        .message = std::string(info != nullptr ? info->meaning : finding.code),
         .path = std::string(tenant),
         .position = finding.position,
-        .hint = "fix the value that the alias refers to, or add this tenant to the suppression",
+        .hint = "fix the value that this tenant shares through an alias, or suppress the finding "
+                "for this tenant",
         .tenant_name = std::string(tenant)},
        {.only_warns = true});
 }

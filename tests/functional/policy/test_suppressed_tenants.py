@@ -198,4 +198,6 @@ def test_a_tenant_that_is_an_alias_of_defaults_keeps_its_warning(tmp_path):
     write(tmp_path, {"input.yaml": review(overrides(file))})
     report = report_of(run("check", "--format=json", "input.yaml", cwd=tmp_path))
     findings = [finding for result in report["results"] for finding in result["findings"]]
-    assert [one["path"] for one in findings if one["code"] == "overrides/no-rate-limit"] == ["shop"]
+    (warning,) = [one for one in findings if one["code"] == "overrides/no-rate-limit"]
+    assert warning["path"] == "shop"
+    assert "without a rate limit" in warning["message"]
