@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -184,17 +185,15 @@ InputResult agreed(std::vector<VersionResult> by_version) {
   if (by_version.size() == 1) return std::move(by_version.front().checked);
   std::ranges::reverse(by_version);
   InputResult best = std::ranges::min_element(by_version, {}, rank_of)->checked;
-  std::erase_if(best.result.findings, [&](const ReportedFinding& found) {
-    const auto cause = cause_of(found, *best.rendered_config);
-    const auto objects = [&](const VersionResult& other) {
-      const auto is_same = [&](const ReportedFinding& one) {
-        return one.finding.what.code == cause.first &&
-               cause_of(one, *other.checked.rendered_config) == cause;
-      };
-      return other.loads && std::ranges::none_of(other.findings(), is_same);
-    };
-    return std::ranges::any_of(by_version, objects);
-  });
+  for (const VersionResult& other : by_version) {
+    if (!other.loads) continue;
+    std::set<std::pair<std::string, Position>> causes;
+    for (const ReportedFinding& found : other.findings())
+      causes.insert(cause_of(found, *other.checked.rendered_config));
+    std::erase_if(best.result.findings, [&](const ReportedFinding& found) {
+      return !causes.contains(cause_of(found, *best.rendered_config));
+    });
+  }
   if (!best.rendered_config->is_of_operator) return best;
   excuse_newer_fields(best.result);
   for (const VersionResult& one : by_version)
