@@ -51,8 +51,8 @@ void mark_onboarded(const Change& change, const RetentionAndStorage& kept,
 std::vector<Loss> decide(const Policy& policy, const Change& change) {
   const Model& model = in_namespace(policy, change.namespace_name).model();
   if (model.loss_mode == Mode::off) return {};
-  const ParsedSetup before(model, change.before, ParsedSetup::Is::running);
-  const ParsedSetup after(model, change.after, ParsedSetup::Is::planned);
+  const ParsedSetup before(model, change.before, ParsedSetup::Is::running, change.effort);
+  const ParsedSetup after(model, change.after, ParsedSetup::Is::planned, change.effort);
   const RetentionAndStorage kept = before.state();
   RetentionAndStorage keeps = after.state();
   if (change.changes_namespace) leave_claims_behind(keeps);
@@ -64,6 +64,7 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   const Setting unread{.missing = std::string(new_file_is_refused)};
   if (change.hides_errors && causes.empty() && after.is_broken() && !before.is_broken())
     causes.push_back(unknown_cause(LossCause::Kind::unseen_blocks, unread));
+  if (change.effort != nullptr && change.effort->is_spent()) causes = {too_large_to_compare()};
   const ChangeContext context{change.namespace_name, change.writer, change.now, has_secret(change)};
   std::vector<Loss> losses = losses_of(model, context, std::move(causes));
   for (Loss& loss : losses) {

@@ -9,6 +9,7 @@
 #include <span>
 #include <string>
 
+#include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/helm/release.hpp"
@@ -49,6 +50,7 @@ struct CheckOptions {
   bool wants_parts = false;  // the run also has the parts of its installations
   // The webhook asks, so no file gets more findings or more steps than the policy's limits allow.
   bool is_review = false;
+  Effort* effort_for_losses = nullptr;  // shared by all comparisons; nullptr: no limit
 
   // Whether the user has said where objects without a namespace go.
   [[nodiscard]] bool names_namespace() const { return namespace_name != "default"; }

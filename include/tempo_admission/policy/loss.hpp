@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
@@ -33,6 +34,8 @@ struct Change {
   // Nobody reports the errors of the new files, so one that Tempo refuses is change/not-known.
   bool hides_errors = false;
   std::set<std::string, std::less<>> onboarded = {};  // tenants that had no way to write
+  // Pays for reading both setups. If it does not suffice, the result is change/not-known.
+  Effort* effort = nullptr;
 };
 
 // A finding of change/loses-traces or change/not-known, for a FindingCollector.

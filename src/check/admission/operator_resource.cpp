@@ -52,7 +52,10 @@ std::optional<CheckRun> check_resource(const Rollout& rollout, const policy::Pol
 
 CheckReport changes_between(const Rollout& rollout, const policy::Policy& policy, CheckRun before,
                             CheckRun after) {
-  const CheckOptions options = rollout.options();
+  // A third is enough for as many tenants as fit into a resource.
+  Effort effort(policy::budget_of(rollout.policy).steps / 3);
+  CheckOptions options = rollout.options();
+  options.effort_for_losses = &effort;
   const State old{join_parts(policy, options.tempo, std::move(before.parts))};
   const State now{join_parts(policy, options.tempo, std::move(after.parts))};
   // An error that is only a warning stops nothing, so it must not hide a loss.

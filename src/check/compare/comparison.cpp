@@ -132,7 +132,8 @@ class InstallationComparer {
                                 .is_upgrade = options_.tempo.upgraded_from.has_value(),
                                 .changes_namespace = changes_namespace(pair),
                                 .hides_errors = errors_ == Errors::hidden,
-                                .onboarded = onboarded};
+                                .onboarded = onboarded,
+                                .effort = options_.effort_for_losses};
     for (policy::Loss& loss : decide(policy_, change)) {
       if (loss.is_of_onboarded) {
         notes_.push_back(

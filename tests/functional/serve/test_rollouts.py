@@ -188,3 +188,20 @@ def test_an_update_that_loses_traces_is_a_warning_or_refused_as_other_losses_are
 
 def test_a_longer_retention_is_quiet():
     assert warnings(kept_for("720h"), kept_for("24h")) == []
+
+
+def test_a_loss_is_found_among_as_many_tenants_as_fit_into_a_resource(policy):
+    kept = {f"t{n}": {"traces": "720h"} for n in range(4_990)}
+    shortened = kept | {"t999": {"traces": "24h"}}
+    old, new = (resource(tenants={"mode": "static"}, retention={"perTenant": tenants}) for tenants in (kept, shortened))
+    assert "t999: retention 30d → 1d" in ask(new, old, "--policy", policy("extends: recommended\n"))["status"]["message"]
+
+
+@pytest.mark.parametrize(("relabelings", "code"), [(20, "change/loses-traces"), (700, "change/not-known")])
+def test_a_loss_is_refused_even_if_the_resources_are_too_costly_to_compare(policy, relabelings, code):
+    drops = [{"action": "drop", "regex": f"(a|b{n}){{99}}"} for n in range(relabelings)]
+    extra = {"tempo": {"metrics_generator": {"storage": {"remote_write": [{"url": "http://a", "write_relabel_configs": drops}]}}}}
+    old, new = (resource(extraConfig=extra, retention={"global": {"traces": time}}) for time in ("720h", "24h"))
+    answer = ask(new, old, "--policy", policy("extends: recommended\n"))
+    assert not answer["allowed"]
+    assert f"[{code}]" in answer["status"]["message"]
