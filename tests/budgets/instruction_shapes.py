@@ -2,7 +2,7 @@
 """Holds the instructions of a whole review of every costly shape below a bound: instruction_shapes.py PURE_PATH [PART OF A NAME]
 
 Each shape is reviewed at x, 4x and 16x, as the text of a CREATE, and at the size that took most as both texts of an UPDATE. No review may
-take more than MOST instructions, and from one size to the next they may grow 1.3 times as fast as the text does, unless
+take more than its bound, and from one size to the next they may grow 1.3 times as fast as the text does, unless
 the budget has stopped the larger one.
 """
 import concurrent.futures
@@ -17,6 +17,7 @@ import rollout_shapes  # noqa: E402
 import shapes  # noqa: E402
 
 MOST = 3_200_000_000
+MOST_FOR_A_RESOURCE = 2 * MOST  # both of its states are checked for each Tempo that the operator may run
 FASTEST = 1.3
 SIZES = (104_000, 416_000, 1_664_000)
 OTHER_SIZES = {"four nests": (20_000, 80_000, 320_000), "as deep as may be": SIZES, "nest": (2_500, 10_000, 40_000),
@@ -128,7 +129,8 @@ def measure_reading(pure_path, name, base):
 
 def report(name, costs, update, sizes):
     growth = [b / a / (y / x) for a, b, x, y in zip(costs, costs[1:], sizes, sizes[1:])]
-    faults = [f"{name}: {cost:,} instructions" for cost in (*costs, *update) if cost > MOST]
+    most = MOST_FOR_A_RESOURCE if name.startswith("TempoStack") else MOST
+    faults = [f"{name}: {cost:,} instructions" for cost in (*costs, *update) if cost > most]
     faults += [f"{name}: grows {rate:.2f} times as fast as the text" for rate, cost in zip(growth, costs[1:])
                if rate > FASTEST and cost < CAPPED]
     line = " ".join(f"{cost / 1e6:8.1f}" for cost in (*costs, *update))

@@ -8,6 +8,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 
 import shapes
+import yaml
 
 LABELS = {"app.kubernetes.io/name": "tempo", "app.kubernetes.io/version": "3.0.3"}
 KINDS = {"ConfigMap": ("", "v1"), "Deployment": ("apps", "v1"), "TempoStack": ("tempo.grafana.com", "v1alpha1")}
@@ -17,7 +18,7 @@ POLICY = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: recomm
 OF_A_FILE = (52_000, 208_000, 832_000)
 OF_A_MOUNTED_FILE = (12_000, 96_000, 768_000)
 OF_A_POD = (2_000, 8_000, 32_000)
-OF_A_RESOURCE = (7_500, 30_000, 120_000)
+OF_A_RESOURCE = (1_200, 6_000, 9_900)  # in values, whose limit comes before that of bytes
 
 
 @dataclass
@@ -187,22 +188,30 @@ def mounted_config(name, size):
     return new_image(shapes.repeat(size, piece, start, end + "\n"))
 
 
-def stack_of_tenants(size):
+def stack_of_tenants(values):
     def stack(retention):
-        tenants = {f"t{n}": {"traces": retention} for n in range(size // 28)}
-        return manifest("TempoStack", "tempo", spec={"retention": {"perTenant": tenants}})
+        tenants = {f"t{n}": {"traces": retention} for n in range(values // 2)}
+        return manifest("TempoStack", "tempo", spec={"tenants": {"mode": "static"}, "retention": {"perTenant": tenants}})
 
     return Update(stack("48h"), stack("720h"))
 
 
-def stack_of_typos(size):
-    def stack(port):
-        server = {f"http_listen_port{n}": port for n in range(size // 24)}
-        return manifest("TempoStack", "tempo", spec={"extraConfig": {"tempo": {"server": server}}})
-
-    return Update(stack(1), stack(2))
+def values_in(value):
+    members = value.values() if isinstance(value, dict) else value if isinstance(value, list) else ()
+    return 1 + sum(map(values_in, members))
 
 
+def stack_with_config(name, values):
+    start, piece, end = shapes.CONFIGS[name]
+
+    def config(pieces):
+        return yaml.safe_load(start + "".join(piece.replace("{n}", str(n)) for n in range(pieces)) + end)
+
+    extra = {"tempo": config(values // (values_in(config(2)) - values_in(config(1))))}
+    return Update(*(manifest("TempoStack", "tempo", spec={"replicationFactor": n, "extraConfig": extra}) for n in (1, 2)))
+
+
+STACK_CONFIGS = ("unknown fields", "extensions", "credentials", "references", "caches", "unknown receivers", "relabelings")
 MOUNTED_TENANTS = ("ordinary tenants", "null tenants", "misspelled fields", "aliases of a wide tenant", "flow list", "documents")
 MOUNTED_CONFIGS = ("unknown fields", "relabelings", "references", "aliases of a long string")
 REVIEWS = {
@@ -229,5 +238,5 @@ REVIEWS = {
     **{f"{text.__name__} {place.__name__}".replace("_", " "): Shape(functools.partial(place, text), OF_A_POD)
        for text in (aliases_of_a_string, towers_of_aliases) for place in (in_a_variable, in_binary_data, in_a_stack)},
     "TempoStack: shortened tenants": Shape(stack_of_tenants, OF_A_RESOURCE),
-    "TempoStack: typos": Shape(stack_of_typos, OF_A_RESOURCE),
+    **{f"TempoStack: {name}": Shape(functools.partial(stack_with_config, name), OF_A_RESOURCE) for name in STACK_CONFIGS},
 }
