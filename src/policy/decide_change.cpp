@@ -46,6 +46,18 @@ void mark_onboarded(const Change& change, const RetentionAndStorage& kept,
                             kept.block_of(cause.tenant) == nullptr;
 }
 
+// The causes refer to `kept` and `keeps`, which are the states of the two setups.
+std::vector<LossCause> causes_of(const Change& change, const ParsedSetup& after,
+                                 const RetentionAndStorage& kept,
+                                 const RetentionAndStorage& keeps) {
+  if (change.effort != nullptr && change.effort->is_spent()) return {too_large_to_compare()};
+  // If the new files cannot be read, running pods go on with what they have.
+  if (after.is_unreadable()) return {};
+  std::vector<LossCause> causes = loss_causes_between(kept, keeps);
+  mark_onboarded(change, kept, causes);
+  return causes;
+}
+
 }  // namespace
 
 std::vector<Loss> decide(const Policy& policy, const Change& change) {
@@ -56,15 +68,11 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   const RetentionAndStorage kept = before.state();
   RetentionAndStorage keeps = after.state();
   if (change.changes_namespace) leave_claims_behind(keeps);
-  // If the new files cannot be read, running pods go on with what they have.
-  std::vector<LossCause> causes;
-  if (!after.is_unreadable()) causes = loss_causes_between(kept, keeps);
-  mark_onboarded(change, kept, causes);
+  std::vector<LossCause> causes = causes_of(change, after, kept, keeps);
   if (!change.is_upgrade && after.is_refused()) downgrade_if_losses_only_warn(causes, model);
   const Setting unread{.missing = std::string(new_file_is_refused)};
   if (change.hides_errors && causes.empty() && after.is_broken() && !before.is_broken())
     causes.push_back(unknown_cause(LossCause::Kind::unseen_blocks, unread));
-  if (change.effort != nullptr && change.effort->is_spent()) causes = {too_large_to_compare()};
   const ChangeContext context{change.namespace_name, change.writer, change.now, has_secret(change)};
   std::vector<Loss> losses = losses_of(model, context, std::move(causes));
   for (Loss& loss : losses) {
