@@ -26,7 +26,7 @@ namespace tempo_admission::policy {
 namespace {
 
 void aim_at(const std::string& key, TextRule& rule) {
-  rule.filter.selector = {};
+  rule.filter.drop_selector();
   rule.keys = {key};
 }
 
@@ -61,10 +61,7 @@ ObjectFilter known_part_of(ObjectFilter filter, const kube::PlannedObject& plann
   auto& requirements = filter.selector.requirements;
   // A chart of Tempo meets the last requirement in place of the name label.
   const bool may_be_tempos = !knows_chart || !planned.knows_label(std::string(name_label));
-  if (filter.asks_for_tempo && may_be_tempos) {
-    requirements.pop_back();
-    filter.tempo_charts.clear();
-  }
+  if (may_be_tempos) filter.drop_name_requirement();
   std::erase_if(requirements, [&](const auto& one) { return !planned.knows_label(one.key); });
   return filter;
 }
@@ -117,7 +114,7 @@ std::vector<std::size_t> rules_selecting(const Model& model, TextFormat format,
     ObjectFilter filter = known_part_of(rule.filter, planned, namespace_name);
     const bool may_have_key = planned.key.empty() || is_one_of(planned.key, rule.keys);
     if (may_have_key && selects(filter, object, request)) by_labels.push_back(number);
-    filter.selector = {};
+    filter.drop_selector();
     if (selects(filter, object, request)) despite_labels.push_back(number);
   }
   return by_labels.empty() ? despite_labels : by_labels;

@@ -48,6 +48,17 @@ struct ObjectFilter {
   bool asks_for_tempo = false;
   std::vector<kube::ChartRange> tempo_charts = {};  // their objects meet that requirement, too
   bool is_by_name = false;                          // the rule has names in place of a selector
+
+  // These two keep `asks_for_tempo` true only while the selector has that requirement.
+  void drop_name_requirement() {
+    if (asks_for_tempo) selector.requirements.pop_back();
+    asks_for_tempo = false;
+    tempo_charts.clear();
+  }
+  void drop_selector() {
+    drop_name_requirement();
+    selector = {};
+  }
 };
 
 // What every rule has.
