@@ -32,8 +32,8 @@ using policy::TextFormat;
 // whether Tempo loads it then.
 Result<void> require_rule(const policy::Policy& policy, const CheckOptions& options,
                           TextFormat format) {
-  if (format == TextFormat::config) return {};
-  if (policy::keys_for(policy, format).empty() && !options.is_search)
+  if (format == TextFormat::config || options.is_search) return {};
+  if (policy::keys_for(policy, format).empty())
     return failure(format == TextFormat::overrides
                        ? "the policy has no rule for per-tenant overrides"
                        : "the policy has no rule for declared tenants");
