@@ -6,10 +6,10 @@ add_executable(constant_server constant_server.cpp)
 target_link_libraries(constant_server PRIVATE build_settings server)
 
 add_executable(admission_benchmark admission_benchmark.cpp input.cpp)
-target_link_libraries(admission_benchmark PRIVATE build_settings check benchmark::benchmark)
+target_link_libraries(admission_benchmark PRIVATE build_settings admission benchmark::benchmark)
 
 add_executable(rollout_benchmark rollout_benchmark.cpp input.cpp)
-target_link_libraries(rollout_benchmark PRIVATE build_settings check benchmark::benchmark)
+target_link_libraries(rollout_benchmark PRIVATE build_settings admission benchmark::benchmark)
 
 add_executable(overrides_benchmark overrides_benchmark.cpp input.cpp)
 target_link_libraries(overrides_benchmark PRIVATE build_settings policy PkgConfig::libyaml benchmark::benchmark)

@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "benchmarks.hpp"
-#include "tempo_admission/check/admit.hpp"
+#include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/policy/decide.hpp"
 
 namespace {
@@ -57,13 +57,13 @@ void measure_nlohmann_parse(benchmark::State& state, const Input& review) {
 
 void measure_nlohmann_dump(benchmark::State& state, const Input& review) {
   const auto answer = nlohmann::json::parse(
-      check::Admitter().admit(built_in(), kube::Phase::mutate, review.json()).body);
+      admission::Admitter().admit(built_in(), kube::Phase::mutate, review.json()).body);
   // The copy stands for building the tree.
   for (auto _ : state) benchmark::DoNotOptimize(nlohmann::json(answer).dump());
 }
 
 void measure_admit(benchmark::State& state, const Input& review) {
-  check::Admitter admitter;
+  admission::Admitter admitter;
   for (auto _ : state)
     benchmark::DoNotOptimize(admitter.admit(built_in(), kube::Phase::mutate, review.json()));
 }

@@ -8,9 +8,8 @@
 
 #include "benchmarks.hpp"
 #include "input.hpp"
-#include "tempo_admission/check/admit.hpp"
+#include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
-#include "tempo_admission/policy/admit.hpp"
 #include "tempo_admission/policy/fetched.hpp"
 
 namespace {
@@ -18,21 +17,21 @@ namespace {
 using namespace tempo_admission;
 using bench::Input;
 
-policy::Admission admit(check::Admitter& admitter, const Input& review,
-                        const policy::Fetched& fetched) {
+admission::Admission admit(admission::Admitter& admitter, const Input& review,
+                           const policy::Fetched& fetched) {
   static const auto built_in = bench::default_policy();
   return admitter.admit(built_in, kube::Phase::validate, review.json(), nullptr, std::nullopt,
                         fetched);
 }
 
 void measure_alone(benchmark::State& state, const Input& review) {
-  check::Admitter admitter;
+  admission::Admitter admitter;
   for (auto _ : state) benchmark::DoNotOptimize(admit(admitter, review, policy::nothing_fetched));
 }
 
 // Both calls, as the server makes them.
 void measure_reading(benchmark::State& state, const Input& review) {
-  check::Admitter admitter;
+  admission::Admitter admitter;
   const policy::Fetched none_yet{.is_allowed = true};
   const auto fetched = bench::fetch_beside(review, admit(admitter, review, none_yet).wanted);
   for (auto _ : state) {

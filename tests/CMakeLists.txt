@@ -12,7 +12,7 @@ compile_in_batches(test_data 40)
 set_source_files_properties(test_data.cpp PROPERTIES COMPILE_DEFINITIONS
   "TEMPO_ADMISSION_TEST_DATA=\"${CMAKE_CURRENT_SOURCE_DIR}\"")
 
-foreach(room base catalog yaml kube helm discovery tempo policy check crypto server client provision app)
+foreach(room base catalog yaml kube helm discovery tempo policy check admission crypto server client provision app)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${room}/CMakeLists.txt)
     add_subdirectory(${room})
   endif()

@@ -2,7 +2,7 @@
 function(add_pure_path name source)
   add_executable(${name} ${source} ../input.cpp)
   target_include_directories(${name} PRIVATE ..)
-  target_link_libraries(${name} PRIVATE build_settings check PkgConfig::libyaml)
+  target_link_libraries(${name} PRIVATE build_settings admission PkgConfig::libyaml)
   compile_in_batches(${name} 2)
 endfunction()
 

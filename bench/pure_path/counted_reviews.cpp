@@ -8,7 +8,7 @@
 #include <string>
 
 #include "input.hpp"
-#include "tempo_admission/check/admit.hpp"
+#include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 
 namespace {
@@ -36,7 +36,7 @@ std::size_t count_twins(std::string_view) {
 
 }  // namespace
 
-extern "C" __attribute__((noinline)) std::size_t counted_answer(check::Admitter& admitter,
+extern "C" __attribute__((noinline)) std::size_t counted_answer(admission::Admitter& admitter,
                                                                 const policy::Policy& policy,
                                                                 const bench::Input& review) {
   const auto admission = admitter.admit(policy, kube::Phase::validate, review.json());
@@ -48,7 +48,7 @@ int main(int argc, char** argv) {
   const bench::Input rules(argv[1]);
   const auto loaded = policy::load_policy(rules.bytes(), {});
   if (!loaded) return std::fputs("the policy does not load\n", stderr), EXIT_FAILURE;
-  check::Admitter admitter;
+  admission::Admitter admitter;
   for (std::string file; std::getline(std::cin, file);) {
     if (counted_answer(admitter, loaded->policy, bench::Input(file)) == 0) return EXIT_FAILURE;
     std::cout << "answered" << std::endl;

@@ -11,7 +11,7 @@
 
 #include "input.hpp"
 #include "libyaml_pass.hpp"
-#include "tempo_admission/check/admit.hpp"
+#include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
@@ -22,7 +22,7 @@ using namespace tempo_admission;
 
 bool admit(const bench::Input& review, int count) {
   const auto policy = bench::default_policy();
-  check::Admitter admitter;
+  admission::Admitter admitter;
   bool allowed = true;
   for (int i = 0; i < count; ++i)
     allowed &= admitter.admit(policy, kube::Phase::mutate, review.json()).decision.allowed;
@@ -57,7 +57,7 @@ policy::Policy policy_of(const char* file) {
 }
 
 bool answer(const policy::Policy& policy, const bench::Input& review, int count) {
-  check::Admitter admitter;
+  admission::Admitter admitter;
   bool answered = true;
   for (int i = 0; i < count; ++i)
     answered &= admitter.admit(policy, kube::Phase::validate, review.json()).http_status == 200;
@@ -66,7 +66,7 @@ bool answer(const policy::Policy& policy, const bench::Input& review, int count)
 
 // Both calls, as a server that reads ConfigMaps makes them.
 bool answer_reading(const policy::Policy& policy, const bench::Input& review, int count) {
-  check::Admitter admitter;
+  admission::Admitter admitter;
   const auto admit_with = [&](const std::vector<std::string>& wanted) {
     return admitter.admit(policy, kube::Phase::validate, review.json(), nullptr,
                           std::chrono::sys_seconds(), bench::fetch_beside(review, wanted));

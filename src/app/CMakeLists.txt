@@ -89,6 +89,6 @@ add_room(app
     webhooks/registered_webhooks.cpp
     webhooks/webhooks_command.cpp
     webhooks/yaml_text.cpp
-  PUBLIC check crypto server client provision
+  PUBLIC admission check crypto server client provision
   PRIVATE CLI11::CLI11 nlohmann_json::nlohmann_json spdlog::spdlog prometheus-cpp::core)
 target_include_directories(app_cold PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated)

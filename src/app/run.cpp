@@ -12,7 +12,7 @@
 #include "app/schema/json_schema.hpp"
 #include "app/settings/settings.hpp"
 #include "app/signals.hpp"
-#include "tempo_admission/check/admit.hpp"
+#include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::app {
@@ -50,7 +50,7 @@ int run(const ReviewCommand& command) {
   const auto body = read_input(command.file);
   if (!body) return report_failure(body.error());
 
-  check::Admitter admitter;
+  admission::Admitter admitter;
   const auto admission = admitter.admit(loaded->policy, command.phase.value(), {*body, 0}, nullptr,
                                         command.now.value_or(now_in_seconds()));
   print_document(admission.body);  // exactly the bytes of the server: no newline added

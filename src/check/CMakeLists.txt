@@ -1,14 +1,5 @@
 add_room(check
   SOURCES
-    admission/literal_variables.cpp
-    admission/manifest.cpp
-    admission/mounted_files.cpp
-    admission/operator_resource.cpp
-    admission/reading_cost.cpp
-    admission/rollout.cpp
-    admission/workload.cpp
-    admission/workload_losses.cpp
-    admit.cpp
     check.cpp
     compare/change_rules.cpp
     compare/comparison.cpp

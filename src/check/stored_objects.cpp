@@ -13,7 +13,6 @@
 #include <utility>
 #include <vector>
 
-#include "check/input/cluster_texts.hpp"
 #include "check/judge/neighbours.hpp"
 #include "check/judge/open_gateways.hpp"
 #include "check/judge/provisioning.hpp"
@@ -23,8 +22,8 @@
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
-#include "tempo_admission/check/admit.hpp"
 #include "tempo_admission/check/check.hpp"
+#include "tempo_admission/check/cluster_texts.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/plan.hpp"
 #include "tempo_admission/check/resolved_installation.hpp"
@@ -302,7 +301,7 @@ void StoredObjects::add_monitor(const Item& item) {
 void StoredObjects::add_operator_resource(const Item& item) {
   const kube::AdmissionRequest& request = item.request;
   if (stored_.references.contains(item.file())) return;
-  policy::Decision decision = decide_any_kind(policy_, question_about(item));
+  policy::Decision decision = decide_on_resource_(policy_, question_about(item));
   CheckResult result;
   result.kind = item.kind.kind;
   result.namespace_name = request.namespace_name;

@@ -7,7 +7,6 @@ embed_texts(
 add_room(policy
   SOURCES
     ${CMAKE_CURRENT_BINARY_DIR}/embedded_text.cpp
-    admit.cpp
     answer/audit_annotations.cpp
     answer/caller_warnings.cpp
     tenants/announced_removals.cpp

@@ -24,7 +24,8 @@ def own_include_faults(path, quoted):
     public = parts[0] == "tempo_admission"
     room, target = room_of(path), parts[1] if public else parts[0]
     if str(path).startswith("tests/"):
-        if not public and target in MAY_INCLUDE and room is not None and target != room:
+        is_helper = (ROOT / "tests" / quoted).is_file()
+        if not public and not is_helper and target in MAY_INCLUDE and room is not None and target != room:
             return [f'{path}: a test of {room} includes the private header "{quoted}"']
         return []
     if target not in MAY_INCLUDE or len(parts) < 2:
@@ -127,11 +128,11 @@ class TheCheckItself(unittest.TestCase):
     PLANTED = [
         ("src/yaml/a.cpp", '#include "tempo_admission/kube/object.hpp"'),
         ("src/kube/a.cpp", '#include "tempo_admission/yaml/document.hpp"'),
-        ("src/server/a.cpp", '#include "tempo_admission/policy/admit.hpp"'),
+        ("src/server/a.cpp", '#include "tempo_admission/admission/admitter.hpp"'),
         ("src/policy/a.cpp", '#include "tempo/schema.hpp"'),
         ("include/tempo_admission/policy/a.hpp", '#include "policy/model.hpp"'),
         ("tests/policy/a_test.cpp", '#include "tempo/schema.hpp"'),
-        ("src/main.cpp", '#include "tempo_admission/policy/admit.hpp"'),
+        ("src/main.cpp", '#include "tempo_admission/admission/admitter.hpp"'),
         ("src/policy/a.cpp", "#include <boost/asio.hpp>"),
         ("src/tempo/a.cpp", "#include <openssl/ssl.h>"),
         ("src/kube/a.cpp", "#include <spdlog/spdlog.h>"),

@@ -5,7 +5,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 
-# app -> server; app -> check -> policy -> tempo -> yaml -> catalog -> base; policy -> kube -> base; check -> discovery -> tempo, helm -> yaml, kube.
+# app -> server; app -> admission -> check -> policy -> tempo -> yaml -> catalog -> base; policy -> kube -> base; check -> discovery -> tempo, helm -> yaml, kube.
 MAY_INCLUDE = {
     "base": {"base"},
     "catalog": {"catalog", "base"},
@@ -16,13 +16,14 @@ MAY_INCLUDE = {
     "tempo": {"tempo", "yaml", "catalog", "base"},
     "policy": {"policy", "crypto", "tempo", "kube", "yaml", "catalog", "base"},
     "check": {"check", "policy", "tempo", "discovery", "helm", "kube", "yaml", "catalog", "base"},
+    "admission": {"admission", "check", "policy", "tempo", "discovery", "helm", "kube", "yaml", "catalog", "base"},
     "crypto": {"crypto", "base"},
     "server": {"server", "base"},
     "client": {"client", "kube", "base"},
     "provision": {"provision", "client", "crypto", "policy", "tempo", "kube", "base"},
-    "app": {"app", "server", "client", "provision", "crypto", "check", "policy", "tempo", "discovery", "helm", "kube", "yaml", "catalog", "base"},
+    "app": {"app", "server", "client", "provision", "crypto", "admission", "check", "policy", "tempo", "discovery", "helm", "kube", "yaml", "catalog", "base"},
 }
-PURE = {"base", "catalog", "yaml", "kube", "helm", "discovery", "tempo", "policy", "check"}
+PURE = {"base", "catalog", "yaml", "kube", "helm", "discovery", "tempo", "policy", "check", "admission"}
 
 # A header's first path component (or its whole name) and the rooms that may include it.
 LIBRARIES = {
@@ -30,7 +31,7 @@ LIBRARIES = {
     "arpa": {"base"},  # inet_pton(), which only parses
     "yaml.h": {"yaml"},
     "simdjson.h": {"kube"},
-    "nlohmann": {"kube", "policy", "check", "provision", "app"},
+    "nlohmann": {"kube", "policy", "check", "admission", "provision", "app"},
     "re2": {"tempo", "policy", "discovery"},
     "zlib.h": {"tempo", "policy"},
     "boost": {"server", "client", "app"},
@@ -49,6 +50,7 @@ PURE_LINKS = {
     "helm": set(),
     "discovery": {"PkgConfig::re2"},
     "check": {"nlohmann_json::nlohmann_json"},
+    "admission": {"nlohmann_json::nlohmann_json"},
     "tempo": {"PkgConfig::re2", "PkgConfig::zlib"},
     "policy": {"nlohmann_json::nlohmann_json", "PkgConfig::re2", "PkgConfig::zlib"},
 }

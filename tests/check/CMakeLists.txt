@@ -22,4 +22,5 @@ add_room_test(check
     place/excerpt_test.cpp
     place/shown_lines_test.cpp
     resolve/loose_file_test.cpp
-    resolve/values_test.cpp)
+    resolve/values_test.cpp
+  LINK admission)

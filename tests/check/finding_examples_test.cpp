@@ -14,8 +14,8 @@
 #include "check/input/subject.hpp"
 #include "check/installations.hpp"
 #include "finding_example.hpp"
+#include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/catalog/findings.hpp"
-#include "tempo_admission/check/admit.hpp"
 #include "tempo_admission/check/check.hpp"
 #include "tempo_admission/policy/fetched.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
@@ -113,7 +113,7 @@ std::string codes_of_review(const policy::Policy& policy, const FindingExample& 
     fetched.config_maps[object.name] = {.json = object.object};
   }
   const std::string body = review_of(std::get<Creation>(subjects->back().asked), nullptr);
-  Admitter admitter;
+  admission::Admitter admitter;
   const auto admission = admitter.admit(policy, kube::Phase::validate, {body}, nullptr,
                                         std::chrono::sys_seconds(), fetched);
   std::string codes;

@@ -7,9 +7,8 @@
 #include <string_view>
 
 #include "fuzz/invariant.hpp"
+#include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/base/base64.hpp"
-#include "tempo_admission/check/admit.hpp"
-#include "tempo_admission/policy/admit.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 
 namespace tempo_admission::policy {
@@ -93,14 +92,14 @@ void check_idempotent(json request, const json& response) {
   if (!response.contains("patch")) return;
   request["request"]["object"] = patched(request["request"]["object"], response);
   const std::string again = request.dump();
-  check::Admitter admitter;
+  admission::Admitter admitter;
   const auto second = admitter.admit(built_in_policy(), kube::Phase::mutate, {.bytes = again});
   expect(second.http_status == 200 && second.decision.patch.empty(),
          "what was patched needs no patch");
 }
 
 void check_phase(std::string_view text, kube::Phase phase) {
-  check::Admitter admitter;
+  admission::Admitter admitter;
   const auto admission = admitter.admit(built_in_policy(), phase, {.bytes = text});
   if (admission.http_status != 200) return check_refusal(admission);
   const auto request = json::parse(text, nullptr, false);

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "fuzz/invariant.hpp"
-#include "tempo_admission/policy/admit.hpp"
+#include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 
 namespace tempo_admission::policy {
@@ -47,7 +47,7 @@ void check_diagnostics(const Diagnostics& diagnostics) {
 }
 
 void check_answers(const Policy& policy) {
-  Admitter admitter;
+  admission::Admitter admitter;
   for (const auto phase : {kube::Phase::mutate, kube::Phase::validate})
     for (const auto review : {service_review, config_map_review}) {
       const auto admission = admitter.admit(policy, phase, {.bytes = review});

@@ -1,7 +1,6 @@
 add_room_test(policy
   SOURCES
     acceptance_test.cpp
-    admit_test.cpp
     answer/audit_annotations_test.cpp
     answer/caller_warnings_test.cpp
     tenants/announced_removals_test.cpp
@@ -11,7 +10,6 @@ add_room_test(policy
     env_references_test.cpp
     tenants/field_limits_test.cpp
     finding_examples_test.cpp
-    golden_test.cpp
     judge/gzip_test.cpp
     judge/kept_elsewhere_test.cpp
     judge/both_files_test.cpp
@@ -65,7 +63,7 @@ add_room_test(policy
     judge/secret_test.cpp
     model/text_rule_test.cpp
     webhooks/rule_needs_test.cpp
-  LINK nlohmann_json::nlohmann_json PkgConfig::zlib PkgConfig::re2 yaml)
+  LINK admission nlohmann_json::nlohmann_json PkgConfig::zlib PkgConfig::re2 yaml)
 
 file(GLOB_RECURSE cases CONFIGURE_DEPENDS load/*.yaml load/*.out)
 set_property(TARGET policy_test APPEND PROPERTY LINK_DEPENDS ${cases})
@@ -80,6 +78,6 @@ set_tests_properties(policy_schema PROPERTIES ENVIRONMENT PYTHONDONTWRITEBYTECOD
 # A second opinion on references to environment variables: what a rule allows, it allows whatever they become.
 add_executable(env_judge env_judge_main.cpp)
 target_include_directories(env_judge PRIVATE ${PROJECT_SOURCE_DIR}/tests)
-target_link_libraries(env_judge PRIVATE policy build_settings nlohmann_json::nlohmann_json)
+target_link_libraries(env_judge PRIVATE admission build_settings nlohmann_json::nlohmann_json)
 add_test(NAME go_env_rules COMMAND ${PROJECT_SOURCE_DIR}/tests/go_yaml/run.sh rules $<TARGET_FILE:env_judge> 4000)
 set_tests_properties(go_env_rules PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900)

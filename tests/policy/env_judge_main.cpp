@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "answer_texts.hpp"
-#include "tempo_admission/policy/admit.hpp"
+#include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 
 namespace {
@@ -68,7 +68,7 @@ std::string word(const policy::Policy& policy, const std::string& before,
   const Json review = {
       {"kind", "AdmissionReview"}, {"apiVersion", "admission.k8s.io/v1"}, {"request", request}};
   const auto body = review.dump();
-  policy::Admitter admitter;
+  admission::Admitter admitter;
   const auto admission = admitter.admit(policy, kube::Phase::validate, {.bytes = body, .slack = 0});
   if (admission.decision.tempo_accepts == false) return "refused";
   return admission.decision.allowed ? "allowed" : "denied";

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "tempo_admission/policy/admit.hpp"
+#include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/load_policy.hpp"
 #include "tempo_admission/policy/loss.hpp"
@@ -109,7 +109,7 @@ inline Json as_user(Json review, const std::string& username) {
 
 inline Decision judge(const Policy& policy, kube::Phase phase, const Json& review) {
   const std::string body = review.dump();
-  Admitter admitter;
+  admission::Admitter admitter;
   const auto admission = admitter.admit(policy, phase, {.bytes = body, .slack = 0});
   EXPECT_EQ(admission.http_status, 200) << admission.error;
   return admission.decision;

@@ -102,10 +102,17 @@ struct StoredReport {
   std::set<std::string> unlisted_kinds;                  // the scan is complete without them
 };
 
+// How the webhook decides on a resource of tempo-operator.
+using DecideOnResource = policy::Decision (*)(const policy::Policy&, const policy::Question&);
+
 class StoredObjects {
  public:
-  StoredObjects(const policy::Policy& policy, CheckOptions options, InstalledWebhook webhook)
-      : policy_(policy), options_(std::move(options)), webhook_(std::move(webhook)) {
+  StoredObjects(const policy::Policy& policy, CheckOptions options, InstalledWebhook webhook,
+                DecideOnResource decide_on_resource)
+      : policy_(policy),
+        options_(std::move(options)),
+        webhook_(std::move(webhook)),
+        decide_on_resource_(decide_on_resource) {
     options_.tempo.is_stored = true;
   }
 
@@ -171,6 +178,7 @@ class StoredObjects {
   policy::Policy policy_;
   CheckOptions options_;
   InstalledWebhook webhook_;
+  DecideOnResource decide_on_resource_;
   std::set<std::string, std::less<>> left_out_;     // namespaces, by the webhook's selector
   std::set<std::string, std::less<>> with_tokens_;  // namespaces
   kube::JsonReader reader_;

@@ -1,5 +1,5 @@
 // What the policy says about the objects that run Tempo: workloads, and the resources of
-// tempo-operator. The library `check` finds what is wrong with them.
+// tempo-operator. The library `admission` finds what is wrong with them.
 #pragma once
 
 #include <array>

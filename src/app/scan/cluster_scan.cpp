@@ -13,6 +13,7 @@
 #include "app/input_file.hpp"
 #include "app/policy_source.hpp"
 #include "app/report/report.hpp"
+#include "tempo_admission/admission/kinds.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/options.hpp"
@@ -119,7 +120,8 @@ check::StoredReport scan_cluster(client::ApiServer& api, const ScanCommand& comm
   options.tempo.version = command.policy.tempo_version;
   options.file_of_value = policy.file_of_value;
   options.tempo.kubectl = kubectl_for(command.cluster);
-  check::StoredObjects objects(policy.policy, std::move(options), command.webhook);
+  check::StoredObjects objects(policy.policy, std::move(options), command.webhook,
+                               admission::decide_any_kind);
   Progress progress(0);
   Lines failures = list_all(api, command, objects, progress);
   progress.show("; judging those of Tempo");

@@ -84,7 +84,7 @@ void AdmissionEndpoint::note_fault(kube::Phase phase) {
   decision_log_.write_fault(phase);
 }
 
-void AdmissionEndpoint::note_decision(kube::Phase phase, const policy::Admission& admission) {
+void AdmissionEndpoint::note_decision(kube::Phase phase, const admission::Admission& admission) {
   count_rules(*rule_cells_, phase, admission.decision);
   const auto refusal = refusal_in(phase, admission);
   if (!refusal) return;
@@ -95,8 +95,8 @@ void AdmissionEndpoint::note_decision(kube::Phase phase, const policy::Admission
 server::Response AdmissionEndpoint::decide(kube::Phase phase, const server::Request& request,
                                            const policy::Fetched& fetched) {
   StageClock clock(request.deadline);
-  policy::Admission admission = admitter_.admit(policy_, phase, {request.body, request.body_slack},
-                                                &clock, now_in_seconds(), fetched);
+  admission::Admission admission = admitter_.admit(
+      policy_, phase, {request.body, request.body_slack}, &clock, now_in_seconds(), fetched);
   server::Response response;
   if (!admission.wanted.empty()) {
     response.postponed = std::make_shared<WaitingReview>(

@@ -9,7 +9,7 @@
 #include "app/serve/decision_log.hpp"
 #include "app/serve/metrics.hpp"
 #include "app/serve/refusal_events.hpp"
-#include "tempo_admission/check/admit.hpp"
+#include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/policy/fetched.hpp"
 #include "tempo_admission/server/application.hpp"
 
@@ -38,11 +38,11 @@ class AdmissionEndpoint final : public server::Application {
   [[nodiscard]] server::Response decide(kube::Phase phase, const server::Request& request,
                                         const policy::Fetched& fetched);
   void note_fault(kube::Phase phase);
-  void note_decision(kube::Phase phase, const policy::Admission& admission);
+  void note_decision(kube::Phase phase, const admission::Admission& admission);
 
   std::size_t worker_;
   policy::Policy policy_;
-  check::Admitter admitter_;
+  admission::Admitter admitter_;
   Metrics& metrics_;
   std::shared_ptr<RuleTable> rule_cells_;
   DecisionLog decision_log_;

@@ -168,7 +168,7 @@ void DecisionLog::write_fault(kube::Phase phase) {
 }
 
 void DecisionLog::write(const policy::Policy& policy, kube::Phase phase,
-                        const policy::Admission& admission, const StageTimes& times) {
+                        const admission::Admission& admission, const StageTimes& times) {
   if (!wanted_) return;
   line_.clear();
   JsonWriter line(line_, log_text_limit_bytes);

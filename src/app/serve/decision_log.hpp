@@ -7,7 +7,7 @@
 
 #include "app/serve/log.hpp"
 #include "app/serve/stage_clock.hpp"
-#include "tempo_admission/policy/admit.hpp"
+#include "tempo_admission/admission/admitter.hpp"
 
 namespace tempo_admission::app {
 
@@ -17,7 +17,7 @@ class DecisionLog {
   DecisionLog(std::shared_ptr<LogChannel> channel, bool wanted)
       : channel_(std::move(channel)), wanted_(wanted) {}
 
-  void write(const policy::Policy& policy, kube::Phase phase, const policy::Admission& admission,
+  void write(const policy::Policy& policy, kube::Phase phase, const admission::Admission& admission,
              const StageTimes& times);
   // A request that failed with an error of ours. The exception's message is not logged, because it
   // may quote the object.

@@ -7,14 +7,14 @@
 
 #include "app/serve/metric_family.hpp"
 #include "app/serve/outcome.hpp"
+#include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
-#include "tempo_admission/policy/admit.hpp"
 #include "tempo_admission/policy/decision.hpp"
 
 namespace tempo_admission::app {
 
-std::optional<Refusal> refusal_in(kube::Phase phase, const policy::Admission& admission) {
+std::optional<Refusal> refusal_in(kube::Phase phase, const admission::Admission& admission) {
   const policy::Decision& decision = admission.decision;
   if (decision.allowed && phase == kube::Phase::mutate) return std::nullopt;
   std::optional<Refusal> refusal;

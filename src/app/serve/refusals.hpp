@@ -12,8 +12,8 @@
 #include <tuple>
 
 #include "app/serve/outcome.hpp"
+#include "tempo_admission/admission/admitter.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
-#include "tempo_admission/policy/admit.hpp"
 #include "tempo_admission/policy/decision.hpp"
 
 namespace tempo_admission::app {
@@ -30,7 +30,7 @@ struct Refusal {
 
 // A write has its refusal in the last phase that it reaches, and so only once.
 [[nodiscard]] std::optional<Refusal> refusal_in(kube::Phase phase,
-                                                const policy::Admission& admission);
+                                                const admission::Admission& admission);
 
 // Whether a namespace can have this name. Anybody who sends a review chooses it.
 [[nodiscard]] bool is_namespace_name(std::string_view name);

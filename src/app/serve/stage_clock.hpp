@@ -3,7 +3,7 @@
 
 #include <chrono>
 
-#include "tempo_admission/policy/admit.hpp"
+#include "tempo_admission/admission/admitter.hpp"
 
 namespace tempo_admission::app {
 
@@ -16,7 +16,7 @@ struct StageTimes {
 };
 
 // Starts when constructed; use one per admission.
-class StageClock final : public policy::StageObserver {
+class StageClock final : public admission::StageObserver {
  public:
   using Clock = std::chrono::steady_clock;
 

@@ -43,7 +43,7 @@ void Histogram::observe(std::chrono::nanoseconds duration) {
   sum_nanoseconds_.add(nanoseconds);
 }
 
-void WorkerMetrics::count(kube::Phase phase, const policy::Admission& admission,
+void WorkerMetrics::count(kube::Phase phase, const admission::Admission& admission,
                           const StageTimes& times) {
   if (admission.http_status == 400) malformed.add(1);
   if (admission.http_status != 200) return;  // the server counts late answers

@@ -111,7 +111,7 @@ struct WorkerMetrics {
   server::Counter malformed;                            // HTTP 400: not an AdmissionReview
   server::Counter failed;                               // HTTP 500: an error of ours
 
-  void count(kube::Phase phase, const policy::Admission& admission, const StageTimes& times);
+  void count(kube::Phase phase, const admission::Admission& admission, const StageTimes& times);
 };
 
 // One worker's counters for the rules of one policy, in policy order.

@@ -1,4 +1,4 @@
-#include "check/input/cluster_texts.hpp"
+#include "tempo_admission/check/cluster_texts.hpp"
 
 #include <optional>
 #include <string>

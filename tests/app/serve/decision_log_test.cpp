@@ -17,7 +17,7 @@ class Lines final : public LogChannel {
 
 class DecisionLogTest : public testing::Test {
  protected:
-  nlohmann::json logged(const policy::Admission& admission) {
+  nlohmann::json logged(const admission::Admission& admission) {
     lines_->text.clear();
     DecisionLog(lines_, true).write(policy_, kube::Phase::mutate, admission, {});
     return nlohmann::json::parse(lines_->text);
@@ -28,7 +28,7 @@ class DecisionLogTest : public testing::Test {
 };
 
 TEST_F(DecisionLogTest, NamesPatchedKeysButNeverTheirValues) {
-  policy::Admission admission;
+  admission::Admission admission;
   admission.decision.patch = {
       {"/metadata/annotations", std::map<std::string, std::string>{{"a.example/key", "value"}}}};
   EXPECT_EQ(logged(admission)["patchKeys"], nlohmann::json::array({"a.example/key"}));
@@ -36,7 +36,7 @@ TEST_F(DecisionLogTest, NamesPatchedKeysButNeverTheirValues) {
 }
 
 TEST_F(DecisionLogTest, ListsTwentyFindingsAndCountsAll) {
-  policy::Admission admission;
+  admission::Admission admission;
   admission.decision.findings.resize(50);
   const auto line = logged(admission);
   EXPECT_EQ(line["findings"].size(), 20U);
@@ -44,7 +44,7 @@ TEST_F(DecisionLogTest, ListsTwentyFindingsAndCountsAll) {
 }
 
 TEST_F(DecisionLogTest, SaysWhyARequestWasNotDecided) {
-  policy::Admission admission;
+  admission::Admission admission;
   admission.http_status = 400;
   admission.error = "not a review";
   const auto line = logged(admission);

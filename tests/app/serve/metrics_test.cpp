@@ -74,7 +74,7 @@ TEST(Metrics, TellOfAReloadThatFailedUntilOneSucceeds) {
 
 TEST(Metrics, CountWhatTempoWouldDo) {
   Metrics metrics(1);
-  policy::Admission admission;
+  admission::Admission admission;
   admission.http_status = 200;
   metrics.worker(0).count(kube::Phase::validate, admission, {});
   admission.decision.files = {{policy::TextFormat::overrides, std::nullopt, std::nullopt}};
@@ -90,7 +90,7 @@ TEST(Metrics, CountWhatTempoWouldDo) {
 
 TEST(Metrics, CountAnOperationThatKubernetesAddsLaterUnderItsOwnLabel) {
   Metrics metrics(1);
-  policy::Admission admission;
+  admission::Admission admission;
   admission.http_status = 200;
   admission.request.operation = kube::Operation::unknown;
   metrics.worker(0).count(kube::Phase::validate, admission, {});
@@ -101,7 +101,7 @@ TEST(Metrics, CountAnOperationThatKubernetesAddsLaterUnderItsOwnLabel) {
 
 TEST(Metrics, CountMalformedBodiesApart) {
   Metrics metrics(1);
-  policy::Admission admission;
+  admission::Admission admission;
   admission.http_status = 400;
   metrics.worker(0).count(kube::Phase::mutate, admission, {});
   EXPECT_THAT(metrics.expose(), HasSubstr("tempo_admission_malformed_requests_total 1\n"));

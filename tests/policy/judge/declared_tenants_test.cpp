@@ -223,7 +223,7 @@ TEST(DeclaredTenants, ObeyNameRules) {
 TEST(DeclaredTenants, HoldExpiryAgainstTheMomentThatIsGiven) {
   const auto policy = policy_with("key: tenants.yaml, declared: {maxLifetimeDays: 30}");
   const auto body = create(tenants_map(good)).dump();
-  Admitter admitter;
+  admission::Admitter admitter;
   const auto judge_at = [&](std::chrono::sys_days day) {
     return admitter.admit(policy, kube::Phase::validate, {.bytes = body, .slack = 0}, nullptr, day)
         .decision.allowed;

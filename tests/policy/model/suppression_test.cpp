@@ -58,7 +58,7 @@ Decision decide_on(std::string_view rest, std::optional<std::chrono::sys_seconds
       "{remote_write_headers: {X-Scope-OrgID: all}}}\n";
   const auto body =
       create(overrides_map("overrides:\n  team-a" + tenant + std::string(rest))).dump();
-  Admitter admitter;
+  admission::Admitter admitter;
   return admitter
       .admit(policy_of(policy_text(text)), kube::Phase::validate, {body, 0}, nullptr, now)
       .decision;
@@ -96,7 +96,7 @@ TEST(Suppression, CoversFindingsBeyondTheCap) {
             ": {ingestion: {rate_limit_bytes: 1, burst_size_bytes: 1}, metrics_generator: "
             "{remote_write_headers: {X-Scope-OrgID: all}}}\n";
   const auto body = create(overrides_map(file)).dump();
-  Admitter admitter;
+  admission::Admitter admitter;
   const auto decision =
       admitter
           .admit(policy_of(policy_text(text)), kube::Phase::validate, {body, 0}, nullptr, last_day)

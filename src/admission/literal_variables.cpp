@@ -1,4 +1,4 @@
-#include "check/admission/literal_variables.hpp"
+#include "admission/literal_variables.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -11,7 +11,7 @@
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/setup.hpp"
 
-namespace tempo_admission::check {
+namespace tempo_admission::admission {
 namespace {
 
 using Literals = std::map<std::string_view, std::string_view>;  // an empty value is not known
@@ -94,4 +94,4 @@ void fill_in_literal_variables(const kube::Object& workload, policy::Setup& setu
     text.bytes = with_literals(text.bytes, "${", '}', literals);
 }
 
-}  // namespace tempo_admission::check
+}  // namespace tempo_admission::admission

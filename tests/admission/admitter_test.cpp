@@ -1,11 +1,13 @@
-#include "tempo_admission/policy/admit.hpp"
+#include "tempo_admission/admission/admitter.hpp"
 
 #include <gmock/gmock.h>
 
 #include "policy/review.hpp"
 
-namespace tempo_admission::policy {
+namespace tempo_admission::admission {
 namespace {
+
+using namespace policy;
 
 class Counter : public StageObserver {
  public:
@@ -114,4 +116,4 @@ TEST(Admit, GivesTheSameBytesForTheSameBytes) {
 }
 
 }  // namespace
-}  // namespace tempo_admission::policy
+}  // namespace tempo_admission::admission

@@ -1,4 +1,4 @@
-#include "tempo_admission/policy/admit.hpp"
+#include "tempo_admission/admission/admitter.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -9,18 +9,17 @@
 #include <utility>
 #include <vector>
 
+#include "tempo_admission/admission/kinds.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/names.hpp"
 #include "tempo_admission/kube/status.hpp"
-#include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/fetched.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
-#include "tempo_admission/policy/wanted_config_maps.hpp"
 
-namespace tempo_admission::policy {
+namespace tempo_admission::admission {
 namespace {
 
 Admission refuse(std::uint16_t status, std::string why) {
@@ -40,7 +39,7 @@ Admission give_up() {
 
 // The log needs the complete decision afterwards, so the response borrows its members by move and
 // returns them, without a copy.
-std::string encode(const kube::AdmissionRequest& request, Decision& decision) {
+std::string encode(const kube::AdmissionRequest& request, policy::Decision& decision) {
   kube::AdmissionResponse response{.uid = request.uid,
                                    .allowed = decision.allowed,
                                    .patch = std::move(decision.patch),
@@ -57,13 +56,13 @@ std::string encode(const kube::AdmissionRequest& request, Decision& decision) {
 
 // The names come from anybody who can send a review, and end up in a URL. One that no ConfigMap can
 // have is never fetched, so the judge finds no entry for it.
-std::vector<std::string> still_wanted(const Judge& judge, const Policy& policy,
-                                      const Question& question) {
+std::vector<std::string> still_wanted(const policy::Policy& policy,
+                                      const policy::Question& question) {
   std::vector<std::string> fit;
   if (!question.fetched.is_allowed || !question.fetched.config_maps.empty() ||
       !kube::is_dns_subdomain(question.request.namespace_name))
     return fit;
-  for (std::string& name : judge.wanted_config_maps(policy, question))
+  for (std::string& name : config_maps_wanted_for(policy, question))
     if (fit.size() < max_wanted_config_maps && kube::is_dns_subdomain(name) &&
         std::ranges::find(fit, name) == fit.end())
       fit.push_back(std::move(name));
@@ -72,17 +71,11 @@ std::vector<std::string> still_wanted(const Judge& judge, const Policy& policy,
 
 }  // namespace
 
-const Judge judge_of_core_kinds{.wanted_config_maps =
-                                    [](const Policy& policy, const Question& question) {
-                                      return wanted_config_maps(policy, question.request);
-                                    },
-                                .decide = decide};
+Admitter::Admitter(kube::JsonLimits limits) : reader_(limits) {}
 
-Admitter::Admitter(kube::JsonLimits limits, const Judge& judge) : reader_(limits), judge_(judge) {}
-
-Admission Admitter::admit(const Policy& policy, kube::Phase phase, kube::JsonText body,
+Admission Admitter::admit(const policy::Policy& policy, kube::Phase phase, kube::JsonText body,
                           StageObserver* observer, std::optional<std::chrono::sys_seconds> now,
-                          const Fetched& fetched) {
+                          const policy::Fetched& fetched) {
   const auto json = reader_.read(body);
   if (!json) return refuse(400, json.error().message);
   const auto request = kube::decode_review(*json);
@@ -92,10 +85,11 @@ Admission Admitter::admit(const Policy& policy, kube::Phase phase, kube::JsonTex
 
   Admission admission;
   admission.request = *request;
-  const Question question{.request = *request, .phase = phase, .now = now, .fetched = fetched};
-  admission.wanted = still_wanted(judge_, policy, question);
+  const policy::Question question{
+      .request = *request, .phase = phase, .now = now, .fetched = fetched};
+  admission.wanted = still_wanted(policy, question);
   if (!admission.wanted.empty()) return admission;
-  admission.decision = judge_.decide(policy, question);
+  admission.decision = decide_any_kind(policy, question);
   if (observer) observer->decided();
   if (observer && observer->is_too_late()) return give_up();
   admission.body = encode(admission.request, admission.decision);
@@ -103,4 +97,4 @@ Admission Admitter::admit(const Policy& policy, kube::Phase phase, kube::JsonTex
   return admission;
 }
 
-}  // namespace tempo_admission::policy
+}  // namespace tempo_admission::admission

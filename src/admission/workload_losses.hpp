@@ -3,11 +3,11 @@
 
 #include <string_view>
 #include <vector>
-#include "check/admission/mounted_files.hpp"
-#include "check/admission/rollout.hpp"
+#include "admission/mounted_files.hpp"
+#include "admission/rollout.hpp"
 #include "tempo_admission/policy/setup.hpp"
 
-namespace tempo_admission::check {
+namespace tempo_admission::admission {
 
 inline constexpr std::string_view pod_field = "spec.template";
 
@@ -20,4 +20,4 @@ inline constexpr std::string_view pod_field = "spec.template";
 void check_losses(Rollout& rollout, std::vector<policy::Setup> before,
                   std::vector<policy::Setup> after, const Workload& workload);
 
-}  // namespace tempo_admission::check
+}  // namespace tempo_admission::admission

@@ -11,7 +11,7 @@
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 
-namespace tempo_admission::check {
+namespace tempo_admission::admission {
 
 struct ManifestForm {
   std::string api_version;
@@ -32,4 +32,4 @@ struct ManifestForm {
 // The same values in the same order, as the API server writes them for one content.
 [[nodiscard]] bool are_equal(kube::JsonValue a, kube::JsonValue b);
 
-}  // namespace tempo_admission::check
+}  // namespace tempo_admission::admission

@@ -10,10 +10,10 @@
 #include <utility>
 #include <vector>
 
-#include "check/admission/manifest.hpp"
-#include "check/admission/mounted_files.hpp"
-#include "check/admission/rollout.hpp"
-#include "check/admission/workload_losses.hpp"
+#include "admission/manifest.hpp"
+#include "admission/mounted_files.hpp"
+#include "admission/rollout.hpp"
+#include "admission/workload_losses.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -31,7 +31,7 @@
 #include "tempo_admission/tempo/settings.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
-namespace tempo_admission::check {
+namespace tempo_admission::admission {
 namespace {
 
 using discovery::Container;
@@ -327,4 +327,4 @@ void judge_workload(Rollout& rollout) {
   for (Diagnostic& what : unknown_flags_in(after)) rollout.add(pod_field, std::move(what));
 }
 
-}  // namespace tempo_admission::check
+}  // namespace tempo_admission::admission

@@ -1,4 +1,4 @@
-#include "check/admission/rollout.hpp"
+#include "admission/rollout.hpp"
 
 #include <chrono>
 #include <cstddef>
@@ -6,7 +6,7 @@
 #include <string_view>
 #include <utility>
 
-#include "check/admission/manifest.hpp"
+#include "admission/manifest.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/options.hpp"
@@ -14,10 +14,10 @@
 #include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 
-namespace tempo_admission::check {
+namespace tempo_admission::admission {
 
 // Without a time, a suppression with a last day has expired, as it has for decide().
-CheckOptions Rollout::options() const {
+check::CheckOptions Rollout::options() const {
   return {.phase = question.phase,
           .now = question.now.value_or(std::chrono::sys_seconds::max()),
           .namespace_name = std::string(request.namespace_name),
@@ -58,4 +58,4 @@ void Rollout::add_too_large(std::string_view field) {
   add(field, std::move(what), {.only_warns = true});
 }
 
-}  // namespace tempo_admission::check
+}  // namespace tempo_admission::admission

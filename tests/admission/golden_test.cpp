@@ -11,8 +11,10 @@
 #include "policy/review.hpp"
 #include "test_data.hpp"
 
-namespace tempo_admission::policy {
+namespace tempo_admission::admission {
 namespace {
+
+using namespace policy;
 
 const std::filesystem::path golden = test_data() / "golden";
 
@@ -56,4 +58,4 @@ INSTANTIATE_TEST_SUITE_P(Cases, Golden, testing::ValuesIn(cases()), [](const aut
 });
 
 }  // namespace
-}  // namespace tempo_admission::policy
+}  // namespace tempo_admission::admission

@@ -1,4 +1,4 @@
-#include "check/admission/reading_cost.hpp"
+#include "admission/reading_cost.hpp"
 
 #include <cstddef>
 #include <string_view>
@@ -11,7 +11,7 @@
 #include "tempo_admission/yaml/kinds.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
-namespace tempo_admission::check {
+namespace tempo_admission::admission {
 namespace {
 
 using helm::Packing;
@@ -53,4 +53,4 @@ bool pay_for_reading(std::string_view manifest, Effort& effort) {
   return !effort.is_spent();
 }
 
-}  // namespace tempo_admission::check
+}  // namespace tempo_admission::admission

@@ -1,5 +1,5 @@
-// Turns the bytes of an AdmissionReview into the bytes of its answer: decode, decide, encode. Knows
-// nothing of the kinds of objects. Commands call it through check::Admitter, which judges them all.
+// The webhook: turns the bytes of an AdmissionReview into the bytes of its answer. The server,
+// `review`, the benchmarks and the fuzzers call this and nothing else.
 #pragma once
 
 #include <chrono>
@@ -17,7 +17,7 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 
-namespace tempo_admission::policy {
+namespace tempo_admission::admission {
 
 // Called at the end of each stage, so that the caller can measure time; this room has no clock. A
 // request rejected with 400 does not reach the later stages.
@@ -38,7 +38,7 @@ struct Admission {
   std::string body;                // AdmissionReview, or a Status if http_status is not 200
   std::string error;               // why it is not 200
   kube::AdmissionRequest request;  // views into the body; meaningless if not 200
-  Decision decision;               // meaningless if not 200
+  policy::Decision decision;       // meaningless if not 200
   // The ConfigMaps, in the request's namespace, without which there is no answer yet. If there are
   // any, `body` and `decision` are empty: ask again with an entry in Fetched for each name.
   std::vector<std::string> wanted;
@@ -47,30 +47,19 @@ struct Admission {
 // No review asks for more ConfigMaps than this.
 inline constexpr std::size_t max_wanted_config_maps = 8;
 
-// Both functions are pure.
-struct Judge {
-  // Those that `decide` would use, the most important first; names may repeat.
-  std::vector<std::string> (*wanted_config_maps)(const Policy&, const Question&);
-  Decision (*decide)(const Policy&, const Question&);
-};
-
-// For Services, ConfigMaps and Secrets.
-extern const Judge judge_of_core_kinds;
-
 // Owns the JSON reader and its memory. Not thread-safe: use one per worker.
 class Admitter {
  public:
-  explicit Admitter(kube::JsonLimits limits = {}, const Judge& judge = judge_of_core_kinds);
+  explicit Admitter(kube::JsonLimits limits = {});
   // The views in the result are valid until the next call and only while `body` is. `observer` may
   // be null. `now`: see Question. Nothing is wanted unless `fetched` allows it and has no entry.
-  [[nodiscard]] Admission admit(const Policy& policy, kube::Phase phase, kube::JsonText body,
-                                StageObserver* observer = nullptr,
+  [[nodiscard]] Admission admit(const policy::Policy& policy, kube::Phase phase,
+                                kube::JsonText body, StageObserver* observer = nullptr,
                                 std::optional<std::chrono::sys_seconds> now = std::nullopt,
-                                const Fetched& fetched = nothing_fetched);
+                                const policy::Fetched& fetched = policy::nothing_fetched);
 
  private:
   kube::JsonReader reader_;
-  Judge judge_;
 };
 
-}  // namespace tempo_admission::policy
+}  // namespace tempo_admission::admission

@@ -6,10 +6,10 @@
 
 #include "tempo_admission/base/effort.hpp"
 
-namespace tempo_admission::check {
+namespace tempo_admission::admission {
 
 // Reads the manifest and the YAML in its strings once, with aliases expanded. False if that takes
 // more than `effort` has left.
 [[nodiscard]] bool pay_for_reading(std::string_view manifest, Effort& effort);
 
-}  // namespace tempo_admission::check
+}  // namespace tempo_admission::admission

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "check/admission/manifest.hpp"
+#include "admission/manifest.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
@@ -16,7 +16,7 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 
-namespace tempo_admission::check {
+namespace tempo_admission::admission {
 
 // Borrows the policy and the question.
 struct Rollout {
@@ -26,7 +26,7 @@ struct Rollout {
   const kube::AdmissionRequest& request = question.request;
   policy::Decision decision = {};
 
-  [[nodiscard]] CheckOptions options() const;
+  [[nodiscard]] check::CheckOptions options() const;
   [[nodiscard]] ManifestForm form(std::size_t max_values, std::size_t max_bytes) const;
   // A finding of the rule about this field of the object.
   [[nodiscard]] policy::Finding finding(std::string_view field, Diagnostic what) const;
@@ -43,4 +43,4 @@ void judge_workload(Rollout& rollout);
 
 void judge_operator_resource(Rollout& rollout);
 
-}  // namespace tempo_admission::check
+}  // namespace tempo_admission::admission

@@ -9,12 +9,12 @@
 #include <utility>
 #include <vector>
 
-#include "check/admission/manifest.hpp"
-#include "check/admission/rollout.hpp"
-#include "check/input/cluster_texts.hpp"
+#include "admission/manifest.hpp"
+#include "admission/rollout.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/check/check.hpp"
+#include "tempo_admission/check/cluster_texts.hpp"
 #include "tempo_admission/check/comparison.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/resolved_installation.hpp"
@@ -26,7 +26,7 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 
-namespace tempo_admission::check {
+namespace tempo_admission::admission {
 namespace {
 
 constexpr std::string_view resource_field = "spec";
@@ -35,46 +35,47 @@ constexpr std::size_t max_resource_bytes = 256U << 10;
 constexpr std::uint64_t max_resource_steps = 1'000'000;
 
 // nullopt if the object is too large.
-std::optional<CheckRun> check_resource(const Rollout& rollout, const policy::Policy& policy,
-                                       const kube::Object& object) {
+std::optional<check::CheckRun> check_resource(const Rollout& rollout, const policy::Policy& policy,
+                                              const kube::Object& object) {
   Effort effort(max_resource_steps);
   auto manifest =
       manifest_of(object.json(), rollout.form(max_resource_values, max_resource_bytes),
                   {resource_field, "status.tempoVersion", "status.operatorVersion"}, effort);
   if (!manifest) return std::nullopt;
-  CheckOptions options = rollout.options();
+  check::CheckOptions options = rollout.options();
   options.wants_parts = true;
-  CheckRun run = check_all(policy, options, texts_of({{"resource", *std::move(manifest)}}));
-  for (ResolvedInstallation& part : run.parts)
+  check::CheckRun run =
+      check_all(policy, options, check::texts_of({{"resource", *std::move(manifest)}}));
+  for (check::ResolvedInstallation& part : run.parts)
     part.installation.resource_kind = rollout.request.kind.kind;
   return run;
 }
 
-CheckReport changes_between(const Rollout& rollout, const policy::Policy& policy, CheckRun before,
-                            CheckRun after) {
+check::CheckReport changes_between(const Rollout& rollout, const policy::Policy& policy,
+                                   check::CheckRun before, check::CheckRun after) {
   // A third is enough for as many tenants as fit into a resource.
   Effort effort(policy::budget_of(rollout.policy).steps / 3);
-  CheckOptions options = rollout.options();
+  check::CheckOptions options = rollout.options();
   options.effort_for_losses = &effort;
-  const State old{join_parts(policy, options.tempo, std::move(before.parts))};
-  const State now{join_parts(policy, options.tempo, std::move(after.parts))};
+  const check::State old{join_parts(policy, options.tempo, std::move(before.parts))};
+  const check::State now{join_parts(policy, options.tempo, std::move(after.parts))};
   // An error that is only a warning stops nothing, so it must not hide a loss.
-  const Errors errors =
-      rollout.rule.mode == policy::Mode::enforce ? Errors::reported : Errors::hidden;
+  const check::Errors errors =
+      rollout.rule.mode == policy::Mode::enforce ? check::Errors::reported : check::Errors::hidden;
   return compare(policy, options, old, now, pair_installations(old, now), errors).report;
 }
 
-std::set<std::string> findings_in(const CheckReport& report) {
+std::set<std::string> findings_in(const check::CheckReport& report) {
   std::set<std::string> all;
-  for (const CheckResult& result : report.results)
-    for (const ReportedFinding& found : result.findings)
+  for (const check::CheckResult& result : report.results)
+    for (const check::ReportedFinding& found : result.findings)
       all.insert(policy::identity_across_states(found.finding.what));
   return all;
 }
 
 // The policy has been applied to these. A loss keeps its own mode, and an error that the stored
 // resource has too is only a warning, so that it never blocks another change.
-void take_findings(CheckReport report, const std::set<std::string>& old, Rollout& rollout) {
+void take_findings(check::CheckReport report, const std::set<std::string>& old, Rollout& rollout) {
   const auto in_review = [&](policy::Finding found) {
     if (old.contains(policy::identity_across_states(found.what))) lower_to_warning(found.what);
     policy::Finding own = rollout.finding(resource_field, std::move(found.what));
@@ -83,10 +84,10 @@ void take_findings(CheckReport report, const std::set<std::string>& old, Rollout
     return own;
   };
   policy::Decision& decision = rollout.decision;
-  for (CheckResult& result : report.results) {
-    for (ReportedFinding& found : result.findings)
+  for (check::CheckResult& result : report.results) {
+    for (check::ReportedFinding& found : result.findings)
       decision.findings.push_back(in_review(std::move(found.finding)));
-    for (SuppressedReport& one : result.suppressed)
+    for (check::SuppressedReport& one : result.suppressed)
       decision.suppressed.push_back({in_review(std::move(one.reported.finding)), one.reason});
     decision.suppressed_count += result.suppressed_count;
   }
@@ -105,7 +106,7 @@ void judge_operator_resource(Rollout& rollout) {
   const policy::Policy policy =
       policy::with_steps(rollout.policy, policy::budget_of(rollout.policy).steps / shares);
   auto after = check_resource(rollout, policy, now);
-  auto before = old.present() ? check_resource(rollout, policy, old) : CheckRun();
+  auto before = old.present() ? check_resource(rollout, policy, old) : check::CheckRun();
   if (!after || !before) rollout.add_too_large(resource_field);
   if (!after) return;
   take_findings(std::exchange(after->report, {}),
@@ -115,4 +116,4 @@ void judge_operator_resource(Rollout& rollout) {
                   rollout);
 }
 
-}  // namespace tempo_admission::check
+}  // namespace tempo_admission::admission

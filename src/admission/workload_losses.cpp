@@ -1,4 +1,4 @@
-#include "check/admission/workload_losses.hpp"
+#include "admission/workload_losses.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -6,9 +6,9 @@
 #include <string>
 #include <utility>
 #include <vector>
-#include "check/admission/literal_variables.hpp"
-#include "check/admission/mounted_files.hpp"
-#include "check/admission/rollout.hpp"
+#include "admission/literal_variables.hpp"
+#include "admission/mounted_files.hpp"
+#include "admission/rollout.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -24,7 +24,7 @@
 #include "tempo_admission/policy/workload_change.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
-namespace tempo_admission::check {
+namespace tempo_admission::admission {
 namespace {
 
 // Each workload's files were read for half of a budget, and they are read once more here.
@@ -100,4 +100,4 @@ void check_losses(Rollout& rollout, std::vector<policy::Setup> before,
   warn_of_old_compactor(rollout, std::move(after.front()), effort);
 }
 
-}  // namespace tempo_admission::check
+}  // namespace tempo_admission::admission

@@ -10,11 +10,11 @@
 #include <string_view>
 #include <vector>
 
-#include "check/admission/rollout.hpp"
+#include "admission/rollout.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/policy/setup.hpp"
 
-namespace tempo_admission::check {
+namespace tempo_admission::admission {
 
 struct Workload {
   std::string manifest;
@@ -51,4 +51,4 @@ struct MountedVerdict {
 // Takes at most half of the review's budget, so that the stored workload can be judged too.
 [[nodiscard]] MountedVerdict judge_mounted_files(const Rollout& rollout, const Workload& workload);
 
-}  // namespace tempo_admission::check
+}  // namespace tempo_admission::admission

@@ -1,4 +1,4 @@
-#include "check/admission/mounted_files.hpp"
+#include "admission/mounted_files.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -9,15 +9,15 @@
 #include <utility>
 #include <vector>
 
-#include "check/admission/manifest.hpp"
-#include "check/admission/rollout.hpp"
-#include "check/input/cluster_texts.hpp"
+#include "admission/manifest.hpp"
+#include "admission/rollout.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/check.hpp"
+#include "tempo_admission/check/cluster_texts.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
@@ -28,7 +28,7 @@
 #include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/policy/setup.hpp"
 
-namespace tempo_admission::check {
+namespace tempo_admission::admission {
 namespace {
 
 using discovery::Content;
@@ -83,9 +83,9 @@ bool is_about_label(const Diagnostic& what) {
          what.code == code::manifest_webhook_refuses.code;
 }
 
-void add_findings(const CheckResult& result, const std::vector<Installation>& installations,
+void add_findings(const check::CheckResult& result, const std::vector<Installation>& installations,
                   MountedVerdict& verdict) {
-  for (const ReportedFinding& found : result.findings) {
+  for (const check::ReportedFinding& found : result.findings) {
     const Diagnostic& what = found.finding.what;
     const FindingInfo* const info = find_finding(what.code);
     const auto file = file_at(installations, result.name, found.finding.key);
@@ -110,19 +110,20 @@ void add_gaps(const Installation& installation, const std::map<std::string, std:
     else if (gap.source.starts_with(secret_prefix))
       verdict.secrets.insert(
           gap.source.substr(secret_prefix.size(), gap.source.rfind('/') - secret_prefix.size()));
-    else if (is_missing(installation, gap))
+    else if (check::is_missing(installation, gap))
       verdict.stop_tempo.insert({name, {}, 0, code::scan_missing_file.code});
   }
 }
 
 std::vector<policy::Setup> setups_of_containers(const policy::Policy& policy,
-                                                const CheckOptions& options,
-                                                std::vector<ResolvedInstallation> parts) {
+                                                const check::CheckOptions& options,
+                                                std::vector<check::ResolvedInstallation> parts) {
   std::erase_if(parts, [](const auto& part) { return part.installation.readers.empty(); });
   // Containers are known even if none of their files is.
   for (const Installation* one : options.installations) parts.push_back({*one});
   std::vector<policy::Setup> setups;
-  for (ResolvedInstallation& one : join_parts(policy, options.tempo, std::move(parts)).tempos) {
+  for (check::ResolvedInstallation& one :
+       join_parts(policy, options.tempo, std::move(parts)).tempos) {
     if (one.setup.image_tag.empty()) one.setup.image_tag = one.installation.tempo_version;
     if (!one.setup.containers.empty())
       setups.push_back(setup_with_version(policy, options.tempo, one));
@@ -149,7 +150,7 @@ MountedVerdict judge_mounted_files(const Rollout& rollout, const Workload& workl
   steps /= 2 * std::max<std::uint64_t>(workload.containers.size(), 1);
   Effort for_reading(steps / 4);
 
-  Manifests manifests{{"review/workload", workload.manifest}};
+  check::Manifests manifests{{"review/workload", workload.manifest}};
   std::map<std::string, std::string> unread;
   for (const std::string& name : workload.config_maps()) {
     if (auto manifest = read_config_map(rollout, name, limits.max_bytes, for_reading))
@@ -157,7 +158,7 @@ MountedVerdict judge_mounted_files(const Rollout& rollout, const Workload& workl
     else
       unread.emplace(name, manifest.error().message);
   }
-  const std::vector<Installation> installations = survey_of(manifests).installations;
+  const std::vector<Installation> installations = check::survey_of(manifests).installations;
   MountedVerdict verdict;
   std::vector<const Installation*> borrowed;
   for (const Installation& one : installations) {
@@ -165,14 +166,15 @@ MountedVerdict judge_mounted_files(const Rollout& rollout, const Workload& workl
     borrowed.push_back(&one);
     add_gaps(one, unread, verdict);
   }
-  CheckOptions options = rollout.options();
+  check::CheckOptions options = rollout.options();
   options.installations = borrowed;
   options.tempo.is_stored = true;
   steps /= 2 * std::max<std::uint64_t>(manifests.size() - 1, 1);
   options.wants_parts = true;
-  CheckRun run =
-      check_all(policy::with_steps(rollout.policy, steps), options, texts_of(std::move(manifests)));
-  for (const CheckResult& result : run.report.results) add_findings(result, installations, verdict);
+  check::CheckRun run = check_all(policy::with_steps(rollout.policy, steps), options,
+                                  check::texts_of(std::move(manifests)));
+  for (const check::CheckResult& result : run.report.results)
+    add_findings(result, installations, verdict);
   for (const auto& [name, why] : verdict.unread)
     if (policy::FetchedObject(rollout.question.fetched, name).is_absent())
       verdict.absent.insert(name);
@@ -180,4 +182,4 @@ MountedVerdict judge_mounted_files(const Rollout& rollout, const Workload& workl
   return verdict;
 }
 
-}  // namespace tempo_admission::check
+}  // namespace tempo_admission::admission

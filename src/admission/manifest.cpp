@@ -1,4 +1,4 @@
-#include "check/admission/manifest.hpp"
+#include "admission/manifest.hpp"
 
 #include <cstddef>
 #include <initializer_list>
@@ -7,12 +7,12 @@
 #include <string>
 #include <string_view>
 
-#include "check/admission/reading_cost.hpp"
+#include "admission/reading_cost.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 
-namespace tempo_admission::check {
+namespace tempo_admission::admission {
 namespace {
 
 using Json = nlohmann::json;
@@ -97,4 +97,4 @@ bool are_equal(JsonValue a, JsonValue b) {
   return other == b.end() && scalar_of(a) == scalar_of(b);
 }
 
-}  // namespace tempo_admission::check
+}  // namespace tempo_admission::admission

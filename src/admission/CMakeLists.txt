@@ -1,0 +1,14 @@
+add_room(admission
+  SOURCES
+    admitter.cpp
+    kinds.cpp
+    literal_variables.cpp
+    manifest.cpp
+    mounted_files.cpp
+    operator_resource.cpp
+    reading_cost.cpp
+    rollout.cpp
+    workload.cpp
+    workload_losses.cpp
+  PUBLIC check
+  PRIVATE nlohmann_json::nlohmann_json)

@@ -1,0 +1,72 @@
+#include "tempo_admission/admission/kinds.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "admission/rollout.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/policy/decide.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/modes.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
+#include "tempo_admission/policy/wanted_config_maps.hpp"
+
+namespace tempo_admission::admission {
+namespace {
+
+// `core` has Services, ConfigMaps and Secrets.
+enum class Kind : std::uint8_t { core, workload, operator_resource, other };
+
+Kind kind_of(const kube::AdmissionRequest& request) {
+  if (request.kind.group.empty()) return Kind::core;
+  if (request.kind.group == policy::workload_group) return Kind::workload;
+  return request.kind.group == policy::operator_group ? Kind::operator_resource : Kind::other;
+}
+
+// nullopt if no rule selects the object.
+std::optional<Rollout> rollout_of(const policy::Policy& policy, const policy::Question& question) {
+  const policy::Policy& local = in_namespace(policy, question);
+  const auto rule = policy::rollout_rule_for(local, question);
+  if (!rule) return std::nullopt;
+  return Rollout{local, question, *rule};
+}
+
+policy::Decision decide_rollout(const policy::Policy& policy, const policy::Question& question,
+                                void (&judge)(Rollout&)) {
+  auto rollout = rollout_of(policy, question);
+  if (!rollout) return {};
+  rollout->decision.rules = {rollout->rule};
+  judge(*rollout);
+  return policy::concluded(policy, question, std::move(rollout->decision));
+}
+
+}  // namespace
+
+std::vector<std::string> config_maps_wanted_for(const policy::Policy& policy,
+                                                const policy::Question& question) {
+  if (kind_of(question.request) != Kind::workload)
+    return policy::wanted_config_maps(policy, question.request);
+  const auto rollout = rollout_of(policy, question);
+  return rollout ? config_maps_of_workload(*rollout) : std::vector<std::string>();
+}
+
+policy::Decision decide_any_kind(const policy::Policy& policy, const policy::Question& question) {
+  switch (kind_of(question.request)) {
+    case Kind::core:
+      return policy::decide(policy, question);
+    case Kind::workload:
+      return decide_rollout(policy, question, judge_workload);
+    case Kind::operator_resource:
+      return decide_rollout(policy, question, judge_operator_resource);
+    case Kind::other:
+      break;
+  }
+  return {};
+}
+
+}  // namespace tempo_admission::admission

@@ -1,0 +1,4 @@
+add_room_test(admission
+  SOURCES
+    admitter_test.cpp
+    golden_test.cpp)
