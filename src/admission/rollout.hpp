@@ -12,6 +12,7 @@
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
@@ -28,6 +29,10 @@ struct Rollout {
 
   [[nodiscard]] check::CheckOptions options() const;
   [[nodiscard]] ManifestForm form(std::size_t max_values, std::size_t max_bytes) const;
+  // Whether a finding with this evidence is too weak to refuse the write.
+  [[nodiscard]] bool only_warns(policy::EvidenceSet evidence) const {
+    return enforcement_of(evidence, policy.model(), question.write()) == policy::Enforcement::warn;
+  }
   // A finding of the rule about this field of the object.
   [[nodiscard]] policy::Finding finding(std::string_view field, Diagnostic what) const;
   // Adds such a finding with the policy's severity, unless it is suppressed.

@@ -25,6 +25,7 @@
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/findings.hpp"
@@ -35,6 +36,7 @@ namespace tempo_admission::admission {
 namespace {
 
 using discovery::Container;
+using policy::Evidence;
 
 constexpr std::size_t max_pod_values = 4000;
 constexpr std::size_t max_pod_bytes = 64U << 10;
@@ -198,10 +200,14 @@ bool goes_back(const Workload& before, const Workload& after) {
 
 // Pods keep the files with which they started, so a stored workload that would not start again may
 // still serve, and a refusal protects it. It protects nothing once they are failing.
-bool may_refuse(const Rollout& rollout, const Change& change, const MountedVerdict& stored) {
-  if (rollout.request.dry_run) return false;  // its new ConfigMaps are not stored
-  return stored.stop_tempo.empty() ||
-         !(lacks_pods(rollout.request.old_object) || goes_back(change.before, *change.after));
+policy::EvidenceSet evidence_against(const Rollout& rollout, const Change& change,
+                                     const MountedVerdict& stored, const MountedVerdict& verdict) {
+  policy::EvidenceSet evidence{Evidence::workload};
+  if (!verdict.unread.empty()) evidence.add(Evidence::incomplete);
+  if (!stored.stop_tempo.empty() &&
+      (lacks_pods(rollout.request.old_object) || goes_back(change.before, *change.after)))
+    evidence.add(Evidence::protects_no_pod);
+  return evidence;
 }
 
 // Every ConfigMap gets its first reason before any gets a second.
@@ -232,12 +238,12 @@ void add_new_warnings(Rollout& rollout, const MountedVerdict& stored, const Moun
 // A missing ConfigMap may be the next object to be applied, but it may also have been refused.
 void add_unread_files(Rollout& rollout, const MountedVerdict& stored,
                       const MountedVerdict& verdict) {
-  const bool is_strict = policy::has_strict_updates(rollout.policy);
-  const bool protects_pods = is_strict && !rollout.request.dry_run && !stored.setups.empty() &&
-                             stored.stop_tempo.empty() && stored.absent.empty();
+  policy::EvidenceSet of_absence{Evidence::workload, Evidence::incomplete};
+  if (stored.setups.empty() || !stored.stop_tempo.empty() || !stored.absent.empty())
+    of_absence.add(Evidence::protects_no_pod);
   for (const auto& [name, why] : verdict.unread) {
     const std::string subject = "ConfigMap " + in_quotes(name);
-    if (protects_pods && verdict.absent.contains(name))
+    if (verdict.absent.contains(name) && !rollout.only_warns(of_absence))
       rollout.add(
           pod_field,
           diagnostic(code::manifest_would_not_start, {},
@@ -249,7 +255,7 @@ void add_unread_files(Rollout& rollout, const MountedVerdict& stored,
           diagnostic(code::configmap_not_read, {}, subject + " was not checked, because " + why),
           {.only_warns = true});
   }
-  if (!is_strict || policy::checks_secrets(rollout.policy)) return;
+  if (!policy::has_strict_updates(rollout.policy) || policy::checks_secrets(rollout.policy)) return;
   for (const std::string& name : verdict.secrets)
     rollout.add(pod_field,
                 diagnostic(code::configmap_not_read, {},
@@ -281,10 +287,9 @@ bool check_mounted_files(Rollout& rollout, const Change& change) {
   MountedVerdict stored = judge_mounted_files(rollout, change.before);
   add_unread_files(rollout, stored, verdict);
   const std::string command = command_for(rollout, change.before, after);
-  const bool is_certain = verdict.unread.empty() || policy::has_strict_updates(rollout.policy);
+  const bool only_warns = rollout.only_warns(evidence_against(rollout, change, stored, verdict));
   for (const MountedFinding& reason : first_reasons(verdict.stop_tempo))
-    rollout.add(pod_field, would_not_start(reason, after, command),
-                {.only_warns = !is_certain || !may_refuse(rollout, change, stored)});
+    rollout.add(pod_field, would_not_start(reason, after, command), {.only_warns = only_warns});
   check_losses(rollout, std::move(stored.setups), std::move(verdict.setups), after);
   add_new_warnings(rollout, stored, verdict, command);
   return verdict.loads_all_files();

@@ -46,12 +46,10 @@ bool is_refused(const Rollout& rollout) {
   return std::ranges::any_of(rollout.decision.findings, policy::denies);
 }
 
-// A dry run has not stored the files that come with the workload.
 void add_loss(policy::Loss loss, Rollout& rollout) {
   policy::Finding finding = rollout.finding(pod_field, std::move(loss.finding.what));
   finding.mode = under_ceiling(loss.finding.mode, finding.mode);
   finding.confirmation = std::move(loss.finding.confirmation);
-  loss.handling.only_warns |= rollout.request.dry_run;
   rollout.add(std::move(finding), loss.handling);
 }
 

@@ -13,6 +13,7 @@ add_room(policy
     tenants/change_control.cpp
     judge/config_map_text.cpp
     assumptions.cpp
+    change/evidence.cpp
     change/loss_causes.cpp
     change/loss_messages.cpp
     change/losses.cpp

@@ -15,6 +15,7 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/crypto/digest.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
@@ -52,7 +53,7 @@ class UnreadRetention {
     return LossCause{.before = &meant_.of_process,
                      .after = &applied_.of_process,
                      .missing = causes.front().missing,
-                     .is_unverifiable = true,
+                     .evidence = {Evidence::unverifiable},
                      .hidden = {.before = true}};
   }
 
@@ -88,12 +89,15 @@ void mark_fetched_parts(LossCause& cause) {
   const bool is_old_flag = cause.before->origin == Setting::Origin::flag;
   const bool is_new_flag = cause.after->origin == Setting::Origin::flag;
   cause.hidden = {.before = !is_old_flag, .after = !is_new_flag, .tenant = !cause.tenant.empty()};
-  cause.is_unverifiable |= is_old_flag && is_new_flag;
+  if (is_old_flag && is_new_flag) cause.evidence.add(Evidence::unverifiable);
 }
 
 std::vector<Loss> losses_in_workload(const Model& model, const ChangeContext& context,
                                      std::vector<LossCause> causes) {
-  for (LossCause& cause : causes) cause.needs_strict_updates = !cause.is_certain();
+  for (LossCause& cause : causes) {
+    cause.evidence.add(Evidence::workload);
+    if (!cause.is_certain()) cause.evidence.add(Evidence::incomplete);
+  }
   return losses_of(model, context, std::move(causes));
 }
 
@@ -161,7 +165,8 @@ std::vector<Loss> losses_of_workload(const Policy& policy, const Question& quest
   const ChangeContext context{.namespace_name = question.request.namespace_name,
                               .writer = {},
                               .now = question.now,
-                              .digest_of_write = crypto::sha256_hex(change.pod)};
+                              .digest_of_write = crypto::sha256_hex(change.pod),
+                              .write = question.write()};
   auto losses = compare_workloads(model, context, change, effort);
   if (!losses) losses = compare_without_tenants(model, context, change);
   return losses ? *std::move(losses) : losses_in_workload(model, context, {too_large_to_compare()});

@@ -49,6 +49,7 @@ add_room_test(policy
     load/cases_test.cpp
     answer/finding_text_test.cpp
     answer/warning_examples_test.cpp
+    change/evidence_test.cpp
     change/loss_causes_test.cpp
     webhooks/key_condition_test.cpp
     webhooks/label_domain_test.cpp

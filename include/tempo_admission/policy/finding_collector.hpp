@@ -9,6 +9,7 @@
 #include <string_view>
 #include <utility>
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/suppression.hpp"
@@ -58,6 +59,7 @@ class FindingCollector {
   // These say what add() would do. What stops Tempo is always an error, and is never suppressed.
   [[nodiscard]] Severity severity_of(const Diagnostic& what) const;
   [[nodiscard]] Severity severity_of(const tempo::UnlistedFinding& what) const;
+  [[nodiscard]] bool is_error(const FindingInfo& info) const;
   [[nodiscard]] bool suppresses(const Diagnostic& what) const;
   [[nodiscard]] bool suppresses(const tempo::UnlistedFinding& what, std::string_view tenant) const;
 

@@ -11,6 +11,7 @@
 
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/planned_object.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/fetched.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
@@ -66,6 +67,8 @@ struct Question {
   const Holder& holder = plain_object;
   const Terms& terms = no_terms;
   const Fetched& fetched = nothing_fetched;
+
+  [[nodiscard]] Write write() const { return request.dry_run ? Write::dry_run : Write::stored; }
 };
 
 }  // namespace tempo_admission::policy

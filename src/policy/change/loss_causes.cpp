@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 #include "policy/change/retention_and_storage.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -21,12 +22,11 @@ std::string_view what_is_missing(const Setting& before, const Setting& after) {
 }
 
 LossCause cause_in(Kind kind, const Setting& before, const Setting& after) {
-  return {.kind = kind,
-          .before = &before,
-          .after = &after,
-          .missing = what_is_missing(before, after),
-          .is_unverifiable = before.has_variable || after.has_variable || kind == Kind::endpoint ||
-                             kind == Kind::volume};
+  LossCause cause{
+      .kind = kind, .before = &before, .after = &after, .missing = what_is_missing(before, after)};
+  if (before.has_variable || after.has_variable || kind == Kind::endpoint || kind == Kind::volume)
+    cause.evidence.add(Evidence::unverifiable);
+  return cause;
 }
 
 bool may_get_shorter(const Setting& before, const Setting& after) {
@@ -229,7 +229,8 @@ std::vector<LossCause> joined_with_neighbour(std::vector<LossCause> alone,
   });
   for (const LossCause& cause : alone) certain.insert(affected_by(cause));
   for (const LossCause& cause : beside)
-    if (!certain.contains(affected_by(cause))) alone.emplace_back(cause).rests_on_neighbour = true;
+    if (!certain.contains(affected_by(cause)))
+      alone.emplace_back(cause).evidence.add(Evidence::neighbour);
   return alone;
 }
 

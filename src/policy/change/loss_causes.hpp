@@ -6,6 +6,7 @@
 #include <vector>
 #include "policy/change/retention_and_storage.hpp"
 #include "tempo_admission/base/position.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 
 namespace tempo_admission::policy {
 
@@ -29,10 +30,8 @@ struct LossCause {
   const Setting* before = nullptr;
   const Setting* after = nullptr;
   std::string_view missing = {};  // why the loss is not certain; empty if it is
-  // The change gives up a value for one that cannot be shown to be harmless. Strict updates ask for
-  // a confirmation then.
-  bool is_unverifiable = false;
-  bool needs_strict_updates = false;  // without them it is a warning, whatever its severity
+  EvidenceSet evidence = {};
+
   Affects affects = Affects::others;
   std::string_view tenant = {};
   // The block in the overrides file whose change causes it: the tenant's, or "*". Empty if the
@@ -40,9 +39,6 @@ struct LossCause {
   std::string_view changed_block = {};
   bool loses_block = false;      // the changed block is removed
   Position block_position = {};  // of the block that applies afterwards, if there is one
-  // It is known only from another ConfigMap, which may be the next to change.
-  bool rests_on_neighbour = false;
-  bool is_undo = false;          // it only takes back what the last change gave
   bool is_of_onboarded = false;  // as in Loss
   // What is from a fetched ConfigMap, and so must not be shown.
   struct Hidden {
@@ -55,6 +51,8 @@ struct LossCause {
     return kind == Kind::retention || kind == Kind::unseen_blocks || kind == Kind::overrides_path;
   }
   [[nodiscard]] bool is_certain() const { return missing.empty(); }
+  [[nodiscard]] bool rests_on_neighbour() const { return evidence.has(Evidence::neighbour); }
+  [[nodiscard]] bool is_undo() const { return evidence.has(Evidence::undo); }
 };
 
 // In the order: storage, then tenants by name, then all other tenants.
@@ -80,7 +78,7 @@ enum class NeighbourIs : bool { unguarded, guarded };
 [[nodiscard]] inline LossCause too_large_to_compare() {
   static const Setting unread{.missing = "the files are too large to compare"};
   LossCause cause = unknown_cause(LossCause::Kind::unseen_blocks, unread);
-  cause.is_unverifiable = true;
+  cause.evidence = {Evidence::unverifiable};
   return cause;
 }
 

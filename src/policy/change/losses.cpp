@@ -20,6 +20,7 @@
 #include "tempo_admission/base/text_buffer.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/suppression.hpp"
 #include "tempo_admission/policy/text_format.hpp"
@@ -143,8 +144,8 @@ auto grouping_key(const LossCause& cause) {
   return std::tuple(cause.missing, cause.kind == LossCause::Kind::retention,
                     cause.changed_block.empty(), is_certain ? cause.kind : LossCause::Kind::storage,
                     is_certain && !cause.hidden.before ? cause.before->number : 0,
-                    cause.hidden.after ? "" : new_value_of(cause), cause.rests_on_neighbour,
-                    hides_confirmation(cause), hides_block(cause), cause.is_undo,
+                    cause.hidden.after ? "" : new_value_of(cause), cause.rests_on_neighbour(),
+                    hides_confirmation(cause), hides_block(cause), cause.is_undo(),
                     cause.is_of_onboarded);
 }
 
@@ -188,24 +189,15 @@ Diagnostic describe_group(const CauseGroup& group, std::string_view writer) {
                                                             : describe_loss(group.causes, writer);
 }
 
-bool is_error_in(const Model& model, const FindingInfo& info) {
-  return FindingCollector(model, {}).severity_of(diagnostic(info, {}, "")) == Severity::error;
-}
-
-// Without strict updates, the neighbour may be about to change too, so its word counts like a
-// change whose effect is not known.
-bool only_warns_of(const CauseGroup& group, const Model& model, const ChangeContext& context) {
-  const bool neighbour_counts =
-      model.has_strict_updates ? !context.is_dry_run : is_error_in(model, code::change_not_known);
-  return std::ranges::all_of(group.causes, [&](const LossCause& cause) {
-    return cause.is_undo || (cause.rests_on_neighbour && !neighbour_counts) ||
-           (cause.needs_strict_updates && !model.has_strict_updates);
-  });
-}
-
-bool needs_confirmation(const CauseGroup& group, const Model& model) {
-  return model.has_strict_updates && is_error_in(model, code::change_loses_traces) &&
-         std::ranges::any_of(group.causes, &LossCause::is_unverifiable);
+// A finding is enforced as the strictest of its causes.
+Enforcement enforcement_of_group(const CauseGroup& group, const Model& model, Write write) {
+  Enforcement strictest = Enforcement::warn;
+  for (const LossCause& cause : group.causes) {
+    const Enforcement own = enforcement_of(cause.evidence, model, write);
+    if (own == Enforcement::confirm) return own;
+    if (own == Enforcement::by_severity) strictest = own;
+  }
+  return strictest;
 }
 
 // Adds what else the writer can do, besides keeping the old value.
@@ -217,7 +209,7 @@ void add_ways_on(const CauseGroup& group, const ChangeContext& context, Finding&
     finding.is_undo = true;
     return;
   }
-  if (first.rests_on_neighbour && !context.neighbour.empty())
+  if (first.rests_on_neighbour() && !context.neighbour.empty())
     hint += "; or first roll out that retention in the ConfigMap " + in_quotes(context.neighbour);
   const bool names_value = group.is_uniform && !hides_confirmation(first);
   if (group.confirmed_by != nullptr || (!names_value && context.digest_of_write.empty())) return;
@@ -229,14 +221,15 @@ void add_ways_on(const CauseGroup& group, const ChangeContext& context, Finding&
 Loss loss_of(const CauseGroup& group, const Model& model, const ChangeContext& context) {
   const LossCause& first = group.causes.front();
   const bool is_secret = context.has_secret && first.kind == LossCause::Kind::retention;
+  const Enforcement enforcement = enforcement_of_group(group, model, context.write);
   Loss loss{.finding = {.rule = {},
                         .mode = model.loss_mode,
                         .key = {},
                         .what = is_secret ? describe_secret_retention(first)
                                           : describe_group(group, context.writer)},
-            .handling = {.only_warns = only_warns_of(group, model, context),
+            .handling = {.only_warns = enforcement == Enforcement::warn,
                          .confirmation = group.confirmed_by}};
-  if (needs_confirmation(group, model)) loss.finding.what.severity = Severity::error;
+  if (enforcement == Enforcement::confirm) loss.finding.what.severity = Severity::error;
   loss.is_of_onboarded = std::ranges::all_of(group.causes, &LossCause::is_of_onboarded);
   locate_loss(first, loss);
   if (is_secret) return loss;
@@ -277,7 +270,7 @@ std::vector<Loss> losses_of(const Model& model, const ChangeContext& context,
 }
 
 void downgrade_if_losses_only_warn(std::vector<LossCause>& causes, const Model& model) {
-  if (is_error_in(model, code::change_loses_traces)) return;
+  if (FindingCollector(model, {}).is_error(code::change_loses_traces)) return;
   for (LossCause& cause : causes)
     if (cause.is_certain()) cause.missing = new_file_is_refused;
 }

@@ -8,6 +8,7 @@
 #include <vector>
 #include "policy/change/loss_causes.hpp"
 #include "policy/model/model.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/loss.hpp"
 
 namespace tempo_admission::policy {
@@ -21,7 +22,7 @@ struct ChangeContext {
   // Names what the request writes. An entry with it confirms a loss whose values must not be shown.
   std::string digest_of_write = {};
   std::string_view neighbour = {};  // the name of that ConfigMap
-  bool is_dry_run = false;          // so the other objects of the same change are not stored yet
+  Write write = Write::stored;
 };
 
 // The findings have the policy's mode for losses, and no rule or key yet.

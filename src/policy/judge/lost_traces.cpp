@@ -26,6 +26,7 @@
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/text_format.hpp"
@@ -79,8 +80,8 @@ class UpdateComparison {
     if (!changes_path && may_neighbour_decide(causes)) causes = with_neighbour(std::move(causes));
     for (LossCause& cause : causes) {
       cause.hidden = fetched_parts_of(cause);
-      cause.is_unverifiable |= replaces_known_retention(cause);
-      cause.is_undo = only_takes_back(cause);
+      if (replaces_known_retention(cause)) cause.evidence.add(Evidence::unread_neighbour);
+      if (only_takes_back(cause)) cause.evidence.add(Evidence::undo);
     }
     return causes;
   }
@@ -103,8 +104,8 @@ class UpdateComparison {
                       .before = &before,
                       .after = &after,
                       .missing = "the tenants may get shorter retentions",
-                      .is_unverifiable = true,
-                      .needs_strict_updates = !has_unseen_blocks});
+                      .evidence = {Evidence::unverifiable}});
+    if (!has_unseen_blocks) causes.back().evidence.add(Evidence::incomplete);
     return true;
   }
 
@@ -118,8 +119,8 @@ class UpdateComparison {
   // A webhook that reads ConfigMaps should know what replaces a known retention. If the loss is
   // still uncertain, it cannot be shown to be harmless.
   [[nodiscard]] bool replaces_known_retention(const LossCause& cause) const {
-    return review_.fetched.is_allowed && !review_.request.dry_run &&
-           cause.kind == LossCause::Kind::retention && cause.before->is_known();
+    return review_.fetched.is_allowed && cause.kind == LossCause::Kind::retention &&
+           cause.before->is_known();
   }
 
   // An undo is harmless for a tenant whose retention the object decides alone. For any other, the
@@ -155,14 +156,14 @@ class UpdateComparison {
   }
 
   [[nodiscard]] LossCause::Hidden fetched_parts_of(const LossCause& cause) const {
-    if (!review_.is_of_copy && !cause.rests_on_neighbour) return {};
+    if (!review_.is_of_copy && !cause.rests_on_neighbour()) return {};
     const bool is_in_request =
         alone_.after.block_of(cause.tenant) != nullptr ||
         (!review_.is_of_copy && alone_.before.block_of(cause.tenant) != nullptr);
     // Only the settings of tempo.yaml have a field.
     const bool is_in_own_file = cause.after->field.empty() != after_.has_config();
     return {.before = true,
-            .after = cause.rests_on_neighbour && !is_in_own_file,
+            .after = cause.rests_on_neighbour() && !is_in_own_file,
             .tenant = !cause.tenant.empty() && !is_in_request};
   }
 
@@ -188,7 +189,7 @@ ChangeContext context_of(const Review& review) {
           .now = review.now,
           .digest_of_write = digest_of_files(request.object),
           .neighbour = review.neighbour != nullptr ? std::string_view(review.neighbour->name) : "",
-          .is_dry_run = request.dry_run};
+          .write = review.write()};
 }
 
 void add_loss(Loss loss, std::string_view key, ConfigMapUnderRule& judged) {

@@ -36,6 +36,10 @@ Severity FindingCollector::severity_of(const tempo::UnlistedFinding& what) const
   return severity_in_policy(model_, what);
 }
 
+bool FindingCollector::is_error(const FindingInfo& info) const {
+  return severity_of(diagnostic(info, {}, "")) == Severity::error;
+}
+
 const Suppression* FindingCollector::suppression_of(const Diagnostic& what,
                                                     std::string_view namespace_name,
                                                     const Handling& handling) const {
