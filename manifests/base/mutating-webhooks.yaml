@@ -44,7 +44,7 @@ webhooks:
   admissionReviewVersions: [v1]
   failurePolicy: Ignore
   matchPolicy: Equivalent
-  reinvocationPolicy: Never
+  reinvocationPolicy: IfNeeded
   sideEffects: None
   timeoutSeconds: 3
   rules:
@@ -84,7 +84,7 @@ webhooks:
   admissionReviewVersions: [v1]
   failurePolicy: Ignore
   matchPolicy: Equivalent
-  reinvocationPolicy: Never
+  reinvocationPolicy: IfNeeded
   sideEffects: None
   timeoutSeconds: 3
   rules:
@@ -124,7 +124,7 @@ webhooks:
   admissionReviewVersions: [v1]
   failurePolicy: Ignore
   matchPolicy: Equivalent
-  reinvocationPolicy: Never
+  reinvocationPolicy: IfNeeded
   sideEffects: None
   timeoutSeconds: 3
   rules:
@@ -202,7 +202,7 @@ webhooks:
   admissionReviewVersions: [v1]
   failurePolicy: Ignore
   matchPolicy: Equivalent
-  reinvocationPolicy: Never
+  reinvocationPolicy: IfNeeded
   sideEffects: None
   timeoutSeconds: 3
   rules:
@@ -252,7 +252,7 @@ webhooks:
   admissionReviewVersions: [v1]
   failurePolicy: Ignore
   matchPolicy: Equivalent
-  reinvocationPolicy: Never
+  reinvocationPolicy: IfNeeded
   sideEffects: None
   timeoutSeconds: 3
   rules:

@@ -3,14 +3,18 @@
 import json
 import secrets
 import subprocess
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 
 import pytest
 import yaml
+from harness.faulty_webhook import allow
+from harness.processes import wait_until
 from harness.release import Release
+from harness.second_webhook import second_webhook
 from harness.tools import tool
 from sequences import oracle
-from sequences.releases import SERIES, START, objects_of
+from sequences.releases import SERIES, START, config_of, objects_of
 
 
 @pytest.fixture(scope="module")
@@ -74,3 +78,30 @@ def test_an_atomic_upgrade_takes_back_what_it_has_raised(tempo, helm):
     done = tempo.deploy(replace(START, retention=60, tenants={"billing": 120}), "--atomic", "--timeout", "2s")
     assert "undoes the last change" in done.stderr and "denied" not in done.stderr, done.stderr
     assert tempo.keeps() == first
+
+
+def test_both_configmaps_can_be_written_at_once(cluster, tempo):
+    assert tempo.deploy(START).returncode == 0
+
+    def comment(one, number):
+        data = {key: f"{text}# {number}\n" for key, text in one["data"].items()}
+        return cluster.api.merge("ConfigMap", tempo.namespace, one["metadata"]["name"], {"data": data})
+
+    with ThreadPoolExecutor(2) as pool:
+        answers = [answer for number in range(100) for answer in pool.map(comment, objects_of(START)[:2], [number] * 2)]
+    assert [answer.message for answer in answers if not answer.ok] == []
+
+
+def test_the_undo_works_behind_a_later_webhook_that_changes_the_file(cluster, tempo, local_certificate):
+    def add_comment(review, _path):
+        text = review["request"]["object"]["data"]["tempo.yaml"]
+        return allow(review, [{"op": "replace", "path": "/data/tempo.yaml", "value": text + "# filled in\n"}])
+
+    def write(values):
+        return cluster.api.merge("ConfigMap", tempo.namespace, "pier-config", {"data": config_of(values)["data"]})
+
+    assert tempo.deploy(START).returncode == 0
+    with second_webhook(cluster, local_certificate, tempo.namespace, "configmaps", add_comment, operation="UPDATE"):
+        wait_until(lambda: "filled in" in str(write(START).body), "the second webhook to be called")
+        assert write(replace(START, retention=60)).ok
+        assert "undoes the last change" in str(write(START).warnings)

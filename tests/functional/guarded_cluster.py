@@ -71,8 +71,11 @@ class GuardedCluster:
         probe = review(overrides(f"overrides: {{{tenant}: {{}}}}", "probe"))
         wait_until(lambda: b"no-rate-limit]" not in self.server.post("validate", probe, self.connection).bytes, "the policy is loaded")
 
-    def write(self, manifest, phases=("mutate", "validate"), dry_run=False):
-        """Creates or updates the object. Annotations that the manifest lacks stay, as with Helm and kubectl apply."""
+    def write(self, manifest, phases=("mutate", "validate"), dry_run=False, between=None):
+        """Creates or updates the object. Annotations that the manifest lacks stay, as with Helm and kubectl apply.
+
+        `between` is called with the object after the mutating phase, and may change it as a later webhook does.
+        """
         new = copy.deepcopy(manifest)
         name = new["metadata"]["name"]
         old = self.stored.get(name)
@@ -89,6 +92,8 @@ class GuardedCluster:
             if not response["allowed"]:
                 return Written(False, response["status"]["message"], warnings)
             apply_patch(response, new)
+            if between and phase == "mutate":
+                between(new)
         if not dry_run and not name.endswith("-preflight"):
             self.stored[name] = new
         return Written(True, "", warnings)

@@ -37,7 +37,7 @@ webhooks:
     admissionReviewVersions: [v1]
     failurePolicy: Ignore
     matchPolicy: Equivalent
-    reinvocationPolicy: Never
+    reinvocationPolicy: IfNeeded
     sideEffects: None
     timeoutSeconds: 3
     rules:
@@ -77,7 +77,7 @@ webhooks:
     admissionReviewVersions: [v1]
     failurePolicy: Ignore
     matchPolicy: Equivalent
-    reinvocationPolicy: Never
+    reinvocationPolicy: IfNeeded
     sideEffects: None
     timeoutSeconds: 3
     rules:
@@ -117,7 +117,7 @@ webhooks:
     admissionReviewVersions: [v1]
     failurePolicy: Ignore
     matchPolicy: Equivalent
-    reinvocationPolicy: Never
+    reinvocationPolicy: IfNeeded
     sideEffects: None
     timeoutSeconds: 3
     rules:
@@ -195,7 +195,7 @@ webhooks:
     admissionReviewVersions: [v1]
     failurePolicy: Ignore
     matchPolicy: Equivalent
-    reinvocationPolicy: Never
+    reinvocationPolicy: IfNeeded
     sideEffects: None
     timeoutSeconds: 3
     rules:
@@ -245,7 +245,7 @@ webhooks:
     admissionReviewVersions: [v1]
     failurePolicy: Ignore
     matchPolicy: Equivalent
-    reinvocationPolicy: Never
+    reinvocationPolicy: IfNeeded
     sideEffects: None
     timeoutSeconds: 3
     rules:

@@ -65,7 +65,6 @@ OrderedJson client_json(kube::Phase phase, const WebhookTarget& target) {
 
 OrderedJson webhook_json(const policy::Webhook& webhook, kube::Phase phase,
                          const WebhookTarget& target) {
-  const bool for_services = webhook.resource == "services";
   const bool closed = target.no_answer == NoAnswer::fail_closed && webhook.may_fail_closed &&
                       phase == kube::Phase::validate;
   OrderedJson json = {{"name", webhook.name},
@@ -73,8 +72,7 @@ OrderedJson webhook_json(const policy::Webhook& webhook, kube::Phase phase,
                       {"admissionReviewVersions", OrderedJson::array({"v1"})},
                       {"failurePolicy", closed ? "Fail" : "Ignore"},
                       {"matchPolicy", "Equivalent"}};
-  if (phase == kube::Phase::mutate)
-    json["reinvocationPolicy"] = for_services ? "IfNeeded" : "Never";
+  if (phase == kube::Phase::mutate) json["reinvocationPolicy"] = "IfNeeded";
   json["sideEffects"] = target.records_events ? "NoneOnDryRun" : "None";
   json["timeoutSeconds"] = timeout_seconds;
   json["rules"] = rules_json(webhook);

@@ -85,24 +85,29 @@ std::string digest_of_files(const kube::Object& object) {
 
 ChangeHistory::ChangeHistory(const Review& review) : review_(review) {
   const kube::AdmissionRequest& request = review.request;
-  if (!request.old_object.present()) return;
   neighbour_ = digest_of_neighbour(review.neighbour);
   record_ = {.time = review.now.value(),
-             .before = digest_of_files(request.old_object),
+             .before = request.old_object.present() ? digest_of_files(request.old_object) : "",
              .after = digest_of_files(request.object),
              .neighbour = neighbour_};
   const auto last = record_of(request.old_object, record_.before);
   if (!last || last->is_undo || last->before != record_.after) return;
+  reverted_ = last;
   const auto age = record_.time - last->time;
   record_.is_undo = age >= -max_clock_difference && age <= time_to_undo;
   if (record_.is_undo) record_.neighbour = last->neighbour;
 }
 
-// An upgrade changes both ConfigMaps, so the neighbour may be one change further.
+// An upgrade changes both ConfigMaps, so the neighbour may be one change further. The validating
+// phase cannot verify the neighbour's digest in a record, so the neighbour's own record must agree.
 bool ChangeHistory::is_neighbour_as_before() const {
-  if (neighbour_ == unread_neighbour) return false;
-  if (neighbour_ == record_.neighbour) return true;
-  const auto since = record_of(review_.neighbour->stored.object(), neighbour_);
+  if (neighbour_ == unread_neighbour || !reverted_) return false;
+  auto since = record_of(review_.neighbour->stored.object(), neighbour_);
+  if (since && since->time < reverted_->time - max_clock_difference) since.reset();
+  if (neighbour_ == record_.neighbour) {
+    const bool came_later = since && since->neighbour == record_.before;
+    return !came_later || since->shortens_nothing || since->is_undo;
+  }
   if (!since || since->before != record_.neighbour) return false;
   const bool restores_the_pair = since->is_undo && since->neighbour == record_.after;
   return since->shortens_nothing || restores_the_pair;
@@ -121,20 +126,30 @@ std::optional<kube::PatchOp> ChangeHistory::patch() const {
   return kube::PatchOp{std::move(path), std::move(right)};
 }
 
+// Between the two phases the neighbour may change, and the hour for an undo may end. A record may
+// also claim less than is true.
+bool ChangeHistory::is_true(const ChangeRecord& written) const {
+  const bool is_true_of_undo =
+      written.is_undo ? reverted_ && written.neighbour == reverted_->neighbour : !record_.is_undo;
+  return changes_files() && written.before == record_.before && is_true_of_undo &&
+         std::chrono::abs(written.time - record_.time) <= max_clock_difference &&
+         (record_.shortens_nothing || !written.shortens_nothing);
+}
+
+// The stored record is checked too if the files change, because it may have been planted for them.
 std::optional<Diagnostic> ChangeHistory::check() const {
-  const std::string_view text = record_text_of(review_.request.object);
-  if (text.empty() || text == record_text_of(review_.request.old_object)) return std::nullopt;
-  if (auto written = record_of(review_.request.object, record_.after); written && changes_files()) {
-    const bool is_recent = std::chrono::abs(written->time - record_.time) <= max_clock_difference;
-    written->time = record_.time;
-    // A record that knows no neighbour claims less.
-    if (written->neighbour == unread_neighbour) written->neighbour = record_.neighbour;
-    if (is_recent && text_of_record(*written) == text_of_record(record_)) return std::nullopt;
-  }
+  const kube::AdmissionRequest& request = review_.request;
+  const auto written = record_of(request.object, record_.after);
+  const bool is_kept =
+      !changes_files() && record_text_of(request.object) == record_text_of(request.old_object);
+  if (!written || is_kept || is_true(*written)) return std::nullopt;
+  // A backup has the record of some other change, which is too old to excuse anything.
+  const bool has_expired = record_.time - written->time > time_to_undo + max_clock_difference;
+  if (has_expired && written->before != record_.before) return std::nullopt;
   return diagnostic(
       code::configmap_bad_record, {},
       std::string("the annotation ") + record_annotation + " does not describe this write",
-      "remove it from the manifest if it is there, and write the ConfigMap again");
+      "set it to \"\" in the manifest, and write the ConfigMap again");
 }
 
 }  // namespace tempo_admission::policy

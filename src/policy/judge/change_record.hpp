@@ -1,5 +1,5 @@
 // The record of a ConfigMap's last change, by which the webhook knows an undo. The mutating phase
-// writes it as an annotation, and the validating phase refuses any other.
+// writes it as an annotation, and the validating phase refuses one that could excuse a loss.
 #pragma once
 
 #include <chrono>
@@ -39,15 +39,20 @@ class ChangeHistory {
 
   // Gives the object the right record; nullopt if it has that.
   [[nodiscard]] std::optional<kube::PatchOp> patch() const;
-  // configmap/bad-record, unless the object has the right record, the stored one or none.
+  // configmap/bad-record if this write makes a record fit the files, and that record misstates the
+  // write. A record of other files only costs the undo.
   [[nodiscard]] std::optional<Diagnostic> check() const;
 
  private:
-  [[nodiscard]] bool changes_files() const { return record_.before != record_.after; }
+  [[nodiscard]] bool changes_files() const {
+    return !record_.before.empty() && record_.before != record_.after;
+  }
+  [[nodiscard]] bool is_true(const ChangeRecord& written) const;
 
   const Review& review_;
-  std::string neighbour_;  // its digest now
-  ChangeRecord record_;    // of this update
+  std::string neighbour_;                 // its digest now
+  ChangeRecord record_;                   // of this update
+  std::optional<ChangeRecord> reverted_;  // of the change that it takes back, however old
 };
 
 }  // namespace tempo_admission::policy
