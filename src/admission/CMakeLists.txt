@@ -2,7 +2,6 @@ add_room(admission
   SOURCES
     admitter.cpp
     kinds.cpp
-    literal_variables.cpp
     manifest.cpp
     mounted_files.cpp
     operator_resource.cpp

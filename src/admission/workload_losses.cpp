@@ -6,7 +6,6 @@
 #include <string>
 #include <utility>
 #include <vector>
-#include "admission/literal_variables.hpp"
 #include "admission/mounted_files.hpp"
 #include "admission/rollout.hpp"
 #include "tempo_admission/base/effort.hpp"
@@ -77,8 +76,6 @@ std::vector<policy::Setup> setups_without_files(const Rollout& rollout, const Wo
 
 void check_losses(Rollout& rollout, std::vector<policy::Setup> before,
                   std::vector<policy::Setup> after, const Workload& workload) {
-  for (policy::Setup& setup : before) fill_in_literal_variables(rollout.request.old_object, setup);
-  for (policy::Setup& setup : after) fill_in_literal_variables(rollout.request.object, setup);
   Effort effort(policy::budget_of(rollout.policy).steps / share_of_comparison);
   // What a workload would lose on files that it does not start with says nothing.
   for (std::size_t i = 0; i < after.size() && !is_refused(rollout); ++i) {

@@ -159,14 +159,15 @@ std::vector<std::string> all_mount_paths(const TempoContainer& tempo) {
 
 }  // namespace
 
-Environment environment_in_chart(const ChartContainer& container,
-                                 const Installation& installation) {
+void add_variables_of_chart(const ChartContainer& container, const Installation& installation,
+                            TempoContainer& tempo) {
   const auto declared = declared_variables(items_for(container, installation, "extraEnvFrom"),
                                            items_for(container, installation, "extraEnv"));
-  return environment_of(declared, [&](const std::string& object) {
+  const auto data_of = [&](const std::string& object) {
     const auto& known = installation.release->objects;
     return known.contains(object) ? known.at(object) : unknown_data();
-  });
+  };
+  add_variables(declared, data_of, tempo);
 }
 
 void describe_pod(const ChartContainer& container, const Installation& installation,

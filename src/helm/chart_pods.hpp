@@ -5,13 +5,12 @@
 #include "helm/chart_data.hpp"
 #include "helm/installation.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
-#include "tempo_admission/helm/pod_spec.hpp"
 
 namespace tempo_admission::helm {
 
 // A ConfigMap or Secret that the release does not know counts by its name.
-[[nodiscard]] Environment environment_in_chart(const ChartContainer& container,
-                                               const Installation& installation);
+void add_variables_of_chart(const ChartContainer& container, const Installation& installation,
+                            TempoContainer& tempo);
 
 // Sets the file systems, the probes and the user. The user and the chart's read-only root are known
 // only if the release of the chart and all values are.

@@ -152,7 +152,8 @@ class OperatorWriter {
                        .tenant_ids = resource_.tenant_ids};
     if (const Member* image = member_at(object_, "spec.images.tempo"))
       tempo.tag_position = texts_.place(*image);
-    TempoContainer process{.name = "the " + std::string(kind_->name), .environment = environment()};
+    TempoContainer process{.name = "the " + std::string(kind_->name)};
+    add_environment(process);
     if (values_.hold({"spec.storage.traces.backend=pv"}))
       process.file_systems.push_back(
           {.path = "/var/tempo",
@@ -169,15 +170,14 @@ class OperatorWriter {
   }
 
   // Only fingerprints of the Secret's values get here. Without them, its name stands for the place.
-  [[nodiscard]] Environment environment() const {
+  void add_environment(TempoContainer& process) const {
     const auto declared =
         declared_variables(items_at(object_, "spec.envFrom"), items_at(object_, "spec.env"));
-    Environment all = environment_of(declared, [](const std::string&) { return unknown_data(); });
-    std::string& place = all[std::string(operator_storage_variable)];
+    add_variables(declared, [](const std::string&) { return unknown_data(); }, process);
+    std::string& place = process.environment[std::string(operator_storage_variable)];
     for (const char* key : address_keys)
       if (context_.storage.contains(key)) place += context_.storage.at(key);
     if (place.empty()) place = storage_secret_of(object_);
-    return all;
   }
 
   const Value& object_;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstddef>
 #include <cstdint>
 #include <span>
 #include <string>
@@ -10,6 +11,7 @@
 #include <utility>
 #include <vector>
 #include "helm/value_trees.hpp"
+#include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/fnv.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -66,6 +68,14 @@ std::vector<std::string> variables_used_in(std::string_view value) {
   return names;
 }
 
+bool is_plain_word(std::string_view value) {
+  constexpr std::size_t max_bytes = 128;
+  const auto is_plain = [](char c) {
+    return is_letter_or_digit(c) || std::string_view("-_./").find(c) != std::string_view::npos;
+  };
+  return value.size() <= max_bytes && std::ranges::all_of(value, is_plain);
+}
+
 DeclaredVariable variable_of_item(const Value& item, const FillText& fill) {
   DeclaredVariable variable{.name = fill(filled_text_at(item, "name"))};
   if (const Value* source = find_member(item, "valueFrom"); is_true(source)) {
@@ -75,6 +85,7 @@ DeclaredVariable variable_of_item(const Value& item, const FillText& fill) {
   const std::string value = fill(filled_text_at(item, "value"));
   variable.fingerprint = fingerprint_of(value);
   variable.uses = variables_used_in(value);
+  if (is_plain_word(value)) variable.literal = value;
   return variable;
 }
 
@@ -126,17 +137,17 @@ std::vector<DeclaredVariable> declared_variables(std::span<const Value> env_from
   return declared;
 }
 
-Environment environment_of(std::span<const DeclaredVariable> declared,
-                           const DataOfObject& data_of) {
-  Environment environment;
+void add_variables(std::span<const DeclaredVariable> declared, const DataOfObject& data_of,
+                   TempoContainer& container) {
   for (const DeclaredVariable& one : declared) {
     const Environment data = one.object.empty() ? Environment() : data_of(one.object);
     if (one.is_whole_object)
-      add_whole_object(one, data, environment);
+      add_whole_object(one, data, container.environment);
     else
-      add_one_variable(one, data, environment);
+      add_one_variable(one, data, container.environment);
+    container.literals.erase(one.name);
+    if (!one.literal.empty()) container.literals[one.name] = one.literal;
   }
-  return environment;
 }
 
 void add_probe(const Value& parent, const std::string& path, std::vector<Probe>& probes) {

@@ -68,8 +68,8 @@ TempoContainer described(const ChartContainer& container, const Installation& in
                          const ChartValues& values) {
   TempoContainer tempo{.name = "the chart's " + std::string(container.name),
                        .replicas = replicas_of(container, *installation.values, values),
-                       .ports = ports_of(installation, values),
-                       .environment = environment_in_chart(container, installation)};
+                       .ports = ports_of(installation, values)};
+  add_variables_of_chart(container, installation, tempo);
   describe_pod(container, installation, *values.release, tempo);
   if (container.name != "tempo") tempo.arguments = {"-target=" + std::string(container.name)};
   // A chart with this key passes the flag, whatever the values say.

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <chrono>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -12,6 +13,7 @@
 #include "policy/change/losses.hpp"
 #include "policy/model/model.hpp"
 #include "policy/parsed_setup.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/multitenancy.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -58,6 +60,61 @@ std::vector<LossCause> causes_of(const Change& change, const ParsedSetup& after,
   return causes;
 }
 
+// New files that Tempo does not load lose nothing yet, but they may hide a loss.
+void allow_for_errors(const Change& change, const Model& model, const ParsedSetup& before,
+                      const ParsedSetup& after, std::vector<LossCause>& causes) {
+  static const Setting unread{.missing = std::string(new_file_is_refused)};
+  if (!causes.empty() && !change.is_upgrade && after.is_refused())
+    downgrade_if_losses_only_warn(causes, model);
+  if (causes.empty() && change.hides_errors && after.is_broken() && !before.is_broken())
+    causes.push_back(unknown_cause(LossCause::Kind::unseen_blocks, unread));
+}
+
+// The review of a ConfigMap sees no pod, so it cannot verify a setting that becomes a variable or
+// stops being one. These causes predict that review, also where the pod shows the value.
+class ChangedReferences {
+ public:
+  ChangedReferences(const Change& change, const ParsedSetup& before, const ParsedSetup& after)
+      : old_pods_(without_variables(change.before)),
+        new_pods_(without_variables(change.after)),
+        kept_(before.state_in(old_pods_)),
+        keeps_(after.state_in(new_pods_)) {}
+
+  // The added causes borrow from this, and replace the uncertain ones about the same setting.
+  void add_to(std::vector<LossCause>& causes) const {
+    std::vector<LossCause> own = loss_causes_between(kept_, keeps_);
+    std::erase_if(own, [](const LossCause& one) {
+      return !one.before->has_variable && !one.after->has_variable;
+    });
+    std::set<LossCause::Subject> subjects;
+    for (const LossCause& one : own) subjects.insert(one.subject());
+    std::erase_if(causes, [&](const LossCause& one) {
+      return !one.is_certain() && subjects.contains(one.subject());
+    });
+    causes.insert(causes.end(), own.begin(), own.end());
+  }
+
+ private:
+  static Setup without_variables(Setup setup) {
+    for (TempoContainer& container : setup.containers) {
+      container.environment.clear();
+      container.literals.clear();
+    }
+    return setup;
+  }
+
+  Setup old_pods_;
+  Setup new_pods_;
+  RetentionAndStorage kept_;
+  RetentionAndStorage keeps_;
+};
+
+bool has_literals(const Change& change) {
+  const auto has_some = [](const TempoContainer& one) { return !one.literals.empty(); };
+  return std::ranges::any_of(change.before.containers, has_some) ||
+         std::ranges::any_of(change.after.containers, has_some);
+}
+
 }  // namespace
 
 std::vector<Loss> decide(const Policy& policy, const Change& change) {
@@ -69,10 +126,10 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   RetentionAndStorage keeps = after.state();
   if (change.changes_namespace) leave_claims_behind(keeps);
   std::vector<LossCause> causes = causes_of(change, after, kept, keeps);
-  if (!change.is_upgrade && after.is_refused()) downgrade_if_losses_only_warn(causes, model);
-  const Setting unread{.missing = std::string(new_file_is_refused)};
-  if (change.hides_errors && causes.empty() && after.is_broken() && !before.is_broken())
-    causes.push_back(unknown_cause(LossCause::Kind::unseen_blocks, unread));
+  std::optional<ChangedReferences> references;
+  if (has_literals(change) && !after.is_unreadable())
+    references.emplace(change, before, after).add_to(causes);
+  allow_for_errors(change, model, before, after, causes);
   const ChangeContext context{change.namespace_name, change.writer, change.now, has_secret(change)};
   std::vector<Loss> losses = losses_of(model, context, std::move(causes));
   for (Loss& loss : losses) {

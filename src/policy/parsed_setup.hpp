@@ -59,11 +59,14 @@ class ParsedSetup {
     return effective_config({.version = version_, .layers = layers_}, setup_).runs(any);
   }
 
-  [[nodiscard]] RetentionAndStorage state() const {
+  [[nodiscard]] RetentionAndStorage state() const { return state_in(setup_); }
+
+  // The state that the same files give with other containers. It borrows from `setup` too.
+  [[nodiscard]] RetentionAndStorage state_in(const Setup& setup) const {
     tempo::ConfigSources files{.version = version_, .layers = layers_};
     if (tenants_ && is_readable(*tenants_)) files.overrides = &*tenants_;
     if (has_unreadable_config_) files.why_no_layers = "the earlier tempo.yaml cannot be read";
-    return retention_and_storage(std::move(files), setup_);
+    return retention_and_storage(std::move(files), setup);
   }
 
  private:

@@ -57,6 +57,7 @@ add_room(tempo
     declared/secrets.cpp
     effective/effective_config.cpp
     effective/limits.cpp
+    effective/literal_variables.cpp
     effective/retentions.cpp
     effective/written_settings.cpp
     env/env_findings.cpp

@@ -6,6 +6,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -87,6 +88,8 @@ struct TempoContainer {
   // By variable, a text that differs if its value may. Under "*" is the same for sources that may
   // set any variable. These texts may be credentials: compare them, and never show them.
   std::map<std::string, std::string> environment = {};
+  // The values of those variables that the pod itself sets to a plain word.
+  std::map<std::string, std::string, std::less<>> literals = {};
   // The image is Grafana's own of the version that is judged, so it is known what files it has.
   bool has_released_image = false;
   std::optional<std::string> user = {};  // a number or a name; empty: the image's; nullopt: unknown

@@ -30,6 +30,7 @@ struct DeclaredVariable {
   std::string object = {};       // "ConfigMap/tempo"; empty if it refers to none
   std::string key = {};
   std::vector<std::string> uses = {};  // the variables that its value has as $(NAME)
+  std::string literal = {};  // its value, if that is a short word without any of YAML's syntax
 };
 
 // `fill` is what a tool does to each string before Kubernetes reads it.
@@ -48,8 +49,9 @@ using DataOfObject = std::function<Environment(const std::string& object)>;
   return {{any_variable, ""}};
 }
 
-[[nodiscard]] Environment environment_of(std::span<const DeclaredVariable> declared,
-                                         const DataOfObject& data_of);
+// Adds to the container's `environment` and `literals`.
+void add_variables(std::span<const DeclaredVariable> declared, const DataOfObject& data_of,
+                   TempoContainer& container);
 
 // The keys of a container that may have `exec.command`.
 inline constexpr auto probe_keys =

@@ -93,6 +93,11 @@ class EffectiveConfig {
   [[nodiscard]] std::optional<Setting> from_file(std::string_view field) const;
   [[nodiscard]] std::optional<Setting> from_block(const Tenant& block,
                                                   std::string_view field) const;
+  // What `written` becomes in a file by the pod's literal variables; nullopt unless all processes
+  // that use the field get the same value.
+  [[nodiscard]] std::optional<Setting> from_literals(const std::string* written,
+                                                     std::string_view field,
+                                                     Position position) const;
   [[nodiscard]] Setting from_file_or_default(std::string_view field) const;
 
   [[nodiscard]] Setting value_for_limit(const std::string& field) const;

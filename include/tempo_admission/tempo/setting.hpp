@@ -23,7 +23,8 @@ struct Setting {
   std::string missing = {};  // why the value is not known; empty if it is
 
   Origin origin = Origin::unset;
-  bool has_variable = false;  // which is why it is not known
+  bool has_variable = false;     // which is why it is not known
+  bool is_from_literal = false;  // it has a variable, but the pod spells out its value
   // As Tempo holds it, or as it is written if it has a variable; nullopt for Go's zero value.
   std::optional<decltype(FieldValue::value)> value = {};
   std::string_view field = {};  // its path in tempo.yaml; empty in a tenant's block

@@ -322,12 +322,10 @@ class ReaderSurvey {
                                        &scope}});
   }
 
-  [[nodiscard]] helm::Environment environment_in_pod(const Container& container,
-                                                     const Origin& origin,
-                                                     const Scope& scope) const {
-    return helm::environment_of(container.variables, [&](const std::string& object) {
+  [[nodiscard]] helm::DataOfObject data_seen_from(const Origin& origin, const Scope& scope) const {
+    return [this, &origin, &scope](const std::string& object) {
       return data_of_store(scopes_.store(object, origin, scope), repository_);
-    });
+    };
   }
 
   // `origin` is where the names of objects are looked up from.
@@ -341,7 +339,7 @@ class ReaderSurvey {
     Installation& installation = tempo.found.installation;
     tempo.containers.push_back(&container);
     WorkloadContainer& reader = installation.readers.emplace_back(container.reader);
-    reader.process.environment.merge(environment_in_pod(container, origin, scope));
+    helm::add_variables(container.variables, data_seen_from(origin, scope), reader.process);
     for (auto& mounted : reader.process.file_systems)
       if (const VolumeClaim* claim = claims_[&scope].find(mounted.volume, origin.place))
         mounted.storage_class = claim->storage_class;

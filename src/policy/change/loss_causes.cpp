@@ -6,7 +6,6 @@
 #include <span>
 #include <string>
 #include <string_view>
-#include <tuple>
 #include <utility>
 #include <vector>
 #include "policy/change/retention_and_storage.hpp"
@@ -215,21 +214,18 @@ std::vector<LossCause> loss_causes_between(const RetentionAndStorage& before,
 std::vector<LossCause> joined_with_neighbour(std::vector<LossCause> alone,
                                              const std::vector<LossCause>& beside,
                                              NeighbourIs trust) {
-  const auto affected_by = [](const LossCause& cause) {
-    return std::tuple(cause.kind, cause.affects, cause.tenant);
-  };
-  std::set<decltype(affected_by({}))> certain;
-  std::set<decltype(affected_by({}))> confirmed;
-  for (const LossCause& cause : beside) confirmed.insert(affected_by(cause));
+  std::set<LossCause::Subject> certain;
+  std::set<LossCause::Subject> confirmed;
+  for (const LossCause& cause : beside) confirmed.insert(cause.subject());
   std::erase_if(alone, [&](const LossCause& cause) {
     const bool is_refuted = trust == NeighbourIs::guarded &&
                             cause.affects == LossCause::Affects::others &&
-                            cause.changed_block.empty() && !confirmed.contains(affected_by(cause));
+                            cause.changed_block.empty() && !confirmed.contains(cause.subject());
     return cause.is_about_retention() && (!cause.is_certain() || is_refuted);
   });
-  for (const LossCause& cause : alone) certain.insert(affected_by(cause));
+  for (const LossCause& cause : alone) certain.insert(cause.subject());
   for (const LossCause& cause : beside)
-    if (!certain.contains(affected_by(cause)))
+    if (!certain.contains(cause.subject()))
       alone.emplace_back(cause).evidence.add(Evidence::neighbour);
   return alone;
 }

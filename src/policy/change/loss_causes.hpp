@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <string_view>
+#include <tuple>
 #include <vector>
 #include "policy/change/retention_and_storage.hpp"
 #include "tempo_admission/base/position.hpp"
@@ -46,6 +47,10 @@ struct LossCause {
     bool after = false;
     bool tenant = false;
   } hidden = {};
+
+  // Equal for two causes that are about the same setting of the same tenants.
+  using Subject = std::tuple<Kind, Affects, std::string_view>;
+  [[nodiscard]] Subject subject() const { return {kind, affects, tenant}; }
 
   [[nodiscard]] bool is_about_retention() const {
     return kind == Kind::retention || kind == Kind::unseen_blocks || kind == Kind::overrides_path;

@@ -37,9 +37,9 @@ std::string_view code_of(const LossCause& cause) {
   return cause.is_certain() ? code::change_loses_traces.code : code::change_not_known.code;
 }
 
-// "48h" and "2d" are one value.
+// "48h" and "2d" are one value. An entry without a value is for any.
 bool is_same_value(const std::string& confirmed, const LossCause& cause, const std::string& value) {
-  if (confirmed == value) return true;
+  if (confirmed.empty() || confirmed == value) return true;
   return cause.kind == LossCause::Kind::retention && cause.after->is_known() &&
          parse_go_duration(confirmed) == cause.after->number;
 }
@@ -64,6 +64,13 @@ bool confirms_write(const Suppression& one, const LossCause& cause, const Change
          (one.tenants.empty() || is_one_of(cause.changed_block, one.tenants));
 }
 
+// A review that does not see the pod prints this entry for a variable, so it also holds where the
+// variable's value is seen.
+bool confirms_variable(const Suppression& one, const LossCause& cause) {
+  return cause.after->is_from_literal && one.code == code::change_not_known.code &&
+         one.new_value == "unknown";
+}
+
 bool hides_block(const LossCause& cause) {
   return cause.hidden.tenant && cause.changed_block == cause.tenant;
 }
@@ -71,12 +78,13 @@ bool hides_block(const LossCause& cause) {
 const Suppression* confirmation_of(const LossCause& cause, const Model& model,
                                    const ChangeContext& context) {
   for (const Suppression& one : model.suppressions) {
-    if (one.code != code_of(cause) || one.has_expired(context.now)) continue;
+    const bool is_for_variable = confirms_variable(one, cause);
+    if ((one.code != code_of(cause) && !is_for_variable) || one.has_expired(context.now)) continue;
     const bool is_here = one.namespaces.empty() || context.namespace_name.empty() ||
                          matches_any(one.namespaces, context.namespace_name);
     if (!is_here) continue;
     const bool has_value =
-        one.new_value.empty() || is_same_value(one.new_value, cause, new_value_of(cause));
+        is_for_variable || is_same_value(one.new_value, cause, new_value_of(cause));
     if ((has_value && is_for_tenant(one, cause)) || confirms_write(one, cause, context))
       return &one;
   }

@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <variant>
 #include "tempo/effective/field_flags.hpp"
+#include "tempo/effective/literal_variables.hpp"
 #include "tempo/effective/written_settings.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
@@ -36,9 +38,25 @@ std::optional<Setting> setting_in_layer(const ConfigLayer& layer, std::string_vi
   return std::nullopt;
 }
 
+// The string that a tenant has for the field, even if the field takes none; null without one.
+const std::string* written_in(const Tenant& block, std::string_view field) {
+  for (const auto* fields : {&block.fields, &block.placeholders})
+    if (const auto found = std::ranges::find(*fields, field, &Field::path); found != fields->end())
+      return std::get_if<std::string>(&found->value.value);
+  return nullptr;
+}
+
 bool is_boolean_field(std::string_view field) {
   const auto zero = config_zero(field);
   return zero && std::holds_alternative<bool>(zero->value);
+}
+
+// The modules whose value of a field counts if the processes differ.
+Modules users_of(std::string_view field) {
+  if (field.starts_with("overrides.defaults.compaction."))
+    return module::compactor | module::backend_worker;
+  const FieldFlag* row = flag_of_field(field);
+  return row != nullptr ? row->used_by : module::server;
 }
 
 }  // namespace
@@ -66,10 +84,29 @@ std::optional<Setting> EffectiveConfig::from_flag(const TempoContainer& process,
   std::string_view text = process.value_of(flag);
   if (is_boolean_field(field) && last->find('$') == std::string::npos)
     text = process.enables(flag) ? "true" : "false";
-  Setting setting = setting_of_argument(field, text, sources_.containers);
+  const std::string filled = filled_argument(text, process).value_or(std::string(text));
+  Setting setting = setting_of_argument(field, filled, sources_.containers);
+  setting.is_from_literal = filled != text;
   setting.origin = Setting::Origin::flag;
   setting.field = field;
   setting.flag = flag;
+  return setting;
+}
+
+std::optional<Setting> EffectiveConfig::from_literals(const std::string* written,
+                                                      std::string_view field,
+                                                      Position position) const {
+  if (written == nullptr || written->find('$') == std::string::npos) return std::nullopt;
+  const Modules users = sources_.containers.size() > 1 ? users_of(field) : module::server;
+  std::set<std::string> values;
+  for (const TempoContainer& process : sources_.containers)
+    if (users == module::server || (modules_in(process) & users) != 0)
+      values.insert(filled_value(*written, process).value_or(""));
+  if (values.size() != 1 || values.contains("") || !doubt_about(field).empty()) return std::nullopt;
+  Setting setting = setting_of_argument(field, *values.begin(), {});
+  if (!setting.is_known()) return std::nullopt;
+  setting.is_from_literal = true;
+  setting.position = position;
   return setting;
 }
 
@@ -77,6 +114,8 @@ std::optional<Setting> EffectiveConfig::from_file(std::string_view field) const 
   for (auto layer = sources_.layers.rbegin(); layer != sources_.layers.rend(); ++layer) {
     auto setting = setting_in_layer(*layer, field, sources_.containers);
     if (!setting) continue;
+    if (setting->has_variable)
+      setting = from_literals(setting->as_written(), field, setting->position).value_or(*setting);
     // What a chart writes by itself gives way to values that are not known.
     if (setting->is_known() && !is_written_by_user(*layer, setting->position))
       setting->missing = doubt_about(field);
@@ -94,6 +133,10 @@ std::optional<Setting> EffectiveConfig::from_block(const Tenant& block,
   auto setting = own != nullptr
                      ? setting_of(own->value, sources_.containers)
                      : setting_of_placeholders(block.placeholders, field, sources_.containers);
+  if (setting && setting->has_variable)
+    setting = from_literals(written_in(block, field), "overrides.defaults." + std::string(field),
+                            setting->position)
+                  .value_or(*setting);
   if (!setting && is_one_of(field, block.unread_fields))
     setting = Setting{.missing = "Tempo cannot read the value", .position = block.position};
   if (setting) setting->origin = Setting::Origin::tenant;

@@ -1,0 +1,22 @@
+// Fills in the variables whose values a container has in its own `env`.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "tempo_admission/base/tempo_container.hpp"
+
+namespace tempo_admission::tempo {
+
+// Both return nullopt unless every reference in the text has such a value.
+
+// Replaces $(NAME), as the kubelet does in an argument.
+[[nodiscard]] std::optional<std::string> filled_argument(std::string_view text,
+                                                         const TempoContainer& process);
+
+// Replaces ${NAME} and ${NAME:-DEFAULT}, as Tempo does in its files with -config.expand-env.
+[[nodiscard]] std::optional<std::string> filled_value(std::string_view text,
+                                                      const TempoContainer& process);
+
+}  // namespace tempo_admission::tempo
