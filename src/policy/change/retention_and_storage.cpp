@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdint>
 #include <string_view>
 #include <utility>
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/unknown_values.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
+#include "tempo_admission/tempo/overrides.hpp"
+#include "tempo_admission/tempo/tenant.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -66,6 +69,26 @@ tempo::EffectiveConfig effective_config(tempo::ConfigSources files, const Setup&
   files.containers = setup.containers;
   files.doubt_about = [&setup](std::string_view field) { return doubt_from(setup.gaps, field); };
   return tempo::EffectiveConfig(std::move(files));
+}
+
+// A tenant that loses nothing takes about 900 instructions. A variable is looked up in each
+// container's arguments and environment.
+std::uint64_t instructions_for_retentions(const tempo::OverridesJudgement* tenants,
+                                          const Setup& setup) {
+  constexpr std::uint64_t for_config = 2'000'000;
+  constexpr std::uint64_t for_block = 6000;
+  constexpr std::uint64_t for_item = 100;
+  constexpr std::uint64_t for_container = 30'000;
+  if (tenants == nullptr) return for_config;
+  std::uint64_t for_variable = for_item;
+  for (const TempoContainer& one : setup.containers)
+    for_variable +=
+        for_container + ((one.arguments.size() + one.environment.size()) * 3 * for_item);
+  std::uint64_t sum = for_config;
+  for (const tempo::Tenant& tenant : tenants->tenants)
+    sum +=
+        for_block + (tenant.fields.size() * for_item) + (tenant.placeholders.size() * for_variable);
+  return sum;
 }
 
 RetentionAndStorage retention_and_storage(tempo::ConfigSources files, const Setup& setup) {

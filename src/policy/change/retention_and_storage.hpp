@@ -2,6 +2,7 @@
 // of changes or findings.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
@@ -9,6 +10,7 @@
 #include <vector>
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
+#include "tempo_admission/tempo/overrides.hpp"
 #include "tempo_admission/tempo/retentions.hpp"
 #include "tempo_admission/tempo/setting.hpp"
 
@@ -34,6 +36,10 @@ struct RetentionAndStorage : tempo::Retentions {
 // setup.
 [[nodiscard]] tempo::EffectiveConfig effective_config(tempo::ConfigSources files,
                                                       const Setup& setup);
+
+// An upper bound of what it takes to find and compare the retentions. `tenants` may be null.
+[[nodiscard]] std::uint64_t instructions_for_retentions(const tempo::OverridesJudgement* tenants,
+                                                        const Setup& setup);
 
 // The result borrows from the files and from the setup.
 [[nodiscard]] RetentionAndStorage retention_and_storage(tempo::ConfigSources files,

@@ -15,7 +15,6 @@
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
-#include "tempo_admission/tempo/tenant.hpp"
 
 namespace tempo_admission::policy {
 
@@ -71,12 +70,8 @@ class ObjectFiles {
   }
 
   [[nodiscard]] std::uint64_t instructions(const Model& model) const {
-    std::uint64_t sum = has_config() ? for_effective_config : 0;
-    const std::uint64_t for_weighing = cost_of(model.suppressions);
-    for (const tempo::Tenant& tenant : tenants().tenants)
-      sum += for_kept_tenant + for_weighing +
-             (tenant.fields.size() + tenant.placeholders.size()) * for_kept_field;
-    return sum;
+    return instructions_for_retentions(&tenants(), unknown_setup) +
+           (tenants().tenants.size() * cost_of(model.suppressions));
   }
 
   [[nodiscard]] RetentionAndStorage state() const {
@@ -101,12 +96,6 @@ class ObjectFiles {
   }
 
  private:
-  // Upper bounds of the instructions to read and compare the retention of one tenant, to look at
-  // each of its fields, and to read tempo.yaml. A tenant that loses nothing takes about 900.
-  static constexpr std::uint64_t for_kept_tenant = 6000;
-  static constexpr std::uint64_t for_kept_field = 100;
-  static constexpr std::uint64_t for_effective_config = 2'000'000;
-
   [[nodiscard]] const ChosenVersion& chosen() const {
     return *(config_.rule != nullptr ? config_ : tenants_).version;
   }

@@ -33,16 +33,32 @@
 #include "tempo_admission/tempo/overrides.hpp"
 #include "tempo_admission/tempo/retentions.hpp"
 #include "tempo_admission/tempo/settings.hpp"
-#include "tempo_admission/tempo/tenant.hpp"
 #include "tempo_admission/yaml/limits.hpp"
 
 namespace tempo_admission::policy {
 namespace {
 
-// Upper bounds of the instructions to read tempo.yaml's retention, and to judge one tenant's.
-constexpr std::uint64_t for_retention_of_process = 2'000'000;
-constexpr std::uint64_t for_retention_of_tenant = 6000;
-constexpr std::uint64_t for_field_beside_retention = 100;
+constexpr std::string_view checking_retention = "checking the retention";
+
+// Pays for matching each name twice, and for a finding about each tenant that the limit is for.
+bool pay_for_limit(const Limit& limit, const tempo::Retentions& retentions, const Model& model,
+                   Effort& effort) {
+  constexpr std::uint64_t for_limit = 30'000;  // instructions, rounded up
+  constexpr std::uint64_t for_name = 100;
+  const GlobCost chosen = cost_of(limit.tenants);
+  const GlobCost excepted = cost_of(limit.except);
+  const std::uint64_t for_report = (2 * for_finding) + cost_of(model.suppressions);
+  const auto pays_for = [&](const TenantBlock& block) {
+    const std::uint64_t for_match =
+        for_name + chosen.for_text + excepted.for_text +
+        ((chosen.for_byte + excepted.for_byte + 1) * block.tenant.size());
+    if (!effort.spend(steps_of(2 * for_match), checking_retention)) return false;
+    return !is_under_limit(block.tenant, limit) ||
+           effort.spend(steps_of(for_report), checking_retention);
+  };
+  return effort.spend(steps_of(for_limit), checking_retention) &&
+         std::ranges::all_of(retentions.blocks, pays_for);
+}
 
 // One file of the new or the stored object, with the other file of its Tempo.
 class RetentionFiles {
@@ -63,21 +79,12 @@ class RetentionFiles {
     return files_.overrides != nullptr && files_.overrides->hides_tenants;
   }
 
-  [[nodiscard]] std::uint64_t instructions(const Limit& limit, const Model& model) const {
-    std::uint64_t sum = for_retention_of_process;
-    if (files_.overrides == nullptr) return sum;
-    const GlobCost chosen = cost_of(limit.tenants);
-    const GlobCost excepted = cost_of(limit.except);
-    const std::uint64_t for_each = for_retention_of_tenant + for_finding + chosen.for_text +
-                                   excepted.for_text + cost_of(model.suppressions);
-    for (const tempo::Tenant& tenant : files_.overrides->tenants)
-      sum += for_each + (chosen.for_byte + excepted.for_byte) * tenant.name.size() +
-             (tenant.fields.size() + tenant.placeholders.size()) * for_field_beside_retention;
-    return sum;
-  }
-
-  [[nodiscard]] tempo::Retentions retentions() const {
+  // nullopt if the effort of the object does not suffice.
+  [[nodiscard]] std::optional<tempo::Retentions> retentions() const {
     const Setup& setup = judged_.review.setup;
+    if (!readings_.effort().spend(steps_of(instructions_for_retentions(files_.overrides, setup)),
+                                  checking_retention))
+      return std::nullopt;
     tempo::Retentions retentions = effective_config(files_, setup).retentions();
     if (judged_.rule.format != TextFormat::config) return retentions;
     if (!retentions.more_blocks.is_known()) retentions.blocks.clear();
@@ -151,19 +158,20 @@ class RetentionJudge {
       : judged_(judged), limit_(limit), key_(key) {}
 
   void judge(const ConfigMapText& text, const RetentionFiles& files,
-             const tempo::Retentions* stored, bool is_unchanged) {
+             const std::optional<tempo::Retentions>& retentions, const tempo::Retentions* stored,
+             bool is_unchanged) {
     Effort& effort = judged_.readings.after.effort();
-    if (!effort.spend(steps_of(files.instructions(limit_.limit, judged_.model)),
-                      "checking the retention"))
+    if (!retentions || !pay_for_limit(limit_.limit, *retentions, judged_.model, effort))
       note({yaml::too_costly(effort, {}), {}, is_unchanged});
     else if (text.fault)
       note({*text.fault, {}, is_unchanged});
     else
-      check(files, stored, is_unchanged);
+      check(files, *retentions, stored, is_unchanged);
   }
 
  private:
-  void check(const RetentionFiles& files, const tempo::Retentions* stored, bool is_unchanged) {
+  void check(const RetentionFiles& files, const tempo::Retentions& retentions,
+             const tempo::Retentions* stored, bool is_unchanged) {
     const TextFormat format = judged_.rule.format;
     if (format == TextFormat::overrides && files.hides_tenants() &&
         !limit_.limit.placeholders_allowed)
@@ -173,7 +181,7 @@ class RetentionJudge {
                          "overrides", {}),
             {},
             is_unchanged});
-    check_retention(limit_.limit, format, files.retentions(), stored,
+    check_retention(limit_.limit, format, retentions, stored,
                     [this](RetentionFinding found) { return note(std::move(found)); });
   }
 
@@ -215,17 +223,15 @@ void note_retention_in(ConfigMapUnderRule& judged, const ConfigMapText& text,
   if (files.is_refused()) return;
   std::optional<RetentionFiles> stored;
   std::optional<tempo::Retentions> kept;
-  if (old != nullptr) {
-    stored.emplace(judged, judged.readings.before, judged.stored_version, *old);
-    if (judged.readings.before.effort().spend(steps_of(stored->instructions({}, judged.model)),
-                                              "checking the retention"))
-      kept = stored->retentions();
-  }
+  if (old != nullptr)
+    kept = stored.emplace(judged, judged.readings.before, judged.stored_version, *old).retentions();
+  const auto retentions = files.retentions();
   std::vector<RetentionLimit> here = judged.model.retention;
   std::erase_if(here, [&](const RetentionLimit& limit) { return !holds_here(limit, judged); });
   for (const RetentionLimit& limit : limits_at(judged.review.now, std::move(here)))
     RetentionJudge(judged, limit, text.key)
-        .judge(text, files, kept ? &*kept : nullptr, old != nullptr && old->is_same(text));
+        .judge(text, files, retentions, kept ? &*kept : nullptr,
+               old != nullptr && old->is_same(text));
 }
 
 }  // namespace

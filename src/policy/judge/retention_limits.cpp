@@ -103,7 +103,9 @@ class RetentionCheck {
   void check_overrides() const {
     for (const TenantBlock& block : retentions_.blocks) {
       const bool is_wildcard = block.tenant == all_unlisted;
-      if ((is_wildcard ? is_for_others() : is_for(block.tenant)) && !check_block(block)) return;
+      if ((is_wildcard ? is_for_others() : is_under_limit(block.tenant, limit_)) &&
+          !check_block(block))
+        return;
     }
     if (retentions_.block_of(all_unlisted) == nullptr && !limit_.tenants.empty() && is_for_others())
       check_block({.tenant = all_unlisted});
@@ -127,13 +129,6 @@ class RetentionCheck {
       report_({*std::move(what), all_unlisted,
                stored_ != nullptr && stored_->of_process.is_same(of_process)});
     }
-  }
-
-  // A name with a variable may become any name.
-  [[nodiscard]] bool is_for(std::string_view tenant) const {
-    if (tenant.find('$') != std::string_view::npos) return true;
-    return (limit_.tenants.empty() || matches_any(limit_.tenants, tenant)) &&
-           !matches_any(limit_.except, tenant);
   }
 
   // Whether a tenant without a block of its own can be under the limit.
@@ -188,6 +183,13 @@ class RetentionCheck {
 };
 
 }  // namespace
+
+// A name with a variable may become any name.
+bool is_under_limit(std::string_view tenant, const Limit& limit) {
+  if (tenant.find('$') != std::string_view::npos) return true;
+  return (limit.tenants.empty() || matches_any(limit.tenants, tenant)) &&
+         !matches_any(limit.except, tenant);
+}
 
 void check_retention(const Limit& limit, TextFormat file, const tempo::Retentions& retentions,
                      const tempo::Retentions* stored, const RetentionReport& report) {

@@ -19,6 +19,8 @@ struct RetentionFinding {
 // Takes one finding; returns false if no more are wanted.
 using RetentionReport = std::function<bool(RetentionFinding)>;
 
+[[nodiscard]] bool is_under_limit(std::string_view tenant, const Limit& limit);
+
 // Reports what belongs to `file`: to tempo.yaml the retention of tenants without a block, and to
 // the overrides all others. `stored` is null if nothing is old.
 void check_retention(const Limit& limit, TextFormat file, const tempo::Retentions& retentions,
