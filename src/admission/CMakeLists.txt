@@ -5,6 +5,7 @@ add_room(admission
     manifest.cpp
     mounted_files.cpp
     operator_resource.cpp
+    pod_template.cpp
     reading_cost.cpp
     rollout.cpp
     workload.cpp

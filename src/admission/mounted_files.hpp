@@ -10,19 +10,17 @@
 #include <string_view>
 #include <vector>
 
+#include "admission/pod_template.hpp"
 #include "admission/rollout.hpp"
-#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/fetched_object.hpp"
+#include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/tempo/parse_cache.hpp"
 
 namespace tempo_admission::admission {
-
-struct Workload {
-  std::string manifest;
-  std::vector<discovery::Container> containers;  // those that may run Tempo
-
-  // The names of those that the containers mount.
-  [[nodiscard]] std::vector<std::string> config_maps() const;
-};
 
 struct MountedFinding {
   std::string config_map;
@@ -38,8 +36,9 @@ struct MountedVerdict {
   std::set<MountedFinding> others = {};
   // Why a ConfigMap with one of Tempo's files was not read, by its name.
   std::map<std::string, std::string> unread = {};
-  std::set<std::string> absent = {};   // those of them that do not exist
-  std::set<std::string> secrets = {};  // the names of those that hold one of Tempo's files
+  std::set<std::string> absent = {};     // those of them that do not exist
+  std::set<std::string> too_large = {};  // and those that are beyond a limit
+  std::set<std::string> secrets = {};    // the names of those that hold one of Tempo's files
   // For the rule about losses, which knows what it must not quote: one for each Tempo of the pod.
   std::vector<policy::Setup> setups = {};
 
@@ -48,7 +47,24 @@ struct MountedVerdict {
   }
 };
 
-// Takes at most half of the review's budget, so that the stored workload can be judged too.
-[[nodiscard]] MountedVerdict judge_mounted_files(const Rollout& rollout, const Workload& workload);
+// The stored ConfigMaps of one review. Each is decoded once, and each of their files parsed once.
+// Borrows the rollout.
+class MountedFiles {
+ public:
+  explicit MountedFiles(const Rollout& rollout);
+
+  // Each call has the budget that the review of a ConfigMap has for its new files.
+  [[nodiscard]] MountedVerdict judge(const Workload& workload);
+  [[nodiscard]] policy::SharedWork for_comparing() { return {&for_comparing_, &cache_}; }
+
+ private:
+  // The error completes "was not checked, because ".
+  [[nodiscard]] Result<kube::Object> read(const std::string& name);
+
+  const Rollout& rollout_;
+  std::map<std::string, policy::FetchedObject> decoded_;
+  tempo::ParseCache cache_;
+  Effort for_comparing_;
+};
 
 }  // namespace tempo_admission::admission

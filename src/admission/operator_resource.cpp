@@ -1,5 +1,7 @@
 // TempoStack and TempoMonolithic: the findings of `check`, and on an update those of `check
 // --base`.
+#include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -13,12 +15,15 @@
 #include "admission/rollout.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/check.hpp"
 #include "tempo_admission/check/cluster_texts.hpp"
 #include "tempo_admission/check/comparison.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/finding_identity.hpp"
@@ -51,6 +56,24 @@ std::optional<check::CheckRun> check_resource(const Rollout& rollout, const poli
   return run;
 }
 
+// The parts of `spec` from which the operator takes retentions, storage and tenants.
+constexpr std::array parts_that_keep_traces = {
+    "env",       "envFrom",          "extraConfig",
+    "images",    "limits.perTenant", "multitenancy",
+    "retention", "storage",          "template.gateway.enabled",
+    "tenants"};
+
+bool changes_what_keeps_traces(const kube::AdmissionRequest& request) {
+  const auto part_of = [](const kube::Object& object, std::string_view path) {
+    kube::JsonValue value = object.json()[resource_field];
+    for (const std::string_view name : names_in_path(path)) value = value[name];
+    return value;
+  };
+  return std::ranges::any_of(parts_that_keep_traces, [&](std::string_view path) {
+    return !are_equal(part_of(request.old_object, path), part_of(request.object, path));
+  });
+}
+
 check::CheckReport changes_between(const Rollout& rollout, const policy::Policy& policy,
                                    check::CheckRun before, check::CheckRun after) {
   // A third is enough for as many tenants as fit into a resource.
@@ -62,7 +85,9 @@ check::CheckReport changes_between(const Rollout& rollout, const policy::Policy&
   // An error that is only a warning stops nothing, so it must not hide a loss.
   const check::Errors errors =
       rollout.rule.mode == policy::Mode::enforce ? check::Errors::reported : check::Errors::hidden;
-  return compare(policy, options, old, now, pair_installations(old, now), errors).report;
+  auto report = compare(policy, options, old, now, pair_installations(old, now), errors).report;
+  if (effort.is_spent() && !changes_what_keeps_traces(rollout.request)) return {};
+  return report;
 }
 
 std::set<std::string> findings_in(const check::CheckReport& report) {
@@ -93,6 +118,12 @@ void take_findings(check::CheckReport report, const std::set<std::string>& old, 
   }
 }
 
+void note_too_large(Rollout& rollout) {
+  if (rollout.request.old_object.present() && changes_what_keeps_traces(rollout.request))
+    rollout.add_uncompared(resource_field);
+  rollout.add_too_large(resource_field);
+}
+
 }  // namespace
 
 // The operator writes finalizers and annotations, and must never be held up.
@@ -107,7 +138,7 @@ void judge_operator_resource(Rollout& rollout) {
       policy::with_steps(rollout.policy, policy::budget_of(rollout.policy).steps / shares);
   auto after = check_resource(rollout, policy, now);
   auto before = old.present() ? check_resource(rollout, policy, old) : check::CheckRun();
-  if (!after || !before) rollout.add_too_large(resource_field);
+  if (!after || !before) note_too_large(rollout);
   if (!after) return;
   take_findings(std::exchange(after->report, {}),
                 before ? findings_in(before->report) : std::set<std::string>(), rollout);

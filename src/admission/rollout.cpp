@@ -12,7 +12,10 @@
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
+#include "tempo_admission/policy/loss.hpp"
+#include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
+#include "tempo_admission/policy/workload_change.hpp"
 
 namespace tempo_admission::admission {
 
@@ -50,6 +53,17 @@ void Rollout::add(std::string_view field, Diagnostic what, const policy::Handlin
 void Rollout::add(policy::Finding found, const policy::Handling& handling) {
   policy::FindingCollector(policy.model(), question.now, request.namespace_name)
       .add(std::move(found), decision, handling);
+}
+
+void Rollout::add_loss(std::string_view field, policy::Loss loss) {
+  policy::Finding found = finding(field, std::move(loss.finding.what));
+  found.mode = under_ceiling(loss.finding.mode, found.mode);
+  found.confirmation = std::move(loss.finding.confirmation);
+  add(std::move(found), loss.handling);
+}
+
+void Rollout::add_uncompared(std::string_view field) {
+  for (policy::Loss& loss : losses_if_too_large(policy, question)) add_loss(field, std::move(loss));
 }
 
 void Rollout::add_too_large(std::string_view field) {

@@ -14,6 +14,7 @@
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
+#include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 
@@ -38,6 +39,9 @@ struct Rollout {
   // Adds such a finding with the policy's severity, unless it is suppressed.
   void add(std::string_view field, Diagnostic what, const policy::Handling& handling = {});
   void add(policy::Finding found, const policy::Handling& handling);
+  void add_loss(std::string_view field, policy::Loss loss);
+  // Says that the update changes something that is too large to compare, and so may lose traces.
+  void add_uncompared(std::string_view field);
   // Says that the object is not judged, because it is larger than any real one.
   void add_too_large(std::string_view field);
 };

@@ -1,28 +1,23 @@
 // Deployments, StatefulSets and DaemonSets: what is judged, and when a refusal would not help.
 #include <algorithm>
 #include <cstddef>
-#include <cstdint>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
-#include <tuple>
 #include <utility>
 #include <vector>
 
 #include "admission/manifest.hpp"
 #include "admission/mounted_files.hpp"
+#include "admission/pod_template.hpp"
 #include "admission/rollout.hpp"
 #include "admission/workload_losses.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
-#include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
-#include "tempo_admission/discovery/examine.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
-#include "tempo_admission/discovery/installation.hpp"
-#include "tempo_admission/helm/pod_spec.hpp"
-#include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
@@ -38,49 +33,13 @@ namespace {
 using discovery::Container;
 using policy::Evidence;
 
-constexpr std::size_t max_pod_values = 4000;
-constexpr std::size_t max_pod_bytes = 64U << 10;
-constexpr std::uint64_t max_pod_steps = 400'000;
-constexpr std::size_t max_containers = 4;
 constexpr std::size_t max_reasons = 5;
 
-kube::JsonValue pod_of(const kube::Object& workload) {
-  return workload.json()["spec"]["template"];
-}
-
-// nullopt if it is too large. An object that is not present has no containers.
-std::optional<Workload> read_workload(const Rollout& rollout, const kube::Object& object) {
-  if (!object.present()) return Workload();
-  Effort effort(max_pod_steps);
-  auto manifest = manifest_of(object.json(), rollout.form(max_pod_values, max_pod_bytes),
-                              {"spec.template.spec", "spec.volumeClaimTemplates"}, effort);
-  if (!manifest) return std::nullopt;
-  auto facts = discovery::examine(
-      {.file = "workload", .path = {}, .text = *manifest, .chosen = discovery::Chosen::by_name});
-  if (facts.declared.containers.size() > max_containers) return std::nullopt;
-  return Workload{*std::move(manifest), std::move(facts.declared.containers)};
-}
-
-bool run_alike(const Container& a, const Container& b) {
-  const auto process = [](const Container& one) {
-    const auto& own = one.reader.process;
-    return std::tie(one.reader.image, own.arguments, own.directory, own.file_systems);
-  };
-  const auto mount = [](const discovery::Mount& one) {
-    return std::tie(one.path, one.object, one.source);
-  };
-  const auto variable = [](const helm::DeclaredVariable& one) {
-    return std::tie(one.name, one.fingerprint, one.object, one.key);
-  };
-  return process(a) == process(b) &&
-         std::ranges::equal(a.reader.mounts, b.reader.mounts, {}, mount, mount) &&
-         std::ranges::equal(a.variables, b.variables, {}, variable, variable);
-}
-
+// A creation, a change and a restart differ only in `before`.
 struct Change {
-  Workload before;  // without containers for a new workload, or one that is too large
-  std::optional<Workload> after;
-  bool only_restarts = false;  // Tempo runs with the same as before
+  Workload before;                // without containers for a new workload, or one that is too large
+  std::optional<Workload> after;  // nullopt if it is too large
+  bool is_comparable = true;      // neither is too large
 };
 
 // nullopt if the workload does not run Tempo, or its update is of no concern. With strict updates a
@@ -94,20 +53,12 @@ std::optional<Change> change_in(const Rollout& rollout) {
     return checks_restarts ? pod_of(one) : pod_of(one)["spec"];
   };
   if (old.present() && are_equal(compared_part(old), compared_part(now))) return std::nullopt;
-  Change change{.before = read_workload(rollout, old).value_or(Workload()),
-                .after = read_workload(rollout, now)};
-  if (!change.after) return change;
-  change.only_restarts =
-      std::ranges::equal(change.before.containers, change.after->containers, run_alike);
-  if (change.after->containers.empty() || (change.only_restarts && !checks_restarts))
-    return std::nullopt;
-  return change;
-}
-
-// Empty unless an image is evidently Tempo's, and its tag is a version.
-std::string tag_of(const Workload& workload) {
-  const auto found = std::ranges::find(workload.containers, true, &Container::is_evident);
-  return found == workload.containers.end() ? "" : found->reader.tag;
+  auto before = read_workload(rollout, old);
+  auto after = read_workload(rollout, now);
+  const bool is_comparable = before && after;
+  if (after && after->containers().empty()) return std::nullopt;
+  if (is_comparable && !checks_restarts && before->runs_like(*after)) return std::nullopt;
+  return Change{std::move(before).value_or(Workload()), std::move(after), is_comparable};
 }
 
 // Empty unless it is a version.
@@ -120,7 +71,7 @@ std::string label_of(const kube::Object& workload) {
 // The releases of the image and of the label; nullopt unless both are known, and differ.
 std::optional<std::pair<std::string, std::string>> contradiction_in(const kube::Object& object,
                                                                     const Workload& workload) {
-  const std::string tag = tag_of(workload);
+  const std::string tag = workload.tag();
   const std::string label = label_of(object);
   if (tag.empty() || label.empty()) return std::nullopt;
   std::pair releases{tempo::release_of(tag), tempo::release_of(label)};
@@ -129,14 +80,14 @@ std::optional<std::pair<std::string, std::string>> contradiction_in(const kube::
 
 // Whether the update is to another release is known only if both tags are versions.
 bool changes_release(const Workload& before, const Workload& after) {
-  const std::string old = tag_of(before);
-  const std::string now = tag_of(after);
+  const std::string old = before.tag();
+  const std::string now = after.tag();
   return !old.empty() && !now.empty() && tempo::release_of(old) != tempo::release_of(now);
 }
 
 std::string scan_for(const Rollout& rollout, const Workload& workload) {
   return "tempo-admission scan -n " + std::string(rollout.request.namespace_name) +
-         " --tempo-version " + tag_of(workload);
+         " --tempo-version " + workload.tag();
 }
 
 // It was said when the contradiction came about, so a patch release stays quiet.
@@ -145,7 +96,7 @@ void check_label(Rollout& rollout, const Workload& before, const Workload& after
   if (!found || found == contradiction_in(rollout.request.old_object, before)) return;
   rollout.add(pod_field,
               diagnostic(code::manifest_version_differs, {},
-                         "the image is Tempo " + tag_of(after) + ", but the version label is " +
+                         "the image is Tempo " + after.tag() + ", but the version label is " +
                              label_of(rollout.request.object),
                          "check its files with: " + scan_for(rollout, after)));
 }
@@ -153,7 +104,7 @@ void check_label(Rollout& rollout, const Workload& before, const Workload& after
 // They quote only the request.
 Diagnostics unknown_flags_in(const Workload& workload) {
   Diagnostics found;
-  for (const Container& container : workload.containers) {
+  for (const Container& container : workload.containers()) {
     const auto release = tempo::parse_version(container.reader.tag);
     if (!release || release->fit != tempo::ParsedVersion::Fit::known) continue;
     tempo::ConfigSettings settings;
@@ -193,8 +144,8 @@ bool lacks_pods(const kube::Object& workload) {
 }
 
 bool goes_back(const Workload& before, const Workload& after) {
-  const auto old = tempo::parse_version(tag_of(before));
-  const auto now = tempo::parse_version(tag_of(after));
+  const auto old = tempo::parse_version(before.tag());
+  const auto now = tempo::parse_version(after.tag());
   return old && now && now->version < old->version;
 }
 
@@ -266,7 +217,7 @@ void add_unread_files(Rollout& rollout, const MountedVerdict& stored,
 
 Diagnostic would_not_start(const MountedFinding& reason, const Workload& after,
                            const std::string& command) {
-  const std::string tempo = tag_of(after).empty() ? "Tempo" : "Tempo " + tag_of(after);
+  const std::string tempo = after.tag().empty() ? "Tempo" : "Tempo " + after.tag();
   const Diagnostics flags =
       reason.code == code::manifest_unknown_flag.code ? unknown_flags_in(after) : Diagnostics();
   if (!flags.empty())
@@ -280,19 +231,44 @@ Diagnostic would_not_start(const MountedFinding& reason, const Workload& after,
                     "store a file that it loads first; for the cause, " + command);
 }
 
+// Whether one of the pods reads a ConfigMap that is too large, and the other does not mount it.
+bool swaps_large_file(const Change& change, const MountedVerdict& stored,
+                      const MountedVerdict& verdict) {
+  const auto lacks_one = [](const Workload& other, const MountedVerdict& own) {
+    return !std::ranges::all_of(own.too_large, [&](const std::string& name) {
+      return is_one_of(name, other.config_maps());
+    });
+  };
+  return !stored.setups.empty() &&
+         (lacks_one(change.before, verdict) || lacks_one(*change.after, stored));
+}
+
 // Returns whether all files of the new workload were read, and load.
-bool check_mounted_files(Rollout& rollout, const Change& change) {
+bool check_with_files(Rollout& rollout, const Change& change) {
   const Workload& after = *change.after;
-  MountedVerdict verdict = judge_mounted_files(rollout, after);
-  MountedVerdict stored = judge_mounted_files(rollout, change.before);
+  const bool may_read = rollout.question.fetched.is_allowed;
+  MountedFiles files(rollout);
+  const auto verdict_on = [&](const Workload& one) {
+    return may_read ? files.judge(one)
+                    : MountedVerdict{.setups = setups_without_files(rollout, one)};
+  };
+  const MountedVerdict verdict = verdict_on(after);
+  const MountedVerdict stored =
+      change.before.runs_like(after) ? verdict : verdict_on(change.before);
   add_unread_files(rollout, stored, verdict);
   const std::string command = command_for(rollout, change.before, after);
   const bool only_warns = rollout.only_warns(evidence_against(rollout, change, stored, verdict));
   for (const MountedFinding& reason : first_reasons(verdict.stop_tempo))
     rollout.add(pod_field, would_not_start(reason, after, command), {.only_warns = only_warns});
-  check_losses(rollout, std::move(stored.setups), std::move(verdict.setups), after);
+  if (swaps_large_file(change, stored, verdict)) rollout.add_uncompared(pod_field);
+  check_losses(rollout, stored, verdict, after, files.for_comparing());
   add_new_warnings(rollout, stored, verdict, command);
-  return verdict.loads_all_files();
+  return may_read && verdict.loads_all_files();
+}
+
+bool changes_pod_spec(const kube::AdmissionRequest& request) {
+  return request.old_object.present() &&
+         !are_equal(pod_of(request.old_object)["spec"], pod_of(request.object)["spec"]);
 }
 
 int importance_of(const policy::Finding& finding) {
@@ -313,16 +289,11 @@ std::vector<std::string> config_maps_of_workload(const Rollout& rollout) {
 void judge_workload(Rollout& rollout) {
   const auto change = change_in(rollout);
   if (!change) return;
+  if (!change->is_comparable && changes_pod_spec(rollout.request))
+    rollout.add_uncompared(pod_field);
   if (!change->after) return rollout.add_too_large(pod_field);
   const Workload& after = *change->after;
-  if (change->only_restarts)
-    return check_losses(rollout, {}, judge_mounted_files(rollout, after).setups, after);
-  bool loads_all_files = false;
-  if (rollout.question.fetched.is_allowed)
-    loads_all_files = check_mounted_files(rollout, *change);
-  else
-    check_losses(rollout, setups_without_files(rollout, change->before),
-                 setups_without_files(rollout, after), after);
+  const bool loads_all_files = check_with_files(rollout, *change);
   // A dry run is checked against the files that are about to be replaced, so one warning is enough.
   auto& findings = rollout.decision.findings;
   const bool is_brief =

@@ -43,6 +43,7 @@ add_room(check
     limits/tenant_limits.cpp
     line_diff.cpp
     links.cpp
+    mounted_config_maps.cpp
     next_edit.cpp
     place/chart_words.cpp
     place/excerpt.cpp

@@ -52,7 +52,6 @@ void mark_onboarded(const Change& change, const RetentionAndStorage& kept,
 std::vector<LossCause> causes_of(const Change& change, const ParsedSetup& after,
                                  const RetentionAndStorage& kept,
                                  const RetentionAndStorage& keeps) {
-  if (change.effort != nullptr && change.effort->is_spent()) return {too_large_to_compare()};
   // If the new files cannot be read, running pods go on with what they have.
   if (after.is_unreadable()) return {};
   std::vector<LossCause> causes = loss_causes_between(kept, keeps);
@@ -120,8 +119,11 @@ bool has_literals(const Change& change) {
 std::vector<Loss> decide(const Policy& policy, const Change& change) {
   const Model& model = in_namespace(policy, change.namespace_name).model();
   if (model.loss_mode == Mode::off) return {};
-  const ParsedSetup before(model, change.before, ParsedSetup::Is::running, change.effort);
-  const ParsedSetup after(model, change.after, ParsedSetup::Is::planned, change.effort);
+  const ParsedSetup before(model, change.before, ParsedSetup::Is::running, {change.effort});
+  const ParsedSetup after(model, change.after, ParsedSetup::Is::planned, {change.effort});
+  const ChangeContext context{change.namespace_name, change.writer, change.now, has_secret(change)};
+  if (before.is_too_large() || after.is_too_large())
+    return losses_of(model, context, {too_large_to_compare()});
   const RetentionAndStorage kept = before.state();
   RetentionAndStorage keeps = after.state();
   if (change.changes_namespace) leave_claims_behind(keeps);
@@ -130,7 +132,6 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   if (has_literals(change) && !after.is_unreadable())
     references.emplace(change, before, after).add_to(causes);
   allow_for_errors(change, model, before, after, causes);
-  const ChangeContext context{change.namespace_name, change.writer, change.now, has_secret(change)};
   std::vector<Loss> losses = losses_of(model, context, std::move(causes));
   for (Loss& loss : losses) {
     if (loss.text == nullptr) loss.text = change.after.text(loss.file);

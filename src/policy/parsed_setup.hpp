@@ -2,8 +2,7 @@
 #pragma once
 
 #include <algorithm>
-#include <deque>
-#include <optional>
+#include <map>
 #include <utility>
 #include <vector>
 #include "policy/change/retention_and_storage.hpp"
@@ -11,6 +10,7 @@
 #include "policy/model/model.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
+#include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/config.hpp"
@@ -30,27 +30,29 @@ class ParsedSetup {
   // A running Tempo may be older than its image says now, if that one refuses the files.
   enum class Is : bool { running, planned };
 
-  // Once `effort` is spent, the files are not read to their ends.
-  ParsedSetup(const Model& model, const Setup& setup, Is is, Effort* effort = nullptr)
-      : setup_(setup) {
+  ParsedSetup(const Model& model, const Setup& setup, Is is, SharedWork work = {}) : setup_(setup) {
     const ChosenVersion& chosen = setup.version.value();
-    process_ = lenient_process(chosen, model);
-    process_.yaml.effort = effort;
+    process_ = work.given_to(lenient_process(chosen, model));
     version_ = chosen.version;
     others_ = chosen.others;
     for (const Text* text : config_texts()) read_config(*text, is);
     const auto& texts = setup.texts;
     const auto tenants = std::ranges::find(texts, TextFormat::overrides, &Text::format);
     if (tenants != texts.end())
-      tenants_ = tempo::judge_overrides_of_any(tenants->bytes, {process_}, others_);
+      tenants_ = tempo::read_tenants_of(tenants->bytes, process_, others_);
+    if (work.effort != nullptr) pay_for_comparing(model, *work.effort);
   }
 
+  // The effort did not suffice, or a file is beyond the limits, so state() says nothing.
+  [[nodiscard]] bool is_too_large() const { return is_too_large_; }
   [[nodiscard]] bool is_unreadable() const {
     return has_unreadable_config_ || (tenants_ && !is_readable(*tenants_));
   }
 
   [[nodiscard]] bool is_refused() const {
-    return has_refused_config_ || (tenants_ && tenants_->tempo_accepts == false);
+    const auto is_refused_text = [this](const Text* text) { return refuses(*text, others_); };
+    return has_refused_config_ || (tenants_ && tenants_->tempo_accepts == false) ||
+           std::ranges::any_of(decoded_, is_refused_text);
   }
 
   [[nodiscard]] bool is_broken() const { return is_unreadable() || is_refused(); }
@@ -71,7 +73,7 @@ class ParsedSetup {
 
  private:
   // The newest of the whole alternatives that this Tempo loads, else the newest; or else all parts.
-  [[nodiscard]] std::vector<const Text*> config_texts() const {
+  [[nodiscard]] std::vector<const Text*> config_texts() {
     std::vector<const Text*> whole;
     std::vector<const Text*> parts;
     for (const Text& text : setup_.texts)
@@ -80,7 +82,7 @@ class ParsedSetup {
     const auto loaded = std::find_if(whole.rbegin(), whole.rend(), [&](const Text* text) {
       // Tempo 2.8 to 2.10 also load what a chart writes for Tempo 3, which has no compactor.
       if (version_ < tempo::Version::v3_0 && text->made_for >= tempo::Version::v3_0) return false;
-      return !refuses(*text, others_);
+      return contents_of(*text).is_decoded || !refuses(*text, others_);
     });
     return {loaded == whole.rend() ? whole.back() : *loaded};
   }
@@ -92,18 +94,35 @@ class ParsedSetup {
     return tempo::judge_config_of_any(text.bytes, settings, others).tempo_accepts == false;
   }
 
+  void pay_for_comparing(const Model& model, Effort& effort) {
+    const auto for_confirming =
+        tenants_ ? tenants_->tenants.size() * cost_of(model.suppressions) : 0;
+    const auto steps =
+        steps_of(instructions_for_retentions(tenants_.get(), setup_) + for_confirming);
+    is_too_large_ =
+        !effort.spend(steps, "looking for lost traces") || (tenants_ && !tenants_->is_complete) ||
+        std::ranges::any_of(contents_, [](const auto& one) { return one.second.is_beyond_limits; });
+  }
+
+  tempo::ConfigContents& contents_of(const Text& text) {
+    const auto [entry, is_new] = contents_.try_emplace(&text);
+    if (is_new) entry->second = tempo::config_contents(text.bytes, {process_}, others_);
+    return entry->second;
+  }
+
+  // Judging costs several times as much as decoding, so a file that decodes is judged only on
+  // demand.
   void read_config(const Text& text, Is is) {
-    const tempo::ConfigSettings settings{process_};
-    std::vector<tempo::Version> others = others_;
-    bool is_refused = refuses(text, others);
+    tempo::ConfigContents& contents = contents_of(text);
+    if (contents.is_decoded) decoded_.push_back(&text);
+    bool is_refused = !contents.is_decoded && refuses(text, others_);
     if (is_refused && is == Is::running) {
-      others.assign(tempo::known_versions.begin(), tempo::known_versions.end());
-      std::erase_if(others, [&](tempo::Version one) { return one >= minor_of(settings.version); });
-      is_refused = refuses(text, others);
+      std::vector<tempo::Version> older(tempo::known_versions.begin(), tempo::known_versions.end());
+      std::erase_if(older, [&](tempo::Version one) { return one >= minor_of(process_.version); });
+      is_refused = refuses(text, older);
+      contents = tempo::config_contents(text.bytes, {process_}, older);
     }
     has_refused_config_ |= is_refused;
-    const tempo::ConfigContents& contents =
-        contents_.emplace_back(tempo::config_contents(text.bytes, settings, others));
     if (is_refused && contents.fields.empty() && contents.placeholders.empty()) {
       has_unreadable_config_ = true;
       return;
@@ -116,9 +135,11 @@ class ParsedSetup {
   tempo::TempoProcess process_;
   std::vector<tempo::Version> others_;  // that may run as well
   tempo::Version version_;              // that fits tempo.yaml best
-  std::deque<tempo::ConfigContents> contents_;
+  std::map<const Text*, tempo::ConfigContents> contents_;
+  std::vector<const Text*> decoded_;  // whether Tempo refuses them all the same is not known yet
   std::vector<tempo::ConfigLayer> layers_;
-  std::optional<tempo::OverridesJudgement> tenants_;
+  tempo::SharedJudgement tenants_;
+  bool is_too_large_ = false;
   bool has_refused_config_ = false;
   bool has_unreadable_config_ = false;
 };

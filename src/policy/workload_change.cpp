@@ -1,9 +1,11 @@
 #include "tempo_admission/policy/workload_change.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 #include "policy/change/loss_causes.hpp"
@@ -12,6 +14,7 @@
 #include "policy/model/model.hpp"
 #include "policy/parsed_setup.hpp"
 #include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/crypto/digest.hpp"
 #include "tempo_admission/policy/decision.hpp"
@@ -37,17 +40,19 @@ RetentionAndStorage as_meant(RetentionAndStorage state) {
   return state;
 }
 
-// The retention that a deleting process applies, beside the one that is written for it.
+// The retention that a deleting process applies, beside the one that is written for it. Borrows the
+// files.
 class UnreadRetention {
  public:
-  explicit UnreadRetention(const ParsedSetup& files)
-      : applied_(files.state()),
-        meant_(as_meant(applied_)),
-        deletes_(files.runs(deleting_modules) && !files.is_broken()) {}
+  explicit UnreadRetention(const ParsedSetup& files) : files_(files) {
+    if (files.is_too_large() || !files.runs(deleting_modules)) return;
+    applied_ = files.state();
+    meant_ = as_meant(applied_);
+  }
 
   // It borrows from this; nullopt if no tenant loses by it.
   [[nodiscard]] std::optional<LossCause> cause() const {
-    if (!deletes_) return std::nullopt;
+    if (meant_.of_process.is_same(applied_.of_process) || files_.is_broken()) return std::nullopt;
     const std::vector<LossCause> causes = loss_causes_between(meant_, applied_);
     if (causes.empty()) return std::nullopt;
     return LossCause{.before = &meant_.of_process,
@@ -68,9 +73,9 @@ class UnreadRetention {
   }
 
  private:
+  const ParsedSetup& files_;
   RetentionAndStorage applied_;
   RetentionAndStorage meant_;
-  bool deletes_;
 };
 
 // A setting matters only to a workload that runs the module which uses it.
@@ -112,15 +117,17 @@ std::vector<Loss> losses_by_update(const Model& model, const ChangeContext& cont
   return losses_in_workload(model, context, std::move(causes));
 }
 
-// nullopt if the effort does not suffice.
+// nullopt if the files are too large.
 std::optional<std::vector<Loss>> compare_workloads(const Model& model, const ChangeContext& context,
-                                                   const WorkloadChange& change, Effort& effort) {
-  const ParsedSetup after(model, change.after, ParsedSetup::Is::running, &effort);
+                                                   const WorkloadChange& change, SharedWork work) {
+  const ParsedSetup after(model, change.after, ParsedSetup::Is::running, work);
+  if (after.is_too_large()) return std::nullopt;
   std::vector<Loss> losses;
-  if (change.before != nullptr)
-    losses = losses_by_update(model, context,
-                              {model, *change.before, ParsedSetup::Is::running, &effort}, after);
-  if (effort.is_spent()) return std::nullopt;
+  if (change.before != nullptr) {
+    const ParsedSetup before(model, *change.before, ParsedSetup::Is::running, work);
+    if (before.is_too_large()) return std::nullopt;
+    losses = losses_by_update(model, context, before, after);
+  }
   if (change.after.version->version >= tempo::Version::v3_0) return losses;
   const UnreadRetention unread(after);
   if (const auto cause = unread.cause()) {
@@ -153,28 +160,50 @@ std::optional<std::vector<Loss>> compare_without_tenants(const Model& model,
   Setup after = change.after;
   if (take_tenants(before) != take_tenants(after)) return std::nullopt;
   Effort effort(steps_for_config);
-  return compare_workloads(model, context, {.before = &before, .after = after}, effort);
+  return compare_workloads(model, context, {.before = &before, .after = after}, {&effort});
+}
+
+// Nothing that the comparison would read differs, however large the files are.
+bool keeps_all_settings(const WorkloadChange& change) {
+  if (change.before == nullptr) return true;
+  const auto settings = [](const TempoContainer& one) {
+    return std::tie(one.arguments, one.environment, one.file_systems);
+  };
+  return change.before->texts == change.after.texts &&
+         minor_of(change.before->version->version) == minor_of(change.after.version->version) &&
+         std::ranges::equal(change.before->containers, change.after.containers, {}, settings,
+                            settings);
+}
+
+ChangeContext context_of_write(const Question& question) {
+  return {.namespace_name = question.request.namespace_name,
+          .writer = {},
+          .now = question.now,
+          .write = question.write()};
 }
 
 }  // namespace
 
 std::vector<Loss> losses_of_workload(const Policy& policy, const Question& question,
-                                     const WorkloadChange& change, Effort& effort) {
+                                     const WorkloadChange& change, SharedWork work) {
   const Model& model = policy.model();
   if (model.loss_mode == Mode::off) return {};
-  const ChangeContext context{.namespace_name = question.request.namespace_name,
-                              .writer = {},
-                              .now = question.now,
-                              .digest_of_write = crypto::sha256_hex(change.pod),
-                              .write = question.write()};
-  auto losses = compare_workloads(model, context, change, effort);
+  ChangeContext context = context_of_write(question);
+  context.digest_of_write = crypto::sha256_hex(change.pod);
+  auto losses = compare_workloads(model, context, change, work);
   if (!losses) losses = compare_without_tenants(model, context, change);
-  return losses ? *std::move(losses) : losses_in_workload(model, context, {too_large_to_compare()});
+  if (losses) return *std::move(losses);
+  return keeps_all_settings(change) ? std::vector<Loss>() : losses_if_too_large(policy, question);
+}
+
+std::vector<Loss> losses_if_too_large(const Policy& policy, const Question& question) {
+  if (policy.model().loss_mode == Mode::off) return {};
+  return losses_in_workload(policy.model(), context_of_write(question), {too_large_to_compare()});
 }
 
 std::optional<Diagnostic> check_unread_retention(const Policy& policy, const Setup& setup,
-                                                 const FindingInfo& info, Effort* effort) {
-  const ParsedSetup files(policy.model(), setup, ParsedSetup::Is::planned, effort);
+                                                 const FindingInfo& info, SharedWork work) {
+  const ParsedSetup files(policy.model(), setup, ParsedSetup::Is::planned, work);
   const UnreadRetention unread(files);
   if (!unread.cause()) return std::nullopt;
   return diagnostic(info, {}, unread.message(),

@@ -3,6 +3,7 @@ add_room(tempo
     config/config.cpp
     config/config_contents.cpp
     config/config_findings.cpp
+    config/config_document.cpp
     config/config_text.cpp
     config/config_values.cpp
     config/decoded_config.cpp

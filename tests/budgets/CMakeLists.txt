@@ -15,6 +15,10 @@ foreach(review gossip-ring distributor configmap-1000-tenants update-1000-tenant
                        ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 endforeach()
 
+add_test(NAME budgets.rollout
+         COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/rollout_ratio.py $<TARGET_FILE:pure_path>)
+set_tests_properties(budgets.rollout PROPERTIES LABELS budgets TIMEOUT 300 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+
 # The shape with the most findings; `make cost` runs all of them.
 add_test(NAME budgets.fix
          COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/fix_ratio.py $<TARGET_FILE:tempo-admission>

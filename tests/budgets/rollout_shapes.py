@@ -151,6 +151,19 @@ def variables_in_the_file(size):
                      env=[{"name": f"V{n}", "value": "v"} for n in range(count)])
 
 
+def variables_in_tenants(size):
+    env = [{"name": f"V{n}", "value": "148h"} for n in range(100)]
+    tenants = shapes.overrides(shapes.repeat(size, "  t{n}:\n    compaction:\n      block_retention: ${V1:-{n}h}\n"))
+    return new_image(tenants=tenants, env=env, args=["-target=backend-worker"])
+
+
+def other_tenants(name, size):
+    update = new_image(tenants=shapes.SHAPES[name](size), args=["-target=backend-worker"])
+    update.new["spec"]["template"]["spec"]["volumes"][1]["configMap"]["name"] = "other"
+    update.stored.append(manifest("ConfigMap", "other", data={"overrides.yaml": shapes.SHAPES[name](size + 99)}))
+    return update
+
+
 def aliases_of_a_string(size):
     return f"exporters: {{otlp: &a {'x' * (size // 2)}, b: [{'*a,' * (size // 6)}]}}\n"
 
@@ -231,6 +244,8 @@ REVIEWS = {
     "workload: a shorter retention": Shape(shortened_by_a_flag, OF_A_MOUNTED_FILE),
     "workload: variables in flags": Shape(variables_in_flags, OF_A_POD),
     "workload: variables in the file": Shape(variables_in_the_file, OF_A_POD),
+    "workload: variables in tenants": Shape(variables_in_tenants, OF_A_MOUNTED_FILE),
+    **{f"workload with other {name}": Shape(functools.partial(other_tenants, name), (1_000_000,)) for name in MOUNTED_TENANTS[:3]},
     "workload: many mounts": Shape(many_mounts, OF_A_POD),
     "workload: four containers": Shape(functools.partial(mounted_tenants, "ordinary tenants", 4), OF_A_MOUNTED_FILE),
     **{f"workload: {name}": Shape(functools.partial(mounted_tenants, name, 1), OF_A_MOUNTED_FILE) for name in MOUNTED_TENANTS},

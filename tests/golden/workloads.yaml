@@ -143,8 +143,15 @@ a restart:
 a restart on a typo:
   default: {}
   default, dry run: {}
-  recommended: {}
-  recommended, dry run: {}
+  recommended:
+    refusal:
+    - '1 error in Deployment tempo/pier-compactor:'
+    - '  spec.template: Tempo 2.10.8 would not start with ConfigMap ''pier-config'' (tempo.yaml, line 13) because of config/unknown-field; store a file that it loads first; for the cause, run: kubectl -n tempo get configmap pier-config pier-runtime -o yaml | tempo-admission check - WORKLOAD.yaml [manifest/would-not-start]'
+    warnings:
+    - 'pier-compactor spec.template: refused: Tempo 2.10.8 would not start with ConfigMap ''pier-config'' (tempo.yaml, line 13) because of config/unknown-field [manifest/would-not-start]'
+  recommended, dry run:
+    warnings:
+    - 'pier-compactor spec.template: Tempo 2.10.8 would not start with ConfigMap ''pier-config'' (tempo.yaml, line 13) because of config/unknown-field [manifest/would-not-start]'
 a restart on the file of Tempo 3:
   default: {}
   default, dry run: {}

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <string_view>
+#include <utility>
 
 namespace tempo_admission {
 
@@ -26,6 +27,11 @@ class Effort {
     is_spent_ = true;
     left_ = 0;
     return false;
+  }
+
+  // Moves the steps that `other` has left to this.
+  void take_rest_of(Effort& other) {
+    if (!is_spent_) left_ += std::exchange(other.left_, 0);
   }
 
   [[nodiscard]] bool is_spent() const { return is_spent_; }

@@ -13,6 +13,7 @@ struct FetchedConfigMap {
   std::string json = {};     // empty if it could not be read
   std::string failure = {};  // why not, as the end of a sentence: "it does not exist"
   bool is_absent = false;    // the API server has said that there is none
+  bool is_too_large = false;
 };
 
 struct Fetched {

@@ -8,6 +8,7 @@
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/fetched.hpp"
+#include "tempo_admission/yaml/limits.hpp"
 
 namespace tempo_admission::policy {
 
@@ -28,5 +29,11 @@ class FetchedObject {
   std::string failure_;
   bool is_absent_ = false;
 };
+
+// The file at this key, unpacked as Tempo does it; nullopt if that fails. The limits must have an
+// effort.
+[[nodiscard]] std::optional<std::string> file_in(const kube::Object& config_map,
+                                                 const std::string& key,
+                                                 const yaml::Limits& limits);
 
 }  // namespace tempo_admission::policy

@@ -9,12 +9,15 @@
 #include <string>
 #include <vector>
 
+#include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/planned_object.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/fetched.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/parse_cache.hpp"
+#include "tempo_admission/tempo/settings.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::policy {
@@ -40,7 +43,20 @@ struct Holder {
   friend bool operator==(const Holder&, const Holder&) = default;
 };
 
-// What a command adds to the policy. The webhook adds nothing.
+// What several readings of one review have in common. Neither member is owned, and a cache needs an
+// effort. Without them, each reading parses its files within a budget of its own.
+struct SharedWork {
+  Effort* effort = nullptr;
+  tempo::ParseCache* cache = nullptr;
+
+  [[nodiscard]] tempo::TempoProcess given_to(tempo::TempoProcess process) const {
+    process.yaml.effort = effort;
+    process.cache = cache;
+    return process;
+  }
+};
+
+// What a caller adds to the policy.
 struct Terms {
   // These three are what the user says about Tempo, which wins over the setup and the policy.
   std::optional<bool> expand_env = {};
@@ -52,6 +68,7 @@ struct Terms {
   bool keeps_defaults = false;   // configmap/defaults-lost says what to write
   bool is_stored = false;  // the next write is an update, so the rules for updates judge it, too
   std::string kubectl = "kubectl";  // how commands in hints start, with flags that choose a cluster
+  SharedWork work = {};             // its effort replaces the budget for the new files
 };
 
 inline const Holder plain_object;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -37,6 +38,19 @@ struct OverridesJudgement : FileResult {
 [[nodiscard]] OverridesJudgement judge_overrides_of_any(std::string_view text,
                                                         const OverridesSettings& settings,
                                                         const std::vector<Version>& others);
+
+using SharedJudgement = std::shared_ptr<const OverridesJudgement>;
+
+// The same, but only once for all who share the cache of the settings. Settings with a cache must
+// have an effort.
+[[nodiscard]] SharedJudgement shared_judgement(std::string_view text,
+                                               const OverridesSettings& settings,
+                                               const std::vector<Version>& others);
+
+// For those who want the tenants and no finding: any reading in the cache serves in which this
+// version does not refuse the file.
+[[nodiscard]] SharedJudgement read_tenants_of(std::string_view text, const TempoProcess& process,
+                                              const std::vector<Version>& others);
 
 // The tenant's fields as YAML in the scoped format, ready to paste below `overrides:`. Secret
 // values are left for the user to fill in.

@@ -12,6 +12,8 @@
 
 namespace tempo_admission::tempo {
 
+class ParseCache;
+
 // The Tempo that reads a file, and the limits of our own reading. Defaults are Tempo's own where
 // Tempo has the setting.
 struct TempoProcess {
@@ -28,6 +30,7 @@ struct TempoProcess {
   // The rest is counted. Warnings are dropped first; errors are dropped only beyond 1,000.
   std::size_t max_diagnostics = 100;
   yaml::Limits yaml;
+  ParseCache* cache = nullptr;  // not owned; null: the file is parsed for this reading alone
 
   // True if the release is, or may be, later than those that the records of `version` describe.
   [[nodiscard]] bool may_be_later() const { return is_newer || later >= Later::perhaps; }

@@ -68,14 +68,6 @@ TextSource source_of_made(const TenantFile& file) {
   return {.key = file.mounted_at, .config_map = file.mounted_at.empty() ? file.config_map : ""};
 }
 
-kube::PlannedObject metadata_of(const kube::Object& object, const std::string& key) {
-  kube::PlannedObject metadata{
-      .name = std::string(object.name()), .key = key, .has_more_labels = false};
-  for (const auto& [label, value] : object.labels().entries())
-    metadata.labels.emplace(label, value.string_or_empty());
-  return metadata;
-}
-
 class PartCollector {
  public:
   explicit PartCollector(const policy::Policy& policy) : policy_(policy) {}
@@ -229,6 +221,14 @@ class PartCollector {
 };
 
 }  // namespace
+
+kube::PlannedObject metadata_of(const kube::Object& object, const std::string& key) {
+  kube::PlannedObject metadata{
+      .name = std::string(object.name()), .key = key, .has_more_labels = false};
+  for (const auto& [label, value] : object.labels().entries())
+    metadata.labels.emplace(label, value.string_or_empty());
+  return metadata;
+}
 
 std::vector<ResolvedInstallation> installed_parts(const policy::Policy& policy,
                                                   const ResolvedInputs& resolved) {

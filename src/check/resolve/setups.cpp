@@ -11,6 +11,7 @@
 #include "check/input/subject.hpp"
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/base/gap.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/nearest.hpp"
@@ -40,9 +41,7 @@ policy::Setup common_setup(const Installation& installation) {
   if (!installation.overrides.empty() && !is_encrypted(installation.overrides))
     setup.texts.push_back({.format = TextFormat::overrides, .bytes = installation.overrides});
   if (installation.has_variables) setup.likely_expand_env = true;
-  for (const discovery::WorkloadContainer& reader : installation.readers)
-    if (!reader.process.enables("config.verify"))  // that one starts no module
-      setup.containers.push_back(reader.process);
+  setup.containers = running_containers(installation);
   return setup;
 }
 
@@ -110,6 +109,13 @@ void add_group(InputGroup group, std::vector<InputGroup>& groups) {
 }
 
 }  // namespace
+
+std::vector<TempoContainer> running_containers(const Installation& installation) {
+  std::vector<TempoContainer> containers;
+  for (const discovery::WorkloadContainer& reader : installation.readers)
+    if (!reader.process.enables("config.verify")) containers.push_back(reader.process);
+  return containers;
+}
 
 Setups::Setups(const policy::Policy& policy, const CheckOptions& options)
     : tells_namespaces_apart_(policy::tells_namespaces_apart(policy)) {

@@ -8,11 +8,16 @@
 #include <vector>
 #include "check/input/subject.hpp"
 #include "check/resolve/resolved.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::check {
+
+// All but those that only verify their file, and start no module.
+[[nodiscard]] std::vector<TempoContainer> running_containers(
+    const discovery::Installation& installation);
 
 class Setups {
  public:

@@ -12,8 +12,10 @@
 #include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/discovery/documents.hpp"
+#include "tempo_admission/discovery/examine.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/helm/pod_spec.hpp"
+#include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/tempo/recognition.hpp"
 #include "tempo_admission/yaml/value.hpp"
 
@@ -22,6 +24,13 @@ namespace {
 
 bool is_key_of_tempo(const Entry& entry) {
   return entry.key == "tempo.yaml" || entry.key == "overrides.yaml";
+}
+
+void keep_if_tempos(std::string_view text, Entry& entry) {
+  entry.is_config =
+      tempo::recognize(text) == tempo::Recognition{tempo::Recognition::Kind::config, true};
+  if (entry.is_config || is_key_of_tempo(entry) || !overrides_path_in(text).empty())
+    entry.text = text;
 }
 
 // Where a patch has the text, that manifest is the one to read and to report.
@@ -54,10 +63,7 @@ Entry entry_of(const Object& object, std::string_view section, const Member& mem
   const std::string_view written = member.value.source ? member.value.source.text() : "";
   const std::string unpacked = is_packed ? decode_base64(written).value_or("") : "";
   const std::string_view text = is_packed ? unpacked : written;
-  entry.is_config =
-      tempo::recognize(text) == tempo::Recognition{tempo::Recognition::Kind::config, true};
-  if (entry.is_config || is_key_of_tempo(entry) || !overrides_path_in(text).empty())
-    entry.text = text;
+  keep_if_tempos(text, entry);
   const auto& variables = object.origin.variables;
   entry.fingerprint = helm::fingerprint_of(variables ? expand(text, *variables).text : text);
   entry.has_variables = has_any_word(written, {"${"});
@@ -139,6 +145,26 @@ ConfigObject store_of(const Object& object, Documents& documents) {
   if (has_files && label_at(*object.tree, "app.kubernetes.io/name") == "tempo")
     store.tempo_version = label_at(*object.tree, "app.kubernetes.io/version");
   return store;
+}
+
+FileFacts facts_of_config_map(const Place& place, const std::string& name,
+                              const kube::Object& config_map) {
+  ConfigObject store{.origin = {place}, .name = "ConfigMap/" + name};
+  const auto add = [&](std::string_view key, std::string_view text) {
+    Entry& entry = store.entries.emplace_back(Entry{.key = std::string(key), .place = place});
+    entry.written = {.file = place.file,
+                     .object = store.name,
+                     .namespace_name = place.namespace_name,
+                     .key = entry.key};
+    entry.fingerprint = helm::fingerprint_of(text);
+    keep_if_tempos(text, entry);
+  };
+  for (const auto& [key, value] : config_map.data().entries()) add(key, value.string_or_empty());
+  for (const auto& [key, value] : config_map.binary_data().entries())
+    add(key, decode_base64(value.string_or_empty()).value_or(""));
+  FileFacts facts{.file = place.file, .content = Content::manifests};
+  facts.declared.stores.push_back(std::move(store));
+  return facts;
 }
 
 std::vector<Generated> generated_by(const Value& kustomization, Documents& documents) {

@@ -310,7 +310,7 @@ Diagnostics check_against_setup(const ConfigMapUnderRule& config_map, std::strin
   const Text* text = review.setup.text(TextFormat::config);
   if (text == nullptr) return {};
   const ChosenVersion& version = config_map.new_version;
-  tempo::ConfigSettings settings{version.process()};
+  tempo::ConfigSettings settings{review.terms.work.given_to(version.process())};
   settings.expand_env = config_map.readings.after.expands_variables();
   settings.keeps_defaults = review.terms.keeps_defaults && !text->is_secret;
   ReadConfig config{{}, config_contents(text->bytes, settings, version.others)};
@@ -323,13 +323,15 @@ Diagnostics check_against_setup(const ConfigMapUnderRule& config_map, std::strin
                         .containers = review.setup.containers,
                         .is_mounted = review.holder.is_mounted,
                         .max_named = config.as_tenant.fields.size()};
+  Effort unbounded(std::numeric_limits<std::uint64_t>::max());
+  Effort& effort = settings.yaml.effort != nullptr ? *settings.yaml.effort : unbounded;
   if (text->is_whole &&
-      tempo::judge_config_of_any(text->bytes, settings, version.others).tempo_accepts != false) {
-    Effort unbounded(std::numeric_limits<std::uint64_t>::max());
-    return check_both_files(files, unbounded);
-  }
+      tempo::judge_config_of_any(text->bytes, settings, version.others).tempo_accepts != false)
+    return check_both_files(files, effort);
   Diagnostics found;
   const auto set = set_by_defaults(config);
+  if (!effort.spend(steps_for(files, set.size()), "comparing the tenants with tempo.yaml"))
+    return found;
   for (const tempo::Tenant& tenant : tenants)
     if (!tenant.is_null) check_defaults(files, set, tenant, found);
   return found;

@@ -1,10 +1,14 @@
 #include "tempo_admission/policy/fetched_object.hpp"
 
+#include <optional>
+#include <string>
 #include <string_view>
 
+#include "policy/judge/config_map_text.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/fetched.hpp"
+#include "tempo_admission/yaml/limits.hpp"
 
 namespace tempo_admission::policy {
 
@@ -19,6 +23,13 @@ FetchedObject::FetchedObject(const Fetched& fetched, std::string_view name) {
   failure_ = stored.json.empty() ? stored.failure : "the API server's answer is not valid";
   if (!stored.json.empty())
     object_ = kube::Object(reader_.emplace().read({stored.json}).value_or(kube::JsonValue()));
+}
+
+std::optional<std::string> file_in(const kube::Object& config_map, const std::string& key,
+                                   const yaml::Limits& limits) {
+  const auto texts = find_texts(config_map, key, limits);
+  if (texts.empty() || texts.front().fault) return std::nullopt;
+  return std::string(texts.front().text());
 }
 
 }  // namespace tempo_admission::policy

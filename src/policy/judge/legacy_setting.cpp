@@ -31,7 +31,8 @@ bool mentions_legacy(std::string_view config) {
 
 bool is_enabled_by_setup(const ConfigMapUnderRule& config_map) {
   const Setup& setup = config_map.review.setup;
-  tempo::ConfigSettings settings{config_map.new_version.process()};
+  tempo::ConfigSettings settings{
+      config_map.review.terms.work.given_to(config_map.new_version.process())};
   settings.expand_env = config_map.readings.after.expands_variables();
   tempo::ConfigSources sources{.version = settings.version, .containers = setup.containers};
   tempo::ConfigContents contents;

@@ -138,6 +138,7 @@ class UpdateComparison {
   std::vector<LossCause> with_neighbour(std::vector<LossCause> alone) {
     Neighbour& neighbour = *review_.neighbour;
     if (after_.has_config() && !neighbour.is_paired_for(alone_.after.overrides_path)) return alone;
+    neighbour.effort.take_rest_of(readings_.before.effort());  // every rule has had its turn
     NeighbourFile& file = file_.emplace(review_, readings_.after);
     const ObjectFile other{&neighbour.rule, &file.readings, &file.version, file.text};
     const ObjectFiles before = before_.beside(other);

@@ -1,6 +1,7 @@
 #include "policy/judge/readings.hpp"
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 #include "tempo_admission/base/base64.hpp"
@@ -86,17 +87,20 @@ const tempo::OverridesJudgement& Readings::overrides(const ConfigMapText& text,
   const auto known = std::ranges::find_if(entries, [&](const auto& entry) {
     return entry.version.is_same(version) && *entry.forwarders == forwarders;
   });
-  if (known != entries.end()) return known->judgement;
+  if (known != entries.end()) return *known->judgement;
+  if (text.fault) {
+    auto unread = std::make_shared<tempo::OverridesJudgement>();
+    unread->is_complete = !is_limited(text.fault);
+    return *entries.emplace_back(version, &forwarders, std::move(unread)).judgement;
+  }
   const bool is_first = entries.empty();
-  auto& judgement =
-      entries.emplace_back(version, &forwarders, tempo::OverridesJudgement{}).judgement;
-  judgement.is_complete = !is_limited(text.fault);
-  if (text.fault) return judgement;
   if (is_first) limits_.at(&text).max_nodes = left_.max_nodes;
   tempo::OverridesSettings settings{process_of(text, version), model_.tempo.replication_factor,
                                     forwarders, text.key.ends_with(".gz")};
   settings.legacy_overrides = model_.tempo.legacy_overrides.value_or(version.enables_legacy);
-  judgement = tempo::judge_overrides_of_any(text.text(), settings, version.others);
+  entries.emplace_back(version, &forwarders,
+                       shared_judgement(text.text(), settings, version.others));
+  const tempo::OverridesJudgement& judgement = *entries.back().judgement;
   if (is_first) take_nodes(judgement.node_count);
   return judgement;
 }
@@ -112,6 +116,7 @@ tempo::TempoProcess Readings::process_of(const ConfigMapText& text,
   process.legacy_overrides = model_.tempo.legacy_overrides.value_or(false);
   process.extensions = model_.tempo.extensions;
   process.yaml = limits_.at(&text);
+  process.cache = terms_.work.cache;
   if (terms_.max_findings > 0) process.max_diagnostics = terms_.max_findings;
   return process;
 }

@@ -117,7 +117,7 @@ class Readings {
   struct Overrides {
     ChosenVersion version;
     const std::vector<std::string>* forwarders;
-    tempo::OverridesJudgement judgement;
+    tempo::SharedJudgement judgement;
   };
   struct Declared {
     const TextRule* rule;
@@ -165,7 +165,9 @@ class Readings {
 // judging a new one.
 struct TextEffort {
   explicit TextEffort(const Review& review)
-      : for_new(steps_for(review)), for_stored(steps_for(review)) {}
+      : own(steps_for(review)),
+        for_new(review.terms.work.effort != nullptr ? *review.terms.work.effort : own),
+        for_stored(steps_for(review)) {}
 
   // Describing thousands of findings takes more than the budget of a review.
   static std::uint64_t steps_for(const Review& review) {
@@ -174,7 +176,8 @@ struct TextEffort {
     return std::max(model.text_steps, yaml::ample_steps(model.text_limits.max_bytes));
   }
 
-  Effort for_new;
+  Effort own;  // unless the caller brings one
+  Effort& for_new;
   Effort for_stored;
 };
 

@@ -129,10 +129,11 @@ class RetentionFiles {
   }
 
   void read_from_setup(const Text& text, std::string_view key) {
-    const tempo::TempoProcess process = lenient_process(version_, judged_.model);
+    const tempo::TempoProcess process =
+        judged_.review.terms.work.given_to(lenient_process(version_, judged_.model));
     if (text.format == TextFormat::overrides) {
-      other_tenants_ = tempo::judge_overrides_of_any(text.bytes, {process}, version_.others);
-      take_overrides(other_tenants_, key);
+      other_tenants_ = tempo::read_tenants_of(text.bytes, process, version_.others);
+      take_overrides(*other_tenants_, key);
       return;
     }
     other_config_ = tempo::config_contents(text.bytes, {process}, version_.others);
@@ -147,7 +148,7 @@ class RetentionFiles {
   tempo::ConfigSources files_{.version = version_.version,
                               .why_no_layers = "tempo.yaml is not in this object"};
   tempo::ConfigContents other_config_;
-  tempo::OverridesJudgement other_tenants_;
+  tempo::SharedJudgement other_tenants_;
   bool is_refused_ = false;
 };
 

@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "tempo/config/config_document.hpp"
 #include "tempo/config/config_findings.hpp"
-#include "tempo/config/config_text.hpp"
 #include "tempo/config/config_values.hpp"
 #include "tempo/config/decoded_config.hpp"
 #include "tempo/config/rules/config_rule.hpp"
@@ -182,53 +182,31 @@ void report_enterprise(GoNode key, const ConfigSettings& settings, FileResult& j
   report.finish("", judgement);
 }
 
-// Parses once, for any number of versions. Borrows the text. With `max_diagnostics` at 0, only the
-// first reason for each verdict is worded.
-class ParsedConfig {
- public:
-  ParsedConfig(std::string_view text, const ConfigSettings& settings)
-      : text_(text),
-        report_(settings.max_diagnostics, settings.max_diagnostics == 0 ? 0 : Report::max_errors),
-        expanded_(text, settings, report_),
-        document_(yaml::read_as_go_v2(expanded_.text(), settings.yaml)),
-        leaving_(expanded_.mark_references(document_)) {
-    for (auto diagnostic : document_.diagnostics()) report_.add(std::move(diagnostic));
-  }
-
-  [[nodiscard]] FileResult judge(const ConfigSettings& settings, Depth depth) const;
-
- private:
-  std::string_view text_;
-  Report report_;  // what is known before any field is decoded
-  ConfigText expanded_;
-  GoDocument document_;
-  std::vector<GoNode> leaving_;
-};
-
-FileResult ParsedConfig::judge(const ConfigSettings& settings, Depth depth) const {
-  Report report = report_;
+FileResult judge_parsed(const ConfigDocument& file, const ConfigSettings& settings, Depth depth) {
+  Report report = file.report;
   report.allow_for_later(settings);
   report.versions().same_findings = {};  // the rules read defaults, which differ
-  const GoNode root = document_.root();
-  const bool is_parsed = root && document_.outcome() == yaml::GoOutcome::accepted;
-  const bool is_cut_short = (is_parsed && !read_root(root, leaving_, settings, depth, report)) ||
-                            settings.yaml.effort->is_spent();
+  const GoNode root = file.tree.root();
+  const bool is_parsed = root && file.tree.outcome() == yaml::GoOutcome::accepted;
+  const bool is_cut_short =
+      (is_parsed && !read_root(root, file.leaving, settings, depth, report)) ||
+      settings.yaml.effort->is_spent();
   if (settings.yaml.effort->is_spent() && !report.holds(code::yaml_too_costly.code))
     report.add(yaml::too_costly(*settings.yaml.effort, {}));
   FileResult judgement;
-  judgement.tempo_accepts = verdict(document_, report, settings);
+  judgement.tempo_accepts = verdict(file.tree, report, settings);
   judgement.tempo_runs = report.tempo_ends() ? std::optional(false) : judgement.tempo_accepts;
-  judgement.is_complete = !is_cut_short && document_.outcome() != yaml::GoOutcome::limited;
-  judgement.node_count = document_.document().node_count();
+  judgement.is_complete = !is_cut_short && file.tree.outcome() != yaml::GoOutcome::limited;
+  judgement.node_count = file.tree.document().node_count();
   // What ends the decoding early is an error in any build: no limit could be checked.
   if (const auto key = enterprise_key(root); key && !is_cut_short) {
     report_enterprise(key, settings, judgement);
     return judgement;
   }
-  report.finish(text_, judgement);
+  report.finish(file.text, judgement);
   advise_units_first(judgement.diagnostics);
-  add_scoped_overrides(text_, judgement.diagnostics);
-  expanded_.relocate(judgement.diagnostics);
+  add_scoped_overrides(file.text, judgement.diagnostics);
+  file.expanded.relocate(judgement.diagnostics);
   return judgement;
 }
 
@@ -243,14 +221,14 @@ FileResult judge_config_of_any(std::string_view text, const ConfigSettings& give
   Effort own(yaml::ample_steps(text.size()) * (others.size() + 1));
   ConfigSettings settings = given;
   if (settings.yaml.effort == nullptr) settings.yaml.effort = &own;
-  const ParsedConfig file(text, settings);
-  auto newest = file.judge(settings, Depth::findings);
+  const auto file = parse_config(text, settings);
+  auto newest = judge_parsed(*file, settings, Depth::findings);
   settings.is_newer = false;
   settings.later = Later::no;
   FileResult older;
   search_versions(given.version, others, newest, [&](Version version, Depth depth) -> FileResult& {
     settings.version = version;
-    return older = file.judge(settings, depth);
+    return older = judge_parsed(*file, settings, depth);
   });
   return newest;
 }

@@ -6,6 +6,7 @@
 #include <map>
 #include <utility>
 
+#include "tempo/config/config_document.hpp"
 #include "tempo/config/config_text.hpp"
 #include "tempo/config/decoded_config.hpp"
 #include "tempo/config/start/start_rule.hpp"
@@ -415,6 +416,7 @@ DecodedConfig decode_as_nearest(GoNode root, const std::vector<GoNode>& leaving,
     best = std::move(decoded);
     contents.version = settings.version;
   }
+  contents.is_decoded = fewest == 0 && !root.is_null();
   return best;
 }
 
@@ -425,19 +427,18 @@ ConfigContents config_contents(std::string_view text, const ConfigSettings& give
   Effort own(yaml::ample_steps(text.size()));
   ConfigSettings settings = given;
   if (settings.yaml.effort == nullptr) settings.yaml.effort = &own;
-  Report known(settings.max_diagnostics);  // to judge_config()
-  const ConfigText expanded(text, settings, known);
+  const auto file = parse_config(text, settings);
+  const ConfigText& expanded = file->expanded;
   ConfigContents contents;
   contents.version = settings.version;
   if (const auto position = expanded.unknown_from()) {
     contents.placeholders.push_back(open_field({}, *position, digest_of_text(text)));
     return contents;
   }
-  auto document = yaml::read_as_go_v2(expanded.text(), settings.yaml);
-  const auto leaving = expanded.mark_references(document);
-  const GoNode root = document.root();
-  if (!root || document.outcome() != yaml::GoOutcome::accepted) return contents;
-  const auto best = decode_as_nearest(root, leaving, settings, others, contents);
+  const GoNode root = file->tree.root();
+  contents.is_beyond_limits = file->tree.outcome() == yaml::GoOutcome::limited;
+  if (!root || file->tree.outcome() != yaml::GoOutcome::accepted) return contents;
+  const auto best = decode_as_nearest(root, file->leaving, settings, others, contents);
   add_fields(best.stored, settings, contents);
   add_zeroed(best.stored, *settings.yaml.effort, contents);
   add_open_places(best.open, text, *settings.yaml.effort, contents);

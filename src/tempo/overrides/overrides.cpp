@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <functional>
+#include <memory>
 #include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 
 #include "tempo/findings/later_release.hpp"
@@ -16,6 +18,7 @@
 #include "tempo/schema/schema.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/parse_cache.hpp"
 #include "tempo_admission/yaml/go_document.hpp"
 
 namespace tempo_admission::tempo {
@@ -204,14 +207,32 @@ OverridesJudgement judge_overrides(std::string_view text, const OverridesSetting
   return judge_overrides_of_any(text, given, {});
 }
 
-OverridesJudgement judge_overrides_of_any(std::string_view text, const OverridesSettings& given,
-                                          const std::vector<Version>& others) {
-  Effort own(yaml::ample_steps(text.size()));
+// An overrides file as YAML, and in a cache what Tempos have made of it. Borrows the text.
+struct OverridesDocument {
+  struct Reading {
+    OverridesSettings settings;
+    std::vector<Version> others;
+    SharedJudgement judgement;
+  };
+
+  OverridesDocument(std::string_view written, const TempoProcess& process)
+      : text(written),
+        document(yaml::read_as_go(text, process.yaml)),
+        expansion(process.expand_env ? expand_env(document, text, *process.yaml.effort)
+                                     : EnvExpansion{}) {}
+
+  [[nodiscard]] OverridesJudgement judge(const OverridesSettings& given,
+                                         const std::vector<Version>& others) const;
+
+  std::string_view text;
+  GoDocument document;
+  EnvExpansion expansion;
+  std::vector<Reading> readings;
+};
+
+OverridesJudgement OverridesDocument::judge(const OverridesSettings& given,
+                                            const std::vector<Version>& others) const {
   OverridesSettings settings = given;
-  if (settings.yaml.effort == nullptr) settings.yaml.effort = &own;
-  auto document = yaml::read_as_go(text, settings.yaml);
-  const auto expansion =
-      settings.expand_env ? expand_env(document, text, *settings.yaml.effort) : EnvExpansion{};
   auto newest = judge_document(text, document, expansion, settings, given.version);
   if (others.empty()) return newest;
   if (may_have_more_fields(settings)) newest.versions.same_findings = {};
@@ -225,6 +246,50 @@ OverridesJudgement judge_overrides_of_any(std::string_view text, const Overrides
   search_versions(given.version, others, newest, read,
                   [&] { add_fields(older.tenants, newest.tenants); });
   return newest;
+}
+
+OverridesJudgement judge_overrides_of_any(std::string_view text, const OverridesSettings& given,
+                                          const std::vector<Version>& others) {
+  Effort own(yaml::ample_steps(text.size()));
+  OverridesSettings settings = given;
+  if (settings.yaml.effort == nullptr) settings.yaml.effort = &own;
+  return OverridesDocument(text, settings).judge(settings, others);
+}
+
+SharedJudgement shared_judgement(std::string_view text, const OverridesSettings& settings,
+                                 const std::vector<Version>& others) {
+  if (settings.cache == nullptr)
+    return std::make_shared<OverridesJudgement>(judge_overrides_of_any(text, settings, others));
+  const auto tempo_of = [](const OverridesSettings& one) {
+    return std::tie(one.version, one.is_newer, one.is_older, one.later, one.expand_env,
+                    one.legacy_overrides, one.extensions, one.max_diagnostics,
+                    one.replication_factor, one.forwarders, one.was_gzipped);
+  };
+  ParseCache::File& file = settings.cache->file_of(text, settings.expand_env);
+  if (!file.as_overrides)
+    file.as_overrides = std::make_shared<OverridesDocument>(file.text, settings);
+  auto& readings = file.as_overrides->readings;
+  for (const auto& known : readings)
+    if (tempo_of(known.settings) == tempo_of(settings) && known.others == others)
+      return known.judgement;
+  readings.push_back(
+      {settings, others,
+       std::make_shared<OverridesJudgement>(file.as_overrides->judge(settings, others))});
+  return readings.back().judgement;
+}
+
+SharedJudgement read_tenants_of(std::string_view text, const TempoProcess& process,
+                                const std::vector<Version>& others) {
+  for (const bool expands_env : {true, false}) {
+    const auto file =
+        process.cache ? process.cache->file_of(text, expands_env).as_overrides : nullptr;
+    if (!file) continue;
+    for (const auto& known : file->readings)
+      if (known.settings.version == process.version && known.others == others &&
+          known.judgement->tempo_accepts != false)
+        return known.judgement;
+  }
+  return shared_judgement(text, {process}, others);
 }
 
 bool is_known_field(std::string_view scoped_path) {

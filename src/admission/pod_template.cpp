@@ -1,0 +1,89 @@
+#include "admission/pod_template.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "admission/manifest.hpp"
+#include "admission/rollout.hpp"
+#include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/discovery/examine.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/helm/pod_spec.hpp"
+#include "tempo_admission/kube/object.hpp"
+
+namespace tempo_admission::admission {
+namespace {
+
+using discovery::Container;
+
+constexpr std::size_t max_pod_values = 4000;
+constexpr std::size_t max_pod_bytes = 64U << 10;
+constexpr std::uint64_t max_pod_steps = 400'000;
+constexpr std::size_t max_containers = 4;
+
+bool run_alike(const Container& a, const Container& b) {
+  const auto process = [](const Container& one) {
+    const auto& own = one.reader.process;
+    return std::tie(one.reader.image, own.arguments, own.directory, own.file_systems);
+  };
+  const auto mount = [](const discovery::Mount& one) {
+    return std::tie(one.path, one.object, one.source);
+  };
+  const auto variable = [](const helm::DeclaredVariable& one) {
+    return std::tie(one.name, one.fingerprint, one.object, one.key);
+  };
+  return process(a) == process(b) &&
+         std::ranges::equal(a.reader.mounts, b.reader.mounts, {}, mount, mount) &&
+         std::ranges::equal(a.variables, b.variables, {}, variable, variable);
+}
+
+}  // namespace
+
+std::string config_map_in(std::string_view source) {
+  constexpr std::string_view config_map_prefix = "ConfigMap/";
+  if (!source.starts_with(config_map_prefix)) return {};
+  source.remove_prefix(config_map_prefix.size());
+  return std::string(source.substr(0, source.find('/')));
+}
+
+std::vector<std::string> Workload::config_maps() const {
+  std::vector<std::string> names;
+  for (const discovery::Container& container : containers())
+    for (const discovery::Mount& mount : container.reader.mounts)
+      if (auto name = config_map_in(mount.object);
+          !name.empty() && std::ranges::count(names, name) == 0)
+        names.push_back(std::move(name));
+  return names;
+}
+
+std::string Workload::tag() const {
+  const auto found = std::ranges::find(containers(), true, &Container::is_evident);
+  return found == containers().end() ? "" : found->reader.tag;
+}
+
+bool Workload::runs_like(const Workload& other) const {
+  return std::ranges::equal(containers(), other.containers(), run_alike);
+}
+
+// The file has a name that no ConfigMap can have.
+std::optional<Workload> read_workload(const Rollout& rollout, const kube::Object& object) {
+  if (!object.present()) return Workload();
+  Effort effort(max_pod_steps);
+  auto manifest = manifest_of(object.json(), rollout.form(max_pod_values, max_pod_bytes),
+                              {"spec.template.spec", "spec.volumeClaimTemplates"}, effort);
+  if (!manifest) return std::nullopt;
+  auto facts = discovery::examine(
+      {.file = "Workload", .path = {}, .text = *manifest, .chosen = discovery::Chosen::by_name});
+  if (facts.declared.containers.size() > max_containers) return std::nullopt;
+  return Workload{std::move(facts)};
+}
+
+}  // namespace tempo_admission::admission

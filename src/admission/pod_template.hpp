@@ -1,0 +1,44 @@
+// The pod template of a workload, as far as it says how Tempo runs.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "admission/rollout.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/object.hpp"
+
+namespace tempo_admission::admission {
+
+inline constexpr std::string_view pod_field = "spec.template";
+
+[[nodiscard]] inline kube::JsonValue pod_of(const kube::Object& workload) {
+  return workload.json()["spec"]["template"];
+}
+
+// "a" of "ConfigMap/a" and of "ConfigMap/a/KEY"; empty for other sources.
+[[nodiscard]] std::string config_map_in(std::string_view source);
+
+struct Workload {
+  discovery::FileFacts facts = {};
+
+  // Those that may run Tempo.
+  [[nodiscard]] const std::vector<discovery::Container>& containers() const {
+    return facts.declared.containers;
+  }
+  // The names of those that the containers mount.
+  [[nodiscard]] std::vector<std::string> config_maps() const;
+  // Empty unless an image is evidently Tempo's, and its tag is a version.
+  [[nodiscard]] std::string tag() const;
+  // Tempo has the same image, arguments, variables and mounts in both.
+  [[nodiscard]] bool runs_like(const Workload& other) const;
+};
+
+// nullopt if it is too large. An object that is not present has no containers.
+[[nodiscard]] std::optional<Workload> read_workload(const Rollout& rollout,
+                                                    const kube::Object& object);
+
+}  // namespace tempo_admission::admission

@@ -1,0 +1,149 @@
+#include "tempo_admission/check/mounted_config_maps.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "check/input/creation.hpp"
+#include "check/input/subject.hpp"
+#include "check/judge/gaps.hpp"
+#include "check/judge/unplaced_results.hpp"
+#include "check/resolve/parts.hpp"
+#include "check/resolve/resolved.hpp"
+#include "check/resolve/setups.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/resolved_installation.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/discovery/examine.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/discovery/survey.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/decide.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/fetched_object.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/yaml/limits.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+using discovery::Content;
+using discovery::Installation;
+
+// Each ConfigMap stands for a file of its own name.
+class MountedCheck {
+ public:
+  MountedCheck(const policy::Policy& policy, const CheckOptions& options,
+               const ConfigMapsByName& config_maps)
+      : policy_(policy), options_(options), config_maps_(config_maps) {}
+
+  [[nodiscard]] std::vector<Installation> installations_of(
+      const discovery::FileFacts& workload) const {
+    std::vector<discovery::FileFacts> facts{workload};
+    for (const auto& [name, object] : config_maps_)
+      facts.push_back(
+          discovery::facts_of_config_map({name, 1, options_.namespace_name}, name, object));
+    const auto no_text = [](const std::string&) { return std::optional<std::string>(); };
+    std::vector<Installation> found = discovery::survey(facts, {}, no_text).installations;
+    std::erase_if(found, [](const Installation& one) { return one.readers.empty(); });
+    return found;
+  }
+
+  // The files count for a comparison even where no rule selects them.
+  [[nodiscard]] ResolvedInstallation with_texts(const Installation& one,
+                                                const yaml::Limits& limits) const {
+    ResolvedInstallation part{one};
+    part.setup.image_tag = one.tempo_version;
+    part.setup.containers = running_containers(one);
+    for (const discovery::TempoFile& file : one.files) {
+      if (file.kind == Content::other) continue;
+      const kube::Object& object = config_maps_.at(file.file);
+      if (part.setup.image_tag.empty())
+        part.setup.image_tag = object.labels().find(kube::version_label).value_or("");
+      const auto format =
+          file.kind == Content::config ? policy::TextFormat::config : policy::TextFormat::overrides;
+      if (auto text = policy::file_in(object, file.key, limits))
+        part.add({format, *std::move(text)},
+                 {.key = file.key, .holder = {.planned = metadata_of(object, file.key)}});
+    }
+    return part;
+  }
+
+  // tempo.yaml is judged first, so that costly tenants cannot hide an error in it.
+  [[nodiscard]] std::vector<CheckResult> judge(const Installation& one) const {
+    const Installation* const only = &one;
+    CheckOptions options = options_;
+    options.installations = {&only, 1};
+    const Setups setups(policy_, options);
+    std::vector<CheckResult> results;
+    for (const discovery::TempoFile& file : one.files) {
+      if (file.kind == Content::other ||
+          std::ranges::count(results, file.file, &CheckResult::name) > 0)
+        continue;
+      const Creation creation = creation_named(file.file);
+      const Subject subject{.file = file.file, .asked = creation};
+      for (const InputGroup& group : setups.groups_of(subject))
+        results.push_back(judge(creation, group.inputs.front()));
+    }
+    return results;
+  }
+
+ private:
+  [[nodiscard]] Creation creation_named(const std::string& name) const {
+    return {.object = {},
+            .group = {},
+            .version = "v1",
+            .kind = "ConfigMap",
+            .resource = "configmaps",
+            .namespace_name = options_.namespace_name,
+            .name = name};
+  }
+
+  [[nodiscard]] CheckResult judge(const Creation& creation, const CheckInput& input) const {
+    const kube::Object& object = config_maps_.at(creation.name);
+    const kube::AdmissionRequest request = request_of(creation, object.json());
+    policy::Decision decision = policy::decide(policy_, {.request = request,
+                                                         .now = options_.now,
+                                                         .setup = input.setup,
+                                                         .holder = input.holder,
+                                                         .terms = options_.tempo});
+    InputResult checked{.input = &input};
+    checked.result.name = creation.name;
+    for (policy::Finding& finding : decision.findings) {
+      checked.texts.try_emplace(finding.key, object.data().find(finding.key).value_or(""));
+      checked.result.findings.push_back({std::move(finding)});
+    }
+    forget_variables(checked, input.setup.gaps);
+    downgrade_uncertain(checked.result, input.setup.gaps);
+    return std::move(checked.result);
+  }
+
+  const policy::Policy& policy_;
+  const CheckOptions& options_;
+  const ConfigMapsByName& config_maps_;
+};
+
+}  // namespace
+
+MountedRun check_mounted(const policy::Policy& policy, const CheckOptions& options,
+                         const discovery::FileFacts& workload, const ConfigMapsByName& config_maps,
+                         const yaml::Limits& for_unpacking) {
+  const MountedCheck check(policy, options, config_maps);
+  MountedRun run{.installations = check.installations_of(workload)};
+  std::vector<ResolvedInstallation> parts;
+  for (const Installation& one : run.installations) {
+    for (CheckResult& result : check.judge(one)) run.results.push_back(std::move(result));
+    parts.push_back(check.with_texts(one, for_unpacking));
+  }
+  for (const ResolvedInstallation& one : join_parts(policy, options.tempo, std::move(parts)).tempos)
+    run.setups.push_back(setup_with_version(policy, options.tempo, one));
+  return run;
+}
+
+}  // namespace tempo_admission::check
