@@ -71,6 +71,7 @@ bench: ## Measure the pure path, and load over TLS next to the limit server (BEN
 	@$(MAKE) --no-print-directory build PRESET=bench
 	@bench/run.py build/bench
 	@tests/e2e/tools.sh
+	@bench/burst.py build/bench/tempo-admission
 	@bench/scan.py build/bench/tempo-admission
 	@bench/provision.py build/bench/tempo-admission
 

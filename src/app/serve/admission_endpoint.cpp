@@ -39,7 +39,7 @@ class AdmissionEndpoint::WaitingReview final : public server::Postponed {
 
   [[nodiscard]] server::Clock::time_point deadline() const override { return wanted_.deadline; }
   void start(std::function<void()> on_ready) override {
-    order_ = endpoint_.reader_->place(wanted_, std::move(on_ready));
+    order_ = endpoint_.reader_->place(wanted_, on_ready);
   }
   [[nodiscard]] server::Response answer(const server::Request& request) override {
     return endpoint_.answer_with(request, endpoint_.reader_->collect(wanted_, order_.get()));

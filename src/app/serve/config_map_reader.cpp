@@ -33,7 +33,7 @@ constexpr std::array<std::string_view, read_result_names.size()> read_failures{
     "",
     "it does not exist",
     "the webhook has no permission to read it",
-    "the webhook reads at most 2 MiB for one object",
+    "the webhook reads at most 8 MiB for one object",
     "the webhook is busy with other reads",
     "the API server did not answer in time",
     "the request to the API server failed"};
@@ -43,28 +43,34 @@ constexpr std::array<std::string_view, read_result_names.size()> read_failures{
 // A reading thread fills it while a worker waits. Either may let go of it first.
 class ConfigMapReader::Order {
  public:
-  // Gives its place in `orders` back when it is destroyed.
-  Order(Wanted wanted, std::function<void()> on_done, std::atomic<std::size_t>& orders)
-      : wanted_(std::move(wanted)), on_done_(std::move(on_done)), orders_(orders) {}
-  ~Order() { --orders_; }
+  Order(Wanted wanted, std::function<void()> on_done, ConfigMapReader& reader)
+      : wanted_(std::move(wanted)), on_done_(std::move(on_done)), reader_(reader) {}
+  ~Order() { reader_.give_back(held_bytes_); }
   Order(const Order&) = delete;
   Order& operator=(const Order&) = delete;
 
-  // Returns what the log should say, if anything.
+  // The caller has set max_bytes_per_order aside for it. Returns what the log should say, if
+  // anything.
   std::string fill(ConfigMapClient& client) {
+    std::size_t bytes_left = held_bytes_ = max_bytes_per_order;
+    const auto deadline = std::min(wanted_.deadline, ReadClock::now() + reader_.timeout_);
     std::string detail;
-    std::size_t bytes_left = max_bytes_per_order;
     for (const std::string& name : wanted_.names) {
-      if (ReadClock::now() >= wanted_.deadline) break;
-      ConfigMapRead read = client.get(wanted_.namespace_name, name, bytes_left, wanted_.deadline);
+      if (ReadClock::now() >= deadline) break;
+      has_begun_ = true;
+      ConfigMapRead read = client.get(wanted_.namespace_name, name, bytes_left, deadline);
       bytes_left -= read.json.size();
       if (detail.empty()) detail = read.detail;
       const std::lock_guard lock(mutex_);
       reads_.push_back(std::move(read));
     }
+    held_bytes_ -= bytes_left;
+    reader_.give_back(bytes_left);
     on_done_();
     return detail;
   }
+
+  [[nodiscard]] bool has_begun() const { return has_begun_; }
 
   // The reads that have ended, in the order of the names.
   std::vector<ConfigMapRead> take() {
@@ -75,7 +81,9 @@ class ConfigMapReader::Order {
  private:
   Wanted wanted_;
   std::function<void()> on_done_;
-  std::atomic<std::size_t>& orders_;
+  ConfigMapReader& reader_;
+  std::size_t held_bytes_ = 0;
+  std::atomic<bool> has_begun_ = false;
   std::mutex mutex_;  // guards reads_
   std::vector<ConfigMapRead> reads_;
 };
@@ -88,28 +96,29 @@ ConfigMapReader::ConfigMapReader(client::ClusterAccess access, std::chrono::mill
 }
 
 client::Deadline ConfigMapReader::deadline_within(client::Deadline review_deadline) const {
+  constexpr std::chrono::seconds longest_wait{15};  // half of the longest timeoutSeconds
   const auto now = ReadClock::now();
-  return now + std::min<ReadClock::duration>(timeout_, (review_deadline - now) / 2);
+  return now + std::min<ReadClock::duration>(longest_wait, (review_deadline - now) / 2);
 }
 
-auto ConfigMapReader::place(const Wanted& wanted, std::function<void()> on_done)
+auto ConfigMapReader::place(const Wanted& wanted, const std::function<void()>& on_done)
     -> std::shared_ptr<Order> {
+  auto order = std::make_shared<Order>(wanted, on_done, *this);
   const std::lock_guard lock(mutex_);
-  if (orders_ == max_orders) {
+  if (waiting_.size() == max_orders) {
     on_done();
     return nullptr;
   }
-  auto order = std::make_shared<Order>(wanted, std::move(on_done), orders_);
-  ++orders_;
   waiting_.push_back(order);
-  placed_.notify_one();
+  may_begin_.notify_one();
   return order;
 }
 
 policy::Fetched ConfigMapReader::collect(const Wanted& wanted, Order* order) {
   std::vector<ConfigMapRead> reads;
   if (order != nullptr) reads = order->take();
-  reads.resize(wanted.names.size(), {order != nullptr ? ReadResult::late : ReadResult::busy});
+  const bool has_begun = order != nullptr && order->has_begun();
+  reads.resize(wanted.names.size(), {has_begun ? ReadResult::late : ReadResult::busy});
 
   policy::Fetched fetched{.is_allowed = true};
   for (std::size_t index = 0; index < reads.size(); ++index) {
@@ -118,7 +127,8 @@ policy::Fetched ConfigMapReader::collect(const Wanted& wanted, Order* order) {
     fetched.config_maps[wanted.names[index]] = {
         .json = std::move(reads[index].json),
         .failure = std::string(read_failures[static_cast<std::size_t>(result)]),
-        .is_absent = result == ReadResult::absent};
+        .is_absent = result == ReadResult::absent,
+        .is_too_large = result == ReadResult::too_large};
   }
   return fetched;
 }
@@ -138,11 +148,23 @@ void ConfigMapReader::work(const std::stop_token& stop) {
 // Null once the reader is being destroyed.
 auto ConfigMapReader::next_order(const std::stop_token& stop) -> std::shared_ptr<Order> {
   std::unique_lock lock(mutex_);
-  placed_.wait(lock, stop, [this] { return !waiting_.empty(); });
-  if (stop.stop_requested()) return nullptr;
-  auto order = std::move(waiting_.front());
-  waiting_.pop_front();
-  return order;
+  const auto can_begin = [this] {
+    return !waiting_.empty() && held_bytes_ + max_bytes_per_order <= max_held_bytes;
+  };
+  while (may_begin_.wait(lock, stop, can_begin) && !stop.stop_requested()) {
+    auto order = waiting_.front().lock();
+    waiting_.pop_front();
+    if (!order) continue;  // its review has been answered
+    held_bytes_ += max_bytes_per_order;
+    return order;
+  }
+  return nullptr;
+}
+
+void ConfigMapReader::give_back(std::size_t bytes) {
+  const std::lock_guard lock(mutex_);
+  held_bytes_ -= bytes;
+  if (!waiting_.empty()) may_begin_.notify_all();
 }
 
 // At most one line a second, because any pod can cause reads.

@@ -3,7 +3,6 @@
 // its workloads.
 #pragma once
 
-#include <atomic>
 #include <chrono>
 #include <condition_variable>
 #include <cstddef>
@@ -30,8 +29,9 @@ class ConfigMapReader {
  public:
   // docs/limits.md lists these.
   static constexpr std::size_t thread_count = 4;
-  static constexpr std::size_t max_orders = 32;
-  static constexpr std::size_t max_bytes_per_order = std::size_t{2} << 20;
+  static constexpr std::size_t max_orders = 1024;  // that wait for a thread
+  static constexpr std::size_t max_bytes_per_order = std::size_t{8} << 20;
+  static constexpr std::size_t max_held_bytes = std::size_t{64} << 20;  // by all orders
 
   // What one review wants. The names are untrusted.
   struct Wanted {
@@ -44,12 +44,14 @@ class ConfigMapReader {
   ConfigMapReader(client::ClusterAccess access, std::chrono::milliseconds timeout,
                   ReadCounters& counters, Log& log);
 
-  // When to stop waiting for reads that begin now. Half of the review's time is left for judging.
+  // When a review stops waiting, for its turn and for its reads. Half of its time is left for
+  // judging.
   [[nodiscard]] client::Deadline deadline_within(client::Deadline review_deadline) const;
 
   // Returns at once. `on_done` is called on any thread when nothing is left to wait for, which may
   // be after the deadline. Null if there are too many orders already.
-  [[nodiscard]] std::shared_ptr<Order> place(const Wanted& wanted, std::function<void()> on_done);
+  [[nodiscard]] std::shared_ptr<Order> place(const Wanted& wanted,
+                                             const std::function<void()>& on_done);
 
   // Returns an entry for each name: what has been read so far, or else why not. `order` is what
   // place() returned for `wanted`. Call it once.
@@ -58,17 +60,18 @@ class ConfigMapReader {
  private:
   void work(const std::stop_token& stop);
   [[nodiscard]] std::shared_ptr<Order> next_order(const std::stop_token& stop);
+  void give_back(std::size_t bytes);
   void log_failure(const std::string& detail);
 
   const client::ClusterAccess access_;
   const std::chrono::milliseconds timeout_;
   ReadCounters& counters_;
   Log& log_;
-  std::atomic<std::size_t> orders_{0};  // that exist, and so may hold memory
-  std::mutex mutex_;                    // guards the next two
-  std::deque<std::shared_ptr<Order>> waiting_;
+  std::mutex mutex_;            // guards the next three
+  std::size_t held_bytes_ = 0;  // what orders have read, or may still read
+  std::deque<std::weak_ptr<Order>> waiting_;
   client::Deadline quiet_until_;
-  std::condition_variable_any placed_;
+  std::condition_variable_any may_begin_;
   std::vector<std::jthread> threads_;  // last, so that they end first
 };
 

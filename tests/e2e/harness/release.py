@@ -14,8 +14,8 @@ INSTALLED = "secrets,configmaps,services,serviceaccounts,deployments,poddisrupti
 class Release(Installation):
     """In a namespace of its own. Its arguments are Helm's."""
 
-    def __init__(self, cluster, folder, *arguments):
-        super().__init__(cluster, folder)
+    def __init__(self, cluster, folder, *arguments, replicas=2):
+        super().__init__(cluster, folder, replicas=replicas)
         self.namespace = cluster.create_namespace("chart")
         self.arguments = arguments
         folder.mkdir(parents=True)

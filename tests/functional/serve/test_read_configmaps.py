@@ -4,7 +4,7 @@ import json
 import os
 import signal
 import threading
-from concurrent.futures import ThreadPoolExecutor, as_completed
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from fake_api_server import TOKEN, status
@@ -13,7 +13,7 @@ from reviews import review, service
 from stored_config_maps import FOR_BOTH, ONLY_FOR_2, ConfigMapServer, upgrade
 
 READS = "tempo_admission_configmap_reads_total"
-WAITING_REVIEWS = 32
+WAITING_REVIEWS = 100
 
 
 @pytest.fixture
@@ -93,7 +93,7 @@ def test_a_name_that_no_object_can_have_is_not_sent(reading, api, name):
     (status(403, {"message": "marker"}), "forbidden", "no permission"),
     (status(500, {"message": "marker"}), "failed", "request to the API server failed"),
     (status(200, b""), "failed", "request to the API server failed"),
-    (status(200, b"{}" + b" " * ((2 << 20) - 1)), "too_large", "at most 2 MiB"),
+    (status(200, b"{}" + b" " * ((8 << 20) - 1)), "too_large", "at most 8 MiB"),
 ], ids=["absent", "not the API server", "forbidden", "error", "empty", "too large"])
 def test_a_read_that_fails_is_a_warning_and_the_next_one_works(reading, api, fault, result, why):
     server = reading()
@@ -122,7 +122,7 @@ def test_a_read_that_ends_its_connection_is_repeated_once(reading, api, fault):
 def test_a_configmap_exactly_at_the_limit_is_read(reading, api):
     text = json.dumps({"kind": "ConfigMap", "apiVersion": "v1", "metadata": {"name": "hill-config", "namespace": "tempo"},
                        "data": {"tempo.yaml": ONLY_FOR_2}})
-    api.faults["hill-config"] = [status(200, text.ljust(2 << 20).encode())]
+    api.faults["hill-config"] = [status(200, text.ljust(8 << 20).encode())]
     assert not ask(reading())["allowed"]
 
 
@@ -142,17 +142,23 @@ def test_waiting_ends_in_time(reading, api, timeout, seconds):
     assert_passes_unread(server, ask(server, seconds=seconds), "late", "did not answer in time")
 
 
-def test_others_are_answered_while_reviews_wait_and_one_too_many_passes(reading, api):
-    server = reading()
+def test_reviews_wait_for_their_turn_while_others_are_answered(reading, api):
+    server, size = reading(), 20_000
     api.is_answering.clear()
-    with ThreadPoolExecutor(WAITING_REVIEWS + 1) as pool:
-        asked = {pool.submit(ask, server, upgrade(uid=f"u{n}")): f"u{n}" for n in range(WAITING_REVIEWS + 1)}
-        assert_passes_unread(server, next(as_completed(asked)).result(), "busy", "busy")
+    with ThreadPoolExecutor(WAITING_REVIEWS) as pool:
+        asked = {pool.submit(ask, server, upgrade(uid=f"u{n}").ljust(size), seconds=30): f"u{n}" for n in range(WAITING_REVIEWS)}
+        wait_until(lambda: server.metric("tempo_admission_in_flight_bytes") == WAITING_REVIEWS * size, "all reviews wait")
         assert server.post("mutate", review(service())).review["patch"]
+        assert_passes_unread(server, ask(server, seconds=2), "busy", "busy")
         api.is_answering.set()
-    assert all(future.result()["uid"] == uid for future, uid in asked.items())
-    assert sum(not future.result()["allowed"] for future in asked) == WAITING_REVIEWS
+    assert all(future.result()["uid"] == uid and not future.result()["allowed"] for future, uid in asked.items())
     assert not ask(server)["allowed"]
+
+
+def test_the_memory_for_reads_is_given_back(reading, api):
+    server = reading()
+    api.faults["hill-config"] = [status(200, {"metadata": {"name": "x" * (6 << 20)}})] * 12
+    assert not any(ask(server, seconds=30)["allowed"] for _ in range(13))
 
 
 def test_a_waiting_body_stays_charged(reading, api):
