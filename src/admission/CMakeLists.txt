@@ -1,6 +1,7 @@
 add_room(admission
   SOURCES
     admitter.cpp
+    config_checksum.cpp
     kinds.cpp
     manifest.cpp
     mounted_files.cpp
@@ -8,7 +9,8 @@ add_room(admission
     pod_template.cpp
     reading_cost.cpp
     rollout.cpp
+    unstored_config.cpp
     workload.cpp
     workload_losses.cpp
   PUBLIC check
-  PRIVATE nlohmann_json::nlohmann_json)
+  PRIVATE crypto nlohmann_json::nlohmann_json)

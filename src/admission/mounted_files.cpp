@@ -1,5 +1,6 @@
 #include "admission/mounted_files.hpp"
 
+#include <algorithm>
 #include <cstddef>
 #include <map>
 #include <string>
@@ -131,7 +132,11 @@ MountedVerdict MountedFiles::judge(const Workload& workload) {
       check_mounted(rollout_.policy, options, workload.facts, config_maps, limits);
 
   MountedVerdict verdict{.setups = std::move(run.setups)};
-  for (const Installation& one : run.installations) add_gaps(one, unread, verdict);
+  for (const Installation& one : run.installations) {
+    add_gaps(one, unread, verdict);
+    const auto config = std::ranges::find(one.files, Content::config, &discovery::TempoFile::kind);
+    if (config != one.files.end()) verdict.with_config = config_map_in(config->object);
+  }
   for (const check::CheckResult& result : run.results)
     add_findings(result, run.installations, verdict);
   sort_unread(rollout_.question.fetched, verdict);

@@ -39,6 +39,7 @@ struct MountedVerdict {
   std::set<std::string> absent = {};     // those of them that do not exist
   std::set<std::string> too_large = {};  // and those that are beyond a limit
   std::set<std::string> secrets = {};    // the names of those that hold one of Tempo's files
+  std::string with_config = {};  // the name of the ConfigMap that has tempo.yaml, if it was read
   // For the rule about losses, which knows what it must not quote: one for each Tempo of the pod.
   std::vector<policy::Setup> setups = {};
 
@@ -57,10 +58,10 @@ class MountedFiles {
   [[nodiscard]] MountedVerdict judge(const Workload& workload);
   [[nodiscard]] policy::SharedWork for_comparing() { return {&for_comparing_, &cache_}; }
 
- private:
   // The error completes "was not checked, because ".
   [[nodiscard]] Result<kube::Object> read(const std::string& name);
 
+ private:
   const Rollout& rollout_;
   std::map<std::string, policy::FetchedObject> decoded_;
   tempo::ParseCache cache_;

@@ -2,6 +2,7 @@
 // and say its findings in the words of a review.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -30,6 +31,9 @@ struct Rollout {
 
   [[nodiscard]] check::CheckOptions options() const;
   [[nodiscard]] ManifestForm form(std::size_t max_values, std::size_t max_bytes) const;
+  [[nodiscard]] bool is_refused() const {
+    return std::ranges::any_of(decision.findings, policy::denies);
+  }
   // Whether a finding with this evidence is too weak to refuse the write.
   [[nodiscard]] bool only_warns(policy::EvidenceSet evidence) const {
     return enforcement_of(evidence, policy.model(), question.write()) == policy::Enforcement::warn;

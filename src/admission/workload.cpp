@@ -12,6 +12,7 @@
 #include "admission/mounted_files.hpp"
 #include "admission/pod_template.hpp"
 #include "admission/rollout.hpp"
+#include "admission/unstored_config.hpp"
 #include "admission/workload_losses.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -253,6 +254,8 @@ bool check_with_files(Rollout& rollout, const Change& change) {
                     : MountedVerdict{.setups = setups_without_files(rollout, one)};
   };
   const MountedVerdict verdict = verdict_on(after);
+  if (const auto config = files.read(verdict.with_config)) check_config_is_stored(rollout, *config);
+  if (rollout.is_refused()) return false;  // the stored files are not those that it is meant for
   const MountedVerdict stored =
       change.before.runs_like(after) ? verdict : verdict_on(change.before);
   add_unread_files(rollout, stored, verdict);

@@ -36,10 +36,6 @@ std::string settings_of_pod(const Workload& workload) {
   return text;
 }
 
-bool is_refused(const Rollout& rollout) {
-  return std::ranges::any_of(rollout.decision.findings, policy::denies);
-}
-
 // The compactor is another workload of the same release, which Helm leaves after a refusal.
 void warn_of_old_compactor(Rollout& rollout, const MountedVerdict& stored,
                            const MountedVerdict& verdict, policy::SharedWork work) {
@@ -79,7 +75,7 @@ void check_losses(Rollout& rollout, const MountedVerdict& stored, const MountedV
   const std::vector<policy::Setup>& before = stored.setups;
   const std::vector<policy::Setup>& after = verdict.setups;
   // A workload that is refused already does not start, so it loses nothing.
-  for (std::size_t i = 0; i < after.size() && !is_refused(rollout); ++i) {
+  for (std::size_t i = 0; i < after.size() && !rollout.is_refused(); ++i) {
     const policy::WorkloadChange change{
         .before = before.empty() ? nullptr : &before[std::min(i, before.size() - 1)],
         .after = after[i],
@@ -87,7 +83,7 @@ void check_losses(Rollout& rollout, const MountedVerdict& stored, const MountedV
     for (policy::Loss& loss : losses_of_workload(rollout.policy, rollout.question, change, work))
       rollout.add_loss(pod_field, std::move(loss));
   }
-  if (is_refused(rollout) && !after.empty()) warn_of_old_compactor(rollout, stored, verdict, work);
+  if (rollout.is_refused() && !after.empty()) warn_of_old_compactor(rollout, stored, verdict, work);
 }
 
 }  // namespace tempo_admission::admission

@@ -1,6 +1,7 @@
 #include "tempo_admission/check/stored_objects.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <functional>
 #include <iterator>
 #include <map>
@@ -20,6 +21,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/check.hpp"
@@ -35,6 +37,7 @@
 #include "tempo_admission/discovery/neighbours.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/label_selector.hpp"
+#include "tempo_admission/kube/managed_fields.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/assumptions.hpp"
 #include "tempo_admission/policy/decide.hpp"
@@ -43,6 +46,7 @@
 #include "tempo_admission/policy/not_judged.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/policy/workload_change.hpp"
@@ -74,6 +78,16 @@ std::string labels_as_json(const kube::Object& object) {
   for (const auto& [key, value] : object.labels().entries())
     labels[std::string(key)] = value.string_or_empty();
   return labels.dump();
+}
+
+// Pods wait for a ConfigMap that does not exist yet, so its creation is no update.
+std::map<std::string, std::chrono::sys_seconds> updates_of_keys(const kube::Object& config_map) {
+  const auto created = parse_rfc3339(config_map.metadata()["creationTimestamp"].string_or_empty());
+  std::map<std::string, std::chrono::sys_seconds> updates;
+  for (const auto& [key, value] : config_map.data().entries())
+    if (const auto time = kube::last_write_of(config_map, {"data", key}); time && time > created)
+      updates.emplace(key, *time);
+  return updates;
 }
 
 // The engine relates texts by their directories, so those of a namespace get names in one.
@@ -132,6 +146,18 @@ NotJudgedObject unseen_file(const Gap& gap) {
   unseen.file = stored_file(namespace_name, unseen.kind, unseen.name);
   unseen.reason = "a scan does not read Secrets; give the file to `check`";
   return unseen;
+}
+
+// `workload` is "NAMESPACE/KIND/NAME".
+Diagnostic not_restarted(const std::string& config_map, const std::string& workload,
+                         const std::string& kubectl) {
+  const auto slash = workload.find('/');
+  return diagnostic(
+      code::scan_not_restarted, {},
+      config_map +
+          " was updated after the last rollout; the pods may still run with the old tempo.yaml",
+      "restart them with:\n" +
+          policy::restart_command(kubectl, workload.substr(0, slash), workload.substr(slash + 1)));
 }
 
 bool is_about_missing_annotation(const policy::Finding& finding) {
@@ -253,7 +279,10 @@ void StoredObjects::add_workload(const Item& item) {
       item.request.object.labels().find("app.kubernetes.io/name") != "tempo")
     return;
   const kube::Object pod(item.request.object.json()["spec"]["template"]);
-  keep(item, item.request.namespace_name).pod_labels = labels_as_json(pod);
+  Kept& kept = keep(item, item.request.namespace_name);
+  kept.pod_labels = labels_as_json(pod);
+  kept.rolled = kube::last_write_of(item.request.object, {"spec", "template"});
+  kept.has_chart_checksum = pod.annotations().contains(policy::chart_checksum);
   for (const discovery::Container& container : facts->declared.containers)
     for (const discovery::Mount& mount : container.reader.mounts)
       mounted_.insert(std::string(item.request.namespace_name) + '/' + lower_case(mount.object));
@@ -264,8 +293,9 @@ void StoredObjects::add_config_map(const Item& item) {
       !is_our_gateway(item.request.object))
     return note_not_judged(item);
   const kube::Object& object = item.request.object;
-  keep(item, item.request.namespace_name).has_team_limits =
-      object.labels().find("app.kubernetes.io/component") == "tenant-limits";
+  Kept& kept = keep(item, item.request.namespace_name);
+  kept.updated = updates_of_keys(object);
+  kept.has_team_limits = object.labels().find("app.kubernetes.io/component") == "tenant-limits";
   if (object.annotations().find(tempo::backend_annotation) == tempo::gateway_backend)
     with_tokens_.emplace(item.request.namespace_name);
 }
@@ -415,6 +445,28 @@ void StoredObjects::note_unread_retention(const discovery::Installation& one, Na
   }
 }
 
+// A manager has one time for all its keys. So where the tenants share the ConfigMap, that time
+// counts only for a workload that rolls for them too.
+void StoredObjects::note_not_restarted(const discovery::Installation& one, Namespace& objects) {
+  using discovery::TempoFile;
+  const auto config = std::ranges::find(one.files, discovery::Content::config, &TempoFile::kind);
+  if (config == one.files.end() || options_.tempo.upgraded_from) return;
+  const auto& updated = objects[file_of_text(config->file)].updated;
+  if (!updated.contains(config->key)) return;
+  const bool holds_tenants = std::ranges::any_of(one.files, [&](const TempoFile& file) {
+    return file.kind == discovery::Content::overrides && file.object == config->object;
+  });
+  for (const discovery::WorkloadContainer& reader : one.readers) {
+    const std::string file = file_of_text(reader.place.file);
+    const Kept& workload = objects[file];
+    const bool is_behind = workload.rolled && *workload.rolled < updated.at(config->key);
+    if (is_behind && reader.process.replicas != 0 &&
+        (!holds_tenants || workload.has_chart_checksum))
+      note_for_object(reader.place, not_restarted(config->object, file, options_.tempo.kubectl),
+                      objects);
+  }
+}
+
 void StoredObjects::note_gaps(const discovery::Installation& one, Namespace& objects) {
   for (const Gap& gap : one.gaps) {
     const NotJudgedObject unseen = unseen_file(gap);
@@ -435,6 +487,7 @@ void StoredObjects::judge_namespace(Namespace objects) {
     if (one.release) continue;
     installations.push_back(&one);
     note_unread_retention(one, objects);
+    note_not_restarted(one, objects);
     exposed_services_.push_back(with_stored_files(one.exposed));
     if (options_.wants_parts) stored_.parts.push_back({one});
     stored_.report.installations.push_back({{file_of_text(one.place.file), one.place.line},

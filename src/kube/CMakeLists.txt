@@ -8,6 +8,7 @@ add_room(kube
     json_text.cpp
     json_value.cpp
     label_selector.cpp
+    managed_fields.cpp
     object.cpp
     qualified_name.cpp
     status.cpp

@@ -26,6 +26,7 @@ add_room(policy
     unknown_values.cpp
     workload_change.cpp
     answer/denial.cpp
+    answer/refusal_note.cpp
     tenants/field_limits.cpp
     load/findings.cpp
     load/glob_sets.cpp

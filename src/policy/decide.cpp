@@ -4,6 +4,7 @@
 
 #include <vector>
 #include "policy/answer/answer.hpp"
+#include "policy/answer/refusal_note.hpp"
 #include "policy/judge/held_files.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/model/model.hpp"
@@ -55,6 +56,7 @@ void answer(const Policy& policy, const Question& question, Decision& decision) 
   const kube::AdmissionRequest& request = question.request;
   if (!decision.findings.empty()) {
     decision.denial = denial_of(decision, request);
+    if (decision.denial) decision.denial->message += refusal_note(policy, question, decision);
     decision.warnings = caller_warnings(
         decision.findings, request.name.empty() ? request.object.generate_name() : request.name);
     if (policy.model().has_strict_updates && !request.is_core("Service")) {

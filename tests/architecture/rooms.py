@@ -16,7 +16,7 @@ MAY_INCLUDE = {
     "tempo": {"tempo", "yaml", "catalog", "base"},
     "policy": {"policy", "crypto", "tempo", "kube", "yaml", "catalog", "base"},
     "check": {"check", "policy", "tempo", "discovery", "helm", "kube", "yaml", "catalog", "base"},
-    "admission": {"admission", "check", "policy", "tempo", "discovery", "helm", "kube", "yaml", "catalog", "base"},
+    "admission": {"admission", "check", "policy", "crypto", "tempo", "discovery", "helm", "kube", "yaml", "catalog", "base"},
     "crypto": {"crypto", "base"},
     "server": {"server", "base"},
     "client": {"client", "kube", "base"},

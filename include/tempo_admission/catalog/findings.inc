@@ -505,6 +505,8 @@ FINDING(manifest_team_without_rate, "manifest/team-without-rate", warning,
         "a declared tenant under the block that stops undeclared ones")
 FINDING(manifest_no_retry_hint, "manifest/no-retry-hint", warning,
         "a declared tenant whose block turns Tempo's retry hint off by omitting it")
+FINDING(manifest_config_not_stored, "manifest/config-not-stored", error,
+        "a workload whose checksum is that of a `tempo.yaml` which is not stored")
 FINDING(manifest_would_not_start, "manifest/would-not-start", error,
         "a workload whose Tempo would not start with the ConfigMaps that it mounts")
 
@@ -515,6 +517,8 @@ FINDING(change_not_known, "change/not-known", warning,
 
 FINDING(scan_missing_file, "scan/missing-file", error,
         "a file that Tempo needs is not in the ConfigMap that it mounts")
+FINDING(scan_not_restarted, "scan/not-restarted", warning,
+        "a workload that has not rolled since its `tempo.yaml` was written")
 FINDING(scan_unread_retention, "scan/unread-retention", error,
         "a process that deletes traces does not read the longer retention in its `tempo.yaml`")
 FINDING(scan_not_annotated, "scan/not-annotated", warning,

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <array>
+#include <chrono>
 #include <cstddef>
 #include <functional>
 #include <map>
@@ -142,6 +143,10 @@ class StoredObjects {
     std::string service_labels = {};              // as JSON; empty for other kinds
     std::string pod_labels = {};                  // the same of a workload's pods
     std::optional<policy::Finding> missing = {};  // the annotations that a Service lacks
+    // The last update of each key of a ConfigMap, and the last write of a workload's pod template.
+    std::map<std::string, std::chrono::sys_seconds> updated = {};
+    std::optional<std::chrono::sys_seconds> rolled = {};
+    bool has_chart_checksum = false;
   };
   using Namespace = std::map<std::string, Kept>;  // by file
 
@@ -158,6 +163,7 @@ class StoredObjects {
   void note_not_judged(const Item& item);
   void note_for_object(const Place& place, Diagnostic what, Namespace& objects);
   void note_unread_retention(const discovery::Installation& one, Namespace& objects);
+  void note_not_restarted(const discovery::Installation& one, Namespace& objects);
   void note_gaps(const discovery::Installation& one, Namespace& objects);
   void note_missing(const Gap& gap, Namespace& objects);
   // `is_sent`: the selectors of the webhook let the update through to it.

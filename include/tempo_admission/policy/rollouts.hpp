@@ -5,6 +5,7 @@
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 
 #include "tempo_admission/kube/admission_review.hpp"
@@ -17,6 +18,18 @@ namespace tempo_admission::policy {
 
 inline constexpr std::string_view workload_group = "apps";
 inline constexpr std::string_view operator_group = "tempo.grafana.com";
+
+// Annotations of a pod template that change with tempo.yaml, so that the pods roll.
+inline constexpr std::string_view chart_checksum = "checksum/config";
+inline constexpr std::string_view operator_checksum = "tempo.grafana.com/config.hash";
+
+// `workloads` is "KIND/NAME", or kinds with a selector. Both names must be safe in a shell.
+[[nodiscard]] inline std::string restart_command(std::string_view kubectl,
+                                                 std::string_view namespace_name,
+                                                 const std::string& workloads) {
+  return std::string(kubectl) + " -n " + std::string(namespace_name) + " rollout restart " +
+         workloads;
+}
 
 struct RolloutKind {
   std::string_view group, version, kind, resource;

@@ -1,0 +1,129 @@
+#include "admission/config_checksum.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/line_index.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/crypto/digest.hpp"
+#include "tempo_admission/kube/chart_range.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
+
+namespace tempo_admission::admission {
+namespace {
+
+constexpr std::string_view chart_label = "helm.sh/chart";
+
+// A chart hashes the text of its rendered ConfigMap. Source: templates/configmap-tempo.yaml of both
+// charts, as Helm renders the releases in `known`.
+struct ChartLayout {
+  std::string_view known;
+  std::string_view first_key;  // tempo.yaml follows it
+  std::string_view start;
+  std::string_view between_files;
+  bool has_namespace_last;  // after the labels, and quoted
+};
+
+constexpr auto chart_layouts = std::to_array<ChartLayout>({
+    {"tempo >=1.4 <2.3", "overrides.yaml", "", "", false},
+    {"tempo-distributed >=1.6 <3.4", "tempo-query.yaml", "\n", "    \n", true},
+});
+
+// In the order in which both charts write them.
+constexpr auto labels_of_charts = std::to_array<std::string_view>(
+    {chart_label, "app.kubernetes.io/name", "app.kubernetes.io/instance", kube::version_label,
+     "app.kubernetes.io/managed-by"});
+
+// Helm's toYaml quotes a value that YAML would read as something else.
+bool needs_quotes(std::string_view value) {
+  const bool is_number =
+      value.find_first_not_of("0123456789.") == value.npos && std::ranges::count(value, '.') < 2;
+  return is_number || is_one_of(lower_case(value),
+                                {"true", "false", "yes", "no", "on", "off", "y", "n", "null"});
+}
+
+std::string label_line(std::string_view key, std::string_view value) {
+  const std::string quote = key == kube::version_label || needs_quotes(value) ? "\"" : "";
+  return "    " + std::string(key) + ": " + quote + std::string(value) + quote + '\n';
+}
+
+// Further labels are either the user's values, or were added after rendering, as Flux and Argo CD
+// do.
+std::vector<std::string> possible_label_lines(const kube::StringMap& labels) {
+  std::string own;
+  for (const std::string_view key : labels_of_charts)
+    own += label_line(key, labels.find(key).value_or(""));
+  std::map<std::string_view, std::string_view> further;
+  for (const auto& [key, value] : labels.entries()) {
+    const bool is_of_tool =
+        key.find(".fluxcd.io/") != key.npos || key.starts_with("argocd.argoproj.io/");
+    if (!is_of_tool && !is_one_of(key, labels_of_charts)) further[key] = value.string_or_empty();
+  }
+  if (further.empty()) return {own};
+  std::string all = own;
+  for (const auto& [key, value] : further) all += label_line(key, value);
+  return {own, all};
+}
+
+std::string literal_block(const kube::Object& config_map, std::string_view key) {
+  std::string lines = "  " + std::string(key) + ": |\n";
+  for (std::string_view text = config_map.data().find(key).value_or(""); !text.empty();)
+    lines.append("    ").append(take_line(text)).append("\n");
+  return lines;
+}
+
+std::string head_of(const kube::Object& config_map, const ChartLayout& layout,
+                    const std::string& labels) {
+  const std::string space(config_map.namespace_name());
+  const std::string start =
+      std::string(layout.start) +
+      "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: " + std::string(config_map.name()) +
+      '\n';
+  if (layout.has_namespace_last)
+    return start + "  labels:\n" + labels + "  namespace: \"" + space + "\"\n";
+  return start + "  namespace: " + space + "\n  labels:\n" + labels;
+}
+
+// The text of tempo.yaml in the values may or may not end with a line break.
+StoredChecksum checksum_in_chart(const kube::Object& config_map, const ChartLayout& layout,
+                                 std::string_view chart) {
+  const std::string data = "data:\n" + literal_block(config_map, layout.first_key) +
+                           std::string(layout.between_files) +
+                           literal_block(config_map, "tempo.yaml");
+  StoredChecksum stored{.is_of_known_release =
+                            matches(*kube::parse_chart_range(layout.known), chart)};
+  for (const std::string& labels : possible_label_lines(config_map.labels()))
+    for (const char* end : {"", "    \n"})
+      stored.candidates.push_back(
+          crypto::sha256_hex(head_of(config_map, layout, labels) + data + end));
+  return stored;
+}
+
+}  // namespace
+
+std::string_view checksum_annotation_of(const kube::Object& pod) {
+  for (const std::string_view name : {policy::chart_checksum, policy::operator_checksum})
+    if (pod.annotations().contains(name)) return name;
+  return {};
+}
+
+// The operator hashes tempo.yaml alone. Source: its internal/manifests/config/configmap.go.
+StoredChecksum checksum_of(const kube::Object& config_map, std::string_view annotation) {
+  const auto config = config_map.data().find("tempo.yaml");
+  if (!config) return {};
+  if (annotation == policy::operator_checksum)
+    return {.candidates = {crypto::sha256_hex(*config)}, .is_of_known_release = true};
+  const auto chart = config_map.labels().find(chart_label);
+  for (const ChartLayout& layout : chart_layouts)
+    if (chart && config_map.data().contains(layout.first_key))
+      return checksum_in_chart(config_map, layout, *chart);
+  return {};
+}
+
+}  // namespace tempo_admission::admission

@@ -1,0 +1,51 @@
+#include "policy/answer/refusal_note.hpp"
+
+#include <algorithm>
+#include <string>
+
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/names.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// After a corrected file the pods roll again, but not after a confirmed one.
+bool may_leave_pods_behind(const Policy& policy, const Question& question,
+                           const Decision& decision) {
+  const auto config = question.request.object.data().find("tempo.yaml");
+  const bool guards_rollouts = has_strict_updates(policy) && question.fetched.is_allowed;
+  const auto can_be_confirmed = [](const Finding& one) {
+    return denies(one) && !one.confirmation.empty();
+  };
+  return !guards_rollouts && config != question.request.old_object.data().find("tempo.yaml") &&
+         std::ranges::any_of(decision.findings, can_be_confirmed);
+}
+
+}  // namespace
+
+std::string refusal_note(const Policy& policy, const Question& question, const Decision& decision) {
+  const kube::AdmissionRequest& request = question.request;
+  const std::string release(
+      request.object.labels().find("app.kubernetes.io/instance").value_or(""));
+  const bool is_update = request.operation == kube::Operation::update || decision.is_of_copy;
+  if (!is_update || !kube::is_dns_subdomain(release) ||
+      !kube::is_dns_subdomain(request.namespace_name))
+    return {};
+  const std::string selector = " -l app.kubernetes.io/instance=" + release;
+  // Both ConfigMaps of tempo-tenants have this annotation.
+  if (request.object.annotations().contains("tempo-admission.io/limits"))
+    return "\n  to revoke a token meanwhile, set only its status to inactive (if it is not listed, "
+           "give its name to a copy of another token); the CronJob then ends it:\n    kubectl -n " +
+           std::string(request.namespace_name) + " edit configmap" + selector +
+           ",tempo-admission.io/tenants=true\n";
+  if (decision.is_of_copy || !may_leave_pods_behind(policy, question, decision)) return {};
+  return "\n  the pods may restart on the old file now; once the new one is stored, run:\n    " +
+         restart_command("kubectl", request.namespace_name, "deployment,statefulset" + selector) +
+         '\n';
+}
+
+}  // namespace tempo_admission::policy
