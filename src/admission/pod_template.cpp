@@ -78,7 +78,9 @@ std::optional<Workload> read_workload(const Rollout& rollout, const kube::Object
   if (!object.present()) return Workload();
   Effort effort(max_pod_steps);
   auto manifest = manifest_of(object.json(), rollout.form(max_pod_values, max_pod_bytes),
-                              {"spec.template.spec", "spec.volumeClaimTemplates"}, effort);
+                              {"spec.template.spec", "spec.volumeClaimTemplates", "spec.replicas",
+                               "spec.persistentVolumeClaimRetentionPolicy"},
+                              effort);
   if (!manifest) return std::nullopt;
   auto facts = discovery::examine(
       {.file = "Workload", .path = {}, .text = *manifest, .chosen = discovery::Chosen::by_name});

@@ -1,6 +1,7 @@
 // Deployments, StatefulSets and DaemonSets: what is judged, and when a refusal would not help.
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <set>
 #include <string>
@@ -43,19 +44,38 @@ struct Change {
   bool is_comparable = true;      // neither is too large
 };
 
+std::int64_t replicas_of(const kube::Object& workload) {
+  return workload.json()["spec"]["replicas"].integer().value_or(1);
+}
+
+bool changes_pod_spec(const kube::AdmissionRequest& request) {
+  return !are_equal(pod_of(request.old_object)["spec"], pod_of(request.object)["spec"]);
+}
+
+// More replicas beside running ones are left out, because scaling must work in an emergency.
+bool starts_pods(const kube::AdmissionRequest& request) {
+  return !are_equal(pod_of(request.old_object), pod_of(request.object)) ||
+         (replicas_of(request.old_object) == 0 && replicas_of(request.object) > 0);
+}
+
+bool deletes_claims(const kube::AdmissionRequest& request) {
+  const auto of_claims = request.object.json()["spec"]["persistentVolumeClaimRetentionPolicy"];
+  return of_claims["whenScaled"].string_or_empty() == "Delete" &&
+         replicas_of(request.object) < replicas_of(request.old_object);
+}
+
 // nullopt if the workload does not run Tempo, or its update is of no concern. With strict updates a
-// restart is, because new pods read the tempo.yaml that is stored now.
+// restart is, because new pods read the tempo.yaml that is stored now. The match condition
+// `changes-pods` makes the same choice in the API server.
 std::optional<Change> change_in(const Rollout& rollout) {
-  const kube::Object& now = rollout.request.object;
-  const kube::Object& old = rollout.request.old_object;
+  const kube::AdmissionRequest& request = rollout.request;
   const bool checks_restarts =
       policy::has_strict_updates(rollout.policy) && rollout.question.fetched.is_allowed;
-  const auto compared_part = [&](const kube::Object& one) {
-    return checks_restarts ? pod_of(one) : pod_of(one)["spec"];
-  };
-  if (old.present() && are_equal(compared_part(old), compared_part(now))) return std::nullopt;
-  auto before = read_workload(rollout, old);
-  auto after = read_workload(rollout, now);
+  const bool is_of_concern =
+      checks_restarts ? starts_pods(request) || deletes_claims(request) : changes_pod_spec(request);
+  if (!is_of_concern) return std::nullopt;
+  auto before = read_workload(rollout, request.old_object);
+  auto after = read_workload(rollout, request.object);
   const bool is_comparable = before && after;
   if (after && after->containers().empty()) return std::nullopt;
   if (is_comparable && !checks_restarts && before->runs_like(*after)) return std::nullopt;
@@ -159,6 +179,7 @@ policy::EvidenceSet evidence_against(const Rollout& rollout, const Change& chang
   if (!stored.stop_tempo.empty() &&
       (lacks_pods(rollout.request.old_object) || goes_back(change.before, *change.after)))
     evidence.add(Evidence::protects_no_pod);
+  if (!starts_pods(rollout.request)) evidence.add(Evidence::protects_no_pod);
   return evidence;
 }
 
@@ -269,11 +290,6 @@ bool check_with_files(Rollout& rollout, const Change& change) {
   return may_read && verdict.loads_all_files();
 }
 
-bool changes_pod_spec(const kube::AdmissionRequest& request) {
-  return request.old_object.present() &&
-         !are_equal(pod_of(request.old_object)["spec"], pod_of(request.object)["spec"]);
-}
-
 int importance_of(const policy::Finding& finding) {
   if (finding.what.code == code::change_loses_traces.code) return 2;
   return finding.what.code == code::manifest_would_not_start.code ? 1 : 0;
@@ -292,7 +308,8 @@ std::vector<std::string> config_maps_of_workload(const Rollout& rollout) {
 void judge_workload(Rollout& rollout) {
   const auto change = change_in(rollout);
   if (!change) return;
-  if (!change->is_comparable && changes_pod_spec(rollout.request))
+  if (!change->is_comparable && rollout.request.old_object.present() &&
+      changes_pod_spec(rollout.request))
     rollout.add_uncompared(pod_field);
   if (!change->after) return rollout.add_too_large(pod_field);
   const Workload& after = *change->after;

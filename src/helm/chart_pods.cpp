@@ -3,6 +3,8 @@
 #include "helm/chart_pods.hpp"
 
 #include <algorithm>
+#include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -73,6 +75,8 @@ struct ChartPod {
   std::string data_mount = {};      // where the chart mounts it; empty: nowhere
   bool has_tmp = false;             // an emptyDir at /tmp
   std::string storage_class = {};   // of the claim
+  std::optional<std::int64_t> claims = {};
+  bool deletes_spare_claims = false;
 };
 
 ChartPod single_pod(const Installation& installation) {
@@ -92,6 +96,8 @@ ChartPod single_pod(const Installation& installation) {
     pod.claim = claim_of_template(pod.own_volume, full_name_of(installation));
     pod.data_mount = "/var/tempo";
     pod.storage_class = text_at(values, "persistence.storageClassName");
+    pod.deletes_spare_claims =
+        is_true(find_path(values, "persistence.enableStatefulSetAutoDeletePVC"));
   }
   pod.has_tmp = is_true(find_path(values, "tempo.metricsGenerator.enabled"));
   return pod;
@@ -124,12 +130,24 @@ ChartPod component_pod(const ChartContainer& container, const Installation& inst
       !is_true(find_path(values, "ingester.persistence.inMemory")))
     pod.claim = claim_of_template(pod.own_volume, full_name_of(installation) + "-ingester");
   pod.storage_class = text_at(values, "ingester.persistence.storageClass");
+  pod.deletes_spare_claims =
+      is_true(find_path(values, "ingester.persistentVolumeClaimRetentionPolicy.enabled")) &&
+      text_at(values, "ingester.persistentVolumeClaimRetentionPolicy.whenScaled") == "Delete";
   return pod;
+}
+
+// Of those that may have a claim: the single binary and the ingester.
+std::int64_t default_replicas_of(const ChartContainer& container) {
+  return is_of_single_chart(container) ? 1 : 3;
 }
 
 FileSystem mount_of(const std::string& name, std::string path, const ChartPod& pod) {
   FileSystem mount{.path = std::move(path), .volume = name == pod.own_volume ? pod.claim : ""};
-  if (!mount.volume.empty()) mount.storage_class = pod.storage_class;
+  if (!mount.volume.empty()) {
+    mount.storage_class = pod.storage_class;
+    mount.claims = pod.claims;
+    mount.deletes_spare_claims = pod.deletes_spare_claims;
+  }
   for (const Value& volume : pod.volumes)
     if (mount.volume.empty() && text_at(volume, "name") == name)
       mount.volume = lasting_volume(volume);
@@ -173,9 +191,9 @@ void add_variables_of_chart(const ChartContainer& container, const Installation&
 void describe_pod(const ChartContainer& container, const Installation& installation,
                   const ChartRelease& release, TempoContainer& tempo) {
   const Value& values = *installation.values;
-  const ChartPod pod = is_of_single_chart(container)
-                           ? single_pod(installation)
-                           : component_pod(container, installation, release);
+  ChartPod pod = is_of_single_chart(container) ? single_pod(installation)
+                                               : component_pod(container, installation, release);
+  pod.claims = tempo.replicas.value_or(default_replicas_of(container));
   const bool is_known = installation.label && installation.is_complete;
   if (is_known) tempo.user = pod.user;
   if (is_known && pod.has_read_only_root)

@@ -90,7 +90,7 @@ void drop_causes_without_effect(const ParsedSetup& workload, std::vector<LossCau
 
 // Only flags and volumes are in the request.
 void mark_fetched_parts(LossCause& cause) {
-  if (cause.kind == LossCause::Kind::volume) return;
+  if (cause.kind == LossCause::Kind::volume || cause.kind == LossCause::Kind::claims) return;
   const bool is_old_flag = cause.before->origin == Setting::Origin::flag;
   const bool is_new_flag = cause.after->origin == Setting::Origin::flag;
   cause.hidden = {.before = !is_old_flag, .after = !is_new_flag, .tenant = !cause.tenant.empty()};

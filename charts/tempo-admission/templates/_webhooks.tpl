@@ -72,7 +72,7 @@ them into files/webhooks.yaml, with stand-ins for the Service's name and namespa
 {{- end }}
 {{- if and $policy.strictUpdates (hasPrefix "workloads" .name) }}
 {{- $changesPods := last .matchConditions }}
-{{- $_ := set $changesPods "expression" (replace "template.spec" "template" $changesPods.expression) }}
+{{- $_ := set $changesPods "expression" (include "tempo-admission.startsPods" $) }}
 {{- end }}
 {{- if has (trimSuffix ".tempo-admission.io" .name) $needed }}
 {{- $kept = append $kept . }}
@@ -81,6 +81,14 @@ them into files/webhooks.yaml, with stand-ins for the Service's name and namespa
 {{- $_ := set $printed $phase $kept }}
 {{- end }}
 {{- toYaml $printed }}
+{{- end }}
+
+{{/* The condition `changes-pods`, as the program prints it for strictUpdates. */}}
+{{- define "tempo-admission.startsPods" -}}
+oldObject == null || object.spec.template != oldObject.spec.template ||
+(oldObject.spec.?replicas.orValue(1) == 0 && object.spec.?replicas.orValue(1) > 0) ||
+(object.spec.?replicas.orValue(1) < oldObject.spec.?replicas.orValue(1) &&
+  object.spec.?persistentVolumeClaimRetentionPolicy.?whenScaled.orValue('') == 'Delete')
 {{- end }}
 
 {{/* The webhook that the program prints for a rule without a selector. Takes {rule, webhooks, like: the name of one of them}. */}}

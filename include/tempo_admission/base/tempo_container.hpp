@@ -65,6 +65,9 @@ struct FileSystem {
   Owner owner = Owner::unknown;
   // Of a claim whose declaration is known; empty for the cluster's default.
   std::optional<std::string> storage_class = {};
+  // Of a claim template: how many pods have a claim, and whether the others' claims are deleted.
+  std::optional<std::int64_t> claims = {};
+  bool deletes_spare_claims = false;
 
   friend bool operator==(const FileSystem&, const FileSystem&) = default;
 };

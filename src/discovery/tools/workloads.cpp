@@ -68,6 +68,18 @@ std::string storage_of(const Value& mount, const Value& owner, const Object& wor
   return {};
 }
 
+std::optional<std::int64_t> number_at(const Value& value, std::string_view path) {
+  const auto number = index_of(text_at(value, path));
+  return number ? std::optional(static_cast<std::int64_t>(*number)) : std::nullopt;
+}
+
+void describe_claims(const Value& claim, const Value& stateful_set, FileSystem& mounted) {
+  mounted.storage_class = text_at(claim, "spec.storageClassName");
+  mounted.claims = number_at(stateful_set, "spec.replicas");
+  mounted.deletes_spare_claims =
+      text_at(stateful_set, "spec.persistentVolumeClaimRetentionPolicy.whenScaled") == "Delete";
+}
+
 // The kubelet mounts the volumes that it fills with keys read-only, whatever the mount says.
 void add_mount(const Value& mount, const Value& owner, const Object& workload,
                WorkloadContainer& reader) {
@@ -86,7 +98,7 @@ void add_mount(const Value& mount, const Value& owner, const Object& workload,
       .path = text_at(mount, "mountPath"), .is = is, .volume = helm::mounted_part(storage, mount)});
   for (const Value& claim : items_at(*workload.tree, "spec.volumeClaimTemplates"))
     if (text_at(claim, "metadata.name") == text_at(mount, "name"))
-      added.storage_class = text_at(claim, "spec.storageClassName");
+      describe_claims(claim, *workload.tree, added);
   if (storage.starts_with("claim "))
     added.owner =
         helm::owner_of_claim(text_at(mount, "name"), text_at(owner, "spec.securityContext.fsGroup"),
@@ -105,11 +117,6 @@ std::set<std::string> pairs_at(const Value& value, std::string_view path) {
   for (const Member& member : members_at(value, path))
     pairs.insert(member.key + '=' + text_at(member.value, ""));
   return pairs;
-}
-
-std::optional<std::int64_t> number_at(const Value& value, std::string_view path) {
-  const auto number = index_of(text_at(value, path));
-  return number ? std::optional(static_cast<std::int64_t>(*number)) : std::nullopt;
 }
 
 // Kubernetes runs `command`, then `args`, and replaces $(NAME) in both.

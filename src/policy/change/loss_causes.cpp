@@ -97,6 +97,8 @@ class Comparison {
   // Traces that were on no volume never outlived their pod.
   void compare_volumes() {
     if (before_.volume.text.empty()) return;
+    if (after_.deletes_spare_claims && after_.claims.number < before_.claims.number)
+      causes_.push_back(cause_in(Kind::claims, before_.claims, after_.claims));
     if (add_if_changed(Kind::volume, before_.volume, after_.volume)) {
       if (!after_.volume.text.empty())
         causes_.back().missing = "the new volume may or may not have the same files";

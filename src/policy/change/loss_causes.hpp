@@ -19,6 +19,8 @@ struct LossCause {
     storage,
     endpoint,
     volume,
+    claims,       // fewer replicas, whose claims Kubernetes deletes
+    config_file,  // the ConfigMap loses its tempo.yaml
     bundled_store,
     multitenancy,
     tenant_id,
@@ -38,9 +40,10 @@ struct LossCause {
   // The block in the overrides file whose change causes it: the tenant's, or "*". Empty if the
   // cause is in tempo.yaml.
   std::string_view changed_block = {};
-  bool loses_block = false;      // the changed block is removed
-  Position block_position = {};  // of the block that applies afterwards, if there is one
-  bool is_of_onboarded = false;  // as in Loss
+  bool loses_block = false;          // the changed block is removed
+  Position block_position = {};      // of the block that applies afterwards, if there is one
+  bool lasts_until_restart = false;  // the new tempo.yaml ends it
+  bool is_of_onboarded = false;      // as in Loss
   // What is from a fetched ConfigMap, and so must not be shown.
   struct Hidden {
     bool before = false;

@@ -98,20 +98,44 @@ std::string what_multitenancy_does(const LossCause& cause) {
              : "multitenancy is switched off; the traces of all tenants cannot be read";
 }
 
+// The kinds of causes whose words do not depend on the values.
+struct FixedWords {
+  LossCause::Kind kind;
+  const char* message;
+  const char* hint;
+  const char* new_value = nullptr;  // null: it follows from the setting
+};
+
+constexpr auto fixed_words = std::to_array<FixedWords>({
+    {LossCause::Kind::unseen_blocks, "the tenants' overrides may change",
+     "check that no tenant gets a shorter retention"},
+    {LossCause::Kind::overrides_path, "the path of the tenants' overrides changes",
+     "keep the path, or compare both files with tempo-admission tenants --base"},
+    {LossCause::Kind::bundled_store,
+     "the bundled MinIO is dropped; its volume is deleted with all stored traces",
+     "move the blocks to an object store outside the release first, or annotate MinIO's claim with "
+     "helm.sh/resource-policy: keep",
+     "no-minio"},
+    {LossCause::Kind::claims, "with fewer replicas, Kubernetes deletes a claim that holds traces",
+     "set persistentVolumeClaimRetentionPolicy.whenScaled to Retain (in the chart tempo: "
+     "persistence.enableStatefulSetAutoDeletePVC: false)"},
+    {LossCause::Kind::config_file, "tempo.yaml is removed", "keep the key", "no-tempo-yaml"},
+});
+
+const FixedWords* fixed_words_for(const LossCause& cause) {
+  const auto* const row = std::ranges::find(fixed_words, cause.kind, &FixedWords::kind);
+  return row == fixed_words.end() ? nullptr : row;
+}
+
 std::string what_storage_does(const LossCause& cause) {
   const bool is_certain = cause.is_certain();
   const std::string field(cause.after->field);
+  if (const FixedWords* words = fixed_words_for(cause)) return words->message;
   switch (cause.kind) {
-    case LossCause::Kind::unseen_blocks:
-      return "the tenants' overrides may change";
-    case LossCause::Kind::overrides_path:
-      return "the path of the tenants' overrides changes";
     case LossCause::Kind::volume:
       return is_certain
                  ? "the volume that holds the traces is dropped; they are deleted with the pod"
                  : "the volume that holds the traces changes";
-    case LossCause::Kind::bundled_store:
-      return "the bundled MinIO is dropped; its volume is deleted with all stored traces";
     case LossCause::Kind::tenant_id:
       return std::string(cause.tenant) + ": the tenantId changes; its stored traces cannot be read";
     case LossCause::Kind::multitenancy:
@@ -171,18 +195,12 @@ std::string how_to_keep_retention(const LossCause& cause, std::string_view write
 }
 
 std::string how_to_keep(const LossCause& cause, std::string_view writer) {
+  if (const FixedWords* words = fixed_words_for(cause)) return words->hint;
   switch (cause.kind) {
     case LossCause::Kind::retention:
       return how_to_keep_retention(cause, writer);
-    case LossCause::Kind::unseen_blocks:
-      return "check that no tenant gets a shorter retention";
-    case LossCause::Kind::overrides_path:
-      return "keep the path, or compare both files with tempo-admission tenants --base";
     case LossCause::Kind::volume:
       return "keep the volume, or copy its blocks to the new place first";
-    case LossCause::Kind::bundled_store:
-      return "move the blocks to an object store outside the release first, or annotate MinIO's "
-             "claim with helm.sh/resource-policy: keep";
     case LossCause::Kind::multitenancy:
       return cause.after->is_on()
                  ? "query older traces with the header X-Scope-OrgID: single-tenant"
@@ -222,11 +240,13 @@ std::string what_hidden_retention_does(std::span<const LossCause> causes) {
 
 std::string new_value_of(const LossCause& cause) {
   const Setting& after = *cause.after;
-  if (cause.kind == LossCause::Kind::retention && after.is_known()) return retention_text(after);
+  if (const FixedWords* words = fixed_words_for(cause); words && words->new_value)
+    return words->new_value;
   if (!after.is_known()) return "unknown";
+  if (cause.kind == LossCause::Kind::retention) return retention_text(after);
   if (cause.kind == LossCause::Kind::multitenancy)
     return after.is_on() ? "multitenant" : "single-tenant";
-  if (cause.kind == LossCause::Kind::bundled_store) return "no-minio";
+  if (cause.kind == LossCause::Kind::claims) return "replicas-" + std::to_string(after.number);
   if (cause.kind == LossCause::Kind::volume && after.text.empty()) return "no-volume";
   return (cause.kind == LossCause::Kind::overrides_path ? "path-" : "storage-") +
          short_digest(std::string(after.field) + after.text);

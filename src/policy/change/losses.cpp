@@ -219,6 +219,10 @@ void add_ways_on(const CauseGroup& group, const ChangeContext& context, Finding&
   }
   if (first.rests_on_neighbour() && !context.neighbour.empty())
     hint += "; or first roll out that retention in the ConfigMap " + in_quotes(context.neighbour);
+  if (first.lasts_until_restart)
+    hint +=
+        "; or first roll out the new tempo.yaml alone, because running pods reload only the "
+        "tenants";
   const bool names_value = group.is_uniform && !hides_confirmation(first);
   if (group.confirmed_by != nullptr || (!names_value && context.digest_of_write.empty())) return;
   finding.confirmation = confirmation_for(

@@ -44,6 +44,8 @@ void add_volume_at(const Setting& path, const Setup& setup, RetentionAndStorage&
     }
   if (holder == nullptr) return;
   state.volume.text = holder->volume;
+  state.claims.number = holder->claims.value_or(1);
+  state.deletes_spare_claims = holder->deletes_spare_claims && holder->claims;
   if (holder->storage_class)
     state.storage_class = Setting{.text = "class " + *holder->storage_class};
 }
@@ -97,7 +99,7 @@ RetentionAndStorage retention_and_storage(tempo::ConfigSources files, const Setu
   state.multitenancy = config.multitenancy();
   for (const auto& [name, id] : setup.tenant_ids) state.tenant_ids[name].text = id;
   state.replaced_names = setup.replaced_names();
-  if (!config.has_config()) {
+  if (!config.has_config() && setup.containers.empty()) {
     state.backend = {.missing = state.of_process.missing};
     return state;
   }

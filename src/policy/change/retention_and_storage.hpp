@@ -26,7 +26,9 @@ struct RetentionAndStorage : tempo::Retentions {
   Setting endpoint = {};
   Setting volume = {};  // that holds the local path; an empty text if none does
   std::optional<Setting> storage_class = {};  // of that volume, if it is known
-  std::string bundled_store = {};             // that holds the bucket
+  Setting claims = {};                        // their number, if the volume is a claim of each pod
+  bool deletes_spare_claims = false;
+  std::string bundled_store = {};  // that holds the bucket
   Setting multitenancy = {};
   std::map<std::string, Setting> tenant_ids = {};  // these two as in Setup
   std::set<std::string> replaced_names = {};

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -62,6 +63,13 @@ std::uint64_t steps_to_compare_sides(const ObjectFiles& before, const ObjectFile
   return steps_of(before.instructions(model) + after.instructions(model));
 }
 
+LossCause removed_config() {
+  static const Setting gone{.missing = "the next tempo.yaml cannot be compared with this one"};
+  LossCause cause = unknown_cause(LossCause::Kind::config_file, gone);
+  cause.evidence = {Evidence::unverifiable, Evidence::incomplete};
+  return cause;
+}
+
 // Finds the causes of an update, which borrow from it.
 class UpdateComparison {
  public:
@@ -70,6 +78,7 @@ class UpdateComparison {
       : review_(judged.review), readings_(judged.readings), before_(before), after_(after) {}
 
   [[nodiscard]] std::vector<LossCause> causes() {
+    if (before_.has_config() && !after_.has_config()) return {removed_config()};
     const auto steps = steps_to_compare_sides(before_, after_, review_.model);
     if (!readings_.before.effort().spend(steps, "looking for lost traces"))
       return {too_large_to_compare()};
@@ -83,10 +92,32 @@ class UpdateComparison {
       if (replaces_known_retention(cause)) cause.evidence.add(Evidence::unread_neighbour);
       if (only_takes_back(cause)) cause.evidence.add(Evidence::undo);
     }
+    add_losses_until_restart(causes);
     return causes;
   }
 
  private:
+  // Running pods reload the tenants and keep their tempo.yaml, also if one ConfigMap has both.
+  void add_losses_until_restart(std::vector<LossCause>& causes) {
+    const ObjectFiles running = before_.with_tenants_of(after_);
+    if (!before_.has_config() || running.is_same(before_) || running.is_same(after_) ||
+        running.is_refused())
+      return;
+    std::map<LossCause::Subject, std::int64_t> in_the_end;
+    for (const LossCause& cause : causes) in_the_end[cause.subject()] = cause.after->number;
+    for (LossCause& cause :
+         loss_causes_between(alone_.before, until_restart_.emplace(running.state()))) {
+      const auto known = in_the_end.find(cause.subject());
+      if (known != in_the_end.end() &&
+          (!cause.is_certain() || known->second <= cause.after->number))
+        continue;
+      cause.lasts_until_restart = true;
+      cause.evidence.add(Evidence::incomplete);
+      if (review_.is_of_copy) cause.hidden = {.before = true, .after = true, .tenant = true};
+      causes.push_back(cause);
+    }
+  }
+
   // No review shows which file is at the new path, because only the workloads have the mounts.
   bool add_changed_path(std::vector<LossCause>& causes) const {
     const Setting& before = alone_.before.overrides_path;
@@ -175,12 +206,13 @@ class UpdateComparison {
   const ComparedStates alone_{before_, after_};
   std::optional<NeighbourFile> file_;
   std::optional<ComparedStates> beside_;
+  std::optional<RetentionAndStorage> until_restart_;
 };
 
 // If the new file cannot be read, running pods go on with what they have, and no new one starts.
 bool may_lose(const ObjectFiles& before, const ObjectFiles& after) {
   return !before.is_same(after) && !after.is_unreadable() &&
-         before.has_config() == after.has_config();
+         (before.has_config() || !after.has_config());
 }
 
 ChangeContext context_of(const Review& review) {

@@ -51,6 +51,10 @@ class ObjectFiles {
                                                     : ObjectFiles(config_, other);
   }
 
+  [[nodiscard]] ObjectFiles with_tenants_of(const ObjectFiles& other) const {
+    return {config_, other.tenants_};
+  }
+
   [[nodiscard]] bool has_config() const { return config_.text != nullptr; }
 
   [[nodiscard]] bool is_same(const ObjectFiles& other) const {

@@ -35,8 +35,12 @@ constexpr const char* runs_tempo =
 constexpr const char* changes_pods =
     "oldObject == null || object.spec.template.spec != oldObject.spec.template.spec";
 
+// Of scaling, only the first pods and a deleted claim are reviewed.
 constexpr const char* restarts_pods =
-    "oldObject == null || object.spec.template != oldObject.spec.template";
+    "oldObject == null || object.spec.template != oldObject.spec.template ||\n"
+    "(oldObject.spec.?replicas.orValue(1) == 0 && object.spec.?replicas.orValue(1) > 0) ||\n"
+    "(object.spec.?replicas.orValue(1) < oldObject.spec.?replicas.orValue(1) &&\n"
+    "  object.spec.?persistentVolumeClaimRetentionPolicy.?whenScaled.orValue('') == 'Delete')";
 
 std::string by_chart_name(std::string name) {
   return name.insert(name.find('.'), "-by-chart");
