@@ -6,6 +6,9 @@ mode: audit
 # -- What the API server does with tenant ConfigMaps while no pod answers: `Ignore` lets them pass, `Fail` refuses them.
 # Services always pass
 failurePolicy: Ignore
+# -- With `failurePolicy: Fail`, also refuse a new workload of Tempo or a new checksum of its `tempo.yaml` while no pod answers, so that
+# [an outage does not split a release](../../docs/enforcing.md#while-the-webhook-is-down). Scaling, restarts and deletions still pass
+rolloutsFailClosed: false
 # -- Seconds that the API server waits for an answer
 timeoutSeconds: 3
 readConfigMaps:

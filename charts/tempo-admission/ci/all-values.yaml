@@ -5,6 +5,7 @@ imagePullSecrets: [{name: my-registry}]
 nameOverride: guard
 commonLabels: {team: observability}
 mode: warn
+rolloutsFailClosed: true
 timeoutSeconds: 5
 readConfigMaps: {enabled: true, egress: [{to: [{ipBlock: {cidr: 192.0.2.0/28}}], ports: [{port: 6443}]}]}
 policy: {preset: scrape-gossip-ring, refuseLosses: true, valuesSecret: my-values}

@@ -211,9 +211,27 @@ printed.
 {{- range $field := list "namespaceSelector" "objectSelector" }}
 {{- $_ := set $webhook $field (include "tempo-admission.narrowed" (dict "selector" (get $webhook $field) "by" (get $values $field)) | fromYaml) }}
 {{- end }}
+{{- if and $values.rolloutsFailClosed (eq $values.failurePolicy "Fail") (hasPrefix "workloads" .name) }}
+{{- $list = concat $list (include "tempo-admission.splitByNewConfig" $webhook | fromYamlArray) }}
+{{- else }}
 {{- $list = append $list $webhook }}
 {{- end }}
+{{- end }}
 {{- toYaml $list }}
+{{- end }}
+
+{{/*
+Makes two webhooks of one for workloads, and each write goes to one of them. The second fails closed, and gets the writes that come
+with a tempo.yaml: a creation, or a new checksum.
+*/}}
+{{- define "tempo-admission.splitByNewConfig" -}}
+{{- $newConfig := `oldObject == null || ['checksum/config', 'tempo.grafana.com/config.hash'].exists(k,
+  object.spec.template.?metadata.?annotations[?k].orValue('') != oldObject.spec.template.?metadata.?annotations[?k].orValue(''))` }}
+{{- $open := deepCopy . }}
+{{- $_ := set $open "matchConditions" (append .matchConditions (dict "name" "same-config" "expression" (printf "!(%s)" $newConfig))) }}
+{{- $closed := merge (dict "name" (replace "workloads" "rollouts" .name) "failurePolicy" "Fail") . }}
+{{- $_ = set $closed "matchConditions" (append (initial .matchConditions) (dict "name" "new-config" "expression" $newConfig)) }}
+{{- list $open $closed | toYaml }}
 {{- end }}
 
 {{/*
