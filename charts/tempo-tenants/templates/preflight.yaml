@@ -43,3 +43,25 @@ data:
   tenants.yaml: |
     {{- toYaml $hook.lists | nindent 4 }}
 {{- end }}
+{{- /*
+Helm also goes on after a refused ConfigMap, which would leave an upgrade half stored. A webhook that reads ConfigMaps judges these
+copies as the updates that they stand for, and any other passes them. Refused limits must not hold up a revocation, so they get no
+copy beside one.
+*/}}
+{{- $storedText := include "tempo-tenants.stored" . }}
+{{- if $storedText }}
+{{- $inactiveNow := regexFindAll "status: inactive" (include "tempo-tenants.declaration" .) -1 }}
+{{- $revokes := gt (len $inactiveNow) (len (regexFindAll "status: inactive" $storedText -1)) }}
+{{- range $template, $needsCopy := dict "/configmap.yaml" (not $hooks.preflight) "/limits.yaml" (not $revokes) }}
+{{- $copy := include (print $.Template.BasePath $template) $ | fromYaml }}
+{{- if and $needsCopy $copy.metadata }}
+{{- $annotations := dict "tempo-admission.io/copy-of" $copy.metadata.name "helm.sh/hook" "pre-upgrade"
+      "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded,hook-failed" }}
+{{- $_ := set $copy.metadata "annotations" (merge $annotations (omit $copy.metadata.annotations "helm.sh/resource-policy")) }}
+{{- $_ = set $copy.metadata.labels "tempo-admission.io/only-compare" "true" }}
+{{- $_ = set $copy.metadata "name" (print $copy.metadata.name "-preflight") }}
+---
+{{ toYaml $copy }}
+{{- end }}
+{{- end }}
+{{- end }}

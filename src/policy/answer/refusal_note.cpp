@@ -35,13 +35,14 @@ std::string refusal_note(const Policy& policy, const Question& question, const D
   if (!is_update || !kube::is_dns_subdomain(release) ||
       !kube::is_dns_subdomain(request.namespace_name))
     return {};
+  const std::string kubectl = "kubectl -n " + std::string(request.namespace_name);
   const std::string selector = " -l app.kubernetes.io/instance=" + release;
   // Both ConfigMaps of tempo-tenants have this annotation.
   if (request.object.annotations().contains("tempo-admission.io/limits"))
     return "\n  to revoke a token meanwhile, set only its status to inactive (if it is not listed, "
-           "give its name to a copy of another token); the CronJob then ends it:\n    kubectl -n " +
-           std::string(request.namespace_name) + " edit configmap" + selector +
-           ",tempo-admission.io/tenants=true\n";
+           "give its name to a copy of another token); the CronJob then ends it:\n    " +
+           kubectl + " edit $(" + kubectl + " get configmap -o name" + selector +
+           ",tempo-admission.io/tenants=true)\n";
   if (decision.is_of_copy || !may_leave_pods_behind(policy, question, decision)) return {};
   return "\n  the pods may restart on the old file now; once the new one is stored, run:\n    " +
          restart_command("kubectl", request.namespace_name, "deployment,statefulset" + selector) +

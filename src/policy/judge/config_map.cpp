@@ -374,6 +374,7 @@ Decision judge_copy(const Review& review, TextEffort& effort) {
     forget_original(update.name, judge_in_place(review, creation, effort), decision);
     return decision;
   }
+  if (!original.is_absent() && is_only_for_comparing(review.request.object)) return {};
   Decision decision = judge_in_place(review, creation, effort);
   if (!original.is_absent())
     note_for_object(review, original_not_read(review, original.failure()), decision);

@@ -35,4 +35,10 @@ namespace tempo_admission::policy {
 // the decision on the same files without it, so what both say is not from the original.
 void forget_original(std::string_view original, const Decision& creation, Decision& update);
 
+// Such a copy passes if its original cannot be read. As a creation it would be refused for errors
+// that the update inherits, and that could block a revocation.
+[[nodiscard]] inline bool is_only_for_comparing(const kube::Object& copy) {
+  return copy.labels().find("tempo-admission.io/only-compare") == "true";
+}
+
 }  // namespace tempo_admission::policy

@@ -72,6 +72,16 @@ bool grants_no_more(const Objects& objects, const Objects& others) {
          are_within(objects.tokens, others.tokens);
 }
 
+// A half-stored upgrade leaves tokens working that the stored declaration lacks, so listing one as
+// inactive revokes it. Returns whether there is such a token.
+bool add_unlisted_tokens(const Objects& wanted, Objects& stored) {
+  const auto listed = stored.tokens.size();
+  for (const auto& [name, token] : wanted.tokens)
+    if (!token.is_active && !stored.tokens.contains(name))
+      stored.tokens.emplace(name, token).first->second.is_active = true;
+  return stored.tokens.size() > listed;
+}
+
 // With one realm left, the Secrets of an access policy's tokens go to that tenant's namespace.
 bool moves_a_secret(const Objects& before, const Objects& after) {
   return std::ranges::any_of(after.tokens, [&](const auto& named) {
@@ -95,13 +105,15 @@ std::optional<Revocation> Revocation::between(const JudgedDeclaration& before,
   if (!before.judgement.is_complete || !after.judgement.is_complete ||
       !limits.effort->spend(steps_of(nodes * for_node), "comparing the declarations"))
     return std::nullopt;
-  const Objects stored = tempo::read_written_objects(before.parts, limits);
+  Objects stored = tempo::read_written_objects(before.parts, limits);
   const Objects wanted = tempo::read_written_objects(after.parts, limits);
+  const bool adds_entries = add_unlisted_tokens(wanted, stored);
   if (limits.effort->is_spent() || !grants_no_more(wanted, stored) ||
       grants_no_more(stored, wanted))
     return std::nullopt;
   Revocation revocation(before, after);
-  if (moves_a_secret(stored, wanted)) revocation.growth_[code::declared_secret_namespace.code] = 1;
+  if (adds_entries || moves_a_secret(stored, wanted))
+    revocation.growth_[code::declared_secret_namespace.code] = 1;
   return revocation;
 }
 

@@ -194,6 +194,7 @@ class DeclaredRules {
   }
 
   void report_missing_expiration(const DeclaredToken& token) {
+    if (token.status && token.status->text == "inactive") return;
     auto code = code::declared_missing_expiration;
     if (settings_.require_expiration) code.effect = Effect::error;
     const Location location{token.location.part, token.location.path + ".expiration",

@@ -1,0 +1,69 @@
+"""A refused upgrade of tempo-tenants under the preset `recommended` never blocks a revocation."""
+
+import os
+import re
+import secrets
+import subprocess
+
+import pytest
+from harness.provisioning import Tenants
+from harness.release import Release
+from harness.tools import tool
+
+VALUES = ("mode=enforce,failurePolicy=Fail,policy.preset=recommended,readConfigMaps.enabled=true,policyCheck.enabled=false,"
+          "policy.tenants[0].name=declared-tenants,policy.tenants[0].declared.requireExpiration=true")
+COMMON = {"ingestion": {"rate_limit_bytes": 10**7, "burst_size_bytes": 10**7}}
+
+
+def team(days=30, **more):
+    return {"expiration": "2099-01-01T00:00:00Z", "limits": {"compaction": {"block_retention": f"{days}d"}}, **more}
+
+
+# The tokens of `old` are from before the policy, which they break.
+DEPLOYED = {"old": {}, "shop": team(), "mail": team()}
+REFUSED = {"the declaration": DEPLOYED | {"shop": team(90), "new": {}}, "the limits": {"old": {}, "mail": team()}}
+
+
+@pytest.fixture
+def teams(cluster, folder):
+    release = Tenants(cluster, folder, limits={"configMap": "limits", "common": COMMON}, tenantsByName=DEPLOYED)
+    assert release.upgrade()[0].returncode == 0
+    webhook = Release(cluster, folder / f"refusals-{secrets.token_hex(2)}", "--set", VALUES, replicas=1)
+    webhook.start()
+    yield release
+    webhook.stop()
+
+
+def test_a_refused_upgrade_stores_nothing_and_a_revocation_follows(cluster, teams):
+    def stored():
+        return cluster.kubectl("get", "configmaps,roles", "--namespace", teams.namespace, "--output", "yaml",
+                               "--selector", "!tempo-admission.io/only-compare").stdout
+
+    before = stored()
+    for entries in REFUSED.values():
+        assert "denied" in teams.upgrade(tenantsByName=entries)[0].stderr
+        assert stored() == before
+    helm, _ = teams.upgrade("--atomic", tenantsByName=DEPLOYED | {"shop": team(status="inactive")})
+    assert helm.returncode == 0, helm.stderr
+    assert set(teams.writers()) == {"old", "mail"}
+
+
+def test_a_revocation_excuses_nothing_else(teams):
+    assert "denied" in teams.upgrade(tenantsByName=DEPLOYED | {"shop": team(status="inactive"), "new": {}})[0].stderr
+    assert "change/loses-traces" in teams.upgrade(tenantsByName=DEPLOYED | {"shop": team(1, status="inactive")})[0].stderr
+    teams.run_cron_job()
+    assert set(teams.writers()) == {"old", "mail"}
+
+
+@pytest.mark.parametrize(("refused", "edit"), [
+    ("the declaration", r"/^    tokens:/,$s/^      name: write-shop$/&\n      status: inactive/"),
+    ("the limits", r"s/^    tokens:$/&\n    - {name: write-shop, access_policy: write-old, status: inactive}/")], ids=list(REFUSED))
+def test_the_printed_command_revokes_in_a_half_stored_release(cluster, teams, refused, edit):
+    helm, _ = teams.upgrade("--no-hooks", tenantsByName=REFUSED[refused])
+    teams.run_cron_job()
+    assert "shop" in teams.writers()
+    arguments = re.search(r"(?m)^ +kubectl (.* edit .*)$", helm.stderr)[1].split()
+    editor = {"KUBE_EDITOR": f"sed -i '{edit}'", "PATH": os.environ["PATH"]}
+    subprocess.run([tool("kubectl"), *arguments], env=cluster.environment() | editor, check=True)
+    teams.run_cron_job()
+    assert set(teams.writers()) == {"old", "mail"}
