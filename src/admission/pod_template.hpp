@@ -6,8 +6,10 @@
 #include <string_view>
 #include <vector>
 
+#include "admission/manifest.hpp"
 #include "admission/rollout.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
 
@@ -17,6 +19,10 @@ inline constexpr std::string_view pod_field = "spec.template";
 
 [[nodiscard]] inline kube::JsonValue pod_of(const kube::Object& workload) {
   return workload.json()["spec"]["template"];
+}
+
+[[nodiscard]] inline bool changes_pod_spec(const kube::AdmissionRequest& request) {
+  return !are_equal(pod_of(request.old_object)["spec"], pod_of(request.object)["spec"]);
 }
 
 // "a" of "ConfigMap/a" and of "ConfigMap/a/KEY"; empty for other sources.

@@ -37,6 +37,28 @@ bool is_allowed_by(const kube::Object& workload, std::string_view checksum) {
          kube::Object(pod_of(workload)).annotations().find(allowing_annotation) == word;
 }
 
+struct ChecksumChange {
+  std::string_view annotation;
+  std::string_view old;  // empty for a new workload
+  std::string_view now;
+};
+
+ChecksumChange checksum_change_in(const kube::AdmissionRequest& request) {
+  const std::string_view annotation = checksum_annotation_of(kube::Object(pod_of(request.object)));
+  const auto value_in = [&](const kube::Object& workload) {
+    return kube::Object(pod_of(workload)).annotations().find(annotation).value_or("");
+  };
+  return {annotation, value_in(request.old_object), value_in(request.object)};
+}
+
+// A restart is meant for the stored file. A dry run stores no ConfigMap, so it would be warned of
+// each harmless upgrade.
+bool needs_check(const kube::AdmissionRequest& request, const ChecksumChange& change) {
+  const bool only_restarts = change.now == change.old && !changes_pod_spec(request);
+  return !change.now.empty() && !only_restarts && !request.dry_run &&
+         !is_allowed_by(request.object, change.now);
+}
+
 // The API server has entered this write in managedFields before it asks. Another manager, such as
 // `kubectl rollout undo`, does not mean to write the ConfigMap.
 bool has_one_manager(const kube::Object& workload, std::string_view annotation,
@@ -51,10 +73,11 @@ bool has_one_manager(const kube::Object& workload, std::string_view annotation,
 // Times are whole seconds, and the annotation may cover something else, so this is only a
 // suspicion.
 bool is_older_than_checksum(const kube::Object& config_map, const kube::Object& stored_workload,
-                            std::string_view annotation) {
+                            const ChecksumChange& change) {
   const auto written = kube::last_write_of(config_map, {"data"});
-  return written && written <= kube::last_write_of(stored_workload, {"spec", "template", "metadata",
-                                                                     "annotations", annotation});
+  return change.now != change.old && written &&
+         written <= kube::last_write_of(stored_workload, {"spec", "template", "metadata",
+                                                          "annotations", change.annotation});
 }
 
 Diagnostic refusal_for(const kube::Object& config_map, std::string_view checksum) {
@@ -87,21 +110,16 @@ void warn_with_restart(Rollout& rollout, const kube::Object& config_map) {
 
 void check_config_is_stored(Rollout& rollout, const kube::Object& config_map) {
   const kube::AdmissionRequest& request = rollout.request;
-  const kube::Object pod(pod_of(request.object));
-  const std::string_view annotation = checksum_annotation_of(pod);
-  const std::string_view now = pod.annotations().find(annotation).value_or("");
-  const std::string_view old =
-      kube::Object(pod_of(request.old_object)).annotations().find(annotation).value_or("");
-  // A dry run stores no ConfigMap, so each harmless upgrade would be warned of.
-  if (now == old || request.dry_run || is_allowed_by(request.object, now)) return;
-  const StoredChecksum stored = checksum_of(config_map, annotation);
-  if (is_one_of(now, stored.candidates)) return;
-  const bool is_proven = is_one_of(old, stored.candidates);
-  if (is_proven && has_one_manager(request.object, annotation, config_map) &&
+  const ChecksumChange change = checksum_change_in(request);
+  if (!needs_check(request, change)) return;
+  const StoredChecksum stored = checksum_of(config_map, change.annotation);
+  if (is_one_of(change.now, stored.candidates)) return;
+  const bool is_proven = is_one_of(change.old, stored.candidates);
+  if (is_proven && has_one_manager(request.object, change.annotation, config_map) &&
       !rollout.only_warns({policy::Evidence::incomplete}))
-    rollout.add(pod_field, refusal_for(config_map, now));
+    rollout.add(pod_field, refusal_for(config_map, change.now));
   else if (is_proven || stored.is_of_known_release ||
-           is_older_than_checksum(config_map, request.old_object, annotation))
+           is_older_than_checksum(config_map, request.old_object, change))
     warn_with_restart(rollout, config_map);
 }
 

@@ -48,10 +48,6 @@ std::int64_t replicas_of(const kube::Object& workload) {
   return workload.json()["spec"]["replicas"].integer().value_or(1);
 }
 
-bool changes_pod_spec(const kube::AdmissionRequest& request) {
-  return !are_equal(pod_of(request.old_object)["spec"], pod_of(request.object)["spec"]);
-}
-
 // More replicas beside running ones are left out, because scaling must work in an emergency.
 bool starts_pods(const kube::AdmissionRequest& request) {
   return !are_equal(pod_of(request.old_object), pod_of(request.object)) ||

@@ -2,6 +2,7 @@
 
 import copy
 import json
+import re
 import signal
 from dataclasses import dataclass
 
@@ -25,10 +26,22 @@ class Written:
     def confirmations(self):
         return printed_suppressions(self.refusal)
 
+    @property
+    def restarts(self):
+        """The workloads that the answer says to restart."""
+        return re.findall(r"rollout restart \w+/([\w-]+)", str(self.warnings))
+
 
 def preflight_copy_of(one):
     name = one["metadata"]["name"]
     return one | {"metadata": one["metadata"] | {"name": f"{name}-preflight", "annotations": {"tempo-admission.io/copy-of": name}}}
+
+
+def owning(manager, **more):
+    """An entry of managedFields for the files of a ConfigMap, or for the checksum of a workload."""
+    checksums = {"f:checksum/config": {}, "f:tempo.grafana.com/config.hash": {}}
+    fields = {"f:data": {"f:tempo.yaml": {}}, "f:spec": {"f:template": {"f:metadata": {"f:annotations": checksums}}}}
+    return {"manager": manager, "operation": "Update", "fieldsV1": fields, **more}
 
 
 def apply_patch(response, one):
@@ -71,7 +84,7 @@ class GuardedCluster:
         probe = review(overrides(f"overrides: {{{tenant}: {{}}}}", "probe"))
         wait_until(lambda: b"no-rate-limit]" not in self.server.post("validate", probe, self.connection).bytes, "the policy is loaded")
 
-    def write(self, manifest, phases=("mutate", "validate"), dry_run=False, between=None):
+    def write(self, manifest, phases=("mutate", "validate"), dry_run=False, between=None, manager="helm"):
         """Creates or updates the object. Annotations that the manifest lacks stay, as with Helm and kubectl apply.
 
         `between` is called with the object after the mutating phase, and may change it as a later webhook does.
@@ -81,6 +94,7 @@ class GuardedCluster:
         old = self.stored.get(name)
         if old and "annotations" in old["metadata"]:
             new["metadata"]["annotations"] = old["metadata"]["annotations"] | new["metadata"].get("annotations", {})
+        new["metadata"]["managedFields"] = [owning(manager)]
         warnings = []
         for phase in phases:
             if new["apiVersion"] == "v1":

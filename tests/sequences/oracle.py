@@ -57,7 +57,7 @@ def started(workload, stored):
     names = [volume["configMap"]["name"] for volume in spec["volumes"]]
     if not all(name in stored for name in names):
         return None
-    config, runtime = (parsed(*stored[name]["data"].values()) for name in names)
+    config, runtime = parsed(stored[names[0]]["data"]["tempo.yaml"]), parsed(stored[names[1]]["data"]["overrides.yaml"])
     flags = dict(argument.split("=") for argument in container["args"])
     is_refused = "typo" in config or "typo" in runtime or "-typo" in flags or (":3." in container["image"] and "compactor" in config)
     return None if is_refused else Pod(flags, config, names[1])

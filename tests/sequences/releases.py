@@ -6,6 +6,7 @@ from dataclasses import dataclass, field, replace
 import yaml
 
 TAGS = {2: "2.10.8", 3: "3.0.3"}
+CHARTS = {"tempo": "2.2.4", "tempo-distributed": "2.26.2"}
 RETENTION_FLAGS = {2: "-compactor.compaction.compaction.block-retention", 3: "-backend-worker.compaction.block-retention"}
 
 
@@ -21,6 +22,8 @@ class Values:
     flag: int | None = None
     typo: str = ""  # in "config", "tenants" or "flags"
     is_hashed: bool = False
+    chart: str = ""  # a key of CHARTS, whose ConfigMap and checksum the release then has
+    namespace: str = "tempo"
 
 
 def kept_for(days):
@@ -47,7 +50,7 @@ def runtime_of(values):
     return config_map("pier-runtime", "overrides.yaml", {"overrides": blocks} | ({"typo": 1} if values.typo == "tenants" else {}), values)
 
 
-def config_of(values):
+def plain_config_of(values):
     tree = {
         "multitenancy_enabled": True,
         "storage": {"trace": {"backend": "gcs", "gcs": {"bucket_name": values.bucket}}},
@@ -60,8 +63,36 @@ def config_of(values):
     return config_map("pier-config", "tempo.yaml", tree | ({"typo": 1} if values.typo == "config" else {}), values)
 
 
+def rendered_config(values):
+    """The text that the chart hashes. tests/admission/checksums.json has what the real charts do."""
+    def block(key, text):
+        return f"  {key}: |\n" + "".join(f"    {line}\n" for line in text.splitlines())
+
+    head = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: pier-config\n"
+    labels = f"  labels:\n    helm.sh/chart: {values.chart}-{CHARTS[values.chart]}\n" + "".join(
+        f"    app.kubernetes.io/{label}\n"
+        for label in ("name: tempo", "instance: pier", f'version: "{TAGS[values.major]}"', "managed-by: Helm"))
+    config = block(*plain_config_of(values)["data"].popitem())
+    if values.chart == "tempo":
+        return f"{head}  namespace: {values.namespace}\n{labels}data:\n{block(*runtime_of(values)['data'].popitem())}{config}"
+    return f'\n{head}{labels}  namespace: "{values.namespace}"\ndata:\n{block("tempo-query.yaml", "backend: tempo")}    \n{config}'
+
+
+def config_of(values):
+    return yaml.safe_load(rendered_config(values)) if values.chart else plain_config_of(values)
+
+
+def config_maps_of(values):
+    return [config_of(values)] if values.chart == "tempo" else [runtime_of(values), config_of(values)]
+
+
+def checksum_of(values):
+    return hashlib.sha256(rendered_config(values).encode()).hexdigest() if values.chart else digest(str(config_of(values)))
+
+
 def workload_of(target, flags, values):
-    mounted = {"conf": config_of(values), "runtime-config": runtime_of(values)}
+    files = config_maps_of(values)
+    mounted = {"conf": files[-1], "runtime-config": files[0]}
     container = {
         "name": "tempo",
         "image": f"grafana/tempo:{TAGS[values.major]}",
@@ -70,7 +101,7 @@ def workload_of(target, flags, values):
     }
     volumes = [{"name": name, "configMap": {"name": one["metadata"]["name"]}} for name, one in mounted.items()]
     template = {
-        "metadata": {"labels": {"target": target}, "annotations": {"checksum/config": digest(str(mounted["conf"]))}},
+        "metadata": {"labels": {"target": target}, "annotations": {"checksum/config": checksum_of(values)}},
         "spec": {"containers": [container], "volumes": volumes},
     }
     spec = {"selector": {"matchLabels": {"target": target}}, "template": template}
@@ -81,7 +112,7 @@ def objects_of(values):
     """In the order in which Helm writes them."""
     flags = [f"{RETENTION_FLAGS[values.major]}={values.flag * 24}h"] if values.flag else []
     deleter = workload_of("compactor" if values.major == 2 else "backend-worker", flags, values)
-    return [runtime_of(values), config_of(values), deleter, workload_of("query-frontend", [], values)]
+    return [*config_maps_of(values), deleter, workload_of("query-frontend", [], values)]
 
 
 START = Values(tenants={"billing": 90})

@@ -3,16 +3,20 @@
 SEQUENCES=N draws that many series. SEQUENCES_POLICY replaces the preset, to see what another policy lets through.
 """
 
+import json
 import os
+import tempfile
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
-from guarded_cluster import RECOMMENDED, GuardedCluster, preflight_copy_of
+from changed_installations import PullRequest, printed_suppressions
+from guarded_cluster import RECOMMENDED, GuardedCluster, Written, preflight_copy_of
 from hypothesis import HealthCheck, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, precondition, rule, run_state_machine_as_test
 from sequences import oracle
-from sequences.releases import SERIES, Values, objects_of
+from sequences.releases import CHARTS, SERIES, Values, config_maps_of, objects_of
 
 DAYS = st.sampled_from([2, 30, 31, 90])
 OPTIONAL_DAYS = st.none() | DAYS
@@ -20,7 +24,7 @@ TENANTS = st.dictionaries(st.sampled_from(["billing", "shop", "*"]), OPTIONAL_DA
 OF_FILES = {"retention": DAYS, "defaults": OPTIONAL_DAYS, "tenants": TENANTS, "major": st.sampled_from([2, 3])}
 OF_ALL = OF_FILES | {"bucket": st.sampled_from(["spans", "other"]), "flag": OPTIONAL_DAYS,
                      "typo": st.sampled_from(["config", "tenants", "flags"])}
-TOOLS = st.sampled_from(["helm", "helm with the preflight", "kubectl"])
+TOOLS = st.sampled_from(["helm", "helm with the preflight", "kubectl", "both ConfigMaps at once"])
 
 
 def edits_of(fields):
@@ -30,6 +34,16 @@ def edits_of(fields):
 
 def lowest(*kept):
     return {tenant: min(days[tenant] for days in kept if days) for tenant in oracle.TENANTS if any(kept)}
+
+
+def checksum_in(workload):
+    return workload and workload["spec"]["template"]["metadata"]["annotations"]
+
+
+def confirmations_of_check(before, after):
+    with tempfile.TemporaryDirectory() as folder:
+        sides = ({"all.yaml": "\n---\n".join(map(json.dumps, objects_of(values)))} for values in (before, after))
+        return printed_suppressions(PullRequest(Path(folder), *sides).run("check", ".", "--namespace", "tempo").stdout.decode())
 
 
 class Release:
@@ -43,6 +57,8 @@ class Release:
         self.floor, self.buckets = {}, set()  # what no write of this command may go below, or leave
         self.is_confirmed = False
         self.answers = []
+        self.to_restart = set()  # as the answers have said
+        self.outage = ()  # the numbers of the writes of this command for which no pod answers
         assert self.apply(values, "helm")
         self.revisions = [values]
 
@@ -50,21 +66,41 @@ class Release:
         objects = objects_of(values)
         if tool == "kubectl":
             objects.sort(key=lambda one: (one["kind"], one["metadata"]["name"]))
-        self.answers = [self.cluster.write(preflight_copy_of(one)) for one in objects[:2] if "preflight" in tool]
+        self.answers = [self.cluster.write(preflight_copy_of(one)) for one in config_maps_of(values) if "preflight" in tool]
         if not self.has_passed():
             return False
         pods = [*self.pods.values(), *self.restarted_on_their_files()]
         self.floor, self.buckets = oracle.kept_by(pods, self.stored), {pod.bucket for pod in pods}
         was_half_upgraded = self.is_half_upgraded()
-        for one in objects:
-            self.write(one)
+        self.write_all(objects, tool)
         if self.has_passed():
             for name in self.pods.keys() - {one["metadata"]["name"] for one in objects}:
                 del self.pods[name], self.stored[name]
+            self.assert_pods_run_the_release()
         self.assert_nothing_is_lost(self.restarted_on_their_files())
-        if self.is_half_upgraded() and not was_half_upgraded:
+        if self.is_half_upgraded() and not was_half_upgraded and not self.outage:
             self.assert_is_announced()
         return self.has_passed()
+
+    def write_all(self, objects, tool):
+        waiting = list(objects)
+        if "at once" in tool and objects[1]["kind"] == "ConfigMap":
+            self.write(waiting.pop(0), between=lambda _: self.write(waiting.pop(0)))
+        for one in waiting:
+            self.write(one)
+
+    def assert_pods_run_the_release(self):
+        """Whatever was refused on the way, the pods end where one admitted run would have left them."""
+        expected = oracle.restarted(self.stored)
+        self.pods |= {name: expected[name] for name in self.to_restart & expected.keys()}
+        self.to_restart.clear()
+        assert self.pods == expected, "a pod is left on an old file"
+
+    def write_in_outage(self, new, old):
+        """As the chart registers its webhooks with rolloutsFailClosed."""
+        if new["kind"] == "ConfigMap" or checksum_in(new) != checksum_in(old):
+            return Written(False, "failed calling webhook", [])
+        return self.cluster.write(new, phases=())
 
     def has_passed(self):
         return all(answer.is_allowed for answer in self.answers)
@@ -82,13 +118,15 @@ class Release:
         if any(pod.keeps(tenant, self.stored) < as_meant.keeps(tenant, self.stored) for tenant in oracle.TENANTS):
             assert "compactor keeps 14 days" in str(self.answers)
 
-    def write(self, new):
+    def write(self, new, between=None):
         name = new["metadata"]["name"]
         old = self.stored.get(name)
-        is_unseen = self.is_beyond_any_review(new, old)
-        self.answers.append(self.cluster.write(new))
+        is_down = len(self.answers) in self.outage
+        self.answers.append(self.write_in_outage(new, old) if is_down else self.cluster.write(new, between=between))
+        self.to_restart.update(self.answers[-1].restarts)
         if not self.answers[-1].is_allowed:
             return
+        is_unseen = self.is_beyond_any_review(new, old)
         if new["kind"] == "ConfigMap":
             self.note_change(name, old, new)
         elif old is None or old["spec"] != new["spec"]:
@@ -123,8 +161,8 @@ class Release:
         has_flag = any(pod.days_of_flag for pod in deleters.values())
         if new["kind"] != "ConfigMap":
             pod = oracle.started(new, self.stored)
-            return old is None and pod and (has_flag or pod.days_of_flag or pod.runtime_name != "pier-runtime")
-        restarted = oracle.restarted(self.stored)
+            return old is None and pod and (has_flag or pod.days_of_flag or pod.runtime_name.startswith("pier-runtime-"))
+        restarted = oracle.restarted(self.stored | {new["metadata"]["name"]: old or new})
         has_stale_pod = any(restarted.get(name) != pod for name, pod in deleters.items())
         return has_flag or (has_stale_pod and "overrides.yaml" in new["data"])
 
@@ -138,9 +176,9 @@ class Release:
 
 def machine_for(cluster):
     class Operations(RuleBasedStateMachine):
-        @initialize(fields=st.fixed_dictionaries(OF_FILES), is_hashed=st.sampled_from([False, False, False, True]))
-        def install(self, fields, is_hashed):
-            self.values = Values(**fields, is_hashed=is_hashed)
+        @initialize(fields=st.fixed_dictionaries(OF_FILES), chart=st.sampled_from(["tempo-distributed", *CHARTS, ""]))
+        def install(self, fields, chart):
+            self.values = Values(**fields, chart=chart, is_hashed=not chart)
             self.release = Release(cluster, self.values)
             self.has_passed = True
 
@@ -157,7 +195,14 @@ def machine_for(cluster):
 
         @rule(tool=TOOLS)
         def forget_the_values_file(self, tool):
-            self.deploy(Values(self.values.major, retention=2, is_hashed=self.values.is_hashed), tool)
+            self.deploy(Values(self.values.major, retention=2, is_hashed=self.values.is_hashed, chart=self.values.chart), tool)
+
+        @precondition(lambda self: self.has_passed and not self.values.is_hashed)
+        @rule(edits=edits_of(OF_FILES), first=st.integers(0, 3), count=st.integers(1, 4))
+        def upgrade_in_an_outage(self, edits, first, count):
+            self.release.outage = range(first, first + count)
+            self.deploy(replace(self.values, **edits), "helm")
+            self.release.outage = ()
 
         @rule(steps=st.integers(1, 3))
         def roll_back(self, steps):
@@ -172,10 +217,12 @@ def machine_for(cluster):
             assert self.release.apply(before, "helm"), self.release.answers
 
         @precondition(lambda self: not self.has_passed)
-        @rule(tool=TOOLS)
-        def correct_typos_and_paste_confirmations(self, tool):
-            pasted = []
+        @rule(tool=TOOLS, asks_check=st.booleans())
+        def correct_typos_and_paste_confirmations(self, tool, asks_check):
+            pasted = confirmations_of_check(self.release.revisions[-1], self.values) if asks_check else []
             try:
+                cluster.confirm(pasted)
+                self.release.is_confirmed = bool(pasted)
                 while not self.deploy(self.values, tool):
                     printed = [entry for answer in self.release.answers for entry in answer.confirmations if entry not in pasted]
                     assert printed, f"there is no way on: {self.release.answers}"

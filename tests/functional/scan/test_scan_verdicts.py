@@ -144,7 +144,7 @@ def test_a_file_that_may_be_elsewhere_is_listed_as_not_judged(api, volume):
     assert (api.scan().returncode, api.scan("--fail-on", "not-judged").returncode) == (0, 1)
 
 
-@pytest.mark.parametrize("code", ["scan/missing-file", "scan/unguarded"])
+@pytest.mark.parametrize("code", ["scan/missing-file", "scan/not-restarted", "scan/unguarded"])
 @pytest.mark.parametrize("example", ["Bad", "Good"])
 def test_the_examples_of_the_page(api, code, example):
     section = (ROOT / "docs/findings/scan.md").read_text().split(f"### {code}\n")[1]

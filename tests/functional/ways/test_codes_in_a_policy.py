@@ -15,7 +15,7 @@ STORAGE = {"storage": {"trace": S3}}
 TENANT = json.dumps(LIMITS)
 BASE_POLICY = "extends: default\ntenants: [{name: overrides, limits: [{path: cost_attribution.dimensions, forbidden: true}]}]\n"
 STOP_TEMPO = {"manifest/unknown-flag", "manifest/read-only-path", "manifest/unmounted-overrides"}
-OF_THE_WEBHOOK = {"manifest/would-not-start"}  # serve/test_rollouts_with_configmaps.py lowers and suppresses it
+OF_THE_WEBHOOK = {"manifest/config-not-stored", "manifest/would-not-start"}  # serve/test_rollouts_with_configmaps.py lowers and suppresses it
 # These are no findings of a run that ends well: the file could not be judged, and the exit code is 2.
 UNREAD = {"manifest/unreadable": "kind: Service\nmetadata: traces\n",
           "manifest/not-json": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {? [b] : c}\n"}
@@ -95,7 +95,15 @@ CHECKED = {
     "manifest/not-headless": manifests(*running({"querier": {"frontend_worker": {"frontend_address": "traces:9095"}}},
                                                 "query-frontend", 2, ports=[{"port": 9095}])),
 }
+
+
+def written_on(day, one):
+    fields = {"f:data": {"f:main.yaml": {}}, "f:spec": {"f:template": {}}}
+    return one | {"metadata": one["metadata"] | {"managedFields": [{"time": f"2026-01-{day}T00:00:00Z", "fieldsV1": fields}]}}
+
+
 SCANNED = {
+    "scan/not-restarted": [written_on(20, config_map({"main.yaml": text(STORAGE)})), written_on(10, deployment())],
     "scan/not-annotated": [querier(), monitor("all", TEMPO)],
     "scan/missing-file": [labelled(config_map({"other.yaml": ""})), deployment()],
     "scan/unread-retention": [config_map({"main.yaml": text(STORAGE | {"backend_worker": {"compaction": {"block_retention": "900h"}}})}),
