@@ -9,8 +9,8 @@ failurePolicy: Ignore
 # -- With `failurePolicy: Fail`, also refuse a new workload of Tempo or a new checksum of its `tempo.yaml` while no pod answers, so that
 # [an outage does not split a release](../../docs/enforcing.md#while-the-webhook-is-down). Scaling, restarts and deletions still pass
 rolloutsFailClosed: false
-# -- Seconds that the API server waits for an answer
-timeoutSeconds: 3
+# -- Seconds that the API server waits for an answer. This and the CPU request [cover a burst of rollouts on a full node](../../docs/performance.md#a-burst-of-rollouts)
+timeoutSeconds: 10
 readConfigMaps:
   # -- [Let the webhook read](../../docs/install.md#let-it-read-configmaps) the ConfigMaps that a workload mounts, so that it can
   # refuse a Tempo that would not start. Grants `get` on ConfigMaps in all namespaces
@@ -143,7 +143,7 @@ service:
 workers: 2
 # -- Resources of the container. The memory limit is above the worst case; [performance.md](../../docs/performance.md) has the usual figure
 resources:
-  requests: {cpu: 20m, memory: 32Mi}
+  requests: {cpu: 100m, memory: 32Mi}
   limits: {cpu: "1", memory: 640Mi}
 # -- More flags for `tempo-admission serve`, each as `--flag=value`, such as `[--log-level=warn]`; not those that the chart sets
 extraArgs: []

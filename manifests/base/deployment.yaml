@@ -63,7 +63,7 @@ spec:
           timeoutSeconds: 5
           failureThreshold: 6
         resources:
-          requests: {cpu: 20m, memory: 32Mi}
+          requests: {cpu: 100m, memory: 32Mi}
           # docs/limits.md has the worst case, docs/performance.md the usual one.
           limits: {cpu: "1", memory: 640Mi}
         securityContext:

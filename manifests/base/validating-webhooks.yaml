@@ -18,7 +18,7 @@ webhooks:
   failurePolicy: Ignore
   matchPolicy: Equivalent
   sideEffects: None
-  timeoutSeconds: 3
+  timeoutSeconds: 10
   rules:
   - apiGroups: [""]
     apiVersions: [v1]
@@ -44,7 +44,7 @@ webhooks:
   failurePolicy: Ignore
   matchPolicy: Equivalent
   sideEffects: None
-  timeoutSeconds: 3
+  timeoutSeconds: 10
   rules:
   - apiGroups: [""]
     apiVersions: [v1]
@@ -83,7 +83,7 @@ webhooks:
   failurePolicy: Ignore
   matchPolicy: Equivalent
   sideEffects: None
-  timeoutSeconds: 3
+  timeoutSeconds: 10
   rules:
   - apiGroups: [""]
     apiVersions: [v1]
@@ -122,7 +122,7 @@ webhooks:
   failurePolicy: Ignore
   matchPolicy: Equivalent
   sideEffects: None
-  timeoutSeconds: 3
+  timeoutSeconds: 10
   rules:
   - apiGroups: [""]
     apiVersions: [v1]
@@ -161,7 +161,7 @@ webhooks:
   failurePolicy: Ignore
   matchPolicy: Equivalent
   sideEffects: None
-  timeoutSeconds: 3
+  timeoutSeconds: 10
   rules:
   - apiGroups: [""]
     apiVersions: [v1]
@@ -198,7 +198,7 @@ webhooks:
   failurePolicy: Ignore
   matchPolicy: Equivalent
   sideEffects: None
-  timeoutSeconds: 3
+  timeoutSeconds: 10
   rules:
   - apiGroups: [""]
     apiVersions: [v1]
@@ -247,7 +247,7 @@ webhooks:
   failurePolicy: Ignore
   matchPolicy: Equivalent
   sideEffects: None
-  timeoutSeconds: 3
+  timeoutSeconds: 10
   rules:
   - apiGroups: [""]
     apiVersions: [v1]
@@ -296,7 +296,7 @@ webhooks:
   failurePolicy: Ignore
   matchPolicy: Equivalent
   sideEffects: None
-  timeoutSeconds: 3
+  timeoutSeconds: 10
   rules:
   - apiGroups: [""]
     apiVersions: [v1]
@@ -357,7 +357,7 @@ webhooks:
   failurePolicy: Ignore
   matchPolicy: Equivalent
   sideEffects: None
-  timeoutSeconds: 3
+  timeoutSeconds: 10
   rules:
   - apiGroups: [apps]
     apiVersions: [v1]
@@ -390,7 +390,7 @@ webhooks:
   failurePolicy: Ignore
   matchPolicy: Equivalent
   sideEffects: None
-  timeoutSeconds: 3
+  timeoutSeconds: 10
   rules:
   - apiGroups: [apps]
     apiVersions: [v1]
@@ -433,7 +433,7 @@ webhooks:
   failurePolicy: Ignore
   matchPolicy: Equivalent
   sideEffects: None
-  timeoutSeconds: 3
+  timeoutSeconds: 10
   rules:
   - apiGroups: [tempo.grafana.com]
     apiVersions: [v1alpha1]

@@ -12,7 +12,7 @@ webhooks:
     matchPolicy: Equivalent
     reinvocationPolicy: IfNeeded
     sideEffects: None
-    timeoutSeconds: 3
+    timeoutSeconds: 10
     rules:
     - apiGroups: [""]
       apiVersions: [v1]
@@ -39,7 +39,7 @@ webhooks:
     matchPolicy: Equivalent
     reinvocationPolicy: IfNeeded
     sideEffects: None
-    timeoutSeconds: 3
+    timeoutSeconds: 10
     rules:
     - apiGroups: [""]
       apiVersions: [v1]
@@ -79,7 +79,7 @@ webhooks:
     matchPolicy: Equivalent
     reinvocationPolicy: IfNeeded
     sideEffects: None
-    timeoutSeconds: 3
+    timeoutSeconds: 10
     rules:
     - apiGroups: [""]
       apiVersions: [v1]
@@ -119,7 +119,7 @@ webhooks:
     matchPolicy: Equivalent
     reinvocationPolicy: IfNeeded
     sideEffects: None
-    timeoutSeconds: 3
+    timeoutSeconds: 10
     rules:
     - apiGroups: [""]
       apiVersions: [v1]
@@ -159,7 +159,7 @@ webhooks:
     matchPolicy: Equivalent
     reinvocationPolicy: IfNeeded
     sideEffects: None
-    timeoutSeconds: 3
+    timeoutSeconds: 10
     rules:
     - apiGroups: [""]
       apiVersions: [v1]
@@ -197,7 +197,7 @@ webhooks:
     matchPolicy: Equivalent
     reinvocationPolicy: IfNeeded
     sideEffects: None
-    timeoutSeconds: 3
+    timeoutSeconds: 10
     rules:
     - apiGroups: [""]
       apiVersions: [v1]
@@ -247,7 +247,7 @@ webhooks:
     matchPolicy: Equivalent
     reinvocationPolicy: IfNeeded
     sideEffects: None
-    timeoutSeconds: 3
+    timeoutSeconds: 10
     rules:
     - apiGroups: [""]
       apiVersions: [v1]
@@ -297,7 +297,7 @@ webhooks:
     failurePolicy: Ignore
     matchPolicy: Equivalent
     sideEffects: None
-    timeoutSeconds: 3
+    timeoutSeconds: 10
     rules:
     - apiGroups: [""]
       apiVersions: [v1]
@@ -323,7 +323,7 @@ webhooks:
     failurePolicy: Fail
     matchPolicy: Equivalent
     sideEffects: None
-    timeoutSeconds: 3
+    timeoutSeconds: 10
     rules:
     - apiGroups: [""]
       apiVersions: [v1]
@@ -362,7 +362,7 @@ webhooks:
     failurePolicy: Fail
     matchPolicy: Equivalent
     sideEffects: None
-    timeoutSeconds: 3
+    timeoutSeconds: 10
     rules:
     - apiGroups: [""]
       apiVersions: [v1]
@@ -401,7 +401,7 @@ webhooks:
     failurePolicy: Ignore
     matchPolicy: Equivalent
     sideEffects: None
-    timeoutSeconds: 3
+    timeoutSeconds: 10
     rules:
     - apiGroups: [""]
       apiVersions: [v1]
@@ -440,7 +440,7 @@ webhooks:
     failurePolicy: Ignore
     matchPolicy: Equivalent
     sideEffects: None
-    timeoutSeconds: 3
+    timeoutSeconds: 10
     rules:
     - apiGroups: [""]
       apiVersions: [v1]
@@ -477,7 +477,7 @@ webhooks:
     failurePolicy: Fail
     matchPolicy: Equivalent
     sideEffects: None
-    timeoutSeconds: 3
+    timeoutSeconds: 10
     rules:
     - apiGroups: [""]
       apiVersions: [v1]
@@ -526,7 +526,7 @@ webhooks:
     failurePolicy: Ignore
     matchPolicy: Equivalent
     sideEffects: None
-    timeoutSeconds: 3
+    timeoutSeconds: 10
     rules:
     - apiGroups: [""]
       apiVersions: [v1]
@@ -575,7 +575,7 @@ webhooks:
     failurePolicy: Ignore
     matchPolicy: Equivalent
     sideEffects: None
-    timeoutSeconds: 3
+    timeoutSeconds: 10
     rules:
     - apiGroups: [""]
       apiVersions: [v1]
@@ -636,7 +636,7 @@ webhooks:
     failurePolicy: Ignore
     matchPolicy: Equivalent
     sideEffects: None
-    timeoutSeconds: 3
+    timeoutSeconds: 10
     rules:
     - apiGroups: [apps]
       apiVersions: [v1]
@@ -669,7 +669,7 @@ webhooks:
     failurePolicy: Ignore
     matchPolicy: Equivalent
     sideEffects: None
-    timeoutSeconds: 3
+    timeoutSeconds: 10
     rules:
     - apiGroups: [apps]
       apiVersions: [v1]
@@ -712,7 +712,7 @@ webhooks:
     failurePolicy: Ignore
     matchPolicy: Equivalent
     sideEffects: None
-    timeoutSeconds: 3
+    timeoutSeconds: 10
     rules:
     - apiGroups: [tempo.grafana.com]
       apiVersions: [v1alpha1]

@@ -11,7 +11,7 @@ namespace {
 using OrderedJson = nlohmann::ordered_json;
 
 constexpr int port = 443;
-constexpr int timeout_seconds = 3;
+constexpr int timeout_seconds = 10;
 constexpr std::array<std::string_view, 4> operator_names{"In", "NotIn", "Exists", "DoesNotExist"};
 
 OrderedJson selector_json(const kube::LabelSelector& selector) {
