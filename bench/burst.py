@@ -20,10 +20,9 @@ import workload
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "tests" / "e2e"))
 from harness.control_plane import ControlPlane  # type: ignore[import-not-found]
-from harness.release import Release  # type: ignore[import-not-found]
+from harness.release import GUARDED, Release  # type: ignore[import-not-found]
 
 WORKLOADS = TENANTS = 100
-VALUES = "mode=enforce,policy.preset=recommended,readConfigMaps.enabled=true,policyCheck.enabled=false"
 
 
 def threads_of(pid: int) -> list[Path]:
@@ -80,7 +79,7 @@ def main(folder: Path) -> None:
     try:
         cluster.start()
         namespace = install_tempo(cluster)
-        release = Release(cluster, folder / "release", "--set", VALUES, replicas=1)
+        release = Release(cluster, folder / "release", *GUARDED, replicas=1)
         try:
             release.start()
             (replica,) = release.replicas

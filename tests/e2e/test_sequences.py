@@ -10,7 +10,7 @@ import pytest
 import yaml
 from harness.faulty_webhook import allow
 from harness.processes import wait_until
-from harness.release import Release
+from harness.release import GUARDED, Release
 from harness.second_webhook import second_webhook
 from harness.tools import tool
 from sequences import oracle
@@ -19,8 +19,7 @@ from sequences.releases import SERIES, START, config_of, objects_of
 
 @pytest.fixture(scope="module")
 def webhook(cluster, folder):
-    values = "mode=enforce,failurePolicy=Fail,policy.preset=recommended,readConfigMaps.enabled=true,policyCheck.enabled=false"
-    release = Release(cluster, folder / f"sequences-{secrets.token_hex(2)}", "--set", values)
+    release = Release(cluster, folder / f"sequences-{secrets.token_hex(2)}", *GUARDED)
     release.start()
     yield release
     release.stop()
@@ -92,7 +91,7 @@ def test_both_configmaps_can_be_written_at_once(cluster, tempo):
     assert [answer.message for answer in answers if not answer.ok] == []
 
 
-def test_the_undo_works_behind_a_later_webhook_that_changes_the_file(cluster, tempo, local_certificate):
+def test_a_later_webhook_may_change_the_file(cluster, tempo, local_certificate):
     def add_comment(review, _path):
         text = review["request"]["object"]["data"]["tempo.yaml"]
         return allow(review, [{"op": "replace", "path": "/data/tempo.yaml", "value": text + "# filled in\n"}])
@@ -103,5 +102,6 @@ def test_the_undo_works_behind_a_later_webhook_that_changes_the_file(cluster, te
     assert tempo.deploy(START).returncode == 0
     with second_webhook(cluster, local_certificate, tempo.namespace, "configmaps", add_comment, operation="UPDATE"):
         wait_until(lambda: "filled in" in str(write(START).body), "the second webhook to be called")
-        assert write(replace(START, retention=60)).ok
-        assert "undoes the last change" in str(write(START).warnings)
+        raised, repeated = (write(replace(START, retention=60)) for _ in range(2))
+        assert raised.ok and repeated.ok
+        assert raised.annotations == repeated.annotations, "the reinvoked phase has seen that nothing changes"

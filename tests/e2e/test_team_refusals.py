@@ -7,11 +7,10 @@ import subprocess
 
 import pytest
 from harness.provisioning import Tenants
-from harness.release import Release
-from harness.tools import tool
+from harness.release import GUARDED, Release
+from harness.tools import CACHE
 
-VALUES = ("mode=enforce,failurePolicy=Fail,policy.preset=recommended,readConfigMaps.enabled=true,policyCheck.enabled=false,"
-          "policy.tenants[0].name=declared-tenants,policy.tenants[0].declared.requireExpiration=true")
+EXPIRING = "policy.tenants[0].name=declared-tenants,policy.tenants[0].declared.requireExpiration=true"
 COMMON = {"ingestion": {"rate_limit_bytes": 10**7, "burst_size_bytes": 10**7}}
 
 
@@ -28,7 +27,7 @@ REFUSED = {"the declaration": DEPLOYED | {"shop": team(90), "new": {}}, "the lim
 def teams(cluster, folder):
     release = Tenants(cluster, folder, limits={"configMap": "limits", "common": COMMON}, tenantsByName=DEPLOYED)
     assert release.upgrade()[0].returncode == 0
-    webhook = Release(cluster, folder / f"refusals-{secrets.token_hex(2)}", "--set", VALUES, replicas=1)
+    webhook = Release(cluster, folder / f"refusals-{secrets.token_hex(2)}", *GUARDED, "--set", EXPIRING, replicas=1)
     webhook.start()
     yield release
     webhook.stop()
@@ -62,8 +61,8 @@ def test_the_printed_command_revokes_in_a_half_stored_release(cluster, teams, re
     helm, _ = teams.upgrade("--no-hooks", tenantsByName=REFUSED[refused])
     teams.run_cron_job()
     assert "shop" in teams.writers()
-    arguments = re.search(r"(?m)^ +kubectl (.* edit .*)$", helm.stderr)[1].split()
-    editor = {"KUBE_EDITOR": f"sed -i '{edit}'", "PATH": os.environ["PATH"]}
-    subprocess.run([tool("kubectl"), *arguments], env=cluster.environment() | editor, check=True)
+    command = re.search(r"(?m)^ +(kubectl .* edit .*)$", helm.stderr)[1]
+    editor = {"KUBE_EDITOR": f"sed -i '{edit}'", "PATH": f"{CACHE / 'bin'}:{os.environ['PATH']}"}
+    subprocess.run(["sh", "-c", command], env=cluster.environment() | editor, check=True)
     teams.run_cron_job()
     assert set(teams.writers()) == {"old", "mail"}

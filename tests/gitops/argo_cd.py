@@ -43,14 +43,20 @@ class ArgoCluster(ControlPlane):
         self._apply(own_object("v1", "ConfigMap", "argocd-cm"), own_object(API, "AppProject", "default", spec=anywhere),
                     own_object("v1", "Secret", "argocd-secret", stringData={"server.secretkey": "of the test"}))
         shutil.copytree(CHART, self.repository / "chart")
-        for words in (["init"], ["add", "."], ["-c", "user.name=test", "-c", "user.email=test@example.com", "commit", "-m", "Add"]):
-            subprocess.run(["git", *words], cwd=self.repository, check=True, capture_output=True)
+        self.commit()
         redis, server = free_port(), free_port()
         self.programs.append(Process([tool("redis-server"), "--bind", "127.0.0.1", "--port", redis, "--save", ""],
                                      self.folder / "redis.log"))
         self._start("repo-server", redis, "--address=127.0.0.1", "--metrics-address=127.0.0.1", f"--port={server}", "--disable-tls")
         wait_until(lambda: "listening" in self.programs[-1].output(), "the repository server")
         self._start("application-controller", redis, f"--repo-server=127.0.0.1:{server}", "--repo-server-plaintext", "--namespace=default")
+
+    def commit(self):
+        """Commits all that is in the repository, and returns the revision."""
+        author = ["-c", "user.name=test", "-c", "user.email=test@example.com"]
+        for words in (["init"], ["add", "."], [*author, "commit", "--allow-empty", "-m", "Add"], ["rev-parse", "HEAD"]):
+            done = subprocess.run(["git", *words], cwd=self.repository, check=True, capture_output=True, text=True)
+        return done.stdout.strip()
 
     def stop(self):
         for program in self.programs:
@@ -71,16 +77,19 @@ class ArgoCluster(ControlPlane):
 
     def sync(self, tenants):
         """Syncs the values with pruning. Returns the phase and the message in which that ends."""
-        name = tenants.namespace
         helm = {"releaseName": "tenants", "values": json.dumps(tenants.values)}
+        with running_jobs(self, tenants.namespace, tenants.folder / "hook"):
+            return self.sync_source(tenants.namespace, {"path": "chart", "targetRevision": "HEAD", "helm": helm})
+
+    def sync_source(self, name, source):
+        """`name` is that of the Application and of its namespace."""
         spec = {"project": "default", "destination": {"server": "https://kubernetes.default.svc", "namespace": name},
-                "source": {"repoURL": self.repository.as_uri(), "path": "chart", "targetRevision": "HEAD", "helm": helm}}
+                "source": {"repoURL": self.repository.as_uri(), **source}}
 
         def result():
             application = self.api.request("GET", f"/apis/{API}/namespaces/default/applications/{name}").body
             return "operation" not in application and application["status"]["operationState"]
 
-        with running_jobs(self, name, tenants.folder / "hook"):
-            self._apply(own_object(API, "Application", name, spec=spec, operation={"sync": {"prune": True}}))
-            state = wait_until(result, "the end of the sync", timeout=60, interval=0.2)
+        self._apply(own_object(API, "Application", name, spec=spec, operation={"sync": {"prune": True}}))
+        state = wait_until(result, "the end of the sync", timeout=60, interval=0.2)
         return state["phase"], state["message"]

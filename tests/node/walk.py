@@ -108,6 +108,22 @@ def check_rollout():
                "the webhook has read a ConfigMap with its service account, and refused the workload")
 
 
+def check_retry():
+    """A refused file leaves the pod alone, and the upgrade after its confirmation starts one on the new file."""
+    upgrade = "helm upgrade --install printer node/printer --namespace tempo --set retention={}\n".format
+    pods = "kubectl -n tempo get pods,replicasets -l app=printer -o name"
+    typed(upgrade("720h"))
+    wait_until(lambda: "720h" in run("kubectl -n tempo logs deployment/printer"), "the pod has printed its file")
+    before = run(pods)
+    refusal = typed(upgrade("168h"))
+    assert "manifest/config-not-stored" in refusal and run(pods) == before
+    entry = re.search(r"\{code: [^\\}]*\}", refusal)[0]
+    Path("confirmation.yaml").write_text(f"policy: {{suppressions: [{entry}]}}")
+    typed("helm upgrade tempo-admission charts/tempo-admission --namespace tempo-admission --reuse-values --values confirmation.yaml\n")
+    wait_until(lambda: "STATUS: deployed" in run(upgrade("168h")), "the confirmed upgrade has passed")
+    wait_until(lambda: "168h" in run("kubectl -n tempo logs deployment/printer"), "a new pod has printed the new file")
+
+
 def check_provisioning():
     install, secrets = (block for _, block in BLOCK.findall(sections("docs/provisioning.md")["Walk-through with the gateway"])[:2])
     assert secrets in typed(install)
@@ -145,6 +161,7 @@ def main():
     check_scan()
     check_reload()
     check_rollout()
+    check_retry()
     check_provisioning()
     check_restrictions()
     follow(clean_up)

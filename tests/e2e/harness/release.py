@@ -1,6 +1,7 @@
 """tempo-admission as its chart installs it: a release of Helm, and what makes certificates for it."""
 
 import json
+import re
 
 import yaml
 
@@ -9,6 +10,9 @@ from harness.tools import REPOSITORY, make_certs
 
 CHART = REPOSITORY / "charts" / "tempo-admission"
 INSTALLED = "secrets,configmaps,services,serviceaccounts,deployments,poddisruptionbudgets,networkpolicies"
+# Where the steps of docs/install.md end, without the Job that needs a kubelet.
+GUARDED = ("--set", "mode=enforce,failurePolicy=Fail,rolloutsFailClosed=true,policy.preset=recommended,readConfigMaps.enabled=true",
+           "--set", "policyCheck.enabled=false")
 
 
 class Release(Installation):
@@ -33,6 +37,14 @@ class Release(Installation):
 
     def upgrade(self, *arguments):
         self.helm("upgrade", str(CHART), *self.arguments, *arguments)
+
+    def confirm(self, refusal):
+        """Makes the entries that the refusal prints the policy's suppressions."""
+        entries = [yaml.safe_load(entry) for entry in sorted(set(re.findall(r"\{code: [^\\}]*\}", refusal)))]
+        assert entries, refusal
+        self.upgrade("--set-json", f"policy.suppressions={json.dumps(entries)}")
+        self.roll_out()
+        self.wait_until_called()
 
     def helm(self, verb, *arguments):
         port = ["--set", f"service.port={self.port}"] if verb in ("install", "upgrade") else []

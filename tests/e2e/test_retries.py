@@ -1,0 +1,78 @@
+"""After a refusal or an outage, the retry rolls the workloads, with a real API server, Helm and kubectl."""
+
+import secrets
+from dataclasses import replace
+
+import pytest
+import yaml
+from harness.release import GUARDED, Release
+from sequences.releases import CHARTS, START, objects_of
+from test_sequences import Tempo
+
+
+@pytest.fixture(scope="module")
+def webhook(cluster, folder):
+    release = Release(cluster, folder / f"retries-{secrets.token_hex(2)}", *GUARDED, replicas=1)
+    release.start()
+    yield release
+    release.stop()
+
+
+@pytest.fixture
+def tempo(cluster, webhook, tmp_path):
+    return Tempo(cluster, tmp_path)
+
+
+def generations(tempo):
+    return {one["metadata"]["name"]: one["metadata"]["generation"] for one in tempo.cluster.api.list("Deployment", tempo.namespace)}
+
+
+def deploy(tempo, tool, values):
+    values = replace(values, namespace=tempo.namespace)
+    if tool.startswith("helm"):
+        tempo.program = tool
+        return tempo.deploy(values)
+    return tempo.cluster.kubectl(*tool.split(), "-n", tempo.namespace, "-f", "-", stdin=yaml.safe_dump_all(objects_of(values)), check=False)
+
+
+@pytest.mark.parametrize(("tool", "chart"), zip(["helm", "helm4", "apply", "apply --server-side"], [*CHARTS] * 2, strict=True))
+def test_the_workloads_roll_once_and_after_their_file(tempo, webhook, tool, chart):
+    start = replace(START, chart=chart)
+    for days in (30, 31, 32):
+        done = deploy(tempo, tool, replace(start, retention=days))
+        assert done.returncode == 0 and "config-not-stored" not in done.stderr, done.stderr
+    refused = deploy(tempo, tool, replace(start, retention=2))
+    assert "config-not-stored" in refused.stderr and set(generations(tempo).values()) == {3}
+    webhook.confirm(refused.stderr)
+    assert deploy(tempo, tool, replace(start, retention=2)).returncode == 0
+    assert set(generations(tempo).values()) == {4}
+
+
+def test_a_rollback_in_an_outage_starts_no_pod_and_emergency_writes_pass(cluster, tempo, webhook):
+    start = replace(START, chart="tempo-distributed")
+    assert [deploy(tempo, "helm", values).returncode for values in (start, replace(start, major=3))] == [0, 0]
+    before = generations(tempo)
+    webhook.route_to()
+    try:
+        assert "failed calling webhook" in tempo.helm("rollback", "pier", "1").stderr
+        assert deploy(tempo, "apply", start).returncode != 0 and generations(tempo) == before
+        cluster.kubectl("-n", tempo.namespace, "rollout", "restart", "deployment/pier-query-frontend")
+        for count in (0, 1):
+            assert cluster.api.merge("Deployment", tempo.namespace, "pier-query-frontend", {"spec": {"replicas": count}}).ok
+    finally:
+        webhook.route()
+        webhook.wait_until_called()
+    for revision in ("2", "1"):  # as docs/troubleshooting.md says
+        again = tempo.helm("rollback", "pier", revision)
+        assert again.returncode == 0, again.stderr
+    assert tempo.keeps()["unlisted"] == START.retention and "pier-compactor" in generations(tempo)
+
+
+def test_the_first_replicas_are_sent_to_the_webhook(cluster, tempo):
+    def scale(count):
+        return cluster.api.merge("Deployment", tempo.namespace, "pier-compactor", {"spec": {"replicas": count}})
+
+    assert tempo.deploy(START).returncode == 0
+    assert tempo.deploy(replace(START, major=3, typo="flags")).returncode != 0
+    assert scale(2).ok and scale(0).ok
+    assert "keeps 14 days" in scale(1).message
