@@ -119,9 +119,9 @@ void take_findings(check::CheckReport report, const std::set<std::string>& old, 
 }
 
 void note_too_large(Rollout& rollout) {
-  if (rollout.request.old_object.present() && changes_what_keeps_traces(rollout.request))
-    rollout.add_uncompared(resource_field);
-  rollout.add_too_large(resource_field);
+  const bool may_lose =
+      rollout.request.old_object.present() && changes_what_keeps_traces(rollout.request);
+  rollout.add_too_large(resource_field, may_lose);
 }
 
 }  // namespace

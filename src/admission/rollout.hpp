@@ -46,8 +46,9 @@ struct Rollout {
   void add_loss(std::string_view field, policy::Loss loss);
   // Says that the update changes something that is too large to compare, and so may lose traces.
   void add_uncompared(std::string_view field);
-  // Says that the object is not judged, because it is larger than any real one.
-  void add_too_large(std::string_view field);
+  // Says that the object is not judged, because it is larger than any real one. If the update
+  // `may_lose` traces, it also needs a confirmation where the policy asks for one.
+  void add_too_large(std::string_view field, bool may_lose);
 };
 
 void judge_workload(Rollout& rollout);

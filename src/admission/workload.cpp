@@ -304,10 +304,9 @@ std::vector<std::string> config_maps_of_workload(const Rollout& rollout) {
 void judge_workload(Rollout& rollout) {
   const auto change = change_in(rollout);
   if (!change) return;
-  if (!change->is_comparable && rollout.request.old_object.present() &&
-      changes_pod_spec(rollout.request))
-    rollout.add_uncompared(pod_field);
-  if (!change->after) return rollout.add_too_large(pod_field);
+  const bool may_lose = rollout.request.old_object.present() && changes_pod_spec(rollout.request);
+  if (!change->after) return rollout.add_too_large(pod_field, may_lose);
+  if (!change->is_comparable && may_lose) rollout.add_uncompared(pod_field);
   const Workload& after = *change->after;
   const bool loads_all_files = check_with_files(rollout, *change);
   // A dry run is checked against the files that are about to be replaced, so one warning is enough.
