@@ -16,7 +16,7 @@
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
-#include "tempo_admission/discovery/examine.hpp"
+#include "tempo_admission/discovery/config_map_facts.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/discovery/survey.hpp"

@@ -5,10 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
-#include "tempo_admission/kube/object.hpp"
 
 namespace tempo_admission::discovery {
 
@@ -30,12 +28,7 @@ struct FileText {
 
 [[nodiscard]] FileFacts examine(const FileText& file);
 
-// What a survey needs to follow mounts into a ConfigMap that is decoded already. It stands at
-// `place`.
-[[nodiscard]] FileFacts facts_of_config_map(const Place& place, const std::string& name,
-                                            const kube::Object& config_map);
-
-// For a file whose kind the user has said: only what it says about others.
+// The same for a file whose kind the user has said: only what it says about others.
 [[nodiscard]] FileFacts references_of(const std::string& file, Documents& documents);
 
 // Whether another program has to fill in the file before it means anything.
