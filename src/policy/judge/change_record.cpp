@@ -104,11 +104,12 @@ bool ChangeHistory::is_neighbour_as_before() const {
   if (neighbour_ == unread_neighbour || !reverted_) return false;
   auto since = record_of(review_.neighbour->stored.object(), neighbour_);
   if (since && since->time < reverted_->time - max_clock_difference) since.reset();
+  if (!since) return neighbour_ == record_.neighbour;
   if (neighbour_ == record_.neighbour) {
-    const bool came_later = since && since->neighbour == record_.before;
+    const bool came_later = since->neighbour == record_.before;
     return !came_later || since->shortens_nothing || since->is_undo;
   }
-  if (!since || since->before != record_.neighbour) return false;
+  if (since->before != record_.neighbour) return false;
   const bool restores_the_pair = since->is_undo && since->neighbour == record_.after;
   return since->shortens_nothing || restores_the_pair;
 }
