@@ -211,7 +211,7 @@ std::string how_to_keep(const LossCause& cause, std::string_view writer) {
     default:
       if (writer == "TempoStack")
         return "keep the old bucket, or copy the blocks first; if the operator's ConfigMap is then "
-               "refused, its pods get the new credentials and the old bucket";
+               "refused, a new pod may get the new credentials and the old bucket";
       return "keep the old place, or copy the blocks to the new one first";
   }
 }

@@ -44,6 +44,11 @@ def losers(before, after, default=TEMPO_DEFAULT):
     return {name for name in ("billing", "maps", "another") if hours_kept(after, name, default) < hours_kept(before, name, default)}
 
 
+def losers_at_any_time(before, after, default):
+    """Until they restart, the pods run the new tenants beside the old tempo.yaml."""
+    return losers(before, after, default) | losers(before, replace(before, tenants=after.tenants), default)
+
+
 def a_retention(dice):
     return dice.choice([None, None, *HOURS])
 
@@ -105,7 +110,7 @@ def decides_the_same(before, after):
     return before == replace(after, search_bytes=before.search_bytes)
 
 
-def assert_property(pairs, reported, default=TEMPO_DEFAULT, sees="all"):
+def assert_property(pairs, reported, default=TEMPO_DEFAULT, sees="all", losers=losers):
     """`reported` has the codes of each pair. A door that sees all is held to more: it is sure of a loss, and quiet without one."""
     losing = [bool(losers(before, after, default)) for before, after in pairs]
     assert any(losing) and any(decides_the_same(*pair) for pair in pairs)
@@ -170,4 +175,4 @@ def test_the_webhook(serve, objects, sees):
         bodies = [review(config_map_of(after, *keys), "UPDATE", config_map_of(before, *keys)) for keys in objects]
         return {code for body in bodies for code in codes_in(server.post("validate", body, connection).review)}
 
-    assert_property(pairs, [reported(*pair) for pair in pairs], sees=sees)
+    assert_property(pairs, [reported(*pair) for pair in pairs], sees=sees, losers=losers_at_any_time)

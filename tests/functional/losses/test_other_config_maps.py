@@ -138,7 +138,7 @@ def test_a_neighbour_that_cannot_be_read_is_named_only_where_it_matters(ask, sto
 
 
 def test_a_costly_neighbour_does_not_keep_the_object_from_being_judged(ask):
-    crowd = runtime({f"hushed-{number}": {} for number in range(600)})
+    crowd = runtime({f"hushed-{number}": {} for number in range(1500)})
     response = ask(
         config(retention="96h", defaults=kept("48h")),
         config(retention="2400h", defaults=kept("96h")),
