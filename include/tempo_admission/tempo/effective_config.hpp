@@ -9,6 +9,7 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/field.hpp"

@@ -14,6 +14,7 @@
 #include "tempo_admission/discovery/config_map_facts.hpp"
 #include "tempo_admission/discovery/documents.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/helm/pod_spec.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/tempo/recognition.hpp"

@@ -66,7 +66,9 @@ def test_gzipped_tenants_are_compared(cluster):
     assert "[change/loses-traces]" in cluster.write(compactor("cut")).refusal
 
 
-@pytest.mark.parametrize("cluster", [f"textLimits: {{{limit}}}\n" for limit in ("steps: 300000", "nodes: 999", "bytes: 9999")], indirect=True)
+@pytest.mark.parametrize(
+    "cluster", [f"textLimits: {{{limit}}}\n" for limit in ("steps: 300000", "nodes: 999", "bytes: 9999")], indirect=True
+)
 def test_beyond_the_limits_only_a_changed_file_needs_a_confirmation(cluster):
     store(cluster, tenants(SMALL, size=200_000), tenants(SMALL, "48h", "cut", 200_000))
     assert cluster.write(compactor(tag="2.10.7")).is_allowed
@@ -92,7 +94,9 @@ def stack(retention, rate, rules=0, teams=0):
                     extraConfig={"tempo": {"metrics_generator": {"storage": storage}}})
 
 
-@pytest.mark.parametrize(("size", "code"), [({"rules": 600}, "loses-traces"), ({"rules": 1900}, ""), ({"teams": 6000}, "not-known")], ids=str)
+@pytest.mark.parametrize(
+    ("size", "code"), [({"rules": 600}, "loses-traces"), ({"rules": 1900}, ""), ({"teams": 6000}, "not-known")], ids=str
+)
 def test_a_large_stack_takes_a_new_rate_and_no_shorter_retention(cluster, size, code):
     store(cluster, stack("720h", 9_000_000, **size))
     assert f"[change/{code}" in cluster.write(stack("2h", 9_000_000, **size)).refusal
