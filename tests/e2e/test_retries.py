@@ -62,9 +62,10 @@ def test_a_rollback_in_an_outage_starts_no_pod_and_emergency_writes_pass(cluster
     finally:
         webhook.route()
         webhook.wait_until_called()
-    for revision in ("2", "1"):  # as docs/troubleshooting.md says
-        again = tempo.helm("rollback", "pier", revision)
-        assert again.returncode == 0, again.stderr
+    assert deploy(tempo, "helm", replace(start, major=3)).returncode == 0  # as docs/troubleshooting.md says
+    again = tempo.helm("rollback", "pier", "1")
+    assert again.returncode == 0, again.stderr
+    assert "pier-backend-worker" not in generations(tempo)
     assert tempo.keeps()["unlisted"] == START.retention and "pier-compactor" in generations(tempo)
 
 
