@@ -27,6 +27,9 @@ policy:
   preset: default
   # -- [Refuse an update that loses stored traces](#refusing-updates-that-lose-traces), also in `tempo.yaml`; needs `mode: enforce`
   refuseLosses: false
+  # -- [Let the owners of a namespace confirm a loss there](../../docs/keeping-traces.md#in-tempos-namespace); needs `readConfigMaps.enabled`.
+  # A policy file that has the key `ownersConfirm` wins, and one in `existingConfigMap` needs that key
+  ownersConfirm: false
   # -- [A lower mode for some namespaces](../../docs/install.md#in-some-namespaces-only), such as
   # `[{namespaces: [staging], mode: enforce}, {namespaces: ["*"], mode: audit}]`. The first match decides
   namespaceModes: []

@@ -11,6 +11,7 @@
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/modes.hpp"
+#include "tempo_admission/policy/owner_confirmations.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
@@ -45,17 +46,15 @@ policy::Decision decide_rollout(const policy::Policy& policy, const policy::Ques
   return policy::concluded(policy, question, std::move(rollout->decision));
 }
 
-}  // namespace
-
-std::vector<std::string> config_maps_wanted_for(const policy::Policy& policy,
-                                                const policy::Question& question) {
+std::vector<std::string> wanted_files(const policy::Policy& policy,
+                                      const policy::Question& question) {
   if (kind_of(question.request) != Kind::workload)
     return policy::wanted_config_maps(policy, question.request);
   const auto rollout = rollout_of(policy, question);
   return rollout ? config_maps_of_workload(*rollout) : std::vector<std::string>();
 }
 
-policy::Decision decide_any_kind(const policy::Policy& policy, const policy::Question& question) {
+policy::Decision decide_by_kind(const policy::Policy& policy, const policy::Question& question) {
   switch (kind_of(question.request)) {
     case Kind::core:
       return policy::decide(policy, question);
@@ -67,6 +66,25 @@ policy::Decision decide_any_kind(const policy::Policy& policy, const policy::Que
       break;
   }
   return {};
+}
+
+}  // namespace
+
+std::vector<std::string> config_maps_wanted_for(const policy::Policy& policy,
+                                                const policy::Question& question) {
+  std::vector<std::string> names = wanted_files(policy, question);
+  // A creation that wants no file is compared with nothing.
+  const kube::AdmissionRequest& request = question.request;
+  const bool may_lose = !names.empty() || (request.operation == kube::Operation::update &&
+                                           !request.is_core("Service"));
+  if (may_lose && owners_may_confirm(policy, question))
+    names.insert(names.begin(), policy::confirmations_config_map);
+  return names;
+}
+
+policy::Decision decide_any_kind(const policy::Policy& policy, const policy::Question& question) {
+  if (question.fetched.config_maps.empty()) return decide_by_kind(policy, question);
+  return decide_by_kind(with_owner_confirmations(policy, question), question);
 }
 
 }  // namespace tempo_admission::admission

@@ -74,7 +74,7 @@ bool changes_what_keeps_traces(const kube::AdmissionRequest& request) {
   });
 }
 
-check::CheckReport changes_between(const Rollout& rollout, const policy::Policy& policy,
+check::CheckReport changes_between(Rollout& rollout, const policy::Policy& policy,
                                    check::CheckRun before, check::CheckRun after) {
   // A third is enough for as many tenants as fit into a resource.
   Effort effort(policy::budget_of(rollout.policy).steps / 3);
@@ -86,8 +86,9 @@ check::CheckReport changes_between(const Rollout& rollout, const policy::Policy&
   const check::Errors errors =
       rollout.rule.mode == policy::Mode::enforce ? check::Errors::reported : check::Errors::hidden;
   auto report = compare(policy, options, old, now, pair_installations(old, now), errors).report;
-  if (effort.is_spent() && !changes_what_keeps_traces(rollout.request)) return {};
-  return report;
+  if (!effort.is_spent()) return report;
+  if (changes_what_keeps_traces(rollout.request)) rollout.add_uncompared(resource_field);
+  return {};
 }
 
 std::set<std::string> findings_in(const check::CheckReport& report) {
@@ -106,6 +107,7 @@ void take_findings(check::CheckReport report, const std::set<std::string>& old, 
     policy::Finding own = rollout.finding(resource_field, std::move(found.what));
     if (policy::is_about_loss(own.what)) own.mode = found.mode;
     own.confirmation = std::move(found.confirmation);
+    own.owners_entry = std::move(found.owners_entry);
     return own;
   };
   policy::Decision& decision = rollout.decision;

@@ -59,6 +59,7 @@ void Rollout::add_loss(std::string_view field, policy::Loss loss) {
   policy::Finding found = finding(field, std::move(loss.finding.what));
   found.mode = under_ceiling(loss.finding.mode, found.mode);
   found.confirmation = std::move(loss.finding.confirmation);
+  found.owners_entry = std::move(loss.finding.owners_entry);
   add(std::move(found), loss.handling);
 }
 

@@ -13,6 +13,7 @@ add_room(policy
     tenants/change_control.cpp
     judge/config_map_text.cpp
     assumptions.cpp
+    change/confirmations.cpp
     change/evidence.cpp
     change/loss_causes.cpp
     change/loss_messages.cpp
@@ -21,6 +22,7 @@ add_room(policy
     decide.cpp
     decide_change.cpp
     finding_identity.cpp
+    owner_confirmations.cpp
     rollouts.cpp
     stored_declaration.cpp
     unknown_values.cpp

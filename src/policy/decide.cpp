@@ -34,7 +34,7 @@ void note_would_deny(const Policy& policy, Decision& decision) {
 // Whoever made the message: denials, warnings, the audit record, the log and reports repeat it.
 void redact(Finding& finding) {
   for (auto* text : {&finding.what.message, &finding.what.path, &finding.what.hint,
-                     &finding.missing, &finding.confirmation})
+                     &finding.missing, &finding.confirmation, &finding.owners_entry})
     tempo::redact(*text);
 }
 
@@ -55,12 +55,14 @@ void conclude(const Policy& policy, Decision& decision) {
 void answer(const Policy& policy, const Question& question, Decision& decision) {
   const kube::AdmissionRequest& request = question.request;
   if (!decision.findings.empty()) {
+    const std::string command = take_owners_command(policy, question, decision);
     decision.denial = denial_of(decision, request);
-    if (decision.denial) decision.denial->message += refusal_note(policy, question, decision);
+    if (decision.denial)
+      decision.denial->message += refusal_note(policy, question, decision, command);
     decision.warnings = caller_warnings(
         decision.findings, request.name.empty() ? request.object.generate_name() : request.name);
     if (policy.model().has_strict_updates && !request.is_core("Service")) {
-      const auto reasons = denial_as_warnings(decision.findings, request.name);
+      const auto reasons = denial_as_warnings(decision.findings, request.name, command);
       decision.warnings.insert(decision.warnings.begin(), reasons.begin(), reasons.end());
     }
   }

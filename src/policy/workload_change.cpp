@@ -17,6 +17,7 @@
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/crypto/digest.hpp"
+#include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/loss.hpp"
@@ -90,7 +91,7 @@ void drop_causes_without_effect(const ParsedSetup& workload, std::vector<LossCau
 
 // Only flags and volumes are in the request.
 void mark_fetched_parts(LossCause& cause) {
-  if (cause.kind == LossCause::Kind::volume || cause.kind == LossCause::Kind::claims) return;
+  if (cause.is_about_volume()) return;
   const bool is_old_flag = cause.before->origin == Setting::Origin::flag;
   const bool is_new_flag = cause.after->origin == Setting::Origin::flag;
   cause.hidden = {.before = !is_old_flag, .after = !is_new_flag, .tenant = !cause.tenant.empty()};
@@ -175,6 +176,15 @@ bool keeps_all_settings(const WorkloadChange& change) {
                             settings);
 }
 
+// The text differs if a key or a value does. The reader of the review has bounded the depth.
+void append_values(kube::JsonValue value, std::string& text) {
+  text += value.string_or_empty();
+  if (const auto number = value.integer()) text += std::to_string(*number);
+  if (value.boolean() == true) text += "true";
+  for (const auto& [key, member] : value) append_values(member, text.append(key).append(1, '\1'));
+  text += '\0';
+}
+
 ChangeContext context_of_write(const Question& question) {
   return {.namespace_name = question.request.namespace_name,
           .writer = {},
@@ -198,7 +208,11 @@ std::vector<Loss> losses_of_workload(const Policy& policy, const Question& quest
 
 std::vector<Loss> losses_if_too_large(const Policy& policy, const Question& question) {
   if (policy.model().loss_mode == Mode::off) return {};
-  return losses_in_workload(policy.model(), context_of_write(question), {too_large_to_compare()});
+  ChangeContext context = context_of_write(question);
+  std::string spec;
+  append_values(question.request.object.json()["spec"], spec);
+  context.digest_of_write = crypto::sha256_hex(spec);
+  return losses_in_workload(policy.model(), context, {too_large_to_compare()});
 }
 
 std::optional<Diagnostic> check_unread_retention(const Policy& policy, const Setup& setup,

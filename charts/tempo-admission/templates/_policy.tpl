@@ -1,7 +1,7 @@
 {{/* The values that change the preset, as JSON. */}}
 {{- define "tempo-admission.policyChanges" -}}
 {{- $changes := dict }}
-{{- range $key, $value := omit .Values.policy "preset" "inline" "existingConfigMap" "valuesSecret" "refuseLosses" | deepCopy }}
+{{- range $key, $value := omit .Values.policy "preset" "inline" "existingConfigMap" "valuesSecret" "refuseLosses" "ownersConfirm" | deepCopy }}
 {{- if $value }}
 {{- $_ := set $changes $key $value }}
 {{- end }}
@@ -27,6 +27,13 @@
 {{- $head := printf "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: %s\n" .Values.policy.preset }}
 {{- if $changes }}
 {{- $text = printf "%s%s\n" $head (toYaml $changes) }}
+{{- end }}
+{{- if and .Values.policy.ownersConfirm (not .Values.policy.existingConfigMap) (not (hasKey (fromYaml $text) "ownersConfirm")) }}
+{{- $loads := not (fromYaml $text).Error }}
+{{- $text = printf "%s\nownersConfirm: true\n" ($text | default $head | trimSuffix "\n") }}
+{{- if and $loads (not (fromYaml $text).ownersConfirm) }}
+{{- fail "policy.ownersConfirm cannot add its line to this policy.inline: write `ownersConfirm: true` in that file" }}
+{{- end }}
 {{- end }}
 {{- if not .Values.policy.refuseLosses }}
 {{- $text }}

@@ -44,7 +44,9 @@ struct Finding {
   bool is_of_unlabelled = false;  // no mode would deny the object, because no rule selects it
   std::optional<Step> step = {};
   std::string confirmation = {};  // of a loss: the suppression that ends its hint
-  bool is_undo = false;           // of a loss: it only takes back what the last change gave
+  std::string owners_entry =
+      {};                // the same for the namespace's ConfigMap; empty if it has no such form
+  bool is_undo = false;  // of a loss: it only takes back what the last change gave
 };
 
 // A request is denied if and only if one of its findings denies.

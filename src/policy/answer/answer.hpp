@@ -40,6 +40,7 @@ namespace tempo_admission::policy {
 // The first reason of a denial, and its confirmation. Of several refusals Helm may print only the
 // last, but it prints every warning.
 [[nodiscard]] std::vector<std::string> denial_as_warnings(const std::vector<Finding>& findings,
-                                                          std::string_view object_name);
+                                                          std::string_view object_name,
+                                                          const std::string& owners_command = {});
 
 }  // namespace tempo_admission::policy

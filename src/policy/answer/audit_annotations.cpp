@@ -78,6 +78,15 @@ std::string losses_in(const Decision& decision) {
   });
 }
 
+std::string confirmed_in(const Decision& decision) {
+  std::vector<const SuppressedFinding*> losses;
+  for (const auto& one : decision.suppressed)
+    if (is_about_loss(one.finding.what)) losses.push_back(&one);
+  return bounded_list(losses, "\n", [](const SuppressedFinding* one) {
+    return one_line(one->finding.what.message + " (" + one->reason + ')', max_item_bytes);
+  });
+}
+
 std::string change_text(const TenantChange& change) {
   const auto& [what, tenant, field, before, after] = change;
   if (what == TenantChange::What::access) return one_line(after, max_item_bytes);
@@ -107,6 +116,7 @@ std::vector<std::pair<std::string, std::string>> audit_annotations(
     if (!value.empty()) annotations.emplace_back(key, std::move(value));
   };
   const bool is_before_patch = phase == kube::Phase::mutate && request.is_core("Service");
+  if (!decision.suppressed.empty()) add("confirmed", confirmed_in(decision));
   add("denied", errors_of(decision, true));
   add(is_before_patch ? "mutate-findings" : "findings", codes_of(decision));
   add("loses-traces", losses_in(decision));

@@ -128,6 +128,12 @@ Finding all_missing(const Finding& first, const std::vector<Finding>& findings,
   return line;
 }
 
+// Helm logs a warning with its double quotes escaped, and the entry could then not be pasted.
+std::string with_single_quotes(std::string entry) {
+  if (entry.find_first_of("'\\") == entry.npos) std::ranges::replace(entry, '"', '\'');
+  return entry;
+}
+
 // Losses come first, and then what would be denied, so that they are not cut.
 enum class Rank : std::uint8_t { loss, error, warning };
 
@@ -139,18 +145,23 @@ Rank rank_of(const Diagnostic& what) {
 }  // namespace
 
 std::vector<std::string> denial_as_warnings(const std::vector<Finding>& findings,
-                                            std::string_view object_name) {
+                                            std::string_view object_name,
+                                            const std::string& owners_command) {
+  // It comes first, and leaves the other warnings their room.
+  constexpr std::size_t max_way_on_bytes = 900;
   const auto first = std::ranges::find_if(findings, denies);
   if (first == findings.end()) return {};
   Finding refusal = *first;
   refusal.what.message.insert(0, "refused: ");
   refusal.what.hint.resize(std::min(refusal.what.hint.find(or_confirm), refusal.what.hint.size()));
   std::vector<std::string> warnings{warning_text(refusal, object_name)};
-  const std::string way_on =
-      "to confirm it, add to the policy's suppressions: " + first->confirmation;
+  if (first->confirmation.empty() && owners_command.empty()) return warnings;
+  const std::string way_on = owners_command.empty()
+                                 ? "to confirm it, add to the policy's suppressions: " +
+                                       with_single_quotes(first->confirmation)
+                                 : "to confirm it, run: " + owners_command;
   // An entry that is cut or cleaned would confirm nothing.
-  if (!first->confirmation.empty() && kube::clean_text(way_on, max_warning_bytes) == way_on)
-    warnings.push_back(way_on);
+  if (kube::clean_text(way_on, max_way_on_bytes) == way_on) warnings.push_back(way_on);
   return warnings;
 }
 

@@ -2,10 +2,15 @@
 
 #include <algorithm>
 #include <string>
+#include <vector>
 
+#include "policy/change/losses.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/names.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/loss.hpp"
+#include "tempo_admission/policy/owner_confirmations.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
@@ -19,15 +24,14 @@ bool may_leave_pods_behind(const Policy& policy, const Question& question,
   const auto config = question.request.object.data().find("tempo.yaml");
   const bool guards_rollouts = has_strict_updates(policy) && question.fetched.is_allowed;
   const auto can_be_confirmed = [](const Finding& one) {
-    return denies(one) && !one.confirmation.empty();
+    return denies(one) && is_about_loss(one.what);
   };
   return !guards_rollouts && config != question.request.old_object.data().find("tempo.yaml") &&
          std::ranges::any_of(decision.findings, can_be_confirmed);
 }
 
-}  // namespace
-
-std::string refusal_note(const Policy& policy, const Question& question, const Decision& decision) {
+std::string note_on_release(const Policy& policy, const Question& question,
+                            const Decision& decision) {
   const kube::AdmissionRequest& request = question.request;
   const std::string release(
       request.object.labels().find("app.kubernetes.io/instance").value_or(""));
@@ -47,6 +51,35 @@ std::string refusal_note(const Policy& policy, const Question& question, const D
   return "\n  the pods may restart on the old file now; once the new one is stored, run:\n    " +
          restart_command("kubectl", request.namespace_name, "deployment,statefulset" + selector) +
          '\n';
+}
+
+}  // namespace
+
+std::string take_owners_command(const Policy& policy, const Question& question,
+                                Decision& decision) {
+  if (decision.allowed || !owners_may_confirm(policy, question)) return {};
+  std::vector<std::string> entries;
+  for (Finding& one : decision.findings) {
+    if (!denies(one) || one.owners_entry.empty()) continue;
+    if (!is_one_of(one.owners_entry, entries)) entries.push_back(one.owners_entry);
+    one.what.hint.resize(std::min(one.what.hint.find(or_confirm), one.what.hint.size()));
+    one.confirmation.clear();
+  }
+  return entries.empty() ? "" : command_to_confirm(question.request.namespace_name, entries);
+}
+
+// Helm appends its next error to the last line, so that is never a command or an entry.
+std::string refusal_note(const Policy& policy, const Question& question, const Decision& decision,
+                         const std::string& owners_command) {
+  std::string note;
+  if (std::ranges::any_of(decision.findings, [](const Finding& one) {
+        return denies(one) && !one.confirmation.empty();
+      }))
+    note += "\n  with the webhook's Helm chart, add such an entry to the value policy.suppressions";
+  if (!owners_command.empty())
+    note += "\n  if you intend this, confirm it and try again:\n    " + owners_command +
+            "\n  in Git, commit what the first kubectl prints before you commit the change";
+  return note + note_on_release(policy, question, decision);
 }
 
 }  // namespace tempo_admission::policy

@@ -1,4 +1,5 @@
-// What a refused update of a ConfigMap means for the rest of its release.
+// What follows the errors of a denial: how to confirm a loss, and what the refusal means for the
+// rest of its release.
 #pragma once
 
 #include <string>
@@ -9,8 +10,13 @@
 
 namespace tempo_admission::policy {
 
+// Where owners may confirm, returns the command that confirms all refused losses, and takes the
+// policy's entries out of those findings. Empty otherwise.
+[[nodiscard]] std::string take_owners_command(const Policy& policy, const Question& question,
+                                              Decision& decision);
+
 // Further lines for the denial, each after a line break; empty if there is nothing to add.
 [[nodiscard]] std::string refusal_note(const Policy& policy, const Question& question,
-                                       const Decision& decision);
+                                       const Decision& decision, const std::string& owners_command);
 
 }  // namespace tempo_admission::policy

@@ -64,6 +64,8 @@ class Comparison {
 
   std::vector<LossCause> causes() && {
     compare_storage();
+    if (!causes_.empty() && causes_[0].kind == Kind::storage && causes_[0].is_certain())
+      causes_[0].new_place = new_place();
     if (!before_.multitenancy.is_same(after_.multitenancy))
       causes_.push_back(cause_in(Kind::multitenancy, before_.multitenancy, after_.multitenancy));
     compare_tenant_ids();
@@ -81,6 +83,24 @@ class Comparison {
     for (std::size_t i = 0; i < std::min(before_.address.size(), after_.address.size()); ++i)
       if (add_if_changed(Kind::storage, before_.address[i], after_.address[i])) return;
     compare_holders();
+  }
+
+  // Variables and unchanged flags are left out, because the review of a ConfigMap does not see
+  // them.
+  [[nodiscard]] std::string new_place() const {
+    const bool keeps_backend = before_.backend.is_same(after_.backend);
+    std::string place = keeps_backend ? "in" : after_.backend.text;
+    const auto add = [&](const Setting* old, const Setting& now) {
+      if (keeps_backend && old != nullptr && old->is_same(now)) return;
+      place.append(now.field)
+          .append("=")
+          .append(now.is_known() && !now.is_from_literal ? now.text : "$")
+          .append("\n");
+    };
+    for (std::size_t i = 0; i < after_.address.size(); ++i)
+      add(i < before_.address.size() ? &before_.address[i] : nullptr, after_.address[i]);
+    add(&before_.endpoint, after_.endpoint);
+    return place;
   }
 
   void compare_holders() {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 #include <tuple>
 #include <vector>
@@ -34,6 +35,7 @@ struct LossCause {
   const Setting* after = nullptr;
   std::string_view missing = {};  // why the loss is not certain; empty if it is
   EvidenceSet evidence = {};
+  std::string new_place = {};  // of a certain move: all its settings that differ; never shown
 
   Affects affects = Affects::others;
   std::string_view tenant = {};
@@ -57,6 +59,9 @@ struct LossCause {
 
   [[nodiscard]] bool is_about_retention() const {
     return kind == Kind::retention || kind == Kind::unseen_blocks || kind == Kind::overrides_path;
+  }
+  [[nodiscard]] bool is_about_volume() const {
+    return kind == Kind::volume || kind == Kind::claims;
   }
   [[nodiscard]] bool is_certain() const { return missing.empty(); }
   [[nodiscard]] bool rests_on_neighbour() const { return evidence.has(Evidence::neighbour); }

@@ -49,12 +49,6 @@ constexpr auto retention_keys = std::to_array<RetentionKey>({
      "spec.extraConfig.tempo.compactor.compaction.block_retention", "the resource"},
 });
 
-std::string retention_text(const Setting& retention) {
-  if (!retention.is_known()) return "unknown";
-  if (retention.number == for_ever) return "unlimited";
-  return in_largest_unit(static_cast<std::uint64_t>(retention.number), units_for_people);
-}
-
 // Six digits are too few to give the text away.
 std::string short_digest(std::string_view text) {
   return std::to_string(fnv1a<std::uint32_t>(text) % 1'000'000U);
@@ -216,6 +210,20 @@ std::string how_to_keep(const LossCause& cause, std::string_view writer) {
   }
 }
 
+// Which field of a fetched tempo.yaml applies is not said either.
+std::string how_to_keep_hidden(const LossCause& cause, std::string_view writer,
+                               std::string_view namespace_name) {
+  const std::string shown =
+      " (tempo-admission tenants --cluster -n " + std::string(namespace_name) + " shows it)";
+  if (!cause.changed_block.empty())
+    return "to keep them, set compaction.block_retention in the tenant's overrides to its current "
+           "retention" +
+           shown;
+  return (cause.hidden.after ? "keep the current retention"
+                             : how_to_set_for_all(cause, writer, "the current retention")) +
+         shown;
+}
+
 std::string who_loses_unnamed(std::span<const LossCause> causes) {
   std::vector<LossCause> shown;
   std::ranges::copy_if(causes, std::back_inserter(shown),
@@ -238,7 +246,18 @@ std::string what_hidden_retention_does(std::span<const LossCause> causes) {
 
 }  // namespace
 
+std::string retention_text(const Setting& retention) {
+  if (!retention.is_known()) return "unknown";
+  if (retention.number == for_ever) return "unlimited";
+  return in_largest_unit(static_cast<std::uint64_t>(retention.number), units_for_people);
+}
+
 std::string new_value_of(const LossCause& cause) {
+  return cause.new_place.empty() ? word_of_setting(cause)
+                                 : "place-" + short_digest(cause.new_place);
+}
+
+std::string word_of_setting(const LossCause& cause) {
   const Setting& after = *cause.after;
   if (const FixedWords* words = fixed_words_for(cause); words && words->new_value)
     return words->new_value;
@@ -265,7 +284,8 @@ Diagnostic describe_loss(std::span<const LossCause> causes, std::string_view wri
 }
 
 // What is missing may name a variable of the fetched file, so it is not said.
-Diagnostic describe_hidden_loss(std::span<const LossCause> causes) {
+Diagnostic describe_hidden_loss(std::span<const LossCause> causes, std::string_view writer,
+                                std::string_view namespace_name) {
   const LossCause& cause = causes.front();
   const bool is_retention = cause.kind == LossCause::Kind::retention;
   std::string message =
@@ -274,8 +294,7 @@ Diagnostic describe_hidden_loss(std::span<const LossCause> causes) {
   Diagnostic what = diagnostic(
       cause.is_certain() ? code::change_loses_traces : code::change_not_known, {},
       std::move(message),
-      is_retention ? "keep the stored retention, which tempo-admission check --base shows"
-                   : how_to_keep(cause, {}));
+      is_retention ? how_to_keep_hidden(cause, writer, namespace_name) : how_to_keep(cause, {}));
   what.from_policy = true;
   return what;
 }

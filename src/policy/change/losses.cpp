@@ -1,23 +1,19 @@
 #include "policy/change/losses.hpp"
 
 #include <algorithm>
-#include <chrono>
 #include <cstddef>
 #include <map>
-#include <span>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <tuple>
 #include <utility>
 #include <vector>
+#include "policy/change/confirmations.hpp"
 #include "policy/change/loss_causes.hpp"
 #include "policy/change/loss_messages.hpp"
 #include "policy/model/model.hpp"
-#include "policy/model/object_filter.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
-#include "tempo_admission/base/go_duration.hpp"
-#include "tempo_admission/base/json_writer.hpp"
-#include "tempo_admission/base/text_buffer.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/evidence.hpp"
@@ -29,105 +25,6 @@ namespace tempo_admission::policy {
 namespace {
 
 constexpr std::size_t max_loss_findings = 20;  // those beyond are one finding for each code
-// Of the names in one printed suppression. It ends a hint, and redact() cuts those at 4 KiB.
-constexpr std::size_t max_confirmed_bytes = 3000;
-constexpr std::chrono::days time_to_confirm{7};
-
-std::string_view code_of(const LossCause& cause) {
-  return cause.is_certain() ? code::change_loses_traces.code : code::change_not_known.code;
-}
-
-// "48h" and "2d" are one value. An entry without a value is for any.
-bool is_same_value(const std::string& confirmed, const LossCause& cause, const std::string& value) {
-  if (confirmed.empty() || confirmed == value) return true;
-  return cause.kind == LossCause::Kind::retention && cause.after->is_known() &&
-         parse_go_duration(confirmed) == cause.after->number;
-}
-
-// With a value, the names are meant literally: "*" is the block of that name, and no name stands
-// for a cause in tempo.yaml.
-bool is_for_tenant(const Suppression& one, const LossCause& cause) {
-  if (one.new_value.empty())
-    return one.tenants.empty() ||
-           matches_any(one.tenants, cause.tenant.substr(0, max_tenant_bytes));
-  return one.tenants.empty() ? cause.changed_block.empty()
-                             : is_one_of(cause.changed_block, one.tenants);
-}
-
-std::string name_of_write(const ChangeContext& context) {
-  constexpr std::size_t digits = 12;
-  return "write-" + context.digest_of_write.substr(0, digits);
-}
-
-bool confirms_write(const Suppression& one, const LossCause& cause, const ChangeContext& context) {
-  return !context.digest_of_write.empty() && one.new_value == name_of_write(context) &&
-         (one.tenants.empty() || is_one_of(cause.changed_block, one.tenants));
-}
-
-// A review that does not see the pod prints this entry for a variable, so it also holds where the
-// variable's value is seen.
-bool confirms_variable(const Suppression& one, const LossCause& cause) {
-  return cause.after->is_from_literal && one.code == code::change_not_known.code &&
-         one.new_value == "unknown";
-}
-
-bool hides_block(const LossCause& cause) {
-  return cause.hidden.tenant && cause.changed_block == cause.tenant;
-}
-
-const Suppression* confirmation_of(const LossCause& cause, const Model& model,
-                                   const ChangeContext& context) {
-  for (const Suppression& one : model.suppressions) {
-    const bool is_for_variable = confirms_variable(one, cause);
-    if ((one.code != code_of(cause) && !is_for_variable) || one.has_expired(context.now)) continue;
-    const bool is_here = one.namespaces.empty() || context.namespace_name.empty() ||
-                         matches_any(one.namespaces, context.namespace_name);
-    if (!is_here) continue;
-    const bool has_value =
-        is_for_variable || is_same_value(one.new_value, cause, new_value_of(cause));
-    if ((has_value && is_for_tenant(one, cause)) || confirms_write(one, cause, context))
-      return &one;
-  }
-  return nullptr;
-}
-
-// A JSON string is YAML too, whatever the name.
-std::string quoted_list(const std::vector<std::string_view>& names) {
-  TextBuffer out;
-  JsonWriter json(out);
-  json.begin_list();
-  for (const std::string_view name : names) json.item(name);
-  json.end_list();
-  return out.take();
-}
-
-// The entry of `suppressions` that confirms these causes, and no others.
-std::string confirmation_for(std::span<const LossCause> causes, const std::string& new_value,
-                             const ChangeContext& context) {
-  std::vector<std::string_view> blocks;
-  std::size_t bytes = 0;
-  std::size_t left_out = 0;
-  for (const LossCause& cause : causes) {
-    if (cause.changed_block.empty() || hides_block(cause)) continue;
-    bytes += cause.changed_block.size() + std::string_view(R"("", )").size();
-    if (bytes <= max_confirmed_bytes)
-      blocks.push_back(cause.changed_block);
-    else
-      ++left_out;
-  }
-  std::string entry = "- {code: " + std::string(code_of(causes.front()));
-  if (!context.namespace_name.empty())
-    entry += ", namespaces: " + quoted_list({context.namespace_name});
-  if (!blocks.empty()) entry += ", tenants: " + quoted_list(blocks);
-  entry += ", newValue: \"" + new_value + '"';
-  if (context.now) {
-    const auto last_day = std::chrono::floor<std::chrono::days>(*context.now) + time_to_confirm;
-    entry += ", until: \"" + text_of_day(last_day) + '"';
-  }
-  entry += ", reason: intended}";
-  if (left_out == 0) return entry;
-  return entry + "  # the next run prints an entry for " + counted(left_out, "other tenant");
-}
 
 // Causes that make one finding. They differ only in their tenants, unless they are beyond the cap.
 struct CauseGroup {
@@ -192,9 +89,10 @@ void locate_loss(const LossCause& cause, Loss& loss) {
       is_in_block && cause.after->position.known() ? cause.after->position : cause.block_position;
 }
 
-Diagnostic describe_group(const CauseGroup& group, std::string_view writer) {
-  return std::ranges::any_of(group.causes, hides_something) ? describe_hidden_loss(group.causes)
-                                                            : describe_loss(group.causes, writer);
+Diagnostic describe_group(const CauseGroup& group, const ChangeContext& context) {
+  return std::ranges::any_of(group.causes, hides_something)
+             ? describe_hidden_loss(group.causes, context.writer, context.namespace_name)
+             : describe_loss(group.causes, context.writer);
 }
 
 // A finding is enforced as the strictest of its causes.
@@ -206,6 +104,16 @@ Enforcement enforcement_of_group(const CauseGroup& group, const Model& model, Wr
     if (own == Enforcement::by_severity) strictest = own;
   }
   return strictest;
+}
+
+// nullopt if no entry can name the change.
+std::optional<Naming> naming_of(const CauseGroup& group, const ChangeContext& context) {
+  const LossCause& first = group.causes.front();
+  const bool shows_values = group.is_uniform && !hides_confirmation(first);
+  if (context.digest_of_write.empty())
+    return shows_values ? std::optional(Naming::by_values) : std::nullopt;
+  return shows_values && first.kind != LossCause::Kind::unseen_blocks ? Naming::by_values
+                                                                      : Naming::by_write;
 }
 
 // Adds what else the writer can do, besides keeping the old value.
@@ -223,10 +131,9 @@ void add_ways_on(const CauseGroup& group, const ChangeContext& context, Finding&
     hint +=
         "; or first roll out the new tempo.yaml alone, because running pods reload only the "
         "tenants";
-  const bool names_value = group.is_uniform && !hides_confirmation(first);
-  if (group.confirmed_by != nullptr || (!names_value && context.digest_of_write.empty())) return;
-  finding.confirmation = confirmation_for(
-      group.causes, names_value ? new_value_of(first) : name_of_write(context), context);
+  const auto naming = naming_of(group, context);
+  if (group.confirmed_by != nullptr || !naming) return;
+  offer_confirmation(group.causes, *naming, context, finding);
   hint += or_confirm + finding.confirmation;
 }
 
@@ -238,7 +145,7 @@ Loss loss_of(const CauseGroup& group, const Model& model, const ChangeContext& c
                         .mode = model.loss_mode,
                         .key = {},
                         .what = is_secret ? describe_secret_retention(first)
-                                          : describe_group(group, context.writer)},
+                                          : describe_group(group, context)},
             .handling = {.only_warns = enforcement == Enforcement::warn,
                          .confirmation = group.confirmed_by}};
   if (enforcement == Enforcement::confirm) loss.finding.what.severity = Severity::error;

@@ -23,6 +23,7 @@ struct ChangeContext {
   std::string digest_of_write = {};
   std::string_view neighbour = {};  // the name of that ConfigMap
   Write write = Write::stored;
+  std::string_view config_map = {};  // whose update is reviewed; empty for any other change
 };
 
 // The findings have the policy's mode for losses, and no rule or key yet.

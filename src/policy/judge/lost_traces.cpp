@@ -222,7 +222,8 @@ ChangeContext context_of(const Review& review) {
           .now = review.now,
           .digest_of_write = digest_of_files(request.object),
           .neighbour = review.neighbour != nullptr ? std::string_view(review.neighbour->name) : "",
-          .write = review.write()};
+          .write = review.write(),
+          .config_map = request.is_core("ConfigMap") ? request.name : ""};
 }
 
 void add_loss(Loss loss, std::string_view key, ConfigMapUnderRule& judged) {

@@ -58,20 +58,25 @@ std::vector<std::string> read_suppressed_paths(const Location& location) {
 }
 
 Suppression read_suppression(const Location& location) {
-  const Section section(location,
-                        {"code", "tenants", "namespaces", "path", "newValue", "reason", "until"});
+  const Section section(location, {"code", "tenants", "namespaces", "path", "oldValue", "newValue",
+                                   "configMap", "reason", "until"});
   Suppression one;
   if (const auto p = section.require("code")) one.code = read_suppressed_code(*p);
   section.read("tenants", one.tenants, read_name_globs, NameOf::any);
   section.read("namespaces", one.namespaces, read_name_globs, NameOf::namespace_name);
-  if (const auto p = section.find("newValue")) one.new_value = read_string(*p).value_or("");
   section.read("path", one.paths, read_suppressed_paths);
-  const bool is_loss = one.code.starts_with("change/");
-  if (const auto p = section.find("newValue"); p && !is_loss)
-    p->bad_value("is only for change/loses-traces and change/not-known", "remove it");
-  if (const auto p = section.find("path"); p && is_loss)
+  for (const auto& [key, text] : {std::pair{"oldValue", &one.old_value},
+                                  {"newValue", &one.new_value},
+                                  {"configMap", &one.config_map}}) {
+    const auto p = section.find(key);
+    if (p) *text = read_string(*p).value_or("");
+    if (p && !one.code.starts_with("change/"))
+      p->bad_value("is only for change/loses-traces and change/not-known", "remove it");
+  }
+  if (const auto p = section.find("path");
+      p && one.code.starts_with("change/") && one.new_value.empty())
     p->bad_value("cannot be used with change/loses-traces or change/not-known",
-                 "remove it, and set newValue as the finding's hint shows");
+                 "remove it, or also set newValue as the finding's hint shows");
   if (const auto p = section.require("reason")) {
     one.reason = read_string(*p).value_or("");
     if (one.reason.empty()) p->bad_value("must say why");

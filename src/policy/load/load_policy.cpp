@@ -164,12 +164,13 @@ class Loader {
  public:
   Loader(const yaml::Node& root, const LoadOptions& options)
       : options_(options),
-        file_({root, "", &report_},
-              {"apiVersion",        "kind",         "extends",      "mode",
-               "namespaceModes",    "tempo",        "recognize",    "exempt",
-               "textLimits",        "severity",     "suppressions", "retention",
-               "lossMode",          "workloadMode", "operatorMode", "strictUpdates",
-               "commonAnnotations", "services",     "tenants",      "configs"}) {}
+        file_({root, "", &report_}, {"apiVersion",    "kind",           "extends",
+                                     "mode",          "namespaceModes", "tempo",
+                                     "recognize",     "exempt",         "textLimits",
+                                     "severity",      "suppressions",   "retention",
+                                     "lossMode",      "workloadMode",   "operatorMode",
+                                     "strictUpdates", "ownersConfirm",  "commonAnnotations",
+                                     "services",      "tenants",        "configs"}) {}
 
   Result<LoadedPolicy, Diagnostics> load() {
     expect(file_, "apiVersion", api_version);
@@ -224,6 +225,7 @@ class Loader {
     file_.read("retention", model_->retention, read_retention,
                InheritedMode{mode, inherited_.ceiling});
     file_.read("strictUpdates", model_->has_strict_updates, read_bool);
+    file_.read("ownersConfirm", model_->owners_confirm, read_bool);
     file_.read("lossMode", mode, read_mode);
     mode = under_ceiling(mode, inherited_.ceiling);
   }

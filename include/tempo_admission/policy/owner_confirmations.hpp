@@ -1,0 +1,32 @@
+// Confirmations of lost traces that the owners of a namespace keep in a ConfigMap there. Each value
+// is one entry, in words such as "code=change/loses-traces newValue=14d until=2027-01-05". It has
+// no quotes, so that a command with it can be pasted from Helm's log lines.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/suppression.hpp"
+
+namespace tempo_admission::policy {
+
+inline constexpr const char* confirmations_config_map = "tempo-admission-confirmations";
+
+// The policy allows it, and the server may read that ConfigMap.
+[[nodiscard]] bool owners_may_confirm(const Policy& policy, const Question& question);
+
+// The policy for the request's namespace, with the valid entries of the fetched ConfigMap among its
+// suppressions. A failed read confirms nothing.
+[[nodiscard]] Policy with_owner_confirmations(const Policy& policy, const Question& question);
+
+// Empty if the entry has no date, or a tenant's name would need quotes.
+[[nodiscard]] std::string as_owners_entry(const Suppression& entry);
+
+// A shell command that adds the entries and keeps all others. The name must be a namespace's.
+[[nodiscard]] std::string command_to_confirm(std::string_view namespace_name,
+                                             const std::vector<std::string>& entries);
+
+}  // namespace tempo_admission::policy

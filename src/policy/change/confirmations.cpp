@@ -1,0 +1,186 @@
+#include "policy/change/confirmations.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "policy/change/loss_causes.hpp"
+#include "policy/change/loss_messages.hpp"
+#include "policy/change/losses.hpp"
+#include "policy/model/model.hpp"
+#include "policy/model/object_filter.hpp"
+#include "policy/owner_confirmations.hpp"
+#include "tempo_admission/base/go_duration.hpp"
+#include "tempo_admission/base/json_writer.hpp"
+#include "tempo_admission/base/text_buffer.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/kube/names.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/suppression.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// Of the names in one printed suppression. It ends a hint, and redact() cuts those at 4 KiB.
+constexpr std::size_t max_confirmed_bytes = 3000;
+constexpr std::chrono::days time_to_confirm{7};
+
+// A tool writes the tenants and tempo.yaml one after the other, so a cut may come in two steps.
+bool is_within_cut(const Suppression& one, const LossCause& cause) {
+  const auto least = parse_go_duration(one.new_value);
+  return cause.before->is_known() && least && cause.after->number >= *least &&
+         (one.old_value == "unlimited" || parse_go_duration(one.old_value) >= cause.before->number);
+}
+
+// "48h" and "2d" are one value. An entry without a value is for any.
+bool has_value_of(const Suppression& one, const LossCause& cause) {
+  const bool is_cut = cause.kind == LossCause::Kind::retention && cause.after->is_known();
+  if (!one.old_value.empty()) return is_cut && is_within_cut(one, cause);
+  if (is_cut && parse_go_duration(one.new_value) == cause.after->number) return true;
+  return one.new_value.empty() || one.new_value == new_value_of(cause) ||
+         one.new_value == word_of_setting(cause);
+}
+
+// With a value, the names are meant literally: "*" is the block of that name, and no name stands
+// for a cause in tempo.yaml.
+bool is_for_tenant(const Suppression& one, const LossCause& cause) {
+  if (one.new_value.empty())
+    return one.tenants.empty() ||
+           matches_any(one.tenants, cause.tenant.substr(0, max_tenant_bytes));
+  return one.tenants.empty() ? cause.changed_block.empty()
+                             : is_one_of(cause.changed_block, one.tenants);
+}
+
+// A review that does not see the pod prints this entry for a variable, so it also holds where the
+// variable's value is seen.
+bool confirms_variable(const Suppression& one, const LossCause& cause) {
+  return cause.after->is_from_literal && one.code == code::change_not_known.code &&
+         one.new_value == "unknown";
+}
+
+bool confirms_values(const Suppression& one, const LossCause& cause) {
+  if (!is_for_tenant(one, cause) ||
+      !(one.paths.empty() || is_one_of(cause.after->field, one.paths)))
+    return false;
+  return (one.code == code_of(cause) && has_value_of(one, cause)) || confirms_variable(one, cause);
+}
+
+std::string word_of_write(const char* start, const ChangeContext& context) {
+  constexpr std::size_t digits = 12;
+  return start + context.digest_of_write.substr(0, digits);
+}
+
+// The digest of a workload leaves out the volumes, so that it serves all components. The word that
+// is printed for a workload therefore confirms nothing about them.
+bool confirms_write(const Suppression& one, const LossCause& cause, const ChangeContext& context) {
+  if (context.digest_of_write.empty() || one.code != code_of(cause) ||
+      one.new_value.find('-') == std::string::npos)
+    return false;
+  const bool has_word =
+      one.new_value == word_of_write("write-", context) ||
+      (one.new_value == word_of_write("rollout-", context) && !cause.is_about_volume());
+  return has_word && (one.tenants.empty() || is_one_of(cause.changed_block, one.tenants));
+}
+
+// What is not known of the change excludes no entry.
+bool holds_in(const Suppression& one, const ChangeContext& context) {
+  const bool is_here = one.namespaces.empty() || context.namespace_name.empty() ||
+                       matches_any(one.namespaces, context.namespace_name);
+  const bool is_for_object =
+      one.config_map.empty() || context.config_map.empty() || one.config_map == context.config_map;
+  return is_here && is_for_object && !one.has_expired(context.now);
+}
+
+// Returns how many names do not fit.
+std::size_t add_changed_blocks(std::span<const LossCause> causes, Suppression& entry) {
+  std::size_t bytes = 0;
+  std::size_t left_out = 0;
+  for (const LossCause& cause : causes) {
+    if (cause.changed_block.empty() || hides_block(cause)) continue;
+    bytes += cause.changed_block.size() + std::string_view(R"("", )").size();
+    if (bytes <= max_confirmed_bytes)
+      entry.tenants.emplace_back(cause.changed_block);
+    else
+      ++left_out;
+  }
+  return left_out;
+}
+
+// The word for a known place names its setting already.
+void add_confirmed_values(std::span<const LossCause> causes, Suppression& entry) {
+  const LossCause& first = causes.front();
+  const bool is_retention = first.kind == LossCause::Kind::retention;
+  entry.new_value = new_value_of(first);
+  if (is_retention && first.is_certain() &&
+      std::ranges::none_of(causes, [](const LossCause& one) { return one.hidden.before; }))
+    entry.old_value = retention_text(*first.before);
+  const auto has_same_field = [&](const LossCause& one) {
+    return one.after->field == first.after->field;
+  };
+  const bool is_in_one_field = entry.tenants.empty() && !first.after->field.empty() &&
+                               std::ranges::all_of(causes, has_same_field);
+  if (is_in_one_field && (is_retention || !first.after->is_known()))
+    entry.paths = {std::string(first.after->field)};
+}
+
+// A JSON string is YAML too, whatever the name.
+std::string quoted_list(const std::vector<std::string>& names) {
+  TextBuffer out;
+  JsonWriter json(out);
+  json.begin_list();
+  for (const std::string& name : names) json.item(name);
+  json.end_list();
+  return out.take();
+}
+
+std::string as_policy_entry(const Suppression& entry) {
+  std::string text = "- {code: " + entry.code;
+  if (!entry.namespaces.empty()) text += ", namespaces: " + quoted_list(entry.namespaces);
+  if (!entry.config_map.empty()) text += ", configMap: \"" + entry.config_map + '"';
+  if (!entry.tenants.empty()) text += ", tenants: " + quoted_list(entry.tenants);
+  if (!entry.paths.empty()) text += ", path: " + entry.paths.front();
+  if (!entry.old_value.empty()) text += ", oldValue: \"" + entry.old_value + '"';
+  text += ", newValue: \"" + entry.new_value + '"';
+  if (entry.until) text += ", until: \"" + text_of_day(*entry.until) + '"';
+  return text + ", reason: intended}";
+}
+
+}  // namespace
+
+const Suppression* confirmation_of(const LossCause& cause, const Model& model,
+                                   const ChangeContext& context) {
+  for (const Suppression& one : model.suppressions)
+    if (one.code.starts_with("change/") && holds_in(one, context) &&
+        (confirms_values(one, cause) || confirms_write(one, cause, context)))
+      return &one;
+  return nullptr;
+}
+
+void offer_confirmation(std::span<const LossCause> causes, Naming naming,
+                        const ChangeContext& context, Finding& finding) {
+  Suppression entry;
+  entry.code = code_of(causes.front());
+  if (!context.namespace_name.empty()) entry.namespaces = {std::string(context.namespace_name)};
+  if (kube::is_dns_subdomain(context.config_map)) entry.config_map = context.config_map;
+  if (context.now)
+    entry.until = std::chrono::floor<std::chrono::days>(*context.now) + time_to_confirm;
+  const std::size_t left_out = add_changed_blocks(causes, entry);
+  if (naming == Naming::by_values)
+    add_confirmed_values(causes, entry);
+  else
+    entry.new_value = word_of_write(
+        causes.front().evidence.has(Evidence::workload) ? "rollout-" : "write-", context);
+  finding.owners_entry = as_owners_entry(entry);
+  finding.confirmation = as_policy_entry(entry);
+  if (left_out > 0)
+    finding.confirmation +=
+        "  # the next run prints an entry for " + counted(left_out, "other tenant");
+}
+
+}  // namespace tempo_admission::policy
