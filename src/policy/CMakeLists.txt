@@ -14,6 +14,7 @@ add_room(policy
     judge/config_map_text.cpp
     assumptions.cpp
     change/confirmations.cpp
+    change/endpoints.cpp
     change/evidence.cpp
     change/loss_causes.cpp
     change/loss_messages.cpp

@@ -54,7 +54,7 @@ std::vector<LossCause> causes_of(const Change& change, const ParsedSetup& after,
                                  const RetentionAndStorage& keeps) {
   // If the new files cannot be read, running pods go on with what they have.
   if (after.is_unreadable()) return {};
-  std::vector<LossCause> causes = loss_causes_between(kept, keeps);
+  std::vector<LossCause> causes = loss_causes_between(kept, keeps, change.namespace_name);
   mark_onboarded(change, kept, causes);
   return causes;
 }

@@ -112,7 +112,7 @@ std::vector<Loss> losses_by_update(const Model& model, const ChangeContext& cont
   if (after.is_unreadable()) return {};
   const RetentionAndStorage old_state = as_meant(before.state());
   const RetentionAndStorage new_state = as_meant(after.state());
-  std::vector<LossCause> causes = loss_causes_between(old_state, new_state);
+  std::vector<LossCause> causes = loss_causes_between(old_state, new_state, context.namespace_name);
   drop_causes_without_effect(after, causes);
   for (LossCause& cause : causes) mark_fetched_parts(cause);
   return losses_in_workload(model, context, std::move(causes));

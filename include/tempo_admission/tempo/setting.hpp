@@ -12,6 +12,8 @@
 
 namespace tempo_admission::tempo {
 
+inline constexpr const char* unreadable_value = "Tempo cannot read the value";
+
 struct Setting {
   // `unset` is Go's zero value, which a tenant's block has for a field that it omits.
   enum class Origin : std::uint8_t { unset, builtin, file, flag, tenant };

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "policy/change/endpoints.hpp"
 #include "policy/change/retention_and_storage.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 
@@ -59,8 +60,9 @@ const TenantBlock* take_block_of(std::string_view tenant, std::span<const Tenant
 
 class Comparison {
  public:
-  Comparison(const RetentionAndStorage& before, const RetentionAndStorage& after)
-      : before_(before), after_(after) {}
+  Comparison(const RetentionAndStorage& before, const RetentionAndStorage& after,
+             std::string_view namespace_name)
+      : before_(before), after_(after), namespace_name_(namespace_name) {}
 
   std::vector<LossCause> causes() && {
     compare_storage();
@@ -74,14 +76,22 @@ class Comparison {
   }
 
  private:
-  // Only the first difference is reported. Without a backend or a bucket, nothing was stored.
+  // Only the first difference is reported. A missing backend or bucket may be added, so neither may
+  // be removed in silence. Traces on no volume end with their pod anyway.
   void compare_storage() {
     const auto is_unset = [](const Setting& one) { return one.is_known() && one.text.empty(); };
-    if (is_unset(before_.backend) || is_unset(after_.backend)) return;
-    if (add_if_changed(Kind::storage, before_.backend, after_.backend)) return;
-    if (before_.address.empty() || is_unset(before_.address.front())) return;
+    if (is_unset(before_.backend) || before_.is_on_no_volume) return;
+    if (add_if_changed(Kind::storage, before_.backend, after_.backend)) {
+      if (!is_unset(after_.backend)) return;
+      causes_.back().missing = "no backend is set";
+      return causes_.back().evidence.add(Evidence::unverifiable);
+    }
+    if (before_.address.empty()) return;
+    const bool had_bucket = !is_unset(before_.address.front());
     for (std::size_t i = 0; i < std::min(before_.address.size(), after_.address.size()); ++i)
-      if (add_if_changed(Kind::storage, before_.address[i], after_.address[i])) return;
+      if ((had_bucket || !is_unset(before_.address[i])) &&
+          add_if_changed(Kind::storage, before_.address[i], after_.address[i]))
+        return;
     compare_holders();
   }
 
@@ -103,11 +113,17 @@ class Comparison {
     return place;
   }
 
+  [[nodiscard]] bool names_other_host() const {
+    return !has_unusable_endpoint(before_) &&
+           host_of_store(before_, namespace_name_) != host_of_store(after_, namespace_name_);
+  }
+
   void compare_holders() {
     if (!before_.bundled_store.empty() && after_.bundled_store.empty()) {
       causes_.push_back(
           {.kind = Kind::bundled_store, .before = &before_.backend, .after = &after_.backend});
-    } else if (add_if_changed(Kind::endpoint, before_.endpoint, after_.endpoint)) {
+    } else if (names_other_host() &&
+               add_if_changed(Kind::endpoint, before_.endpoint, after_.endpoint)) {
       if (causes_.back().is_certain())
         causes_.back().missing = "the new endpoint may or may not lead to the same store";
     }
@@ -223,14 +239,16 @@ class Comparison {
 
   const RetentionAndStorage& before_;
   const RetentionAndStorage& after_;
+  std::string_view namespace_name_;
   std::vector<LossCause> causes_;
 };
 
 }  // namespace
 
 std::vector<LossCause> loss_causes_between(const RetentionAndStorage& before,
-                                           const RetentionAndStorage& after) {
-  return Comparison(before, after).causes();
+                                           const RetentionAndStorage& after,
+                                           std::string_view namespace_name) {
+  return Comparison(before, after, namespace_name).causes();
 }
 
 std::vector<LossCause> joined_with_neighbour(std::vector<LossCause> alone,

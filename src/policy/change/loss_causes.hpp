@@ -70,7 +70,8 @@ struct LossCause {
 
 // In the order: storage, then tenants by name, then all other tenants.
 [[nodiscard]] std::vector<LossCause> loss_causes_between(const RetentionAndStorage& before,
-                                                         const RetentionAndStorage& after);
+                                                         const RetentionAndStorage& after,
+                                                         std::string_view namespace_name = {});
 
 // Whether a later change of the neighbour is refused if it loses traces beside this object.
 enum class NeighbourIs : bool { unguarded, guarded };

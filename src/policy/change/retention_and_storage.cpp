@@ -105,8 +105,15 @@ RetentionAndStorage retention_and_storage(tempo::ConfigSources files, const Setu
   }
   state.backend = config.value("storage.trace.backend");
   add_address(config, state);
-  if (state.backend.text == "local") add_volume_at(state.address.front(), setup, state);
-  if (state.backend.text == "s3") state.bundled_store = setup.bundled_store;
+  if (state.backend.text == "local") {
+    add_volume_at(state.address.front(), setup, state);
+    state.is_on_no_volume = setup.gaps.empty() && state.address.front().is_known() &&
+                            state.volume.is_known() && state.volume.text.empty();
+  }
+  if (state.backend.text == "s3") {
+    state.bundled_store = setup.bundled_store;
+    state.is_plain_http = config.value("storage.trace.s3.insecure").is_on();
+  }
   return state;
 }
 

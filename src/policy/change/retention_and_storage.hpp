@@ -24,7 +24,9 @@ struct RetentionAndStorage : tempo::Retentions {
   Setting backend = {};
   std::vector<Setting> address = {};  // in that backend: bucket and prefix, or the path
   Setting endpoint = {};
-  Setting volume = {};  // that holds the local path; an empty text if none does
+  bool is_plain_http = false;
+  bool is_on_no_volume = false;  // the pods are known, and their local path is on none
+  Setting volume = {};           // that holds the local path; an empty text if none does
   std::optional<Setting> storage_class = {};  // of that volume, if it is known
   Setting claims = {};                        // their number, if the volume is a claim of each pod
   bool deletes_spare_claims = false;

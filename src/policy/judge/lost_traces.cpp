@@ -31,6 +31,7 @@
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/setting.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::policy {
@@ -82,7 +83,8 @@ class UpdateComparison {
     const auto steps = steps_to_compare_sides(before_, after_, review_.model);
     if (!readings_.before.effort().spend(steps, "looking for lost traces"))
       return {too_large_to_compare()};
-    std::vector<LossCause> causes = loss_causes_between(alone_.before, alone_.after);
+    std::vector<LossCause> causes =
+        loss_causes_between(alone_.before, alone_.after, review_.request.namespace_name);
     const bool changes_path = add_changed_path(causes);
     if (review_.history != nullptr && std::ranges::none_of(causes, &LossCause::is_about_retention))
       review_.history->note_that_nothing_is_shortened();
@@ -93,6 +95,7 @@ class UpdateComparison {
       if (only_takes_back(cause)) cause.evidence.add(Evidence::undo);
     }
     add_losses_until_restart(causes);
+    add_loss_if_still_tempo_2(causes);
     return causes;
   }
 
@@ -115,6 +118,22 @@ class UpdateComparison {
       cause.evidence.add(Evidence::incomplete);
       if (review_.is_of_copy) cause.hidden = {.before = true, .after = true, .tenant = true};
       causes.push_back(cause);
+    }
+  }
+
+  // Without a version label, a file for Tempo 3 may be read by the Tempo 2 that read the stored
+  // one.
+  void add_loss_if_still_tempo_2(std::vector<LossCause>& causes) {
+    const bool moves_retention = alone_.before.of_process.field.starts_with("compactor.") &&
+                                 !alone_.after.of_process.field.starts_with("compactor.");
+    if (!causes.empty() || !moves_retention || !after_.may_be_read_by(tempo::Version::v2_10))
+      return;
+    causes = loss_causes_between(alone_.before,
+                                 for_tempo_2_.emplace(after_.state(tempo::Version::v2_10)),
+                                 review_.request.namespace_name);
+    for (LossCause& cause : causes) {
+      cause.missing = "without a version label, Tempo 2 may still read this file";
+      cause.hidden = fetched_parts_of(cause);
     }
   }
 
@@ -183,7 +202,8 @@ class UpdateComparison {
     const ComparedStates& both = beside_.emplace(before, after);
     if (!neighbour.is_paired_for(both.after.overrides_path)) return alone;
     return joined_with_neighbour(
-        std::move(alone), loss_causes_between(both.before, both.after),
+        std::move(alone),
+        loss_causes_between(both.before, both.after, review_.request.namespace_name),
         review_.model.has_strict_updates ? NeighbourIs::guarded : NeighbourIs::unguarded);
   }
 
@@ -207,12 +227,25 @@ class UpdateComparison {
   std::optional<NeighbourFile> file_;
   std::optional<ComparedStates> beside_;
   std::optional<RetentionAndStorage> until_restart_;
+  std::optional<RetentionAndStorage> for_tempo_2_;
 };
 
 // If the new file cannot be read, running pods go on with what they have, and no new one starts.
 bool may_lose(const ObjectFiles& before, const ObjectFiles& after) {
   return !before.is_same(after) && !after.is_unreadable() &&
          (before.has_config() || !after.has_config());
+}
+
+// A value that Tempo cannot read has an error of its own. If that refuses the write, nothing is
+// lost.
+void drop_refused_values(std::span<ConfigMapUnderRule* const> judged,
+                         std::vector<LossCause>& causes) {
+  const auto refuses = [](const ConfigMapUnderRule* one) {
+    return std::ranges::any_of(one->decision.findings, denies);
+  };
+  if (std::ranges::none_of(judged, refuses)) return;
+  std::erase_if(causes,
+                [](const LossCause& one) { return one.after->missing == tempo::unreadable_value; });
 }
 
 ChangeContext context_of(const Review& review) {
@@ -255,6 +288,7 @@ void note_lost_traces(std::span<ConfigMapUnderRule* const> judged) {
   if (!may_lose(before, after)) return;
   UpdateComparison comparison(*any, before, after);
   std::vector<LossCause> causes = comparison.causes();
+  drop_refused_values(judged, causes);
   if (causes.empty()) return;
   if (after.is_refused()) downgrade_if_losses_only_warn(causes, any->model);
   for (Loss& loss : losses_of(any->model, context_of(any->review), std::move(causes))) {

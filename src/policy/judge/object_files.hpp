@@ -1,7 +1,9 @@
 // Tempo's two files as one side of an update has them, from the readings of its review.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -15,6 +17,7 @@
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::policy {
 
@@ -78,14 +81,21 @@ class ObjectFiles {
            (tenants().tenants.size() * cost_of(model.suppressions));
   }
 
-  [[nodiscard]] RetentionAndStorage state() const {
+  // The version is not known, and this one loads tempo.yaml.
+  [[nodiscard]] bool may_be_read_by(tempo::Version version) const {
+    return has_config() && std::ranges::count(chosen().others, version) > 0 &&
+           config_.readings->config(*config_.text, *config_.version).loaded_by.contains(version);
+  }
+
+  // Without a `reader`, for the newest version that tempo.yaml fits.
+  [[nodiscard]] RetentionAndStorage state(std::optional<tempo::Version> reader = {}) const {
     tempo::ConfigSources files{.version = chosen().version,
                                .why_no_layers = has_config()
                                                     ? "the stored tempo.yaml cannot be read"
                                                     : "tempo.yaml is in another object"};
     if (const ReadConfig* read = has_config() ? config() : nullptr) {
       files.layers = {read->layer()};
-      files.version = read->contents.version;
+      files.version = reader.value_or(read->contents.version);
     }
     if (tenants_.rule != nullptr && is_readable(tenants())) {
       files.overrides = &tenants();

@@ -138,7 +138,7 @@ std::optional<Setting> EffectiveConfig::from_block(const Tenant& block,
                             setting->position)
                   .value_or(*setting);
   if (!setting && is_one_of(field, block.unread_fields))
-    setting = Setting{.missing = "Tempo cannot read the value", .position = block.position};
+    setting = Setting{.missing = unreadable_value, .position = block.position};
   if (setting) setting->origin = Setting::Origin::tenant;
   return setting;
 }

@@ -3,10 +3,12 @@
 #include "tempo_admission/tempo/retentions.hpp"
 
 #include <algorithm>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <variant>
 #include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/modules.hpp"
 #include "tempo_admission/tempo/setting.hpp"
@@ -19,9 +21,17 @@ namespace {
 constexpr std::string_view compactor_retention = "compactor.compaction.block_retention";
 constexpr std::string_view worker_retention = "backend_worker.compaction.block_retention";
 
+// What tempo.yaml has in place of a duration is not 0.
+Setting as_duration(Setting written) {
+  if (written.is_known() && written.value && !std::holds_alternative<std::int64_t>(*written.value))
+    written.missing = unreadable_value;
+  return written;
+}
+
 // Since Tempo 2.8, compaction_disabled stops retention too. Source: tempodb/retention.go.
 std::optional<Setting> retention_of_block(std::optional<Setting> retention,
                                           std::optional<Setting> disabled, Version version) {
+  if (retention && !retention->field.empty()) retention = as_duration(*std::move(retention));
   if (retention && retention->is_known() && retention->number == 0) retention.reset();
   if (!disabled || version < Version::v2_8) return retention;
   if (disabled->is_known() && !disabled->is_on()) return retention;
@@ -60,7 +70,7 @@ bool EffectiveConfig::deletes_by_workers() const {
 
 void EffectiveConfig::add_retention_of_process(Retentions& all) const {
   const bool by_workers = deletes_by_workers();
-  all.of_process = value(by_workers ? worker_retention : compactor_retention);
+  all.of_process = as_duration(value(by_workers ? worker_retention : compactor_retention));
   all.of_idle_module = from_file(by_workers ? compactor_retention : worker_retention);
   all.may_idle_module_run = sources_.containers.empty() && all.of_idle_module &&
                             (by_workers || all.of_process.origin == Setting::Origin::builtin);

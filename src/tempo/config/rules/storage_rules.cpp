@@ -140,6 +140,16 @@ void check_deprecated(const ConfigReading& reading) {
                   "use the top-level block 'cache'"});
 }
 
+void check_block_retention(const ConfigReading& reading, const std::string& path) {
+  const auto value = reading.duration(path);
+  if (!value || *value != std::decay_t<decltype(*value)>{})
+    return check_above_poll(reading, code::config_block_retention, path,
+                            "queriers may read blocks that were deleted");
+  reading.warn(code::config_block_retention, {path},
+               {in_quotes(path) + " is 0: Tempo deletes every trace; 0 does not mean for ever",
+                "write how long to keep traces, such as 720h"});
+}
+
 }  // namespace
 
 void check_storage_values(const ConfigReading& reading) {
@@ -149,8 +159,7 @@ void check_storage_values(const ConfigReading& reading) {
                    is_2_x ? "ingester.complete_block_timeout" : "live_store.complete_block_timeout",
                    "flushed traces are not found for a while");
   if (!is_2_x) check_metrics_window(reading);
-  check_above_poll(reading, code::config_block_retention, compaction + "block_retention",
-                   "queriers may read blocks that were deleted");
+  check_block_retention(reading, compaction + "block_retention");
   check_not_zero(reading, compaction + "retention_concurrency");
   check_not_zero(reading, "storage.trace.blocklist_poll_concurrency");
   check_local_backend(reading);

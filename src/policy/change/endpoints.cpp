@@ -1,0 +1,44 @@
+#include "policy/change/endpoints.hpp"
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+
+#include "policy/change/retention_and_storage.hpp"
+#include "tempo_admission/base/ascii.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+void cut_ending(std::string& text, std::string_view ending) {
+  if (text.ends_with(ending)) text.resize(text.size() - ending.size());
+}
+
+// The name of a bucket is unique in all regions of a partition, and GovCloud is another partition.
+bool is_amazon_s3(const std::string& host) {
+  return host.starts_with("s3.") && host.ends_with(".amazonaws.com") &&
+         host.find("-gov-") == host.npos;
+}
+
+}  // namespace
+
+bool has_unusable_endpoint(const RetentionAndStorage& state) {
+  const std::string& text = state.endpoint.text;
+  return state.backend.text == "s3" && state.endpoint.is_known() &&
+         (text.empty() || text.find('/') < text.size() - 1);
+}
+
+// A pod's search path completes the name of a Service. Source: "DNS for Services and Pods".
+std::string host_of_store(const RetentionAndStorage& state, std::string_view namespace_name) {
+  if (state.backend.text != "s3" || !state.endpoint.is_known()) return state.endpoint.text;
+  std::string address = lower_case(state.endpoint.text);
+  cut_ending(address, "/");
+  cut_ending(address, state.is_plain_http ? ":80" : ":443");
+  const auto colon = std::min(address.rfind(':'), address.size());
+  std::string host = address.substr(0, colon);
+  for (const char* ending : {".", ".svc.cluster.local", ".svc"}) cut_ending(host, ending);
+  if (!host.empty() && host.find('.') == host.npos) host.append(".").append(namespace_name);
+  return (is_amazon_s3(host) ? amazon_s3 : host) + address.substr(colon);
+}
+
+}  // namespace tempo_admission::policy

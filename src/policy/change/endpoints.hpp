@@ -1,0 +1,20 @@
+// What the endpoint of an object store says about which store it is.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "policy/change/retention_and_storage.hpp"
+
+namespace tempo_admission::policy {
+
+// Tempo does not start with an S3 endpoint that is empty or a URL, so such a value names no store.
+[[nodiscard]] bool has_unusable_endpoint(const RetentionAndStorage& state);
+
+inline constexpr const char* amazon_s3 = "s3.amazonaws.com";
+
+// Equal for all spellings of one host and port. `namespace_name` is Tempo's, and may be empty.
+[[nodiscard]] std::string host_of_store(const RetentionAndStorage& state,
+                                        std::string_view namespace_name);
+
+}  // namespace tempo_admission::policy
