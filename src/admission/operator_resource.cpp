@@ -103,7 +103,10 @@ std::set<std::string> findings_in(const check::CheckReport& report) {
 // resource has too is only a warning, so that it never blocks another change.
 void take_findings(check::CheckReport report, const std::set<std::string>& old, Rollout& rollout) {
   const auto in_review = [&](policy::Finding found) {
-    if (old.contains(policy::identity_across_states(found.what))) lower_to_warning(found.what);
+    if (old.contains(policy::identity_across_states(found.what))) {
+      found.what.is_old = !found.what.stops_tempo();
+      lower_to_warning(found.what);
+    }
     policy::Finding own = rollout.finding(resource_field, std::move(found.what));
     if (policy::is_about_loss(own.what)) own.mode = found.mode;
     own.confirmation = std::move(found.confirmation);

@@ -80,6 +80,8 @@ struct Diagnostic {
   // The fields of tempo.yaml that the hint quotes with their whole paths. Where the user writes
   // something else than that file, such as Helm values, each is replaced by its name there.
   std::vector<std::string> hint_paths = {};
+  bool is_old = false;               // the stored object has it too
+  bool is_of_some_versions = false;  // the version is not known, and not all that may run have it
 
   // True if Tempo rejects the file or exits; no policy may lower such a finding and no cap may hide
   // it.

@@ -134,12 +134,49 @@ std::string with_single_quotes(std::string entry) {
   return entry;
 }
 
+// An old finding that stops Tempo is still worth its line, because no pod can restart.
+bool is_only_counted(const Finding& finding) {
+  return finding.what.is_old && !finding.what.stops_tempo();
+}
+
+// Advice for one version may harm another, so all such findings get one line, and no advice.
+Finding about_versions(Finding first) {
+  first.what.hint = "set the label app.kubernetes.io/version to the Tempo that runs";
+  return first;
+}
+
 // Losses come first, and then what would be denied, so that they are not cut.
 enum class Rank : std::uint8_t { loss, error, warning };
 
 Rank rank_of(const Diagnostic& what) {
   if (what.code == code::change_loses_traces.code) return Rank::loss;
   return what.severity == Severity::error ? Rank::error : Rank::warning;
+}
+
+bool is_warned_of(const Finding& finding) {
+  return finding.mode >= Mode::warn && !denies(finding);
+}
+
+// Adds the lines that stand for several findings. `more` did not fit.
+void add_summaries(const std::vector<Finding>& findings, std::string_view object_name,
+                   std::size_t more, std::vector<std::string>& warnings) {
+  std::size_t old = 0;
+  const Finding* of_versions = nullptr;
+  for (const Finding& finding : findings) {
+    if (!is_warned_of(finding)) continue;
+    if (is_only_counted(finding))
+      ++old;
+    else if (finding.what.is_of_some_versions && of_versions == nullptr)
+      of_versions = &finding;
+  }
+  if (of_versions != nullptr) add(about_versions(*of_versions), object_name, warnings, more);
+  std::vector<std::string> counts;
+  if (more > 0) counts.push_back(counted(more, "more finding"));
+  if (old > 0) counts.push_back(counted(old, "finding") + " from before this change");
+  if (!counts.empty())
+    warnings.push_back(kube::clean_warning(shortened(object_name, max_name_characters) + " has " +
+                                           joined(counts, " and ") + "; run tempo-admission " +
+                                           (more > 0 ? "check" : "scan") + " to see all"));
 }
 
 }  // namespace
@@ -172,17 +209,15 @@ std::vector<std::string> caller_warnings(const std::vector<Finding>& findings,
   for (const auto rank : {Rank::loss, Rank::error, Rank::warning}) {
     std::set<Mode> with_line;  // of missing annotations
     for (const auto& finding : findings) {
-      if (finding.mode < Mode::warn || denies(finding) || rank_of(finding.what) != rank) continue;
+      if (!is_warned_of(finding) || rank_of(finding.what) != rank) continue;
+      if (is_only_counted(finding) || finding.what.is_of_some_versions) continue;
       if (finding.missing.empty())
         add(finding, object_name, warnings, more);
       else if (with_line.insert(finding.mode).second)
         add(all_missing(finding, findings, object_name), object_name, warnings, more);
     }
   }
-  if (more > 0)
-    warnings.push_back(kube::clean_warning(shortened(object_name, max_name_characters) + " has " +
-                                           counted(more, "more finding") +
-                                           "; run tempo-admission check to see all"));
+  add_summaries(findings, object_name, more, warnings);
   return warnings;
 }
 

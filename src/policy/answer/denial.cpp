@@ -60,8 +60,9 @@ std::string_view how_to_set_version(const Denying& denying, const Decision& deci
     return {};
   if (from == VersionSource::flag) return "change the webhook's --tempo-version";
   if (from == VersionSource::rule) return "change tempoVersion or tempo.version in the policy";
-  return "set the label app.kubernetes.io/version to its version, or tempoVersion in the policy's "
-         "rule";
+  return "set the label app.kubernetes.io/version to its version (in Helm values: "
+         "tempo-admission.io/tempo-version below global.commonLabels), or tempoVersion in the "
+         "policy's rule";
 }
 
 // The confirmation of a loss gets a line of its own, to be pasted.

@@ -1,15 +1,24 @@
 #include "policy/judge/config_map_under_rule.hpp"
+#include "policy/judge/neighbour.hpp"
 
 #include <algorithm>
 #include <iterator>
 
 namespace tempo_admission::policy {
 
-void ConfigMapUnderRule::choose_versions() {
+// Tenants without a label are for the Tempo of their tempo.yaml. A doubt would quote its label.
+ChosenVersion ConfigMapUnderRule::version_of(const kube::Object& object) const {
   const VersionFacts facts{.settings = model.tempo, .setup = review.setup, .terms = review.terms};
-  new_version = choose_version(facts, rule, is_selected ? request.object : request.old_object);
+  ChosenVersion own = choose_version(facts, rule, object);
+  if (own.from != VersionSource::unknown || own.doubt || !has_config_elsewhere(review)) return own;
+  ChosenVersion beside = choose_version(facts, rule, review.neighbour->stored.object());
+  return beside.doubt ? own : beside;
+}
+
+void ConfigMapUnderRule::choose_versions() {
+  new_version = version_of(is_selected ? request.object : request.old_object);
   const bool has_stored = was_selected || (is_unlabelled && request.old_object.present());
-  stored_version = has_stored ? choose_version(facts, rule, request.old_object) : new_version;
+  stored_version = has_stored ? version_of(request.old_object) : new_version;
   decision.tempo_version = new_version.version;
   decision.tempo_version_from = new_version.from;
   if (new_version.is_foreign) findings.withhold_edits();

@@ -96,6 +96,7 @@ struct ConfigMapUnderRule {
   }
   [[nodiscard]] bool keeps_version() const { return new_version.is_same(stored_version); }
 
+  [[nodiscard]] ChosenVersion version_of(const kube::Object& object) const;
   // Sets both versions, and notes what is wrong with the new object's label.
   void choose_versions();
   // For a request that changes a file of the rule: warns if it also lowers the label.

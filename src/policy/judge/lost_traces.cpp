@@ -302,9 +302,7 @@ void note_lost_traces(std::span<ConfigMapUnderRule* const> judged) {
 void warn_of_half_upgrade(const Review& review, Decision& decision) {
   const kube::AdmissionRequest& request = review.request;
   const auto refusal = std::ranges::find_if(decision.findings, denies);
-  const bool has_config_elsewhere =
-      review.neighbour != nullptr && review.neighbour->rule.format == TextFormat::config;
-  if (refusal == decision.findings.end() || !has_config_elsewhere || review.is_of_copy ||
+  if (refusal == decision.findings.end() || !has_config_elsewhere(review) || review.is_of_copy ||
       request.dry_run)
     return;
   const auto version_of = [](const kube::Object& object) {

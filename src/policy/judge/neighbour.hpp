@@ -53,6 +53,10 @@ struct Neighbour {
   bool is_missed = false;  // the answer may have been another one with the file
 };
 
+[[nodiscard]] inline bool has_config_elsewhere(const Review& review) {
+  return review.neighbour != nullptr && review.neighbour->rule.format == TextFormat::config;
+}
+
 // The neighbour's file, with or without expanding variables. Borrows the review, which must have a
 // neighbour.
 struct NeighbourFile {

@@ -127,6 +127,20 @@ class OverridesJudge {
     verdict_.add(judgement.tempo_accepts, judgement.tempo_runs);
     verdict_.note_versions(judgement);
     note_content(text, judgement, ratchet);
+    note_beside_neighbour(text, judgement, ratchet);
+  }
+
+  void note_beside_neighbour(const ConfigMapText& text, const tempo::OverridesJudgement& judgement,
+                             const Ratchet& ratchet) {
+    if (judgement.tempo_accepts == false || !is_readable(judgement)) return;
+    Diagnostics found = check_beside_neighbour(config_map_, text.key, judgement.tenants);
+    const TenantsByName tenants = found.empty() ? TenantsByName() : by_name(judgement.tenants);
+    for (Diagnostic& what : found) {
+      const auto tenant = tenants.find(what.tenant_name);
+      if (ratchet.is_old(what, tenant == tenants.end() ? nullptr : tenant->second))
+        mark_as_old(what);
+      findings_.note_as_warning(text.key, std::move(what));
+    }
   }
 
   void note_unreadable(const ConfigMapText& text, bool is_same_text) {

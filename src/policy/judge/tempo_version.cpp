@@ -12,6 +12,8 @@ namespace tempo_admission::policy {
 namespace {
 
 constexpr std::size_t max_label = 63;
+// For a pinned image. A chart writes the usual label itself, and its values can only add others.
+constexpr std::string_view pinned_version_label = "tempo-admission.io/tempo-version";
 
 Diagnostic doubt_of(const FindingInfo& info, std::string message) {
   return diagnostic(info, {}, std::move(message),
@@ -211,7 +213,8 @@ ChosenVersion choose_version(const VersionFacts& facts, const TextRule& rule,
                              const kube::Object& config_map) {
   const auto& [settings, setup, terms] = facts;
   if (setup.version) return *setup.version;
-  auto label = config_map.labels().find(kube::version_label);
+  auto label = config_map.labels().find(pinned_version_label);
+  if (!label) label = config_map.labels().find(kube::version_label);
   if (!label && !setup.version_label.empty()) label = setup.version_label;
   const auto image = image_of(setup);
   auto fixed = fixed_version(facts, rule);

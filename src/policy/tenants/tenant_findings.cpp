@@ -13,12 +13,13 @@ namespace {
 
 constexpr const char* old_fault = "already present before this change";
 
-constexpr int heaviest = 2;
+constexpr int heaviest = 3;
 
 // The order in which surplus findings are dropped; those that stop Tempo never are.
 int weight(const Finding& finding) {
-  if (finding.what.stops_tempo()) return 2;
-  return finding.what.severity == Severity::error ? 1 : 0;
+  if (finding.what.stops_tempo()) return heaviest;
+  if (finding.what.severity == Severity::error) return 2;
+  return finding.what.is_old ? 0 : 1;
 }
 
 std::size_t errors_among(const std::vector<Finding>& findings) {
@@ -73,6 +74,7 @@ void TenantFindings::note_unlisted(
       steps_of(result.unlisted.size() * collector_.instructions()), "leaving findings out");
   std::size_t suppressed = 0;
   std::size_t errors = 0;
+  std::size_t listed = 0;  // because old findings must not crowd out a new one
   for (const auto& finding : result.unlisted) {
     const auto tenant = tenant_name ? tenant_name(finding.tenant) : std::string_view();
     const std::size_t count = finding.is_repeat ? 0 : 1;
@@ -84,10 +86,14 @@ void TenantFindings::note_unlisted(
       note_unlisted_error(key, finding.code, finding.position);
     } else if (finding.is_repeat) {
       note_repeat(key, finding, tenant);
+    } else if (has_room_beside_old() && !is_old(finding)) {
+      note_by_code(key, finding, tenant, "run tempo-admission check --base for the details");
+      ++listed;
     }
   }
   suppressed_.clear();
-  count_more(result.more_diagnostics - std::min(suppressed, result.more_diagnostics), errors);
+  count_more(result.more_diagnostics - std::min(suppressed + listed, result.more_diagnostics),
+             errors);
 }
 
 // A finding is listed for the first tenant that has it, where it may be left out. Its words may
@@ -96,6 +102,13 @@ void TenantFindings::note_repeat(const std::string& key, const tempo::UnlistedFi
                                  std::string_view tenant) {
   if (suppressed_.empty() || suppressed_.erase({finding.position, std::string(finding.code)}) == 0)
     return;
+  note_by_code(key, finding, tenant,
+               "fix the value that this tenant shares through an alias, or suppress the finding "
+               "for this tenant");
+}
+
+void TenantFindings::note_by_code(const std::string& key, const tempo::UnlistedFinding& finding,
+                                  std::string_view tenant, const char* hint) {
   const FindingInfo* info = find_finding(finding.code);
   keep(key,
        {.code = std::string(finding.code),
@@ -103,8 +116,7 @@ void TenantFindings::note_repeat(const std::string& key, const tempo::UnlistedFi
         .message = std::string(info != nullptr ? info->meaning : finding.code),
         .path = std::string(tenant),
         .position = finding.position,
-        .hint = "fix the value that this tenant shares through an alias, or suppress the finding "
-                "for this tenant",
+        .hint = hint,
         .tenant_name = std::string(tenant)},
        {.only_warns = true});
 }
@@ -176,6 +188,7 @@ void TenantFindings::end_list() {
 
 void mark_as_old(Diagnostic& what) {
   what.severity = Severity::warning;
+  what.is_old = true;
   // Prepended, because a hint may end in YAML to paste.
   what.hint.insert(0, what.hint.empty() ? old_fault : std::string(old_fault) + "; ");
 }

@@ -44,6 +44,10 @@ class TenantFindings {
   // A finding that existed before this change: reported as a warning.
   void note_old(const std::string& key, Diagnostic what);
   // note_old() if the finding is old, else note().
+  // Whatever severity the policy gives its code.
+  void note_as_warning(const std::string& key, Diagnostic what) {
+    keep(key, std::move(what), {.only_warns = true});
+  }
   void note_old_if(bool is_old, const std::string& key, Diagnostic what) {
     if (is_old) return note_old(key, std::move(what));
     note(key, std::move(what));
@@ -84,6 +88,10 @@ class TenantFindings {
   void note_unlisted_error(const std::string& key, std::string_view code, Position position);
   void note_repeat(const std::string& key, const tempo::UnlistedFinding& finding,
                    std::string_view tenant);
+  // Notes a warning in the words of the catalog.
+  void note_by_code(const std::string& key, const tempo::UnlistedFinding& finding,
+                    std::string_view tenant, const char* hint);
+  [[nodiscard]] bool has_room_beside_old() const { return kept_[0] > 0 && kept_[1] < cap_; }
   void end_list();
   void keep(const std::string& key, Diagnostic&& what, const Handling& handling);
 
@@ -96,7 +104,7 @@ class TenantFindings {
     std::vector<SuppressedFinding> suppressed;
     std::size_t suppressed_count = 0;
   } noted_;
-  std::array<std::size_t, 2> kept_{};  // by weight
+  std::array<std::size_t, 3> kept_{};  // by weight
   std::size_t more_ = 0;
   std::size_t more_errors_ = 0;  // of more_
   bool withholds_edits_ = false;

@@ -97,6 +97,7 @@ void AnyVersion::settle(Entry& entry, bool is_stopped_by_all) const {
   }
   if (is_ours || (entry.versions.count() == versions_.size() && !what.stops_tempo())) return;
   what.message.insert(0, prefix_of(entry));
+  what.is_of_some_versions = true;
   lower_to_warning(what);
   withdraw_edits(what);
 }
