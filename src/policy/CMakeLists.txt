@@ -83,6 +83,7 @@ add_room(policy
     load/policy_reader.cpp
     load/policy_tree.cpp
     load/presets.cpp
+    tenants/lost_rates.cpp
     tenants/ratchet.cpp
     judge/retention_limits.cpp
     tenants/revocation.cpp

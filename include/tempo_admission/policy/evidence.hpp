@@ -16,6 +16,7 @@ enum class Evidence : std::uint8_t {
   incomplete,        // an object that was not seen may make the write harmless
   unverifiable,      // a known value gives way to one that no review can show to be harmless
   unread_neighbour,  // the same, but only because the other ConfigMap was not read
+  outage,            // by the stored object, this write makes Tempo refuse all spans of a tenant
   undo,              // the write only takes back what the last change gave
   protects_no_pod    // the stored workload has the same fault, and needs a way out of it
 };

@@ -162,12 +162,18 @@ class InstallationComparer {
       return in_its_file(std::move(finding), one, text);
     };
     for (policy::Finding& finding : decision.findings)
-      if (catalog_row(finding.what).is_about_update) result.findings.push_back(placed(finding));
+      if (catalog_row(finding.what).is_about_update || is_error_only_in_update(finding.what))
+        result.findings.push_back(placed(finding));
     for (auto& [finding, reason] : decision.suppressed) {
       if (!catalog_row(finding.what).is_about_update) continue;
       result.suppressed.push_back({placed(finding), reason});
       ++result.suppressed_count;
     }
+  }
+
+  [[nodiscard]] bool is_error_only_in_update(const Diagnostic& what) const {
+    return what.code == code::overrides_no_rate_limit.code && what.severity == Severity::error &&
+           !collector_.is_error(code::overrides_no_rate_limit);
   }
 
   // No webhook sees a file that is in no ConfigMap.

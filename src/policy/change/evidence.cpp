@@ -14,7 +14,7 @@ namespace {
 enum class Outcome : std::uint8_t {
   counts,      // with the severity of its code
   warns,       // whatever that severity is
-  as_loss,     // it needs a confirmation if the policy refuses change/loses-traces
+  as_loss,     // it is an error if the policy refuses change/loses-traces
   as_unknown,  // it counts only if the policy refuses change/not-known
 };
 
@@ -34,6 +34,7 @@ constexpr auto evidence_table = [] {
       {Evidence::incomplete,       warns,      warns,      counts,  counts},
       {Evidence::unverifiable,     counts,     counts,     as_loss, as_loss},
       {Evidence::unread_neighbour, counts,     counts,     as_loss, counts},
+      {Evidence::outage,           counts,     counts,     as_loss, as_loss},
       {Evidence::undo,             warns,      warns,      warns,   warns},
       {Evidence::protects_no_pod,  warns,      warns,      warns,   warns},
   });

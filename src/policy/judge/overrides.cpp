@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <utility>
 
+#include "policy/judge/change_record.hpp"
 #include "policy/judge/config_beside.hpp"
 #include "policy/judge/kept_elsewhere.hpp"
 #include "policy/judge/legacy_setting.hpp"
@@ -13,6 +15,7 @@
 #include "policy/tenants/change_control.hpp"
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/field_limits.hpp"
+#include "policy/tenants/lost_rates.hpp"
 #include "policy/tenants/ratchet.hpp"
 #include "policy/tenants/tenant_names.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -126,8 +129,40 @@ class OverridesJudge {
                            .after = judgement});
     verdict_.add(judgement.tempo_accepts, judgement.tempo_runs);
     verdict_.note_versions(judgement);
+    lost_rates_ = refused_rates(before, judgement);
     note_content(text, judgement, ratchet);
+    note_unlisted_rates(text);
     note_beside_neighbour(text, judgement, ratchet);
+  }
+
+  // The tenants whose missing rate is an error in this update.
+  [[nodiscard]] std::set<const tempo::Tenant*> refused_rates(
+      const tempo::OverridesJudgement* before, const tempo::OverridesJudgement& after) const {
+    const Review& review = config_map_.review;
+    EvidenceSet evidence{Evidence::outage};
+    if (review.history != nullptr && review.history->is_undo()) evidence.add(Evidence::undo);
+    if (before == nullptr ||
+        enforcement_of(evidence, review.model, review.write()) != Enforcement::confirm)
+      return {};
+    return tenants_that_lose_their_rate(*before, after);
+  }
+
+  void raise_if_rate_is_lost(Diagnostic& what, const tempo::Tenant* tenant) {
+    if (what.code == code::overrides_no_rate_limit.code && lost_rates_.erase(tenant) > 0)
+      what.severity = Severity::error;
+  }
+
+  // A cap on findings must not change the verdict.
+  void note_unlisted_rates(const ConfigMapText& text) {
+    const FindingInfo& info = code::overrides_no_rate_limit;
+    for (const tempo::Tenant* tenant : lost_rates_) {
+      Diagnostic what =
+          diagnostic(info, tenant->position, std::string(info.meaning),
+                     "set ingestion.rate_limit_bytes and ingestion.burst_size_bytes", tenant->name);
+      what.severity = Severity::error;
+      what.tenant_name = tenant->name;
+      findings_.note(text.key, std::move(what));
+    }
   }
 
   void note_beside_neighbour(const ConfigMapText& text, const tempo::OverridesJudgement& judgement,
@@ -179,6 +214,7 @@ class OverridesJudge {
     const auto note = [&](const Diagnostic& what, const tempo::Tenant* tenant) {
       Diagnostic advised = with_way_out(config_map_, what).value_or(what);
       if (tenant) advised.tenant_name = tenant->name;
+      raise_if_rate_is_lost(advised, tenant);
       findings_.note_old_if(ratchet.is_old(what, tenant), text.key, std::move(advised));
     };
     findings_.reserve(judgement.diagnostics.size());
@@ -222,6 +258,7 @@ class OverridesJudge {
   }
 
   ConfigMapUnderRule& config_map_;
+  std::set<const tempo::Tenant*> lost_rates_;  // of the current file, and not reported yet
   TenantFindings& findings_ = config_map_.findings;
   TempoVerdict& verdict_ = config_map_.verdict;
   Readings& after_ = config_map_.readings.after;
