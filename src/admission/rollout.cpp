@@ -71,7 +71,9 @@ void Rollout::add_too_large(std::string_view field, bool may_lose) {
   if (may_lose) {
     // As a warning, the loss would only repeat the finding below.
     for (policy::Loss& loss : losses_if_too_large(policy, question))
-      if (loss.finding.what.severity == Severity::error) add_loss(field, std::move(loss));
+      if (policy::FindingCollector(policy.model(), {}).severity_of(loss.finding.what) ==
+          Severity::error)
+        add_loss(field, std::move(loss));
   }
   Diagnostic what = diagnostic(code::yaml_too_large, {}, "is too large for the webhook to check",
                                "give its manifest to tempo-admission check");

@@ -86,7 +86,8 @@ Diagnostic refusal_for(const kube::Object& config_map, std::string_view checksum
       "ConfigMap " + in_quotes(config_map.name()) +
           " was not updated; the pods would restart on the old tempo.yaml",
       "store the ConfigMap first, and apply the workload again; if the ConfigMap was refused, that "
-      "refusal has the cause; to roll all the same, give the workload or its pods the annotation " +
+      "refusal has the cause; to roll now, and restart again once it is stored, give the workload "
+      "or its pods the annotation " +
           std::string(allowing_annotation) + ": " + word_for(checksum));
 }
 

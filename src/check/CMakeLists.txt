@@ -35,6 +35,7 @@ add_room(check
     judge/open_gateways.cpp
     judge/provisioning.cpp
     judge/scraped_twice.cpp
+    judge/shared_stores.cpp
     judge/tenants_twice.cpp
     judge/unfinished_fixes.cpp
     judge/upgrade_start.cpp

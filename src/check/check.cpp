@@ -1,6 +1,7 @@
 #include "tempo_admission/check/check.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
 #include <span>
@@ -16,6 +17,7 @@
 #include "check/fix/upgrade_plan.hpp"
 #include "check/judge/neighbours.hpp"
 #include "check/judge/provisioning.hpp"
+#include "check/judge/shared_stores.hpp"
 #include "check/judge/upgrade_start.hpp"
 #include "check/resolve/listing.hpp"
 #include "check/resolve/parts.hpp"
@@ -135,10 +137,14 @@ CheckReport check_links(const policy::Policy& policy, const CheckOptions& option
   return report;
 }
 
-void check_provisioning(const policy::Policy& policy, const CheckOptions& options,
-                        std::vector<ResolvedInstallation> parts, CheckReport& report) {
+void check_installations(const policy::Policy& policy, const CheckOptions& options,
+                         std::vector<ResolvedInstallation> parts, CheckReport& report) {
   const policy::FindingCollector collector(policy.model(), options.now);
-  for (auto& [place, what, tempo] : provisioning_findings(policy, options, std::move(parts))) {
+  const ResolvedInstallations all = join_parts(policy, options.tempo, std::move(parts));
+  auto findings = provisioning_findings(policy, options, all);
+  std::ranges::move(shared_storage_findings(policy, options, all.tempos),
+                    std::back_inserter(findings));
+  for (auto& [place, what, tempo] : findings) {
     const Position position = what.position = {place.line, 1};
     const std::string& space = place.namespace_name;
     collector.add({.finding = {"check", policy::Mode::warn, {}, std::move(what)},

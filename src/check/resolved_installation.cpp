@@ -233,6 +233,11 @@ std::string ResolvedInstallation::namespace_name() const {
                              : installation.place.namespace_name;
 }
 
+std::string_view ResolvedInstallation::writer() const {
+  if (!installation.resource_kind.empty()) return installation.resource_kind;
+  return helm::base_name(installation.chart.name);
+}
+
 policy::Setup setup_with_version(const policy::Policy& policy, const policy::Terms& terms,
                                  const ResolvedInstallation& one) {
   policy::Setup setup = one.setup;

@@ -17,6 +17,7 @@
 #include "check/judge/neighbours.hpp"
 #include "check/judge/open_gateways.hpp"
 #include "check/judge/provisioning.hpp"
+#include "check/judge/shared_stores.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/gap.hpp"
@@ -477,7 +478,7 @@ void StoredObjects::note_gaps(const discovery::Installation& one, Namespace& obj
   }
 }
 
-void StoredObjects::judge_namespace(Namespace objects) {
+void StoredObjects::judge_namespace(Namespace& objects) {
   Manifests manifests;
   for (const auto& [file, kept] : objects) manifests.emplace(text_name(file), kept.manifest);
   const auto survey = survey_of(manifests);
@@ -501,20 +502,20 @@ void StoredObjects::judge_namespace(Namespace objects) {
   CheckOptions options = options_;
   options.installations = installations;
   if (options.tempo.upgraded_from) return take(plan_upgrade(policy_, options, texts), objects);
-  options.wants_parts |= std::ranges::any_of(
-      installations, [](const auto* one) { return one->provisioning.is_used(); });
+  options.wants_parts = true;
   CheckRun run = check_all(policy_, options, std::move(texts));
   auto parts = options_.wants_parts ? run.parts : std::exchange(run.parts, {});
   take(std::move(run), objects);
   for (const discovery::Installation* one : installations)
     if (one->provisioning.is_used()) parts.push_back({*one});
-  if (stored_.failures.empty()) judge_provisioning(std::move(parts), objects);
+  ResolvedInstallations all = join_parts(policy_, options_.tempo, std::move(parts));
+  if (stored_.failures.empty()) judge_provisioning(all, objects);
+  std::ranges::move(all.tempos, std::back_inserter(tempos_));
 }
 
-void StoredObjects::judge_provisioning(std::vector<ResolvedInstallation> parts,
-                                       Namespace& objects) {
+void StoredObjects::judge_provisioning(const ResolvedInstallations& all, Namespace& objects) {
   const bool knows_policies = !stored_.unlisted_kinds.contains("NetworkPolicy");
-  for (ProvisioningFinding& found : provisioning_findings(policy_, options_, std::move(parts)))
+  for (InstallationFinding& found : provisioning_findings(policy_, options_, all))
     if (knows_policies || found.what.code != code::manifest_no_network_policy.code)
       note_for_object(found.place, std::move(found.what), objects);
   const bool has_tempo =
@@ -545,7 +546,9 @@ void StoredObjects::judge_neighbours() {
 
 StoredReport StoredObjects::judge(std::vector<std::string> failures) && {
   stored_.failures.insert(stored_.failures.begin(), failures.begin(), failures.end());
-  for (auto& [name, objects] : namespaces_) judge_namespace(std::move(objects));
+  for (auto& [name, objects] : namespaces_) judge_namespace(objects);
+  for (InstallationFinding& found : shared_storage_findings(policy_, options_, tempos_))
+    note_for_object(found.place, std::move(found.what), namespaces_[found.place.namespace_name]);
   judge_neighbours();
   for (auto& [file, object] : not_judged_) stored_.report.not_judged.push_back(std::move(object));
   sum_up_namespaces();

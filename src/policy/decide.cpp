@@ -8,6 +8,7 @@
 #include "policy/judge/held_files.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/model/model.hpp"
+#include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/finding_identity.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
@@ -29,6 +30,13 @@ void note_would_deny(const Policy& policy, Decision& decision) {
       return hit.rule < policy.rules().size() && denies_if_enforced(finding) &&
              finding.rule == policy.rules()[hit.rule].name;
     });
+}
+
+// If Helm cannot create an object, it prints that error alone. A new version may bring workloads,
+// so only then is the confirmation repeated as a warning.
+bool may_be_left_out_by_helm(const kube::AdmissionRequest& request) {
+  return request.object.labels().find(kube::version_label) !=
+         request.old_object.labels().find(kube::version_label);
 }
 
 // Whoever made the message: denials, warnings, the audit record, the log and reports repeat it.
@@ -62,7 +70,8 @@ void answer(const Policy& policy, const Question& question, Decision& decision) 
     decision.warnings = caller_warnings(
         decision.findings, request.name.empty() ? request.object.generate_name() : request.name);
     if (policy.model().has_strict_updates && !request.is_core("Service")) {
-      const auto reasons = denial_as_warnings(decision.findings, request.name, command);
+      auto reasons = denial_as_warnings(decision.findings, request.name, command);
+      if (!may_be_left_out_by_helm(request) && !reasons.empty()) reasons.resize(1);
       decision.warnings.insert(decision.warnings.begin(), reasons.begin(), reasons.end());
     }
   }

@@ -36,11 +36,6 @@ bool makes_default_longer(const LossCause& cause) {
          cause.after->number >= cause.before->number;
 }
 
-bool has_secret(const Change& change) {
-  return std::ranges::any_of(change.before.texts, &Text::is_secret) ||
-         std::ranges::any_of(change.after.texts, &Text::is_secret);
-}
-
 void mark_onboarded(const Change& change, const RetentionAndStorage& kept,
                     std::vector<LossCause>& causes) {
   for (LossCause& cause : causes)
@@ -121,7 +116,8 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   if (model.loss_mode == Mode::off) return {};
   const ParsedSetup before(model, change.before, ParsedSetup::Is::running, {change.effort});
   const ParsedSetup after(model, change.after, ParsedSetup::Is::planned, {change.effort});
-  const ChangeContext context{change.namespace_name, change.writer, change.now, has_secret(change)};
+  const ChangeContext context{change.namespace_name, change.writer, change.now,
+                              change.has_secret()};
   if (before.is_too_large() || after.is_too_large())
     return losses_of(model, context, {too_large_to_compare()});
   const RetentionAndStorage kept = before.state();

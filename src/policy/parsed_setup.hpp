@@ -57,9 +57,16 @@ class ParsedSetup {
 
   [[nodiscard]] bool is_broken() const { return is_unreadable() || is_refused(); }
 
+  [[nodiscard]] bool deletes_traces() const {
+    return runs(tempo::module::compactor | tempo::module::backend_worker);
+  }
+
   [[nodiscard]] bool runs(tempo::Modules any) const {
     return effective_config({.version = version_, .layers = layers_}, setup_).runs(any);
   }
+
+  // Null without an overrides file.
+  [[nodiscard]] const tempo::OverridesJudgement* tenants() const { return tenants_.get(); }
 
   [[nodiscard]] RetentionAndStorage state() const { return state_in(setup_); }
 

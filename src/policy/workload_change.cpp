@@ -13,6 +13,7 @@
 #include "policy/change/retention_and_storage.hpp"
 #include "policy/model/model.hpp"
 #include "policy/parsed_setup.hpp"
+#include "policy/tenants/lost_rates.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -20,19 +21,18 @@
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/modules.hpp"
+#include "tempo_admission/tempo/tenant.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::policy {
 namespace {
-
-constexpr tempo::Modules deleting_modules =
-    tempo::module::compactor | tempo::module::backend_worker;
 
 // The state that the file's author meant. A pod that started on an earlier file may still have it.
 RetentionAndStorage as_meant(RetentionAndStorage state) {
@@ -46,7 +46,7 @@ RetentionAndStorage as_meant(RetentionAndStorage state) {
 class UnreadRetention {
  public:
   explicit UnreadRetention(const ParsedSetup& files) : files_(files) {
-    if (files.is_too_large() || !files.runs(deleting_modules)) return;
+    if (files.is_too_large() || !files.deletes_traces()) return;
     applied_ = files.state();
     meant_ = as_meant(applied_);
   }
@@ -81,7 +81,7 @@ class UnreadRetention {
 
 // A setting matters only to a workload that runs the module which uses it.
 void drop_causes_without_effect(const ParsedSetup& workload, std::vector<LossCause>& causes) {
-  const bool deletes_traces = workload.runs(deleting_modules);
+  const bool deletes_traces = workload.deletes_traces();
   const bool uses_storage = workload.runs(tempo::module::store);
   std::erase_if(causes, [&](const LossCause& cause) {
     if (cause.kind == LossCause::Kind::multitenancy) return false;
@@ -118,6 +118,27 @@ std::vector<Loss> losses_by_update(const Model& model, const ChangeContext& cont
   return losses_in_workload(model, context, std::move(causes));
 }
 
+// A new hashed ConfigMap had no earlier state in its own review. The first tenant stands for all,
+// and is named by its line.
+void add_lost_rate(const Model& model, const ChangeContext& context, const ParsedSetup& before,
+                   const ParsedSetup& after, std::vector<Loss>& losses) {
+  if (before.tenants() == nullptr || after.tenants() == nullptr ||
+      !after.runs(tempo::module::distributor) ||
+      enforcement_of({Evidence::outage, Evidence::workload}, model, context.write) !=
+          Enforcement::confirm)
+    return;
+  const FindingCollector collector(model, context.now, context.namespace_name);
+  for (const tempo::Tenant* tenant :
+       tenants_that_lose_their_rate(*before.tenants(), *after.tenants())) {
+    Diagnostic what = lost_rate(*tenant);
+    if (collector.suppresses(what)) continue;
+    what.message.insert(
+        0, "line " + std::to_string(what.position.line) + " of the new overrides has ");
+    what.path = what.tenant_name = {};
+    return losses.push_back({.finding = {{}, model.loss_mode, {}, std::move(what)}});
+  }
+}
+
 // nullopt if the files are too large.
 std::optional<std::vector<Loss>> compare_workloads(const Model& model, const ChangeContext& context,
                                                    const WorkloadChange& change, SharedWork work) {
@@ -128,6 +149,7 @@ std::optional<std::vector<Loss>> compare_workloads(const Model& model, const Cha
     const ParsedSetup before(model, *change.before, ParsedSetup::Is::running, work);
     if (before.is_too_large()) return std::nullopt;
     losses = losses_by_update(model, context, before, after);
+    add_lost_rate(model, context, before, after, losses);
   }
   if (change.after.version->version >= tempo::Version::v3_0) return losses;
   const UnreadRetention unread(after);

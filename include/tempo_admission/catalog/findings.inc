@@ -174,7 +174,7 @@ FINDING(config_open_structure, "config/open-structure", warning,
 FINDING(config_block_timeout, "config/block-timeout", warning,
         "completed blocks are dropped before queriers can find them")
 FINDING(config_block_retention, "config/block-retention", warning,
-        "blocks are deleted before the next poll of the blocklist")
+        "a retention of 0, or one that ends before the next poll of the blocklist")
 FINDING(config_zero_concurrency, "config/zero-concurrency", warning,
         "a concurrency of 0: Tempo uses its default instead")
 FINDING(config_local_backend, "config/local-backend", warning,
@@ -460,6 +460,8 @@ FINDING(manifest_scraped_twice, "manifest/scraped-twice", warning,
         "`check`: a Service that is scraped twice: by its annotations and by a ServiceMonitor")
 FINDING(manifest_tenant_twice, "manifest/tenant-twice", warning,
         "`check`: a tenant in two ConfigMaps of one release")
+FINDING(manifest_shared_storage, "manifest/shared-storage", warning,
+        "`check`: a Tempo that keeps traces for less time than another one on the same bucket")
 FINDING(manifest_open_gateway, "manifest/open-gateway", error,
         "`check`: a gateway that accepts the declared tokens without enforcing tenant and scope",
         .otherwise = "warning if values that were not read may hold the rules, or Tempo is not known",

@@ -45,9 +45,9 @@ struct LinkSources {
 [[nodiscard]] CheckReport check_links(const policy::Policy& policy, const CheckOptions& options,
                                       std::span<const discovery::Link> links);
 
-// Adds to the report what keeps declared tokens and limits from taking effect. `parts` are those of
-// all groups.
-void check_provisioning(const policy::Policy& policy, const CheckOptions& options,
-                        std::vector<ResolvedInstallation> parts, CheckReport& report);
+// Adds to the report what keeps declared tokens and limits from taking effect, and the Tempos that
+// delete the traces of others. `parts` are those of all groups.
+void check_installations(const policy::Policy& policy, const CheckOptions& options,
+                         std::vector<ResolvedInstallation> parts, CheckReport& report);
 
 }  // namespace tempo_admission::check

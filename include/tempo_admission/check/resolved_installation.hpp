@@ -50,6 +50,8 @@ struct ResolvedInstallation {
   }
   // The namespace that Tempo runs in; empty if nothing says it.
   [[nodiscard]] std::string namespace_name() const;
+  // What makes its files: a chart's name, or the kind of the operator's resource; may be empty.
+  [[nodiscard]] std::string_view writer() const;
 };
 
 // Its setup, with the version that the first rule for its tempo.yaml chooses.

@@ -176,8 +176,8 @@ class StoredObjects {
                         CheckResult& result);
   void judge_next_edit(kube::AdmissionRequest update, CheckResult& result);
   void sum_up_namespaces();
-  void judge_namespace(Namespace objects);
-  void judge_provisioning(std::vector<ResolvedInstallation> parts, Namespace& objects);
+  void judge_namespace(Namespace& objects);
+  void judge_provisioning(const ResolvedInstallations& all, Namespace& objects);
   void judge_neighbours();
   void take(CheckRun run, Namespace& objects);
 
@@ -193,6 +193,7 @@ class StoredObjects {
   std::map<std::string, NotJudgedObject> not_judged_;  // by file and key
   std::vector<discovery::ExposedServices> exposed_services_;
   discovery::ExternalReferences external_references_{.is_one_cluster = true};
+  std::vector<ResolvedInstallation> tempos_;  // of the namespaces that are judged
   StoredReport stored_;
 };
 

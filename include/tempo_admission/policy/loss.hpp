@@ -2,6 +2,7 @@
 // the stored and the new object of an update.
 #pragma once
 
+#include <algorithm>
 #include <chrono>
 #include <functional>
 #include <optional>
@@ -36,6 +37,11 @@ struct Change {
   std::set<std::string, std::less<>> onboarded = {};  // tenants that had no way to write
   // Pays for reading both setups. If it does not suffice, the result is change/not-known.
   Effort* effort = nullptr;
+
+  [[nodiscard]] bool has_secret() const {
+    return std::ranges::any_of(before.texts, &Text::is_secret) ||
+           std::ranges::any_of(after.texts, &Text::is_secret);
+  }
 };
 
 // A finding of change/loses-traces or change/not-known, for a FindingCollector.

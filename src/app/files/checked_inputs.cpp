@@ -59,12 +59,13 @@ CheckedLinks check_inputs(const CheckCommand& command, const policy::Policy& pol
                           const Inputs& inputs, const TakeRun& take, StateReader* state) {
   CheckCommand asked = command;
   const check::Plan& plan = inputs.plan;
-  // A Tempo and its declaration may be in different groups.
+  // A Tempo and its declaration, or two Tempos on one bucket, may be in different groups.
   std::vector<check::ResolvedInstallation> parts;
   for (const discovery::Installation& one : plan.installations)
     if (one.provisioning.is_used() && !command.plans_upgrade) parts.push_back({one});
-  const bool has_teams = !parts.empty();
-  asked.options.wants_parts = state != nullptr || has_teams;
+  const bool joins_groups =
+      !parts.empty() || (plan.installations.size() > 1 && !command.plans_upgrade);
+  asked.options.wants_parts = state != nullptr || joins_groups;
   GitIgnore git;
   check::ServicesByRelease of_releases;
   auto group = plan.groups.begin();
@@ -75,7 +76,7 @@ CheckedLinks check_inputs(const CheckCommand& command, const policy::Policy& pol
       },
       [&](check::CheckRun run) {
         of_releases.merge(run.exposed_services);
-        if (has_teams) parts.insert(parts.end(), run.parts.begin(), run.parts.end());
+        if (joins_groups) parts.insert(parts.end(), run.parts.begin(), run.parts.end());
         if (state != nullptr) state->add(run, *group);
         if (group->is_rendered) check::trace(plan, reader_of(inputs), run);
         take(std::move(run), *group++);
@@ -84,7 +85,7 @@ CheckedLinks check_inputs(const CheckCommand& command, const policy::Policy& pol
                                       .external_references = plan.surroundings,
                                       .of_releases = of_releases});
   check::CheckReport report = check::check_links(policy, command.options, links);
-  check::check_provisioning(policy, command.options, std::move(parts), report);
+  check::check_installations(policy, command.options, std::move(parts), report);
   return {in_users_files(std::move(report), inputs), count_clients(inputs, links)};
 }
 

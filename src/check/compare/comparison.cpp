@@ -9,6 +9,7 @@
 #include <vector>
 #include "check/compare/change_rules.hpp"
 #include "check/compare/unjudged_changes.hpp"
+#include "check/judge/shared_stores.hpp"
 #include "check/judge/upgrade_start.hpp"
 #include "check/resolve/loose_file.hpp"
 #include "tempo_admission/base/gap.hpp"
@@ -25,6 +26,7 @@
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/shared_storage.hpp"
 #include "tempo_admission/tempo/declared_objects.hpp"
 #include "tempo_admission/tempo/text.hpp"
 #include "tempo_admission/tempo/version.hpp"
@@ -49,9 +51,11 @@ CheckResult result_for(const ResolvedInstallation& one, const CheckOptions& opti
 }
 
 // Helm renders a release without a namespace into "default", so that name excludes no confirmation.
-std::string namespace_for_confirmations(const ResolvedInstallation& one) {
-  const std::string space = one.namespace_name();
-  return space == "default" ? "" : space;
+std::string namespace_for_confirmations(const ResolvedInstallation& one,
+                                        const CheckOptions& options) {
+  std::string space = one.namespace_name();
+  if (!space.empty() && space != "default") return space;
+  return options.names_namespace() ? options.namespace_name : "";
 }
 
 bool changes_namespace(const InstallationPair& pair) {
@@ -85,11 +89,6 @@ void excuse_patch_release(policy::Setup& before, policy::Setup& after) {
     std::erase_if(setup->gaps, std::mem_fn(&Gap::is_of_later_chart));
 }
 
-std::string_view writer_of(const discovery::Installation& installation) {
-  if (!installation.resource_kind.empty()) return installation.resource_kind;
-  return helm::base_name(installation.chart.name);
-}
-
 bool has_secret(const ResolvedInstallation& one) {
   return std::ranges::any_of(one.setup.texts, &policy::Text::is_secret);
 }
@@ -110,6 +109,12 @@ ReportedFinding in_its_file(policy::Finding finding, const ResolvedInstallation&
   return found;
 }
 
+bool keep_if_found(CheckResult result, CheckReport& report) {
+  if (result.findings.empty() && result.suppressed.empty()) return false;
+  report.results.push_back(std::move(result));
+  return true;
+}
+
 class InstallationComparer {
  public:
   InstallationComparer(const policy::Policy& policy, const CheckOptions& options, Errors errors)
@@ -122,12 +127,11 @@ class InstallationComparer {
     policy::Setup after = setup_with_version(policy_, options_.tempo, one);
     if (is_same_minor(pair.before->installation.chart, one.installation.chart))
       excuse_patch_release(before, after);
-    std::string space = namespace_for_confirmations(one);
-    if (space.empty() && options_.names_namespace()) space = options_.namespace_name;
+    const std::string space = namespace_for_confirmations(one, options_);
     const policy::Change change{.before = before,
                                 .after = after,
                                 .namespace_name = space,
-                                .writer = writer_of(one.installation),
+                                .writer = one.writer(),
                                 .now = options_.now,
                                 .is_upgrade = options_.tempo.upgraded_from.has_value(),
                                 .changes_namespace = changes_namespace(pair),
@@ -142,12 +146,37 @@ class InstallationComparer {
             loss.finding.what.message);
         continue;
       }
-      loss.finding.rule = "check";
-      loss.finding.key = loss.file == TextFormat::config ? config_key : "overrides.yaml";
-      const auto* text = loss.text ? &one.setup.texts[after.number_of(*loss.text)] : nullptr;
-      ReportedFinding found = in_its_file(std::move(loss.finding), one, text);
-      found.tenants = std::move(loss.tenants);
-      collector_.add(std::move(found), result, loss.handling);
+      add_loss(std::move(loss), one, after, result);
+    }
+  }
+
+  void report_shared_stores(const State& before, const std::vector<InstallationPair>& pairs,
+                            CheckReport& report) {
+    const StoreUsers earlier(policy_, options_, before.installed.tempos);
+    for (const InstallationPair& pair : pairs) {
+      if (pair.after == nullptr ||
+          (pair.before != nullptr && pair.before->setup == pair.after->setup))
+        continue;
+      CheckResult result = result_for(*pair.after, options_);
+      add_losses_of_others(pair, earlier, result);
+      keep_if_found(std::move(result), report);
+    }
+  }
+
+  // For a Tempo that starts to delete from a store. One that did so before is compared with itself.
+  void add_losses_of_others(const InstallationPair& pair, const StoreUsers& earlier,
+                            CheckResult& result) {
+    const auto now = store_user(policy_, options_, *pair.after);
+    const auto old = pair.before ? store_user(policy_, options_, *pair.before) : std::nullopt;
+    if (!now || (old && old->store.is_deleted_from && old->store.address == now->store.address))
+      return;
+    const std::string space = namespace_for_confirmations(*pair.after, options_);
+    for (const StoreUser* other : earlier.exposed_to(*now)) {
+      if (other->tempo == pair.before) continue;
+      const policy::Change both{other->setup, now->setup, space, pair.after->writer(),
+                                options_.now};
+      for (policy::Loss& loss : losses_by_sharing(policy_, both, other->name()))
+        add_loss(std::move(loss), *pair.after, now->setup, result);
     }
   }
 
@@ -242,6 +271,17 @@ class InstallationComparer {
   }
 
  private:
+  // `compared` is the copy of the installation's setup that the loss refers to.
+  void add_loss(policy::Loss loss, const ResolvedInstallation& one, const policy::Setup& compared,
+                CheckResult& result) const {
+    loss.finding.rule = "check";
+    loss.finding.key = loss.file == TextFormat::config ? config_key : "overrides.yaml";
+    const auto* text = loss.text ? &one.setup.texts[compared.number_of(*loss.text)] : nullptr;
+    ReportedFinding found = in_its_file(std::move(loss.finding), one, text);
+    found.tenants = std::move(loss.tenants);
+    collector_.add(std::move(found), result, loss.handling);
+  }
+
   const policy::Policy& policy_;
   const CheckOptions& options_;
   policy::FindingCollector collector_{policy_.model(), options_.now};
@@ -270,12 +310,6 @@ std::set<std::string, std::less<>> onboarded_tenants(const InstallationPair& pai
   return names;
 }
 
-bool keep_if_found(CheckResult result, CheckReport& report) {
-  if (result.findings.empty() && result.suppressed.empty()) return false;
-  report.results.push_back(std::move(result));
-  return true;
-}
-
 }  // namespace
 
 Comparison compare(const policy::Policy& policy, const CheckOptions& options, const State& before,
@@ -288,6 +322,7 @@ Comparison compare(const policy::Policy& policy, const CheckOptions& options, co
         keep_if_found(comparer.of_pair(pair, onboarded_tenants(pair, before, after)), report) &&
         pair.after)
       reported.merge(files_behind(*pair.after));
+  if (pairs.size() > 1) comparer.report_shared_stores(before, pairs, report);
   for (const std::string& file : unjudged_changes(before, after))
     if (!reported.contains(file)) keep_if_found(comparer.of_unjudged(file), report);
 

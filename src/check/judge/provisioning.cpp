@@ -160,11 +160,10 @@ Diagnostic unread_limits(const std::string& config_map) {
                     "overrides.per_tenant_override_config");
 }
 
-std::vector<ProvisioningFinding> provisioning_findings(const policy::Policy& policy,
+std::vector<InstallationFinding> provisioning_findings(const policy::Policy& policy,
                                                        const CheckOptions& options,
-                                                       std::vector<ResolvedInstallation> parts) {
-  const ResolvedInstallations all = join_parts(policy, options.tempo, std::move(parts));
-  std::vector<ProvisioningFinding> findings;
+                                                       const ResolvedInstallations& all) {
+  std::vector<InstallationFinding> findings;
   std::set<std::string> said;
   for (const ResolvedInstallation& one : all.tempos) {
     const discovery::Provisioning& provisioning = one.installation.provisioning;

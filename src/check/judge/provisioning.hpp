@@ -12,16 +12,15 @@
 
 namespace tempo_admission::check {
 
-struct ProvisioningFinding {
+struct InstallationFinding {
   Place place;  // with the namespace of its Tempo
   Diagnostic what;
   Place tempo;
 };
 
 // Each finding is there once, also if several Tempos share its place.
-[[nodiscard]] std::vector<ProvisioningFinding> provisioning_findings(
-    const policy::Policy& policy, const CheckOptions& options,
-    std::vector<ResolvedInstallation> parts);
+[[nodiscard]] std::vector<InstallationFinding> provisioning_findings(
+    const policy::Policy& policy, const CheckOptions& options, const ResolvedInstallations& all);
 
 // For limits in a namespace without a Tempo.
 [[nodiscard]] Diagnostic unread_limits(const std::string& config_map);

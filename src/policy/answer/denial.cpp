@@ -66,8 +66,9 @@ std::string_view how_to_set_version(const Denying& denying, const Decision& deci
 }
 
 // The confirmation of a loss gets a line of its own, to be pasted.
-std::string lines_of(const Finding& finding) {
-  if (finding.confirmation.empty()) return "\n  " + describe(finding, max_line_bytes);
+std::string lines_of(const Finding& finding, const std::string& said) {
+  if (finding.confirmation.empty() || said.find(finding.confirmation) != said.npos)
+    return "\n  " + describe(finding, max_line_bytes);
   return "\n  " + describe(finding, max_line_bytes) + "\n    " +
          one_line(finding.confirmation, max_confirmation_bytes);
 }
@@ -76,7 +77,7 @@ std::string message_of(const Denying& denying, const Decision& decision,
                        const kube::AdmissionRequest& request) {
   std::string message = headline(denying.size(), decision, request);
   for (std::size_t i = 0; i < std::min(denying.size(), max_lines); ++i)
-    message += lines_of(*denying[i]);
+    message += lines_of(*denying[i], message);
   if (denying.size() > max_lines)
     message += "\n  ... and " + std::to_string(denying.size() - max_lines) + " more";
   if (const auto how = how_to_set_version(denying, decision); !how.empty())

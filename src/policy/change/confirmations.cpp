@@ -13,7 +13,6 @@
 #include "policy/change/losses.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
-#include "policy/owner_confirmations.hpp"
 #include "tempo_admission/base/go_duration.hpp"
 #include "tempo_admission/base/json_writer.hpp"
 #include "tempo_admission/base/text_buffer.hpp"
@@ -22,6 +21,7 @@
 #include "tempo_admission/kube/names.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/owner_confirmations.hpp"
 #include "tempo_admission/policy/suppression.hpp"
 
 namespace tempo_admission::policy {
@@ -33,9 +33,9 @@ constexpr std::chrono::days time_to_confirm{7};
 
 // A tool writes the tenants and tempo.yaml one after the other, so a cut may come in two steps.
 bool is_within_cut(const Suppression& one, const LossCause& cause) {
-  const auto least = parse_go_duration(one.new_value);
+  const auto least = retention_in(one.new_value);
   return cause.before->is_known() && least && cause.after->number >= *least &&
-         (one.old_value == "unlimited" || parse_go_duration(one.old_value) >= cause.before->number);
+         retention_in(one.old_value) >= cause.before->number;
 }
 
 // "48h" and "2d" are one value. An entry without a value is for any.

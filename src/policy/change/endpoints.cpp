@@ -38,7 +38,21 @@ std::string host_of_store(const RetentionAndStorage& state, std::string_view nam
   std::string host = address.substr(0, colon);
   for (const char* ending : {".", ".svc.cluster.local", ".svc"}) cut_ending(host, ending);
   if (!host.empty() && host.find('.') == host.npos) host.append(".").append(namespace_name);
-  return (is_amazon_s3(host) ? amazon_s3 : host) + address.substr(colon);
+  return (is_amazon_s3(host) ? "s3.amazonaws.com" : host) + address.substr(colon);
+}
+
+// An empty endpoint is the provider's own. A name that ends in a dot lacks its namespace, and one
+// with a single dot may be SERVICE.NAMESPACE.
+HostScope scope_of_host(std::string_view address) {
+  if (address.empty()) return HostScope::global;
+  const std::string_view host = address.substr(0, address.rfind(':'));
+  if (host.empty() || host.ends_with('.') || host.starts_with("localhost") ||
+      host.starts_with("127."))
+    return HostScope::unknown;
+  const std::string_view domain = host.substr(host.rfind('.') + 1);
+  const bool is_private = std::ranges::count(host, '.') < 2 || is_digit(domain.front()) ||
+                          is_one_of(domain, {"internal", "lan", "local"});
+  return is_private ? HostScope::cluster : HostScope::global;
 }
 
 }  // namespace tempo_admission::policy

@@ -1,6 +1,7 @@
 // What the endpoint of an object store says about which store it is.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 
@@ -11,10 +12,12 @@ namespace tempo_admission::policy {
 // Tempo does not start with an S3 endpoint that is empty or a URL, so such a value names no store.
 [[nodiscard]] bool has_unusable_endpoint(const RetentionAndStorage& state);
 
-inline constexpr const char* amazon_s3 = "s3.amazonaws.com";
-
 // Equal for all spellings of one host and port. `namespace_name` is Tempo's, and may be empty.
 [[nodiscard]] std::string host_of_store(const RetentionAndStorage& state,
                                         std::string_view namespace_name);
+
+// Where a result of host_of_store() names one and the same server.
+enum class HostScope : std::uint8_t { unknown, cluster, global };
+[[nodiscard]] HostScope scope_of_host(std::string_view address);
 
 }  // namespace tempo_admission::policy

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <iterator>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -15,6 +16,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/duration_text.hpp"
 #include "tempo_admission/base/fnv.hpp"
+#include "tempo_admission/base/go_duration.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
@@ -250,6 +252,15 @@ std::string retention_text(const Setting& retention) {
   if (!retention.is_known()) return "unknown";
   if (retention.number == for_ever) return "unlimited";
   return in_largest_unit(static_cast<std::uint64_t>(retention.number), units_for_people);
+}
+
+std::optional<std::int64_t> retention_in(std::string_view text) {
+  constexpr std::int64_t hours_of_day = 24;
+  if (text == "unlimited") return for_ever;
+  if (!text.ends_with('d')) return parse_go_duration(text);
+  const auto hours = parse_go_duration(std::string(text.substr(0, text.size() - 1)) + 'h');
+  if (!hours || *hours < 0 || *hours > for_ever / hours_of_day) return std::nullopt;
+  return *hours * hours_of_day;
 }
 
 std::string new_value_of(const LossCause& cause) {

@@ -1,6 +1,8 @@
 // Says who loses what, and how to keep it.
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -19,6 +21,8 @@ namespace tempo_admission::policy {
 
 // "14d", "unlimited" or "unknown".
 [[nodiscard]] std::string retention_text(const Setting& retention);
+// The nanoseconds of such a text, or of a Go duration; nullopt for any other.
+[[nodiscard]] std::optional<std::int64_t> retention_in(std::string_view text);
 
 // One finding for causes that differ only in their tenants; there must be one at least. `writer` is
 // that of the Change.

@@ -50,13 +50,6 @@ Diagnostic warning_of(const FindingInfo& info, std::string message, const tempo:
   return what;
 }
 
-// True if a reference may bring the field: one in place of a key or of a block around it.
-bool may_be_set(const tempo::Tenant& fields, std::string_view path) {
-  return std::ranges::any_of(fields.placeholders, [&](const tempo::Field& block) {
-    return block.path.empty() || is_at_or_below(path, block.path);
-  });
-}
-
 void check_multitenancy(const BothFiles& files, Diagnostics& found) {
   const tempo::EffectiveConfig config = files.config.effective(files.containers);
   const tempo::Setting multitenancy = config.multitenancy();
@@ -244,6 +237,10 @@ void check_defaults(const BothFiles& files, const std::vector<std::string_view>&
                                  "; this tenant gets none: tenants do not inherit defaults",
                              &tenant,
                              "repeat them in the tenant, or run check --fix --keep-defaults"));
+  if (is_one_of("compaction.compaction_disabled", lost)) {
+    found.back().message = escapes_disabled_compaction;
+    found.back().hint = "set compaction.compaction_disabled: true in the tenant";
+  }
   found.back().offending_value = first_few(lost, files.max_named);
   for (const auto& [path, written] : files.config.contents.defaults) {
     const auto& [flat_name, text] = written;

@@ -11,7 +11,6 @@
 
 #include "policy/judge/both_files.hpp"
 #include "policy/judge/legacy_setting.hpp"
-#include "policy/judge/neighbour.hpp"
 #include "policy/tenants/change_control.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -229,33 +228,6 @@ void check_still_read(ConfigMapUnderRule& config_map) {
     if (key.empty() || (tenants && tenants->empty())) return;
     return config_map.judge_leaving(by_config(rule, config, *now, key), tenants);
   }
-}
-
-Diagnostics check_beside_neighbour(const ConfigMapUnderRule& config_map, const std::string& key,
-                                   const std::vector<tempo::Tenant>& tenants) {
-  const Review& review = config_map.review;
-  if (!has_config_elsewhere(review) || review.is_of_copy) return {};
-  NeighbourFile file(review, config_map.readings.after);
-  const auto* config =
-      file.text ? loaded_config({file.text}, file.readings, file.version) : nullptr;
-  if (config == nullptr ||
-      !review.neighbour->is_paired_for(config->effective().value(tempo::overrides_path_field)))
-    return {};
-  // Warnings must not use up what the comparison for losses needs.
-  Effort effort(review.neighbour->effort.left() / 2);
-  Diagnostics found =
-      check_both_files({config_map.findings.collector(), *config, tenants, key, {}}, effort);
-  if (effort.is_spent()) return {};
-  const std::string hint = "to compare it with " + in_quotes(review.neighbour->name) +
-                           ", run: tempo-admission scan -n " +
-                           std::string(review.request.namespace_name);
-  for (Diagnostic& what : found) {
-    what.message = catalog_row(what).meaning;
-    what.hint = hint;
-    what.edits.clear();
-    lower_to_warning(what);
-  }
-  return found;
 }
 
 void read_legacy_setting(ConfigMapUnderRule& config_map) {

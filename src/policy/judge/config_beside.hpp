@@ -33,10 +33,4 @@ void read_legacy_setting(ConfigMapUnderRule& config_map);
 // True if the new tempo.yaml has Tempo read its tenants from this key.
 [[nodiscard]] bool names_key(const ConfigMapUnderRule& config_map, const std::string& key);
 
-// What the tenants lack beside the tempo.yaml in their neighbour. That file may be the next to
-// change, so these only warn. They quote nothing of it.
-[[nodiscard]] Diagnostics check_beside_neighbour(const ConfigMapUnderRule& config_map,
-                                                 const std::string& key,
-                                                 const std::vector<tempo::Tenant>& tenants);
-
 }  // namespace tempo_admission::policy

@@ -15,6 +15,7 @@
 #include "policy/judge/copies.hpp"
 #include "policy/judge/lost_traces.hpp"
 #include "policy/judge/neighbour.hpp"
+#include "policy/judge/neighbour_warnings.hpp"
 #include "policy/judge/retention.hpp"
 #include "policy/judge/text_kinds.hpp"
 #include "policy/judge/unlabelled.hpp"
@@ -250,10 +251,11 @@ bool judge_reading(const Review& review, TextEffort& effort, Variables variables
     }
   if (request.operation != kube::Operation::remove) judge_unlabelled(review, readings, by_rule);
   const bool is_last = is_last_reading(review, readings);
-  if (is_last && review.request.old_object.present()) {
+  if (is_last) {
     std::vector<ConfigMapUnderRule*> judged;
     for (auto& [i, one] : by_rule) judged.push_back(&one);
-    note_lost_traces(judged);
+    if (request.old_object.present()) note_lost_traces(judged);
+    warn_beside_neighbour(judged);
   }
   for (auto& [i, judged] : by_rule) append(judged.decision, decision);
   add_verdicts(by_rule, decision);
@@ -337,6 +339,8 @@ void judge_request(Review review, TextEffort& effort, Decision& decision) {
   std::optional<ChangeHistory> history;
   if (records_changes(review)) review.history = &history.emplace(review);
   judge_readings(review, effort, decision);
+  if (neighbour)
+    std::ranges::move(neighbour->warnings.findings, std::back_inserter(decision.findings));
   if (history) keep_record(review, decision);
   if (review.model.loss_mode != Mode::off) warn_of_half_upgrade(review, decision);
   decision.is_of_copy = review.is_of_copy;

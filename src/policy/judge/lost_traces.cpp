@@ -213,9 +213,11 @@ class UpdateComparison {
         alone_.after.block_of(cause.tenant) != nullptr ||
         (!review_.is_of_copy && alone_.before.block_of(cause.tenant) != nullptr);
     // Only the settings of tempo.yaml have a field.
-    const bool is_in_own_file = cause.after->field.empty() != after_.has_config();
-    return {.before = true,
-            .after = cause.rests_on_neighbour() && !is_in_own_file,
+    const auto is_in_own_file = [&](const Setting* one) {
+      return one->field.empty() != after_.has_config();
+    };
+    return {.before = review_.is_of_copy || !is_in_own_file(cause.before),
+            .after = cause.rests_on_neighbour() && !is_in_own_file(cause.after),
             .tenant = !cause.tenant.empty() && !is_in_request};
   }
 

@@ -73,10 +73,6 @@ std::optional<NeighbourName> neighbour_of(const Review& review) {
   if (!request.is_core("ConfigMap") || !review.holder.keys.empty()) return std::nullopt;
   const bool has_tenants = has_selected_file(review, TextFormat::overrides);
   if (has_tenants == has_selected_file(review, TextFormat::config)) return std::nullopt;
-  const bool seeks_losses =
-      request.operation == kube::Operation::update && review.model.loss_mode != Mode::off;
-  const bool seeks_legacy = has_tenants && !review.model.tempo.legacy_overrides.has_value();
-  if (!seeks_losses && !seeks_legacy) return std::nullopt;
   return name_beside(review, has_tenants ? TextFormat::config : TextFormat::overrides);
 }
 

@@ -12,6 +12,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
+#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/fetched_object.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/setting.hpp"
@@ -51,6 +52,7 @@ struct Neighbour {
   Effort effort;
   bool is_unread = false;  // it has no file that can be read
   bool is_missed = false;  // the answer may have been another one with the file
+  Decision warnings;       // about both files; they hold whether or not Tempo expands variables
 };
 
 [[nodiscard]] inline bool has_config_elsewhere(const Review& review) {

@@ -109,15 +109,6 @@ class ObjectFiles {
     return file.text != nullptr ? file.text->key : file.rule->keys.front();
   }
 
- private:
-  [[nodiscard]] const ChosenVersion& chosen() const {
-    return *(config_.rule != nullptr ? config_ : tenants_).version;
-  }
-
-  [[nodiscard]] bool is_config_refused() const {
-    return accepted_by_tempo(config_.readings->config(*config_.text, *config_.version)) == false;
-  }
-
   // Null if nothing of it can be read.
   [[nodiscard]] const ReadConfig* config() const {
     if (config_.text->fault) return nullptr;
@@ -136,6 +127,15 @@ class ObjectFiles {
     }();
     if (tenants_.text == nullptr) return none;
     return tenants_.readings->overrides(*tenants_.text, *tenants_.rule, *tenants_.version);
+  }
+
+ private:
+  [[nodiscard]] const ChosenVersion& chosen() const {
+    return *(config_.rule != nullptr ? config_ : tenants_).version;
+  }
+
+  [[nodiscard]] bool is_config_refused() const {
+    return accepted_by_tempo(config_.readings->config(*config_.text, *config_.version)) == false;
   }
 
   ObjectFile config_;

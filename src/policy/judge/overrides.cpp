@@ -131,8 +131,8 @@ class OverridesJudge {
     verdict_.note_versions(judgement);
     lost_rates_ = refused_rates(before, judgement);
     note_content(text, judgement, ratchet);
-    note_unlisted_rates(text);
-    note_beside_neighbour(text, judgement, ratchet);
+    // The cap on findings has hidden these, and must not change the verdict.
+    for (const tempo::Tenant* tenant : lost_rates_) findings_.note(text.key, lost_rate(*tenant));
   }
 
   // The tenants whose missing rate is an error in this update.
@@ -150,32 +150,6 @@ class OverridesJudge {
   void raise_if_rate_is_lost(Diagnostic& what, const tempo::Tenant* tenant) {
     if (what.code == code::overrides_no_rate_limit.code && lost_rates_.erase(tenant) > 0)
       what.severity = Severity::error;
-  }
-
-  // A cap on findings must not change the verdict.
-  void note_unlisted_rates(const ConfigMapText& text) {
-    const FindingInfo& info = code::overrides_no_rate_limit;
-    for (const tempo::Tenant* tenant : lost_rates_) {
-      Diagnostic what =
-          diagnostic(info, tenant->position, std::string(info.meaning),
-                     "set ingestion.rate_limit_bytes and ingestion.burst_size_bytes", tenant->name);
-      what.severity = Severity::error;
-      what.tenant_name = tenant->name;
-      findings_.note(text.key, std::move(what));
-    }
-  }
-
-  void note_beside_neighbour(const ConfigMapText& text, const tempo::OverridesJudgement& judgement,
-                             const Ratchet& ratchet) {
-    if (judgement.tempo_accepts == false || !is_readable(judgement)) return;
-    Diagnostics found = check_beside_neighbour(config_map_, text.key, judgement.tenants);
-    const TenantsByName tenants = found.empty() ? TenantsByName() : by_name(judgement.tenants);
-    for (Diagnostic& what : found) {
-      const auto tenant = tenants.find(what.tenant_name);
-      if (ratchet.is_old(what, tenant == tenants.end() ? nullptr : tenant->second))
-        mark_as_old(what);
-      findings_.note_as_warning(text.key, std::move(what));
-    }
   }
 
   void note_unreadable(const ConfigMapText& text, bool is_same_text) {

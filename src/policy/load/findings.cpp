@@ -1,6 +1,7 @@
 // Reads what the operator makes of findings: `severity` and `suppressions`.
 
 #include "tempo_admission/catalog/findings.hpp"
+#include "policy/change/loss_messages.hpp"
 #include "policy/load/name_globs.hpp"
 #include "policy/load/rule_readers.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
@@ -73,6 +74,10 @@ Suppression read_suppression(const Location& location) {
     if (p && !one.code.starts_with("change/"))
       p->bad_value("is only for change/loses-traces and change/not-known", "remove it");
   }
+  if (const auto p = section.find("oldValue");
+      p && !(retention_in(one.old_value) && retention_in(one.new_value)))
+    p->bad_value("and newValue must both be retentions",
+                 "write, for example, oldValue: 30d and newValue: 14d");
   if (const auto p = section.find("path");
       p && one.code.starts_with("change/") && one.new_value.empty())
     p->bad_value("cannot be used with change/loses-traces or change/not-known",

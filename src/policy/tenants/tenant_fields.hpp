@@ -2,6 +2,7 @@
 // report for a field that is not set.
 #pragma once
 
+#include <algorithm>
 #include <deque>
 #include <optional>
 #include <string>
@@ -62,6 +63,13 @@ class TenantFields {
 [[nodiscard]] inline bool is_at_or_below(std::string_view path, std::string_view section) {
   return path.starts_with(section) &&
          (path.size() == section.size() || path[section.size()] == '.');
+}
+
+// True if a reference may bring the field: one in place of a key or of a block around it.
+[[nodiscard]] inline bool may_be_set(const tempo::Tenant& fields, std::string_view path) {
+  return std::ranges::any_of(fields.placeholders, [&](const tempo::Field& block) {
+    return block.path.empty() || is_at_or_below(path, block.path);
+  });
 }
 
 }  // namespace tempo_admission::policy

@@ -44,10 +44,6 @@ class TenantFindings {
   // A finding that existed before this change: reported as a warning.
   void note_old(const std::string& key, Diagnostic what);
   // note_old() if the finding is old, else note().
-  // Whatever severity the policy gives its code.
-  void note_as_warning(const std::string& key, Diagnostic what) {
-    keep(key, std::move(what), {.only_warns = true});
-  }
   void note_old_if(bool is_old, const std::string& key, Diagnostic what) {
     if (is_old) return note_old(key, std::move(what));
     note(key, std::move(what));

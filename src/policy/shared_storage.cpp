@@ -1,0 +1,115 @@
+#include "tempo_admission/policy/shared_storage.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "policy/change/endpoints.hpp"
+#include "policy/change/loss_causes.hpp"
+#include "policy/change/losses.hpp"
+#include "policy/change/retention_and_storage.hpp"
+#include "policy/model/model.hpp"
+#include "policy/parsed_setup.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/loss.hpp"
+#include "tempo_admission/policy/modes.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/secret.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+bool names_known_bucket(const RetentionAndStorage& state) {
+  if (!is_one_of(state.backend.text, {"s3", "gcs", "azure"}) || !state.backend.is_known() ||
+      !state.endpoint.is_known() || has_unusable_endpoint(state))
+    return false;
+  // Only the prefix, which comes last, may be empty.
+  return std::ranges::all_of(state.address, [&](const Setting& part) {
+    return part.is_known() && (!part.text.empty() || &part == &state.address.back());
+  });
+}
+
+bool has_pod_that_deletes(const Model& model, Setup setup) {
+  if (setup.containers.empty()) return true;
+  std::erase_if(setup.containers, [](const TempoContainer& one) { return one.replicas == 0; });
+  std::erase_if(setup.texts, [](const Text& one) { return one.format != TextFormat::config; });
+  return !setup.containers.empty() &&
+         ParsedSetup(model, setup, ParsedSetup::Is::running).deletes_traces();
+}
+
+std::string retentions_as_text(const RetentionAndStorage& state) {
+  std::string text = std::to_string(state.retention_with(nullptr).number);
+  for (const TenantBlock& block : state.blocks)
+    text.append("\n")
+        .append(block.tenant)
+        .append(" ")
+        .append(std::to_string(state.retention_with(&block).number));
+  return text;
+}
+
+// A Tempo that deletes nothing leaves the retention to the other one, as in a migration.
+std::vector<Loss> losses_to_other(const Model& model, const Change& pair, std::string_view other) {
+  const ParsedSetup keeping(model, pair.before, ParsedSetup::Is::running);
+  const ParsedSetup deleting(model, pair.after, ParsedSetup::Is::running);
+  const RetentionAndStorage longer = keeping.state();
+  const RetentionAndStorage shorter = deleting.state();
+  std::vector<LossCause> causes = loss_causes_between(longer, shorter);
+  std::erase_if(causes, [](const LossCause& one) {
+    return one.kind != LossCause::Kind::retention || !one.is_certain() ||
+           one.before->number == for_ever;
+  });
+  std::vector<Loss> losses = losses_of(
+      model, {pair.namespace_name, pair.writer, pair.now, pair.has_secret()}, std::move(causes));
+  for (Loss& loss : losses) {
+    Diagnostic& what = loss.finding.what;
+    if (loss.text == nullptr) loss.text = pair.after.text(loss.file);
+    what.message.insert(
+        0, "this Tempo keeps less than " + std::string(other) + " on the same storage: ");
+    tempo::redact(what.message);
+    tempo::redact(what.hint);
+  }
+  return losses;
+}
+
+}  // namespace
+
+std::optional<Store> store_of(const Policy& policy, const Setup& setup,
+                              std::string_view namespace_name) {
+  const ParsedSetup files(policy.model(), setup, ParsedSetup::Is::running);
+  if (files.is_unreadable()) return std::nullopt;
+  const RetentionAndStorage state = files.state();
+  if (!names_known_bucket(state) || !state.more_blocks.is_known()) return std::nullopt;
+  const std::string host = host_of_store(state, namespace_name);
+  const HostScope scope = scope_of_host(host);
+  if (scope == HostScope::unknown) return std::nullopt;
+  std::string address = state.backend.text + '\n' + host;
+  for (const Setting& part : state.address) address += '\n' + part.text;
+  return Store{std::move(address), scope == HostScope::global,
+               has_pod_that_deletes(policy.model(), setup), retentions_as_text(state)};
+}
+
+std::vector<Loss> losses_by_sharing(const Policy& policy, const Change& pair,
+                                    std::string_view other) {
+  const Model& model = in_namespace(policy, pair.namespace_name).model();
+  return model.loss_mode == Mode::off ? std::vector<Loss>() : losses_to_other(model, pair, other);
+}
+
+std::optional<Diagnostic> check_sharing(const Policy& policy, const Change& pair,
+                                        std::string_view other) {
+  const std::vector<Loss> losses = losses_to_other(policy.model(), pair, other);
+  if (losses.empty()) return std::nullopt;
+  const Diagnostic& first = losses.front().finding.what;
+  return diagnostic(code::manifest_shared_storage, {}, first.message,
+                    first.hint.substr(0, first.hint.find(or_confirm)));
+}
+
+}  // namespace tempo_admission::policy
