@@ -12,10 +12,8 @@ from test_sequences import Tempo
 
 @pytest.fixture(scope="module")
 def webhook(cluster, folder):
-    release = Release(cluster, folder / f"retries-{secrets.token_hex(2)}", *GUARDED, replicas=1)
-    release.start()
-    yield release
-    release.stop()
+    with Release(cluster, folder / f"retries-{secrets.token_hex(2)}", *GUARDED, replicas=1) as release:
+        yield release
 
 
 @pytest.fixture

@@ -19,10 +19,8 @@ from sequences.releases import SERIES, START, config_of, objects_of
 
 @pytest.fixture(scope="module")
 def webhook(cluster, folder):
-    release = Release(cluster, folder / f"sequences-{secrets.token_hex(2)}", *GUARDED)
-    release.start()
-    yield release
-    release.stop()
+    with Release(cluster, folder / f"sequences-{secrets.token_hex(2)}", *GUARDED) as release:
+        yield release
 
 
 class Tempo:

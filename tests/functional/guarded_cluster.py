@@ -32,6 +32,11 @@ class Written:
         return re.findall(r"rollout restart \w+/([\w-]+)", str(self.warnings))
 
 
+def edited(one, old, new):
+    assert old in json.dumps(one)
+    return json.loads(json.dumps(one).replace(old, new))
+
+
 def preflight_copy_of(one):
     name = one["metadata"]["name"]
     return one | {"metadata": one["metadata"] | {"name": f"{name}-preflight", "annotations": {"tempo-admission.io/copy-of": name}}}
@@ -69,6 +74,10 @@ class GuardedCluster:
         self.connection.close()
         self.server.__exit__()
         self.api.__exit__()
+
+    def store(self, *objects):
+        """Stores them without a review."""
+        self.stored |= {one["metadata"]["name"]: one for one in objects}
 
     def write_policy(self, suppressions):
         head = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\n"

@@ -58,11 +58,16 @@ class Cluster(ControlPlane):
         done = self._command([tool("flux"), self.kubeconfig, *arguments], True, manifests)
         return json.loads(done.stdout)
 
+    def error_of_flux(self, manifests):
+        """None if Flux has applied them."""
+        done = self._command([tool("flux"), self.kubeconfig], False, manifests)
+        return done.stderr if done.returncode else None
+
     def refusal_of_flux(self, manifests):
         """What Flux says of manifests that it cannot apply."""
-        done = self._command([tool("flux"), self.kubeconfig], False, manifests)
-        assert done.returncode != 0, done.stdout
-        return done.stderr
+        error = self.error_of_flux(manifests)
+        assert error
+        return error
 
     def create_namespace(self, prefix, labels=None):
         """Returns once the controllers have put into it what every namespace has."""

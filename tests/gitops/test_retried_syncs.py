@@ -6,7 +6,8 @@ from dataclasses import replace
 import pytest
 import yaml
 from argo_cd import ArgoCluster
-from harness.release import GUARDED, Release
+from harness.owners import OWNERS_CONFIRM, Owner
+from harness.release import Release
 from sequences.releases import START, objects_of
 from test_drift import as_list
 
@@ -15,27 +16,27 @@ def made(values):
     return [one | {"metadata": one["metadata"] | {"namespace": values.namespace}} for one in objects_of(values)]
 
 
-def assert_rolls_with_the_retry(cluster, folder, sync, refusal_of):
+def assert_rolls_with_the_retry(cluster, folder, sync, takes_one_commit):
+    """`sync` returns the tool's error, or None."""
     def generations():
         return {one["metadata"]["generation"] for one in cluster.api.list("Deployment", start.namespace)}
 
-    webhook = Release(cluster, folder / f"retries-{secrets.token_hex(2)}", *GUARDED, replicas=1)
-    try:
-        webhook.start()
+    with Release(cluster, folder / f"retries-{secrets.token_hex(2)}", *OWNERS_CONFIRM, replicas=1):
         start = replace(START, chart="tempo-distributed", namespace=cluster.create_namespace("tempo"))
-        sync(start)
-        sync(replace(start, retention=31))
-        webhook.confirm(refusal_of(replace(start, retention=2)))
+        first, longer, cut = (made(replace(start, retention=days)) for days in (30, 31, 2))
+        assert sync(first) is None and sync(longer) is None
+        confirmation = Owner(cluster, start.namespace, folder).manifest_for(sync(cut))
         assert generations() == {2}
-        sync(replace(start, retention=2))
+        sync([*cut, confirmation])
+        if not takes_one_commit:
+            assert "before you commit the change" in sync([*cut, confirmation])
+            assert sync([*longer, confirmation]) is None
+        assert sync([*cut, confirmation]) is None
         assert generations() == {3}
-    finally:
-        webhook.stop()
 
 
 def test_flux(whole_cluster, folder):
-    assert_rolls_with_the_retry(whole_cluster, folder, lambda values: whole_cluster.flux(as_list(made(values))),
-                                lambda values: whole_cluster.refusal_of_flux(as_list(made(values))))
+    assert_rolls_with_the_retry(whole_cluster, folder, lambda objects: whole_cluster.error_of_flux(as_list(objects)), False)
 
 
 @pytest.fixture
@@ -49,10 +50,9 @@ def argo(folder):
 
 
 def test_argo_cd(argo, folder):
-    def sync(values, expected="Succeeded"):
-        (argo.repository / "tempo.yaml").write_text(yaml.safe_dump_all(made(values)))
-        phase, message = argo.sync_source(values.namespace, {"path": ".", "targetRevision": argo.commit()})
-        assert phase == expected, message
-        return message
+    def sync(objects):
+        (argo.repository / "tempo.yaml").write_text(yaml.safe_dump_all(objects))
+        phase, message = argo.sync_source(objects[0]["metadata"]["namespace"], {"path": ".", "targetRevision": argo.commit()})
+        return None if phase == "Succeeded" else message
 
-    assert_rolls_with_the_retry(argo, folder, sync, lambda values: sync(values, "Failed"))
+    assert_rolls_with_the_retry(argo, folder, sync, True)

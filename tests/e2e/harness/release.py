@@ -24,6 +24,17 @@ class Release(Installation):
         self.arguments = arguments
         folder.mkdir(parents=True)
 
+    def __enter__(self):
+        try:
+            self.start()
+        except BaseException:
+            self.stop()
+            raise
+        return self
+
+    def __exit__(self, *_):
+        self.stop()
+
     def start(self):
         self.install()
         self.run_pods()

@@ -4,7 +4,7 @@ import json
 from dataclasses import replace
 
 import pytest
-from guarded_cluster import GuardedCluster
+from guarded_cluster import GuardedCluster, edited
 from rollouts import STORAGE, changed, pod_of, workload
 from sequences.releases import RETENTION_FLAGS, START, Values, config_of, objects_of, runtime_of
 
@@ -15,15 +15,6 @@ RUNTIME, CONFIG, COMPACTOR, _ = objects_of(START)
 def cluster(certs, tmp_path):
     with GuardedCluster(certs, tmp_path) as guarded:
         yield guarded
-
-
-def store(cluster, *objects):
-    cluster.stored |= {one["metadata"]["name"]: one for one in objects}
-
-
-def edited(one, old, new):
-    assert old in json.dumps(one)
-    return json.loads(json.dumps(one).replace(old, new))
 
 
 def assert_needs_confirmation(cluster, one):
@@ -43,12 +34,12 @@ def test_a_correct_install_and_upgrade_are_quiet_and_their_dry_runs_brief(cluste
 
 @pytest.mark.parametrize(("old", "new"), [("/runtime-config/", "/elsewhere/"), ("720h", "${KEEP}")])
 def test_what_no_review_can_verify_needs_a_confirmation(cluster, old, new):
-    store(cluster, RUNTIME, CONFIG)
+    cluster.store(RUNTIME, CONFIG)
     assert_needs_confirmation(cluster, edited(CONFIG, old, new))
 
 
 def test_a_fall_to_the_stored_retention_only_warns_in_a_dry_run_and_quotes_nothing(cluster):
-    store(cluster, RUNTIME, config_of(Values(retention=17)))
+    cluster.store(RUNTIME, config_of(Values(retention=17)))
     tried = cluster.write(runtime_of(Values()), dry_run=True)
     assert tried.is_allowed and tried.warnings
     said = str([tried, cluster.write(runtime_of(Values()))])
@@ -59,7 +50,7 @@ def test_a_fall_to_the_stored_retention_only_warns_in_a_dry_run_and_quotes_nothi
 @pytest.mark.parametrize(("folder", "is_allowed"), [("/runtime-config/", True), ("/elsewhere/", False)])
 def test_only_tenants_that_tempo_reads_excuse_a_shorter_retention(cluster, folder, is_allowed):
     before, after = (edited(config_of(Values(retention=days)), "/runtime-config/", folder) for days in (30, 2))
-    store(cluster, runtime_of(Values(tenants={"*": 30})), before)
+    cluster.store(runtime_of(Values(tenants={"*": 30})), before)
     assert cluster.write(after).is_allowed == is_allowed
 
 
@@ -67,7 +58,7 @@ def test_only_tenants_that_tempo_reads_excuse_a_shorter_retention(cluster, folde
 def test_the_annotation_of_tempo_tenants_names_the_neighbour(cluster, days, is_allowed):
     named = {"name": "limits", "annotations": {"tempo-admission.io/tempo-config": "pier-config"}}
     before, after = (changed(runtime_of(values), lambda one: one["metadata"].update(named)) for values in (START, Values()))
-    store(cluster, before, edited(config_of(Values(retention=days)), "/runtime-config/", "/limits/"))
+    cluster.store(before, edited(config_of(Values(retention=days)), "/runtime-config/", "/limits/"))
     assert cluster.write(after).is_allowed == is_allowed
 
 
@@ -77,7 +68,7 @@ def test_a_literal_variable_is_compared(cluster):
         pod_of(one)["containers"][0]["env"] = [{"name": "KEEP", "value": f"{hours}h"}]
         return one
 
-    store(cluster, RUNTIME, edited(CONFIG, "720h", "${KEEP}"), keeping(720))
+    cluster.store(RUNTIME, edited(CONFIG, "720h", "${KEEP}"), keeping(720))
     assert cluster.write(keeping(744)).is_allowed
     assert_needs_confirmation(cluster, keeping(24))
 
@@ -89,18 +80,18 @@ def test_a_claim_does_not_become_an_empty_directory(cluster):
         pod_of(one)["containers"][0]["volumeMounts"].append({"name": "data", "mountPath": "/var/tempo"})
         return one
 
-    store(cluster, CONFIG | {"data": {"tempo.yaml": STORAGE}}, on({"persistentVolumeClaim": {"claimName": "traces"}}))
+    cluster.store(CONFIG | {"data": {"tempo.yaml": STORAGE}}, on({"persistentVolumeClaim": {"claimName": "traces"}}))
     assert_needs_confirmation(cluster, on({"emptyDir": {}}))
 
 
 def test_the_old_compactor_is_not_restarted_on_the_file_of_tempo_3_but_may_be_scaled_down(cluster):
-    store(cluster, RUNTIME, config_of(replace(START, major=3)), COMPACTOR)
+    cluster.store(RUNTIME, config_of(replace(START, major=3)), COMPACTOR)
     assert "compactor keeps 14 days" in cluster.write(edited(COMPACTOR, "checksum/config", "restartedAt")).refusal
     assert cluster.write(changed(COMPACTOR, lambda one: one["spec"].update(replicas=0))).is_allowed
 
 
 def test_a_workload_follows_its_file_and_never_holds_it_up(cluster):
-    store(cluster, RUNTIME, CONFIG, COMPACTOR)
+    cluster.store(RUNTIME, CONFIG, COMPACTOR)
     moved = edited(COMPACTOR, "pier-config", "pier-next")
     assert "pier-next" in cluster.write(moved).refusal
     assert cluster.write(edited(CONFIG, "pier-config", "pier-next")).is_allowed
@@ -108,12 +99,12 @@ def test_a_workload_follows_its_file_and_never_holds_it_up(cluster):
 
 
 def test_the_refusal_of_a_flag_names_it(cluster):
-    store(cluster, RUNTIME, CONFIG, COMPACTOR)
+    cluster.store(RUNTIME, CONFIG, COMPACTOR)
     assert "log.levl" in cluster.write(edited(COMPACTOR, '"-target', '"-log.levl=debug", "-target')).refusal
 
 
 def test_a_file_in_a_secret_is_reported(cluster):
-    store(cluster, RUNTIME)
+    cluster.store(RUNTIME)
     answer = cluster.write(edited(COMPACTOR, '"configMap": {"name": "pier-config"}', '"secret": {"secretName": "pier-config"}'))
     assert answer.is_allowed and "Secret 'pier-config' is not checked" in str(answer.warnings)
 
@@ -122,9 +113,9 @@ def test_the_workload_decides_on_flat_tenants_that_come_before_their_file(cluste
     runtime, config, worker, _ = objects_of(Values(major=3))
     flat = "overrides: {shop: {ingestion_rate_limit_bytes: 5000000, ingestion_burst_size_bytes: 5000000}}"
     assert cluster.write(runtime | {"data": {"overrides.yaml": flat}}).is_allowed
-    store(cluster, config)
+    cluster.store(config)
     assert "manifest/would-not-start" in cluster.write(worker).refusal
-    store(cluster, edited(config, "defaults: {}", "enable_legacy_overrides: true"))
+    cluster.store(edited(config, "defaults: {}", "enable_legacy_overrides: true"))
     assert cluster.write(worker).is_allowed
 
 
@@ -134,20 +125,20 @@ def with_flag(one, flag):
 
 def test_tenants_that_are_too_many_to_compare_hide_no_loss_in_a_workload(cluster):
     many = runtime_of(Values(tenants={f"team-{number}": 90 for number in range(4000)}))
-    store(cluster, many, edited(edited(many, "pier-runtime", "other"), "2160h", "24h"), CONFIG, COMPACTOR)
+    cluster.store(many, edited(edited(many, "pier-runtime", "other"), "2160h", "24h"), CONFIG, COMPACTOR)
     assert cluster.write(with_flag(COMPACTOR, "-log.level=debug")).is_allowed
     assert not cluster.write(with_flag(COMPACTOR, f"{RETENTION_FLAGS[2]}=1h")).is_allowed
     assert_needs_confirmation(cluster, edited(COMPACTOR, "pier-runtime", "other"))
 
 
 def test_the_one_warning_of_a_dry_run_is_the_loss(cluster):
-    store(cluster, CONFIG, COMPACTOR)
+    cluster.store(CONFIG, COMPACTOR)
     (warning,) = cluster.write(with_flag(COMPACTOR, "-storage.trace.gcs.bucket=new"), dry_run=True).warnings
     assert "change/loses-traces" in warning
 
 
 def test_without_the_preset_an_uncertain_loss_in_a_workload_only_warns(certs, tmp_path):
     with GuardedCluster(certs, tmp_path, "extends: default\nseverity: {change/not-known: error}\n") as cluster:
-        store(cluster, RUNTIME, CONFIG, COMPACTOR)
+        cluster.store(RUNTIME, CONFIG, COMPACTOR)
         answer = cluster.write(with_flag(COMPACTOR, f"{RETENTION_FLAGS[2]}=$(KEEP)"))
         assert answer.is_allowed and "change/not-known" in str(answer.warnings)

@@ -62,7 +62,14 @@ LEFT_BY_FIX = text(STORAGE) + "# tempo-admission: remove the block; write its 'c
 NEWER_TEMPO = deployment(container("grafana/tempo:2.10.8"))
 NEWER_TENANT = LIMITS | {"metrics_generator": {"max_active_entities": 10}}
 
+
+def on_one_bucket(name, keep):
+    config = {"storage": {"trace": {"backend": "gcs", "gcs": {"bucket_name": "b"}}}, "compactor": {"compaction": {"block_retention": keep}}}
+    return config_map({"main.yaml": text(config)}, name), deployment(name=name, source=name)
+
+
 CHECKED = {
+    "manifest/shared-storage": manifests(*on_one_bucket("long", "900h"), *on_one_bucket("short", "90h")),
     "manifest/tenant-name": manifests(stack_with_limits_by_name()),
     **{code: manifests(*releases(changes)) for code, changes in FLAWS.items()},
     "manifest/user-configurable-limit": manifests(*releases(USER_OVERRIDES)),
