@@ -203,13 +203,17 @@ std::vector<FindingBeside> check_beside_config(const ConfigMapUnderRule& config_
   if (findings.empty() || !config_map.was_selected) return findings;
 
   const auto stored = configs_in(config_map, request.old_object, before);
+  const auto& earlier = config_map.stored_texts(key);
+  if (earlier.empty()) return findings;
+  const auto is_same = [](const auto* a, const auto* b) { return a->is_same(*b); };
   const bool is_unchanged = config_map.keeps_version() &&
-                            std::equal(texts.begin(), texts.end(), stored.begin(), stored.end(),
-                                       [](const auto* a, const auto* b) { return a->is_same(*b); });
+                            std::ranges::equal(texts, stored, is_same) &&
+                            earlier.front().is_same(after.texts(key).front());
   Diagnostics old;
   if (const auto* read =
           is_unchanged ? nullptr : loaded_config(stored, before, config_map.stored_version))
-    old = check_both_files({config_map.findings.collector(), *read, tenants, key, containers},
+    old = check_both_files({config_map.findings.collector(), *read,
+                            config_map.read_stored(earlier.front()).tenants, key, containers},
                            before.effort());
   mark_old(old, is_unchanged, findings);
   return findings;

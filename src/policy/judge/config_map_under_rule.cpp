@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 namespace tempo_admission::policy {
 
@@ -26,7 +27,10 @@ void ConfigMapUnderRule::choose_versions() {
   if (!doubt || !is_selected) return;
   const bool is_old = was_selected && rule.ratchet && stored_version.doubt &&
                       stored_version.doubt->message == doubt->message;
-  findings.note_old_if(is_old && doubt->severity == Severity::error, rule.keys.front(), *doubt);
+  Diagnostic what = *doubt;
+  what.is_old = is_old;
+  findings.note_old_if(is_old && doubt->severity == Severity::error, rule.keys.front(),
+                       std::move(what));
 }
 
 void ConfigMapUnderRule::note_lowered() {

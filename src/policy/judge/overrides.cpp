@@ -144,7 +144,13 @@ class OverridesJudge {
     if (before == nullptr ||
         enforcement_of(evidence, review.model, review.write()) != Enforcement::confirm)
       return {};
-    return tenants_that_lose_their_rate(*before, after);
+    auto lost = tenants_that_lose_their_rate(*before, after);
+    std::erase_if(lost, [&](const tempo::Tenant* one) {
+      Diagnostic what = lost_rate(*one);
+      lower_to_warning(what);
+      return findings_.collector().follows_from_name(what);
+    });
+    return lost;
   }
 
   void raise_if_rate_is_lost(Diagnostic& what, const tempo::Tenant* tenant) {
@@ -200,7 +206,7 @@ class OverridesJudge {
     for (auto& [what, was_there] : check_beside_config(config_map_, text.key, judgement.tenants)) {
       // A field that seems lost may be misspelled, and its value must not give way to the default.
       if (judgement.tempo_accepts == false) what.edits.clear();
-      findings_.note_old_if(was_there && ratchet.is_old(what, nullptr), text.key, what);
+      findings_.note_old_if(was_there && config_map_.rule.ratchet, text.key, what);
     }
     const auto names = names_of(judgement.tenants);
     const std::vector<Limit> limits = limits_at(config_map_.review.now, config_map_.rule.limits);

@@ -48,6 +48,7 @@ def test_only_a_rate_that_the_write_takes_away_is_refused(cluster):
     many = {f"t{i}": NO_RATE for i in range(300)}
     for old, new, passes in [({}, {"web": NO_RATE}, False), ({"web": RATE}, {"web": NO_RATE}, False), ({}, {"*": NO_RATE}, False),
                              (many, many | {"web": NO_RATE}, False), ({"web": RATE}, {"web": CLOSED}, True),
+                             ({}, {"defaults": NO_RATE}, True),
                              ({"web": RATE}, {"web": RATE, "*": CLOSED}, True), ({"web": {}}, {"web": NO_RATE, "api": RATE}, True)]:
         answer = update(cluster, tenants(**old), tenants(**new))
         assert answer.is_allowed == passes and (passes or "rate_limit_bytes" in answer.refusal), (new, answer)
