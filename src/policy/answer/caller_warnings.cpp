@@ -136,7 +136,8 @@ std::string with_single_quotes(std::string entry) {
 
 // An old finding that stops Tempo is still worth its line, because no pod can restart.
 bool is_only_counted(const Finding& finding) {
-  return finding.what.is_old && !finding.what.stops_tempo();
+  return finding.what.is_old && finding.what.severity != Severity::error &&
+         !finding.what.stops_tempo();
 }
 
 // Advice for one version may harm another, so all such findings get one line, and no advice.

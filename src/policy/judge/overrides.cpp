@@ -206,7 +206,8 @@ class OverridesJudge {
     for (auto& [what, was_there] : check_beside_config(config_map_, text.key, judgement.tenants)) {
       // A field that seems lost may be misspelled, and its value must not give way to the default.
       if (judgement.tempo_accepts == false) what.edits.clear();
-      findings_.note_old_if(was_there && config_map_.rule.ratchet, text.key, what);
+      what.is_old = was_there;
+      findings_.note_old_if(was_there && ratchet.is_old(what, nullptr), text.key, what);
     }
     const auto names = names_of(judgement.tenants);
     const std::vector<Limit> limits = limits_at(config_map_.review.now, config_map_.rule.limits);
