@@ -25,6 +25,7 @@ add_room(policy
     finding_identity.cpp
     owner_confirmations.cpp
     rollouts.cpp
+    service_annotations.cpp
     shared_storage.cpp
     stored_declaration.cpp
     unknown_values.cpp
@@ -50,6 +51,7 @@ add_room(policy
     judge/declared_tenants.cpp
     judge/fetched_object.cpp
     judge/legacy_setting.cpp
+    judge/added_annotations.cpp
     judge/neighbour.cpp
     judge/neighbour_warnings.cpp
     judge/either_reading.cpp

@@ -57,18 +57,18 @@ a creation on a typo:
 a file in a Secret:
   default:
     warnings:
-    - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost; keep the stored retention, which tempo-admission check --base shows; or confirm the change in the policy''s suppressions (printed by tempo-admission check) [change/not-known]'
+    - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost [change/not-known]'
     - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost [change/not-known]'
     - 'pier-compactor spec.template: the tenants'' overrides may change; traces may be lost; check that no tenant gets a shorter retention; or confirm the change in the policy''s suppressions (printed by tempo-admission check) [change/not-known]'
   default, dry run:
     warnings:
-    - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost; keep the stored retention, which tempo-admission check --base shows; or confirm the change in the policy''s suppressions (printed by tempo-admission check) [change/not-known]'
+    - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost [change/not-known]'
     - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost [change/not-known]'
     - 'pier-compactor spec.template: the tenants'' overrides may change; traces may be lost; check that no tenant gets a shorter retention; or confirm the change in the policy''s suppressions (printed by tempo-admission check) [change/not-known]'
   recommended:
     warnings:
     - 'pier-compactor spec.template: Tempo''s file in the Secret ''pier'' is not checked; set secrets: true in the policy''s rule ''config'' [configmap/not-read]'
-    - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost; keep the stored retention, which tempo-admission check --base shows; or confirm the change in the policy''s suppressions (printed by tempo-admission check) [change/not-known]'
+    - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost [change/not-known]'
     - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost [change/not-known]'
     - 'pier-compactor spec.template: the tenants'' overrides may change; traces may be lost; check that no tenant gets a shorter retention; or confirm the change in the policy''s suppressions (printed by tempo-admission check) [change/not-known]'
   recommended, dry run:
@@ -83,13 +83,13 @@ a missing ConfigMap:
   default:
     warnings:
     - 'pier-compactor spec.template: ConfigMap ''absent'' was not checked, because it does not exist [configmap/not-read]'
-    - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost; keep the stored retention, which tempo-admission check --base shows; or confirm the change in the policy''s suppressions (printed by tempo-admission check) [change/not-known]'
+    - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost [change/not-known]'
     - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost [change/not-known]'
     - 'pier-compactor spec.template: the tenants'' overrides may change; traces may be lost; check that no tenant gets a shorter retention; or confirm the change in the policy''s suppressions (printed by tempo-admission check) [change/not-known]'
   default, dry run:
     warnings:
     - 'pier-compactor spec.template: ConfigMap ''absent'' was not checked, because it does not exist [configmap/not-read]'
-    - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost; keep the stored retention, which tempo-admission check --base shows; or confirm the change in the policy''s suppressions (printed by tempo-admission check) [change/not-known]'
+    - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost [change/not-known]'
     - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost [change/not-known]'
     - 'pier-compactor spec.template: the tenants'' overrides may change; traces may be lost; check that no tenant gets a shorter retention; or confirm the change in the policy''s suppressions (printed by tempo-admission check) [change/not-known]'
   recommended:
@@ -159,10 +159,10 @@ a restart on the file of Tempo 3:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
     - '  spec.template: a 2.x compactor keeps 14 days on this tempo.yaml, which sets only the retention of backend_worker; older traces are deleted; store the tempo.yaml for this version of Tempo first; or confirm the change in the policy''s suppressions [change/loses-traces]'
-    - '    - {code: change/loses-traces, namespaces: ["tempo"], newValue: "14d", until: "DAY", reason: intended}'
+    - '    - {code: change/loses-traces, namespaces: ["tempo"], path: compactor.compaction.block_retention, newValue: "14d", until: "DAY", reason: intended}'
+    - '  with the webhook''s Helm chart, add such an entry to the value policy.suppressions'
     warnings:
     - 'pier-compactor spec.template: refused: a 2.x compactor keeps 14 days on this tempo.yaml, which sets only the retention of backend_worker; older traces are deleted; store the tempo.yaml for this version of Tempo first [change/loses-traces]'
-    - 'to confirm it, add to the policy''s suppressions: - {code: change/loses-traces, namespaces: ["tempo"], newValue: "14d", until: "DAY", reason: intended}'
   recommended, dry run:
     warnings:
     - 'pier-compactor spec.template: a 2.x compactor keeps 14 days on this tempo.yaml, which sets only the retention of backend_worker; older traces are deleted [change/loses-traces]'
@@ -176,11 +176,11 @@ a shorter retention in a flag:
   recommended:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
-    - '  spec.template: tenants without overrides: retention gets shorter; traces older than 1d are deleted; keep the stored retention, which tempo-admission check --base shows; or confirm the change in the policy''s suppressions [change/loses-traces]'
-    - '    - {code: change/loses-traces, namespaces: ["tempo"], newValue: "1d", until: "DAY", reason: intended}'
+    - '  spec.template: tenants without overrides: retention gets shorter; traces older than 1d are deleted; to keep them, set the flag -compactor.compaction.compaction.block-retention to the current retention (tempo-admission tenants --cluster -n tempo shows it); or confirm the change in the policy''s suppressions [change/loses-traces]'
+    - '    - {code: change/loses-traces, namespaces: ["tempo"], path: compactor.compaction.block_retention, newValue: "1d", until: "DAY", reason: intended}'
+    - '  with the webhook''s Helm chart, add such an entry to the value policy.suppressions'
     warnings:
-    - 'pier-compactor spec.template: refused: tenants without overrides: retention gets shorter; traces older than 1d are deleted; keep the stored retention, which tempo-admission check --base shows [change/loses-traces]'
-    - 'to confirm it, add to the policy''s suppressions: - {code: change/loses-traces, namespaces: ["tempo"], newValue: "1d", until: "DAY", reason: intended}'
+    - 'pier-compactor spec.template: refused: tenants without overrides: retention gets shorter; traces older than 1d are deleted [change/loses-traces]'
   recommended, dry run:
     warnings:
     - 'pier-compactor spec.template: tenants without overrides: retention gets shorter; traces older than 1d are deleted [change/loses-traces]'
@@ -194,11 +194,11 @@ a shorter retention in a variable:
   recommended:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
-    - '  spec.template: tenants without overrides: retention gets shorter; older traces are deleted; keep the stored retention, which tempo-admission check --base shows; or confirm the change in the policy''s suppressions [change/loses-traces]'
-    - '    - {code: change/loses-traces, namespaces: ["tempo"], newValue: "write-6826b8b2cebf", until: "DAY", reason: intended}'
+    - '  spec.template: tenants without overrides: retention gets shorter; older traces are deleted; keep the current retention (tempo-admission tenants --cluster -n tempo shows it); or confirm the change in the policy''s suppressions [change/loses-traces]'
+    - '    - {code: change/loses-traces, namespaces: ["tempo"], newValue: "rollout-6826b8b2cebf", until: "DAY", reason: intended}'
+    - '  with the webhook''s Helm chart, add such an entry to the value policy.suppressions'
     warnings:
-    - 'pier-compactor spec.template: refused: tenants without overrides: retention gets shorter; older traces are deleted; keep the stored retention, which tempo-admission check --base shows [change/loses-traces]'
-    - 'to confirm it, add to the policy''s suppressions: - {code: change/loses-traces, namespaces: ["tempo"], newValue: "write-6826b8b2cebf", until: "DAY", reason: intended}'
+    - 'pier-compactor spec.template: refused: tenants without overrides: retention gets shorter; older traces are deleted; keep the current retention (tempo-admission tenants --cluster -n tempo shows it) [change/loses-traces]'
   recommended, dry run:
     warnings:
     - 'pier-compactor spec.template: tenants without overrides: retention gets shorter; older traces are deleted [change/loses-traces]'
@@ -212,11 +212,11 @@ a shorter retention in hashed tenants:
   recommended:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
-    - '  spec.template: some tenants: retention gets shorter; older traces are deleted; keep the stored retention, which tempo-admission check --base shows; or confirm the change in the policy''s suppressions [change/loses-traces]'
-    - '    - {code: change/loses-traces, namespaces: ["tempo"], newValue: "write-301a6b57ab08", until: "DAY", reason: intended}'
+    - '  spec.template: some tenants: retention gets shorter; older traces are deleted; to keep them, set compaction.block_retention in the tenant''s overrides to its current retention (tempo-admission tenants --cluster -n tempo shows it); or confirm the change in the policy''s suppressions [change/loses-traces]'
+    - '    - {code: change/loses-traces, namespaces: ["tempo"], newValue: "rollout-301a6b57ab08", until: "DAY", reason: intended}'
+    - '  with the webhook''s Helm chart, add such an entry to the value policy.suppressions'
     warnings:
-    - 'pier-compactor spec.template: refused: some tenants: retention gets shorter; older traces are deleted; keep the stored retention, which tempo-admission check --base shows [change/loses-traces]'
-    - 'to confirm it, add to the policy''s suppressions: - {code: change/loses-traces, namespaces: ["tempo"], newValue: "write-301a6b57ab08", until: "DAY", reason: intended}'
+    - 'pier-compactor spec.template: refused: some tenants: retention gets shorter; older traces are deleted [change/loses-traces]'
   recommended, dry run:
     warnings:
     - 'pier-compactor spec.template: some tenants: retention gets shorter; older traces are deleted [change/loses-traces]'
@@ -246,11 +246,11 @@ a variable from a Secret:
   recommended:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
-    - '  spec.template: tenants without overrides: retention changes; traces may be lost; keep the stored retention, which tempo-admission check --base shows; or confirm the change in the policy''s suppressions [change/not-known]'
-    - '    - {code: change/not-known, namespaces: ["tempo"], newValue: "write-acc5fcef0575", until: "DAY", reason: intended}'
+    - '  spec.template: tenants without overrides: retention changes; traces may be lost; keep the current retention (tempo-admission tenants --cluster -n tempo shows it); or confirm the change in the policy''s suppressions [change/not-known]'
+    - '    - {code: change/not-known, namespaces: ["tempo"], newValue: "rollout-acc5fcef0575", until: "DAY", reason: intended}'
+    - '  with the webhook''s Helm chart, add such an entry to the value policy.suppressions'
     warnings:
-    - 'pier-compactor spec.template: refused: tenants without overrides: retention changes; traces may be lost; keep the stored retention, which tempo-admission check --base shows [change/not-known]'
-    - 'to confirm it, add to the policy''s suppressions: - {code: change/not-known, namespaces: ["tempo"], newValue: "write-acc5fcef0575", until: "DAY", reason: intended}'
+    - 'pier-compactor spec.template: refused: tenants without overrides: retention changes; traces may be lost; keep the current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'
   recommended, dry run:
     warnings:
     - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost [change/not-known]'
@@ -331,10 +331,10 @@ another bucket in a hashed tempo.yaml:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
     - '  spec.template: the storage moves: storage.trace.gcs.bucket_name changes; stored traces cannot be read; keep the old place, or copy the blocks to the new one first; or confirm the change in the policy''s suppressions [change/loses-traces]'
-    - '    - {code: change/loses-traces, namespaces: ["tempo"], newValue: "write-f96cd612ec45", until: "DAY", reason: intended}'
+    - '    - {code: change/loses-traces, namespaces: ["tempo"], newValue: "rollout-f96cd612ec45", until: "DAY", reason: intended}'
+    - '  with the webhook''s Helm chart, add such an entry to the value policy.suppressions'
     warnings:
     - 'pier-compactor spec.template: refused: the storage moves: storage.trace.gcs.bucket_name changes; stored traces cannot be read; keep the old place, or copy the blocks to the new one first [change/loses-traces]'
-    - 'to confirm it, add to the policy''s suppressions: - {code: change/loses-traces, namespaces: ["tempo"], newValue: "write-f96cd612ec45", until: "DAY", reason: intended}'
   recommended, dry run:
     warnings:
     - 'pier-compactor spec.template: the storage moves: storage.trace.gcs.bucket_name changes; stored traces cannot be read [change/loses-traces]'

@@ -17,6 +17,8 @@ namespace tempo_admission::kube {
 
 inline constexpr std::size_t total_annotation_limit_bytes = 256U << 10;  // keys and values together
 
+inline constexpr std::string_view scrape_annotation = "prometheus.io/scrape";
+
 // Checks that the key, in lower case, is a qualified name. The error completes "the key ...", for
 // example "contains more than one '/'".
 [[nodiscard]] Result<void> check_annotation_key(std::string_view key);

@@ -5,17 +5,18 @@
 #include <iterator>
 
 #include "policy/answer/finding_text.hpp"
+#include "policy/judge/added_annotations.hpp"
 #include "policy/judge/wanted_annotations.hpp"
 #include "policy/lint/annotation_lint.hpp"
 #include "tempo_admission/base/shell.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/annotations.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
+#include "tempo_admission/policy/service_annotations.hpp"
 
 namespace tempo_admission::policy {
 namespace {
 
-constexpr std::string_view scrape_key = "prometheus.io/scrape";
 constexpr std::string_view memberlist_port = "7946";
 constexpr std::int64_t memberlist_port_number = 7946;
 
@@ -106,10 +107,103 @@ class ServiceJudge {
     if (!value) return note_unresolved(claim, present, value.error().message);
     if (present == *value) return;
     Missing wanted{claim, std::move(*value), present};
-    if (!present || follows_service(claim, *present))
+    if (!present)
+      add_or_put_back(std::move(wanted));
+    else if (follows_service(claim, *present) || follows_rule(claim, *present))
       missing_.push_back(std::move(wanted));
-    else if (claim.is_exact || !is_faulty(key))
+    else if (claim.is_exact || is_worth_a_warning(wanted))
       note_different(wanted);
+  }
+
+  // A cloud may replace or expose a load balancer whose annotations change.
+  [[nodiscard]] bool is_live_load_balancer() const {
+    return is_load_balancer(service()) &&
+           (review_.terms.is_stored || !becomes_load_balancer(request_));
+  }
+
+  [[nodiscard]] bool keeps_stored_value(const Claim& claim) const {
+    return claim.only_keeps || is_live_load_balancer();
+  }
+
+  void add_or_put_back(Missing wanted) {
+    const Claim& claim = wanted.claim;
+    const auto& key = claim.annotation->key;
+    const auto stored = request_.old_object.annotations().find(key);
+    const bool is_put_back =
+        stored && keeps_stored_value(claim) && !follows_service(claim, *stored) &&
+        kube::author_of_annotation(request_.old_object, key) != kube::Author::client;
+    if (claim.only_keeps && !is_put_back) return;
+    if (is_put_back && *stored != wanted.value) {
+      note_different({claim, wanted.value, stored});
+      wanted.value = *stored;
+    }
+    missing_.push_back(std::move(wanted));
+  }
+
+  // A Service may keep the port 3100 in front of pods that have moved to 3200. With a named
+  // targetPort, the template cannot see that.
+  [[nodiscard]] bool corrects_guessed_port(const Missing& wanted) {
+    const auto is_guess = [](const kube::ServicePort& one) {
+      return one.port == 3100 && !one.target_name.empty();
+    };
+    return wanted.claim.annotation->key == scraped_port_key && wanted.value == "3100" &&
+           wanted.replaced == "3200" && author_of(scraped_port_key) != kube::Author::webhook &&
+           !is_from_template(wanted.claim, "3200") &&
+           std::ranges::any_of(wanted_.ports(), is_guess);
+  }
+
+  [[nodiscard]] bool is_worth_a_warning(const Missing& wanted) {
+    if (wanted.claim.only_keeps && !is_live_load_balancer()) return false;
+    return !is_faulty(wanted.claim.annotation->key) && !corrects_guessed_port(wanted);
+  }
+
+  // An update may have stripped the record with all other annotations.
+  [[nodiscard]] AddedAnnotations record() const {
+    return AddedAnnotations(
+        service()
+            .annotations()
+            .find(added_annotation)
+            .value_or(request_.old_object.annotations().find(added_annotation).value_or("")));
+  }
+
+  // True if a rule of this policy has added the value. Any other value without an owner may be
+  // another webhook's.
+  [[nodiscard]] bool follows_rule(const Claim& claim, std::string_view present) const {
+    const auto& key = claim.annotation->key;
+    if (keeps_stored_value(claim) || author_of(key) != kube::Author::webhook) return false;
+    const AddedAnnotations added = record();
+    if (!added.has(key)) return request_.old_object.present() && built_in_value(claim) == present;
+    return std::ranges::count(model_.services, added.rule_of(key, present), &ServiceRule::name) > 0;
+  }
+
+  // nullopt if the Service has the right record, or is to get none. A value without an owner that
+  // equals the rule's is taken for ours.
+  [[nodiscard]] std::optional<std::string> new_record() {
+    const auto written = service().annotations().find(added_annotation);
+    if (!written && std::ranges::none_of(wanted_.claims(), needs_record)) return std::nullopt;
+    if (kube::author_of_annotation(service(), added_annotation) != kube::Author::webhook ||
+        (missing_.empty() && is_live_load_balancer()))
+      return std::nullopt;
+    AddedAnnotations added = record();
+    for (const Claim& claim : wanted_.claims()) enter_in_record(claim, added);
+    added.keep_if([&](std::string_view key) { return !effective(key).empty(); });
+    std::string text = added.text();
+    const bool fits = bytes_after_patch() + added_annotation.size() + text.size() <=
+                      kube::total_annotation_limit_bytes;
+    const bool may_write = std::ranges::any_of(wanted_.claims(), &Claim::is_enforced);
+    return fits && may_write && text != written.value_or("") ? std::optional(std::move(text))
+                                                             : std::nullopt;
+  }
+
+  void enter_in_record(const Claim& claim, AddedAnnotations& added) {
+    const auto& key = claim.annotation->key;
+    const std::string_view value = effective(key);
+    if (!claim.is_enforced() || !(needs_record(claim) || added.has(key)) ||
+        !added.rule_of(key, value).empty())
+      return;
+    if (wanted_.value_of(claim).value_or("") == value &&
+        kube::author_of_annotation(service(), key) == kube::Author::webhook)
+      added.set(claim, value);
   }
 
   // Either object may show that a client wrote the value; only the new one can show that none did.
@@ -118,13 +212,16 @@ class ServiceJudge {
     return stored == kube::Author::client ? stored : kube::author_of_annotation(service(), key);
   }
 
-  // True for the only values that are ever replaced: a template gave them to the stored Service,
-  // and no client wrote them.
+  // True if a template gave the value to the stored Service, and no client wrote it.
   [[nodiscard]] bool follows_service(const Claim& claim, std::string_view present) const {
+    return !claim.only_keeps && is_from_template(claim, present) &&
+           author_of(claim.annotation->key) == kube::Author::webhook;
+  }
+
+  [[nodiscard]] bool is_from_template(const Claim& claim, std::string_view present) const {
     const auto& key = claim.annotation->key;
     if (!claim.is_templated() || request_.old_object.annotations().find(key) != present)
       return false;
-    if (author_of(key) != kube::Author::webhook) return false;
     WantedAnnotations stored(review_, request_.old_object);
     return std::ranges::any_of(stored.claims(), [&](const Claim& old) {
       if (old.annotation->key != key || !old.is_templated()) return false;
@@ -160,7 +257,8 @@ class ServiceJudge {
 
   // Refusing a value that is stored already would also keep controllers from removing a finalizer.
   [[nodiscard]] bool had_value_under_rule(const Missing& wanted) const {
-    if (request_.old_object.annotations().find(wanted.claim.annotation->key) != wanted.replaced)
+    if (request_.old_object.annotations().find(wanted.claim.annotation->key) != wanted.replaced ||
+        becomes_load_balancer(request_))
       return false;
     const WantedAnnotations stored(review_, request_.old_object);
     return std::ranges::count(stored.hits(), wanted.claim.rule) > 0;
@@ -181,6 +279,8 @@ class ServiceJudge {
   // Under any other rule it would stay removed, so the value itself is written.
   [[nodiscard]] Advice repair_of(const Missing& wanted) const {
     const auto& [key, source] = *wanted.claim.annotation;
+    if (is_live_load_balancer())
+      return {"a live load balancer keeps its value; to change it, write the value in the Service"};
     const bool is_put_back =
         wanted.claim.is_enforced() && covers(wanted.claim.rule->filter, kube::Operation::update);
     std::string fix_manifest = "fix it where the Service is written";
@@ -223,14 +323,19 @@ class ServiceJudge {
     });
   }
 
-  // The API server rejects an object with more than 256 KiB of annotations, so add none of ours.
-  void drop_what_does_not_fit() {
-    if (missing_.empty()) return;
+  [[nodiscard]] std::size_t bytes_after_patch() const {
     std::size_t bytes = service().annotations().total_bytes();
     for (const auto& m : missing_) {
       bytes += m.value.size();
       bytes = m.replaced ? bytes - m.replaced->size() : bytes + m.claim.annotation->key.size();
     }
+    return bytes;
+  }
+
+  // The API server rejects an object with more than 256 KiB of annotations, so add none of ours.
+  void drop_what_does_not_fit() {
+    if (missing_.empty()) return;
+    const std::size_t bytes = bytes_after_patch();
     if (bytes <= kube::total_annotation_limit_bytes) return;
     note(*missing_.front().claim.rule, code::service_annotations_too_large,
          "the annotations would take " + std::to_string(bytes) + " bytes; Kubernetes allows 262144",
@@ -252,6 +357,12 @@ class ServiceJudge {
   std::vector<kube::PatchOp> take_patch(Patch which) {
     kube::Annotations added;
     std::vector<kube::PatchOp> updated;
+    if (auto text = which == Patch::sent ? new_record() : std::nullopt) {
+      if (service().annotations().contains(added_annotation))
+        updated.push_back(kube::set_annotation(added_annotation, *std::move(text)));
+      else
+        added.emplace(added_annotation, *std::move(text));
+    }
     for (auto& m : missing_) {
       if (m.claim.is_enforced() != (which == Patch::sent)) continue;
       auto value = which == Patch::sent ? std::move(m.value) : m.redacted_value();
@@ -268,7 +379,7 @@ class ServiceJudge {
   void report_missing() {
     for (const auto& m : missing_) {
       auto info = m.replaced ? code::service_different_value : code::service_missing_annotation;
-      if (!m.replaced && m.claim.rule->required) info.effect = Effect::error;
+      if (!m.replaced && m.claim.rule->required && !m.claim.only_keeps) info.effect = Effect::error;
       note_missing(m, info);
     }
   }
@@ -300,14 +411,14 @@ class ServiceJudge {
 
   void check_memberlist() {
     const auto port = effective(scraped_port_key);
-    const auto scrape = effective(scrape_key);
+    const auto scrape = effective(kube::scrape_annotation);
     if (scrape == "false") return;
     const bool all_ports = port.empty() && scrape == "true" && has_memberlist_port();
     if (port != memberlist_port && !all_ports) return;
     note(rule_that_gives(scraped_port_key), code::service_scrapes_memberlist,
          "port 7946 speaks memberlist, not HTTP: each scrape logs an error in Tempo and the "
          "target is down",
-         annotation_path(port.empty() ? scrape_key : scraped_port_key),
+         annotation_path(port.empty() ? kube::scrape_annotation : scraped_port_key),
          "set prometheus.io/scrape: \"false\"; the pods serve their metrics on the HTTP port");
   }
 

@@ -16,6 +16,7 @@
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/service_annotations.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -50,15 +51,36 @@ WantedAnnotations::WantedAnnotations(const Review& review, const kube::Object& s
     : request_(review.request), service_(service) {
   const Model& model = review.model;
   std::size_t most = 0;
+  std::vector<const ServiceRule*> for_new_services;
   for (const auto& rule : model.services) {
-    if (rule.mode == Mode::off || !review.is_covered_by(rule.filter)) continue;
-    if (!selects(rule.filter, service, request_) || !takes_type(rule, service)) continue;
-    if (looks_at_ports(rule) && !takes_ports(rule, ports())) continue;
+    if (!is_selected_by(rule)) continue;
+    if (!review.is_covered_by(rule.filter)) {
+      if (!covers(rule.filter, kube::Operation::create)) continue;
+      if (!becomes_load_balancer(request_)) {
+        for_new_services.push_back(&rule);
+        continue;
+      }
+    }
     hits_.push_back(&rule);
     most += rule.annotations.size() + model.common_annotations.size();
   }
   claims_.reserve(most);
   claim_annotations(model);
+  for (const ServiceRule* rule : for_new_services) keep_annotations_of(*rule);
+}
+
+bool WantedAnnotations::is_selected_by(const ServiceRule& rule) {
+  return rule.mode != Mode::off && selects(rule.filter, service_, request_) &&
+         takes_type(rule, service_) && (!looks_at_ports(rule) || takes_ports(rule, ports()));
+}
+
+void WantedAnnotations::keep_annotations_of(const ServiceRule& rule) {
+  if (has_any(rule.skip_when_annotation, service_.annotations())) return;
+  const std::size_t earlier = claims_.size();
+  for (const auto& annotation : rule.annotations)
+    if (request_.old_object.annotations().contains(annotation.key))
+      claim({.annotation = &annotation, .rule = &rule, .hit = hits_.size(), .only_keeps = true});
+  if (claims_.size() > earlier) hits_.push_back(&rule);
 }
 
 void WantedAnnotations::claim_annotations(const Model& model) {
@@ -102,6 +124,10 @@ Result<std::string> WantedAnnotations::value_of(const Claim& claim) {
 const std::vector<kube::ServicePort>& WantedAnnotations::ports() {
   if (!ports_) ports_ = service_.service_ports();
   return *ports_;
+}
+
+bool becomes_load_balancer(const kube::AdmissionRequest& request) {
+  return is_load_balancer(request.object) && !is_load_balancer(request.old_object);
 }
 
 bool takes_ports(const ServiceRule& rule, const std::vector<kube::ServicePort>& ports) {

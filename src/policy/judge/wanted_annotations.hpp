@@ -26,6 +26,7 @@ struct Claim {
   const ServiceRule* rule;
   std::size_t hit;  // index into WantedAnnotations::hits()
   bool is_exact = false;
+  bool only_keeps = false;  // its rule is for new Services, and the stored one has the key
 
   [[nodiscard]] bool is_enforced() const { return rule->mode == Mode::enforce; }
   // True if the value is made from the Service, and so can change with it.
@@ -48,6 +49,8 @@ class WantedAnnotations {
   void claim_annotations(const Model& model);
   void claim_own_annotations(std::size_t hit);
   void claim(const Claim& wanted);
+  void keep_annotations_of(const ServiceRule& rule);
+  [[nodiscard]] bool is_selected_by(const ServiceRule& rule);
 
   const kube::AdmissionRequest& request_;
   const kube::Object& service_;
@@ -55,6 +58,9 @@ class WantedAnnotations {
   std::vector<const ServiceRule*> hits_;
   std::vector<Claim> claims_;
 };
+
+// The cloud creates a load balancer then, so the Service counts as new.
+[[nodiscard]] bool becomes_load_balancer(const kube::AdmissionRequest& request);
 
 // True if the rule is for a Service with these ports.
 [[nodiscard]] bool takes_ports(const ServiceRule& rule,

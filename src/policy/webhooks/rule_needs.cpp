@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "policy/judge/unlabelled.hpp"
+#include "policy/model/service_rule.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 
 namespace tempo_admission::policy {
@@ -63,6 +64,14 @@ LabelDomain namespaces_of(const Model& model, const ObjectFilter& filter) {
   const auto& wanted = filter.namespaces;
   if (wanted.empty() || !std::ranges::all_of(wanted, is_literal)) return judged;
   return intersect(only(names_in(wanted)), judged);
+}
+
+// A rule for new Services puts back what an update strips.
+std::bitset<kube::operation_count> operations_of(const ServiceRule& rule) {
+  auto operations = rule.filter.operations;
+  if (covers(rule.filter, kube::Operation::create))
+    operations.set(static_cast<std::size_t>(kube::Operation::update));
+  return operations;
 }
 
 std::bitset<kube::operation_count> operations_of(const TextRule& rule) {
@@ -143,7 +152,7 @@ std::vector<RuleNeeds> needs_of(const Model& model) {
     return needs;
   };
   for (const auto& rule : model.services)
-    if (rule.mode != Mode::off) add(rule, "services", for_services, rule.filter.operations, {});
+    if (rule.mode != Mode::off) add(rule, "services", for_services, operations_of(rule), {});
   for (const auto& rule : model.texts) {
     if (rule.mode == Mode::off) continue;
     const TextKind& kind = kind_of(rule.format);

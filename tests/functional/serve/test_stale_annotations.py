@@ -105,7 +105,7 @@ def test_check_gives_the_command_for_a_service_from_the_cluster():
 
 def test_a_label_is_followed_too_and_its_loss_is_a_warning(policy):
     enforced = ("--policy", policy(BY_LABEL % "enforce"))
-    assert annotations_added(answer(of_team("blue", "red"), of_team("red", "red"), *enforced)) == {"team": "blue"}
+    assert annotations_added(answer(of_team("blue", "red"), of_team("red", "red"), *enforced))["team"] == "blue"
     lost = answer(of_team(None, "red"), of_team("red", "red"), *enforced)
     assert "patch" not in lost and "tempo-querier: team may be stale" in lost["warnings"][0]
 

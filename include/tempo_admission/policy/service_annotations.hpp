@@ -1,0 +1,33 @@
+// What the rules for Services mean to those who see more than one Service's review.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+
+namespace tempo_admission::policy {
+
+// The webhook's record of the annotations that it has added to a Service.
+inline constexpr std::string_view added_annotation = "tempo-admission.io/added";
+
+[[nodiscard]] inline bool is_load_balancer(const kube::Object& service) {
+  return service.json()["spec"]["type"].string_or_empty() == "LoadBalancer";
+}
+
+// The keys that the webhook has added to a stored Service, and that no rule gives it any more.
+[[nodiscard]] std::vector<std::string> leftover_annotations(const Policy& policy,
+                                                            const Question& question);
+
+// By the name label, or by one of the charts in `recognize`.
+[[nodiscard]] bool is_recognized(const Policy& policy, const kube::Object& object);
+
+// Whether the rules are likely to have the Service of this workload scraped. Charts give both the
+// same name and labels.
+[[nodiscard]] bool scrapes_service_of(const Policy& policy, const kube::AdmissionRequest& workload);
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,41 @@
+// Which rule has added which annotation of a Service. The API server records no owner for what any
+// webhook adds, so only this record tells ours from another's.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "policy/judge/wanted_annotations.hpp"
+
+namespace tempo_admission::policy {
+
+// What the built-in rule of the claim's name gives its key. Such values need no record, so the
+// default policy writes none.
+[[nodiscard]] std::optional<std::string_view> built_in_value(const Claim& claim);
+[[nodiscard]] bool needs_record(const Claim& claim);
+
+// Its text has a line "KEY RULE DIGEST" for each annotation. Other lines are dropped.
+class AddedAnnotations {
+ public:
+  explicit AddedAnnotations(std::string_view text);
+
+  [[nodiscard]] bool has(std::string_view key) const { return entries_.contains(key); }
+  // The rule that has added exactly this value; empty if none has.
+  [[nodiscard]] std::string_view rule_of(std::string_view key, std::string_view value) const;
+
+  void set(const Claim& claim, std::string_view value);
+  void keep_if(const std::function<bool(std::string_view)>& is_present);
+  [[nodiscard]] std::string text() const;
+
+ private:
+  struct Entry {
+    std::string rule;
+    std::string digest;
+  };
+  std::map<std::string, Entry, std::less<>> entries_;
+};
+
+}  // namespace tempo_admission::policy

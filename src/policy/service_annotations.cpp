@@ -1,0 +1,76 @@
+#include "tempo_admission/policy/service_annotations.hpp"
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "policy/judge/added_annotations.hpp"
+#include "policy/judge/review.hpp"
+#include "policy/judge/wanted_annotations.hpp"
+#include "policy/model/model.hpp"
+#include "policy/model/object_filter.hpp"
+#include "policy/model/service_rule.hpp"
+#include "policy/model/value_template.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/annotations.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+bool asks_for_scrapes(const AnnotationRule& annotation) {
+  const auto* value = std::get_if<ValueTemplate>(&annotation.value);
+  return annotation.key == kube::scrape_annotation && value != nullptr &&
+         value->literal() == "true";
+}
+
+}  // namespace
+
+std::vector<std::string> leftover_annotations(const Policy& policy, const Question& question) {
+  const kube::Object& service = question.request.object;
+  std::vector<std::string> keys;
+  if (is_exempt(policy.model().exempt, question.request)) return keys;
+  const AddedAnnotations record(service.annotations().find(added_annotation).value_or(""));
+  const WantedAnnotations wanted({question, policy.model()}, service);
+  const auto is_left = [&](std::string_view key) {
+    return std::ranges::none_of(wanted.claims(),
+                                [&](const Claim& one) { return one.annotation->key == key; }) &&
+           author_of_annotation(service, key) == kube::Author::webhook;
+  };
+  // The built-in rules keep no record.
+  const bool is_still_scraped = service.annotations().find(kube::scrape_annotation) == "true" &&
+                                is_recognized(policy, service) && is_left(kube::scrape_annotation);
+  for (const auto& [key, value] : service.annotations().entries()) {
+    const bool is_ours = !record.rule_of(key, value.string_or_empty()).empty() ||
+                         (is_still_scraped && key.starts_with("prometheus.io/"));
+    if (is_ours && is_left(key)) keys.emplace_back(key);
+  }
+  return keys;
+}
+
+bool is_recognized(const Policy& policy, const kube::Object& object) {
+  return object.labels().find("app.kubernetes.io/name") == "tempo" ||
+         std::ranges::any_of(policy.model().services, [&](const ServiceRule& rule) {
+           return rule.filter.asks_for_tempo &&
+                  unmet_requirement(rule.filter, object.labels()) == nullptr;
+         });
+}
+
+// The ports of the Service decide among the rules, so one that leaves the release out speaks for
+// all.
+bool scrapes_service_of(const Policy& policy, const kube::AdmissionRequest& workload) {
+  bool is_selected = false;
+  for (const ServiceRule& rule : policy.model().services) {
+    if (std::ranges::none_of(rule.annotations, asks_for_scrapes)) continue;
+    const Mismatch why = mismatch(rule.filter, workload.object, workload);
+    if (why == Mismatch::skipped || (why == Mismatch::none && rule.mode == Mode::off)) return false;
+    is_selected |= why == Mismatch::none;
+  }
+  return is_selected;
+}
+
+}  // namespace tempo_admission::policy
