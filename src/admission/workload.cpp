@@ -20,10 +20,12 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/annotations.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
+#include "tempo_admission/policy/service_annotations.hpp"
 #include "tempo_admission/tempo/config.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 #include "tempo_admission/tempo/settings.hpp"
@@ -286,6 +288,27 @@ bool check_with_files(Rollout& rollout, const Change& change) {
   return may_read && verdict.loads_all_files();
 }
 
+// The review of a Service sees no pods, so this is where the webhook can notice a second scrape.
+void check_scrapes(Rollout& rollout) {
+  const kube::AdmissionRequest& request = rollout.request;
+  const auto asks_for_scrapes = [](const kube::Object& workload) {
+    return kube::Object(pod_of(workload)).annotations().find(kube::scrape_annotation) == "true";
+  };
+  if (!asks_for_scrapes(request.object) || asks_for_scrapes(request.old_object) ||
+      !policy::scrapes_service_of(rollout.policy, request))
+    return;
+  if (const auto workload = read_workload(rollout, request.object);
+      !workload || workload->containers().empty())
+    return;
+  rollout.add(
+      pod_field,
+      diagnostic(
+          code::manifest_scraped_twice, {},
+          "the pods are scraped twice if their Service is annotated too",
+          "remove prometheus.io/scrape from the pods, or set it to \"false\" on the Service"),
+      {.only_warns = true});
+}
+
 int importance_of(const policy::Finding& finding) {
   if (finding.what.code == code::change_loses_traces.code) return 2;
   return finding.what.code == code::manifest_would_not_start.code ? 1 : 0;
@@ -302,6 +325,7 @@ std::vector<std::string> config_maps_of_workload(const Rollout& rollout) {
 }
 
 void judge_workload(Rollout& rollout) {
+  check_scrapes(rollout);
   const auto change = change_in(rollout);
   if (!change) return;
   const bool may_lose = rollout.request.old_object.present() && changes_pod_spec(rollout.request);

@@ -258,7 +258,7 @@ void add_scan(CLI::App& sub, std::optional<Command>& chosen) {
   add_cluster_flags(sub, scan.cluster);
   add_list(sub, "-n,--namespace", scan.namespaces, "Namespace to scan; repeatable; default all");
   sub.add_flag("--skip-service-monitors", scan.skips_service_monitors,
-               "Do not list ServiceMonitors, and so do not find Services that are scraped twice")
+               "Do not list ServiceMonitors or PodMonitors, and so miss their scrapes")
       ->envname(environment_twin("--skip-service-monitors"));
   numbers.duration("--timeout", scan.timeout, {milliseconds(10), week}, "Time limit for one scan");
   begin_group(sub, "How to judge it");

@@ -34,7 +34,9 @@ add_room(check
     judge/offending_values.cpp
     judge/open_gateways.cpp
     judge/provisioning.cpp
-    judge/scraped_twice.cpp
+    judge/scrape_findings.cpp
+    judge/scrape_targets.cpp
+    judge/served_metrics.cpp
     judge/shared_stores.cpp
     judge/tenants_twice.cpp
     judge/unfinished_fixes.cpp
@@ -68,4 +70,5 @@ add_room(check
     resolve/values.cpp
     result.cpp
     stored_objects.cpp
+    stored_services.cpp
   PUBLIC policy discovery nlohmann_json::nlohmann_json)

@@ -4,7 +4,7 @@
 #include <string_view>
 #include <utility>
 
-#include "tempo_admission/kube/label_selector.hpp"
+#include "check/judge/scrape_targets.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -60,32 +60,13 @@ std::vector<Endpoint> by_annotation(const kube::Object& service) {
   return endpoints;
 }
 
-bool is_in_scope(const kube::Object& monitor, const kube::Object& service) {
-  const auto names = monitor.json()["spec"]["namespaceSelector"];
-  if (names["any"].boolean().value_or(false)) return true;
-  const auto listed = names["matchNames"];
-  if (listed.size_hint() == 0) return monitor.namespace_name() == service.namespace_name();
-  for (const auto& [key, name] : listed)
-    if (name.string() == service.namespace_name()) return true;
-  return false;
-}
-
-bool is_meant(kube::JsonValue endpoint, const kube::ServicePort& port) {
-  if (const auto name = endpoint["port"].string()) return port.name == *name;
-  const auto target = endpoint["targetPort"];
-  if (const auto name = target.string()) return port.target_name == *name;
-  return target.integer() == pod_port(port);
-}
-
 std::vector<Endpoint> by_monitor(const kube::Object& monitor, const kube::Object& service) {
   const auto spec = monitor.json()["spec"];
-  if (!is_in_scope(monitor, service) ||
-      !kube::matches(kube::read_label_selector(spec["selector"]), service.labels()))
-    return {};
+  if (!monitor_selects(monitor, service.namespace_name(), service.labels())) return {};
   std::vector<Endpoint> endpoints;
   for (const auto& [key, wanted] : spec["endpoints"])
     for (const auto& port : http_ports(service)) {
-      if (!is_meant(wanted, port)) continue;
+      if (!is_endpoint_for(wanted, port, pod_port(port))) continue;
       auto endpoint = endpoint_of(service, port);
       endpoint.path = or_else(wanted["path"].string_or_empty(), "/metrics");
       endpoint.scheme = or_else(wanted["scheme"].string_or_empty(), "http");

@@ -3,6 +3,8 @@
 #include <string>
 #include <utility>
 #include <vector>
+#include "check/judge/scrape_findings.hpp"
+#include "check/stored_services.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/result.hpp"
@@ -17,6 +19,7 @@
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/service_annotations.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -43,15 +46,18 @@ bool has_finding(const CheckResult& result, const FindingInfo& info) {
 
 // Empty if new annotations can do no harm.
 std::string risk_of_annotating(const kube::Object& service, const CheckResult& result) {
-  if (service.json()["spec"]["type"].string_or_empty() == "LoadBalancer")
+  if (policy::is_load_balancer(service))
     return "it is a LoadBalancer, which a new annotation may replace";
-  const bool is_suppressed =
-      std::ranges::any_of(result.suppressed, [](const SuppressedReport& one) {
-        return one.reported.finding.what.code == code::manifest_scraped_twice.code;
-      });
-  return is_suppressed || has_finding(result, code::manifest_scraped_twice)
-             ? "it would be scraped twice"
-             : "";
+  return is_wrongly_scraped(result) ? "its pods would be scraped twice, or in vain" : "";
+}
+
+// No command is printed that would do harm, or nothing.
+void withhold_patch_command(const std::string& why, CheckResult& result) {
+  for (ReportedFinding& found : result.findings) {
+    if (!is_about_missing_annotation(found.finding)) continue;
+    found.finding.what.hint = "leave it as it is, because " + why;
+    found.finding.step.reset();
+  }
 }
 
 policy::Finding unguarded_file(const policy::NotJudged& why, std::string hint,
@@ -131,9 +137,15 @@ void StoredObjects::note_effect_of_enforcing(const kube::AdmissionRequest& updat
 
 void StoredObjects::plan_annotations(const kube::Object& service, const policy::Decision& of_edit,
                                      CheckResult& result) {
+  std::string risk = risk_of_annotating(service, result);
+  if (!risk.empty()) withhold_patch_command(risk, result);
+  const bool lacks_some = std::ranges::any_of(of_edit.rules, &policy::RuleHit::would_patch);
   if (!webhook_.annotates || webhook_.mode.value_or(enforce) != enforce || of_edit.patch.empty())
     return;
-  if (const std::string risk = risk_of_annotating(service, result); !risk.empty()) {
+  if (risk.empty() && !is_recognized(policy_, service))
+    risk = "the scanner may patch only Services with Tempo's name or chart label";
+  if (!risk.empty()) {
+    if (!lacks_some) return;
     Diagnostic what =
         diagnostic(code::scan_not_annotated, {}, "the scan skips this Service, because " + risk,
                    "the webhook adds the annotations when the Service is next written");
@@ -141,10 +153,9 @@ void StoredObjects::plan_annotations(const kube::Object& service, const policy::
         .add({{"scan", audit, {}, std::move(what)}}, result);
     return;
   }
-  UnannotatedService planned{result.namespace_name, result.name,
-                             std::string(service.metadata()["uid"].string_or_empty())};
-  for (const auto& [key, value] : annotations_in(of_edit.patch)) planned.keys.push_back(key);
-  stored_.to_annotate.push_back(std::move(planned));
+  stored_.to_annotate.push_back({result.namespace_name, result.name,
+                                 std::string(service.metadata()["uid"].string_or_empty()),
+                                 annotations_in(of_edit.patch)});
 }
 
 // Errors stay errors, whatever the webhook does about them.
@@ -163,6 +174,8 @@ void StoredObjects::judge_next_edit(kube::AdmissionRequest update, CheckResult& 
     decision = decide_edit(policy_, update);
   if (result.kind == "Service") {
     result.is_unguarded = decision.rules.empty();
+    if (is_sent && std::ranges::none_of(decision.rules, &policy::RuleHit::would_patch))
+      withhold_patch_command("its rule is only for new Services", result);
     plan_annotations(update.object, decision, result);
   }
   std::erase_if(result.findings, [&](const ReportedFinding& found) {
@@ -176,6 +189,9 @@ void StoredObjects::sum_up_namespaces() {
     NamespaceReadiness& row = stored_.namespaces[result.namespace_name];
     Summary summary;
     row.errors += (summary += result).errors;
+    if (has_finding(result, code::manifest_scraped_twice) ||
+        has_finding(result, code::manifest_scrape_fails))
+      row.wrongly_scraped.insert(name_in_namespace(result));
     if (has_finding(result, code::scan_unguarded)) row.unguarded.insert(name_in_namespace(result));
   }
   for (const NotJudgedObject& object : stored_.report.not_judged)
@@ -185,8 +201,8 @@ void StoredObjects::sum_up_namespaces() {
     if (is_judged)
       row.mode = under_ceiling(strictest_mode(in_namespace(policy_, name)),
                                webhook_.mode.value_or(enforce));
-    row.is_ready =
-        stored_.failures.empty() && row.errors == 0 && row.refused.empty() && row.unguarded.empty();
+    row.is_ready = stored_.failures.empty() && row.errors == 0 && row.refused.empty() &&
+                   row.unguarded.empty() && row.wrongly_scraped.empty();
   }
 }
 

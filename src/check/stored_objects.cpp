@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <functional>
 #include <iterator>
 #include <map>
 #include <nlohmann/json.hpp>
@@ -18,6 +17,7 @@
 #include "check/judge/open_gateways.hpp"
 #include "check/judge/provisioning.hpp"
 #include "check/judge/shared_stores.hpp"
+#include "check/stored_services.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/gap.hpp"
@@ -48,6 +48,7 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
+#include "tempo_admission/policy/service_annotations.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/policy/workload_change.hpp"
@@ -94,6 +95,10 @@ std::map<std::string, std::chrono::sys_seconds> updates_of_keys(const kube::Obje
 // The engine relates texts by their directories, so those of a namespace get names in one.
 std::string text_name(std::string file) {
   return file.replace(file.rfind('/'), 1, ":");
+}
+
+Place place_of_stored(const std::string& file) {
+  return {text_name(file), 1, file.substr(0, file.find('/'))};
 }
 
 std::string file_of_text(std::string name) {
@@ -161,35 +166,6 @@ Diagnostic not_restarted(const std::string& config_map, const std::string& workl
           policy::restart_command(kubectl, workload.substr(0, slash), workload.substr(slash + 1)));
 }
 
-bool is_about_missing_annotation(const policy::Finding& finding) {
-  return finding.what.code == code::service_missing_annotation.code ||
-         finding.what.code == code::service_would_patch.code;
-}
-
-// One finding for all, because one command adds them all. An empty patch is a write that changes
-// nothing else; with `kubectl annotate`, a value would stop following the Service's ports.
-std::optional<policy::Finding> missing_annotations(std::vector<policy::Finding> findings,
-                                                   const kube::AdmissionRequest& service,
-                                                   const std::string& kubectl) {
-  std::erase_if(findings, std::not_fn(is_about_missing_annotation));
-  if (findings.empty()) return std::nullopt;
-  std::vector<std::string> keys;
-  for (const policy::Finding& finding : findings) {
-    const std::string& path = finding.what.path;  // "metadata.annotations[KEY]"
-    keys.push_back(path.substr(path.find('[') + 1, path.rfind(']') - path.find('[') - 1));
-  }
-  policy::Finding all = std::ranges::max(findings, {}, [](const policy::Finding& finding) {
-    return finding.what.severity == Severity::error;
-  });
-  all.what.path = "metadata.annotations";
-  all.what.message = "missing annotations: " + joined(keys, ", ");
-  all.what.hint = "have them added with:\n" + kubectl + " -n " +
-                  std::string(service.namespace_name) + " patch service " +
-                  std::string(service.name) + " --type=json --patch='[]'";
-  all.step = {.start = 0, .needs_webhook = true};
-  return all;
-}
-
 // Nobody can open the manifest that was judged, so a place is a line of a ConfigMap's own file.
 void place_in_object(ReportedFinding& found, const std::string& file) {
   const policy::Finding& finding = found.finding;
@@ -252,7 +228,7 @@ Result<void> StoredObjects::add(const StoredKind& kind, std::string_view json) {
     add_config_map(item);
   else if (kind.kind == "Service")
     add_service(item);
-  else if (kind.kind == "ServiceMonitor")
+  else if (kind.kind.ends_with("Monitor"))
     add_monitor(item);
   else if (kind.is_of_operator())
     add_operator_resource(item);
@@ -311,20 +287,26 @@ void StoredObjects::add_service(const Item& item) {
         {std::string(key), kube::SelectorOperator::in, {std::string(value.string_or_empty())}});
   const bool reaches_tempo =
       !pods.requirements.empty() && selects_kept(pods, &Kept::pod_labels, request.namespace_name);
-  if (decision.rules.empty() && !reaches_tempo) return;
+  auto leftovers = check_leftovers(policy_, question_about(item));
+  if (decision.rules.empty() && !reaches_tempo && !leftovers &&
+      !is_recognized(policy_, request.object))
+    return;
   Kept& kept = keep(item, request.namespace_name);
+  kept.leftovers = std::move(leftovers);
+  kept.with_managers = item.json;
   kept.service_labels = labels_as_json(request.object);
   kept.missing = missing_annotations(std::move(decision.findings), request, options_.tempo.kubectl);
 }
 
-// A monitor is judged with each namespace in which it may select one of Tempo's Services.
+// A monitor is judged with each namespace in which it may select Tempo's Services or pods.
 void StoredObjects::add_monitor(const Item& item) {
   const kube::JsonValue spec = item.request.object.json()["spec"];
   const kube::LabelSelector selector = kube::read_label_selector(spec["selector"]);
+  const auto labels = item.kind.kind == "PodMonitor" ? &Kept::pod_labels : &Kept::service_labels;
   const bool reaches_further = spec["namespaceSelector"].size_hint() > 0;
   for (const auto& [name, objects] : namespaces_) {
     const bool may_reach = reaches_further || name == item.request.namespace_name;
-    if (may_reach && selects_kept(selector, &Kept::service_labels, name)) keep(item, name);
+    if (may_reach && selects_kept(selector, labels, name)) keep(item, name);
   }
 }
 
@@ -398,10 +380,17 @@ void StoredObjects::take(CheckRun run, Namespace& objects) {
       result.findings.push_back({.finding = *kept.missing, .in_file = {}, .excerpt = {}});
     }
     kube::JsonReader reader;
-    if (const auto json = reader.read({kept.manifest}); json && !options_.tempo.upgraded_from)
+    if (const auto json =
+            reader.read({kept.with_managers.empty() ? kept.manifest : kept.with_managers});
+        json && !options_.tempo.upgraded_from)
       judge_next_edit(stored_request(*kept.kind, kube::Object(*json)), result);
-    stored_.references[result.file] = kept.reference;
-    stored_.report.results.push_back(std::move(result));
+    auto& results = stored_.report.results;
+    if (stored_.references.emplace(result.file, kept.reference).second)
+      results.push_back(std::move(result));
+    else
+      std::ranges::move(result.findings,
+                        std::back_inserter(
+                            std::ranges::find(results, result.file, &CheckResult::file)->findings));
   }
 }
 
@@ -506,6 +495,8 @@ void StoredObjects::judge_namespace(Namespace& objects) {
   CheckRun run = check_all(policy_, options, std::move(texts));
   auto parts = options_.wants_parts ? run.parts : std::exchange(run.parts, {});
   take(std::move(run), objects);
+  for (const auto& [file, kept] : objects)
+    if (kept.leftovers) note_for_object(place_of_stored(file), *kept.leftovers, objects);
   for (const discovery::Installation* one : installations)
     if (one->provisioning.is_used()) parts.push_back({*one});
   ResolvedInstallations all = join_parts(policy_, options_.tempo, std::move(parts));
@@ -522,8 +513,8 @@ void StoredObjects::judge_provisioning(const ResolvedInstallations& all, Namespa
       std::ranges::any_of(objects, [](const auto& one) { return !one.second.pod_labels.empty(); });
   for (const auto& [file, kept] : objects)
     if (kept.has_team_limits && !has_tempo)
-      note_for_object({text_name(file), 1, file.substr(0, file.find('/'))},
-                      unread_limits(file.substr(file.rfind('/') + 1)), objects);
+      note_for_object(place_of_stored(file), unread_limits(file.substr(file.rfind('/') + 1)),
+                      objects);
 }
 
 // Rings meet across namespaces, so this comes after all of them. A finding belongs to the object

@@ -201,7 +201,7 @@ void add_object(const Object& object, Documents& documents, FileFacts& facts) {
   const bool concerns_others =
       is_listed(object.kind,
                 "ConfigMap Secret Service ServiceMonitor Deployment StatefulSet DaemonSet "
-                "ReplicaSet Pod Job CronJob TempoMonolithic TempoStack");
+                "PodMonitor ReplicaSet Pod Job CronJob TempoMonolithic TempoStack");
   const Value& tree = *object.tree;
   if (concerns_others || object.kind == "AdmissionReview" || is_labelled_tempo(tree) ||
       helm::is_for_operator(tree))
@@ -219,7 +219,7 @@ void add_object(const Object& object, Documents& documents, FileFacts& facts) {
                            .namespace_name = object.first_namespace,
                            .name = object.name,
                            .release = label_at(tree, "app.kubernetes.io/instance"),
-                           .reaches_further = object.kind == "ServiceMonitor" &&
+                           .reaches_further = object.kind.ends_with("Monitor") &&
                                               !members_at(tree, "spec.namespaceSelector").empty(),
                            .runs_tempo = facts.declared.containers.size() > containers});
 }
@@ -305,12 +305,26 @@ bool may_concern_tempo(std::string_view path, std::string_view text,
   if (path.ends_with(".json") && !has_any_word(text, {"\"kind\"", "\"overrides\": {", "\"trace\""}))
     return false;  // dashboards
   return says_tempo(path) || says_tempo(text) || has_any_word(name_of(path), {"compose"}) ||
-         has_any_word(
-             text, {" trace:", "overrides:", "overrides\"", "overrides'", "etricsGenerator:",
-                    "metrics_generator:", "\ntraces:", "kind: ServiceMonitor", "lgtm-dist",
-                    "access_policies:", "tenantsByName:", "kustomize.toolkit.", "secretGenerator",
-                    "kind: ApplicationSet", " kustomize:", "grafana.github.io/helm",
-                    "exporters:", "join_members", "-memberlist.cluster-label"}) ||
+         has_any_word(text, {" trace:",
+                             "overrides:",
+                             "overrides\"",
+                             "overrides'",
+                             "etricsGenerator:",
+                             "metrics_generator:",
+                             "\ntraces:",
+                             "kind: ServiceMonitor",
+                             "kind: PodMonitor",
+                             "lgtm-dist",
+                             "access_policies:",
+                             "tenantsByName:",
+                             "kustomize.toolkit.",
+                             "secretGenerator",
+                             "kind: ApplicationSet",
+                             " kustomize:",
+                             "grafana.github.io/helm",
+                             "exporters:",
+                             "join_members",
+                             "-memberlist.cluster-label"}) ||
          may_concern_prometheus(text) ||
          std::ranges::any_of(words, [&](const auto& word) { return has_any_word(text, {word}); });
 }

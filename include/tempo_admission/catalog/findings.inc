@@ -457,7 +457,9 @@ FINDING(manifest_unknown_field, "manifest/unknown-field", error,
 FINDING(manifest_too_large, "manifest/too-large", error,
         "`check`: a ConfigMap or Secret with more than 1 MiB of data")
 FINDING(manifest_scraped_twice, "manifest/scraped-twice", warning,
-        "`check`: a Service that is scraped twice: by its annotations and by a ServiceMonitor")
+        "pods that Prometheus scrapes twice, by annotations or by monitors")
+FINDING(manifest_scrape_fails, "manifest/scrape-fails", warning,
+        "`check`: a target of Prometheus whose port or scheme Tempo does not serve")
 FINDING(manifest_tenant_twice, "manifest/tenant-twice", warning,
         "`check`: a tenant in two ConfigMaps of one release")
 FINDING(manifest_shared_storage, "manifest/shared-storage", warning,
@@ -523,6 +525,8 @@ FINDING(scan_not_restarted, "scan/not-restarted", warning,
         "a workload that has not rolled since its `tempo.yaml` was written")
 FINDING(scan_unread_retention, "scan/unread-retention", error,
         "a process that deletes traces does not read the longer retention in its `tempo.yaml`")
+FINDING(scan_leftover_annotation, "scan/leftover-annotation", warning,
+        "an annotation that the webhook added, and that no rule gives the Service any more")
 FINDING(scan_not_annotated, "scan/not-annotated", warning,
         "a Service that scan --annotate skips, because new annotations could do harm")
 FINDING(scan_unguarded, "scan/unguarded", warning,

@@ -38,13 +38,14 @@ struct StoredKind {
   std::string_view kind;
   std::string_view resource;
   std::string_view version = "v1";
+  std::string_view granted_by = {};  // the chart's value, if a scan is complete without the kind
 
   [[nodiscard]] std::string api_version() const {
     return (group.empty() ? "" : std::string(group) + '/') + std::string(version);
   }
   [[nodiscard]] bool is_of_operator() const { return group == policy::operator_group; }
   [[nodiscard]] bool is_of_network() const { return group == "networking.k8s.io"; }
-  [[nodiscard]] bool is_optional() const { return is_of_operator() || is_of_network(); }
+  [[nodiscard]] bool is_optional() const { return !granted_by.empty(); }
 };
 
 // Objects must be handed in in this order: earlier kinds say which of the later ones are Tempo's.
@@ -56,10 +57,12 @@ inline constexpr std::array stored_kinds = {
     StoredKind{"", "ConfigMap", "configmaps"},
     StoredKind{"", "Service", "services"},
     StoredKind{"monitoring.coreos.com", "ServiceMonitor", "servicemonitors"},
-    StoredKind{"networking.k8s.io", "NetworkPolicy", "networkpolicies"},
-    StoredKind{"networking.k8s.io", "Ingress", "ingresses"},
-    StoredKind{policy::operator_group, "TempoStack", "tempostacks", "v1alpha1"},
-    StoredKind{policy::operator_group, "TempoMonolithic", "tempomonolithics", "v1alpha1"},
+    StoredKind{"monitoring.coreos.com", "PodMonitor", "podmonitors", "v1", "scan.podMonitors"},
+    StoredKind{"networking.k8s.io", "NetworkPolicy", "networkpolicies", "v1", "scan.network"},
+    StoredKind{"networking.k8s.io", "Ingress", "ingresses", "v1", "scan.network"},
+    StoredKind{policy::operator_group, "TempoStack", "tempostacks", "v1alpha1", "scan.operator"},
+    StoredKind{policy::operator_group, "TempoMonolithic", "tempomonolithics", "v1alpha1",
+               "scan.operator"},
 };
 
 // How the webhook is installed, beside its policy.
@@ -81,6 +84,7 @@ struct NamespaceReadiness {
   std::set<std::string> refused = {};     // at their next write
   std::set<std::string> patched = {};
   std::set<std::string> unguarded = {};
+  std::set<std::string> wrongly_scraped = {};
   std::size_t errors = 0;
   bool is_ready = false;
 };
@@ -88,7 +92,7 @@ struct NamespaceReadiness {
 // A Service to which the webhook adds these annotations at its next write.
 struct UnannotatedService {
   std::string namespace_name, name, uid;
-  std::vector<std::string> keys = {};
+  std::map<std::string, std::string> annotations = {};
 };
 
 // The file of a result is "NAMESPACE/KIND/NAME", and that of a finding in a ConfigMap ends with
@@ -143,6 +147,8 @@ class StoredObjects {
     std::string service_labels = {};              // as JSON; empty for other kinds
     std::string pod_labels = {};                  // the same of a workload's pods
     std::optional<policy::Finding> missing = {};  // the annotations that a Service lacks
+    std::optional<Diagnostic> leftovers = {};
+    std::string with_managers = {};  // the JSON of a Service, which shows who wrote its annotations
     // The last update of each key of a ConfigMap, and the last write of a workload's pod template.
     std::map<std::string, std::chrono::sys_seconds> updated = {};
     std::optional<std::chrono::sys_seconds> rolled = {};

@@ -145,7 +145,7 @@ struct ObjectMark {
   std::string namespace_name;  // empty: not said
   std::string name;
   std::string release;  // its label app.kubernetes.io/instance; empty without one
-  // A ServiceMonitor that selects Services of other namespaces, too.
+  // A monitor that selects Services or pods of other namespaces, too.
   bool reaches_further = false;
   bool runs_tempo = false;  // a workload that reads one of Tempo's files
 };

@@ -22,6 +22,13 @@ std::string first_and_more(const std::set<std::string>& objects) {
          (objects.size() == 1 ? "" : " and " + std::to_string(objects.size() - 1) + " more");
 }
 
+std::string verdict_of_row(const check::NamespaceReadiness& row) {
+  if (row.is_ready) return "ready";
+  return row.wrongly_scraped.empty()
+             ? "not ready"
+             : "not ready: scrapes of " + first_and_more(row.wrongly_scraped);
+}
+
 Table readiness_table(const check::StoredReport& scan) {
   Table rows{
       {"namespace", "mode", "errors", "would refuse", "would patch", "not guarded", "to enforce"}};
@@ -29,7 +36,7 @@ Table readiness_table(const check::StoredReport& scan) {
     rows.push_back({name, std::string(to_string(row.mode)), std::to_string(row.errors),
                     first_and_more(row.refused),
                     row.patched.empty() ? "none" : counted(row.patched.size(), "Service"),
-                    first_and_more(row.unguarded), row.is_ready ? "ready" : "not ready"});
+                    first_and_more(row.unguarded), verdict_of_row(row)});
   return rows;
 }
 
@@ -42,7 +49,8 @@ nlohmann::ordered_json readiness_json(const check::StoredReport& scan) {
                     {"wouldRefuse", row.refused},
                     {"wouldPatch", row.patched},
                     {"notGuarded", row.unguarded},
-                    {"ready", row.is_ready}});
+                    {"ready", row.is_ready},
+                    {"wronglyScraped", row.wrongly_scraped}});
   return rows;
 }
 
@@ -55,7 +63,7 @@ std::string note_of_unlisted(const check::StoredReport& scan) {
   for (const check::StoredKind& kind : check::stored_kinds) {
     if (!is_one_of(kind.kind, scan.unlisted_kinds)) continue;
     resources.push_back(std::string(kind.resource) + '.' + std::string(kind.group));
-    values.insert(kind.is_of_network() ? "scan.network" : "scan.operator");
+    values.emplace(kind.granted_by);
   }
   return "no " + joined(scan.unlisted_kinds, " or ") + " was checked; grant the verb 'list' on " +
          joined(resources) + ", or set the chart's " + joined(values, " and ");

@@ -20,7 +20,8 @@ namespace tempo_admission::app {
 // Before the webhook enforces, every Service lacks annotations.
 bool is_told_by_release(const ReportedFinding& found) {
   const Diagnostic& what = found.finding.what;
-  return what.code == code::service_missing_annotation.code && what.severity != Severity::error;
+  return what.code == code::service_missing_annotation.code && what.severity != Severity::error &&
+         found.finding.step;
 }
 
 std::string write_scan(check::StoredReport scan, const ScanCommand& command) {

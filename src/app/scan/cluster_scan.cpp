@@ -47,7 +47,7 @@ std::string list_failure(const check::StoredKind& kind,
 
 std::set<std::string> namespaces_for(const check::StoredKind& kind, const ScanCommand& command,
                                      const check::StoredObjects& objects) {
-  if (kind.kind == "ServiceMonitor" && command.skips_service_monitors) return {};
+  if (kind.kind.ends_with("Monitor") && command.skips_service_monitors) return {};
   if (kind.is_of_network() && !objects.has_tokens()) return {};
   if (kind.is_optional() && (command.plans_upgrade || command.options.wants_parts)) return {};
   if (kind.kind != "Namespace") return scanned_namespaces(command);

@@ -14,6 +14,7 @@
 #include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/service_annotations.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -33,10 +34,11 @@ bool send_empty_patch(const check::UnannotatedService& service, ClusterWriter& w
   if (!stored) return false;
   kube::JsonReader reader;
   const kube::Object object(reader.read({*stored}).value_or(kube::JsonValue()));
-  const auto is_there = [&](const std::string& key) {
-    return object.annotations().find(key).has_value();
+  const auto is_there = [&](const auto& one) {
+    return one.first == policy::added_annotation ||
+           object.annotations().find(one.first) == one.second;
   };
-  if (std::ranges::all_of(service.keys, is_there)) return true;
+  if (std::ranges::all_of(service.annotations, is_there)) return true;
   writer.note_failure(WrittenKind::service, WriteResult::unpatched,
                       title +
                           " still lacks annotations: the webhook is down, does not enforce here, "

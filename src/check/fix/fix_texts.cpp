@@ -9,6 +9,7 @@
 
 #include "check/fix/fix.hpp"
 #include "check/input/subject.hpp"
+#include "check/judge/scrape_findings.hpp"
 #include "check/judge/unfinished_fixes.hpp"
 #include "tempo_admission/base/utf16.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -52,7 +53,8 @@ void note_what_is_left(const CheckOptions& options, const Fixed& fixed,
     if (!result.patch_edits.empty())
       ++reasons[why_taken_back(fixed)];
     else if (!result.patch.empty())
-      ++reasons["--fix cannot edit these annotations, or a ServiceMonitor scrapes the Service"];
+      ++reasons
+          ["--fix cannot edit these annotations, or they would cause a second or a failing scrape"];
     for (const auto& [reason, count] : reasons)
       notes.push_back(result.file + ':' + std::to_string(result.line) + ": " +
                       counted(count, "finding") + " left to you: " + std::string(reason));
@@ -61,19 +63,17 @@ void note_what_is_left(const CheckOptions& options, const Fixed& fixed,
 
 using ObjectName = std::pair<std::string, std::string>;  // with its namespace
 
-// The Services that a ServiceMonitor selects: annotations would have them scraped twice.
-std::set<ObjectName> monitored_services(const CheckOptions& options,
-                                        const std::vector<NamedText>& texts, const Checks& checks) {
-  std::set<ObjectName> monitored;
-  const bool has_monitors = std::ranges::any_of(texts, [](const NamedText& one) {
-    return as_utf8(one.text).value_or("").find("ServiceMonitor") != std::string::npos;
-  });
-  if (!has_monitors) return monitored;
-  for (const Endpoint& endpoint : checks.check(options, texts).endpoints)
-    if (std::ranges::any_of(endpoint.scraped_by,
-                            [](const std::string& who) { return who != by_annotations; }))
-      monitored.emplace(endpoint.namespace_name, endpoint.service);
-  return monitored;
+// The Services that must not be annotated. Texts are fixed one by one, and only all together show
+// these.
+std::set<ObjectName> wrongly_scraped_services(const CheckOptions& options,
+                                              const std::vector<NamedText>& texts,
+                                              const Checks& checks) {
+  std::set<ObjectName> services;
+  if (texts.size() < 2 || options.input != InputKind::manifests) return services;
+  for (const CheckResult& result : checks.check(options, texts).report.results)
+    if (result.kind == "Service" && is_wrongly_scraped(result))
+      services.emplace(result.namespace_name, result.name);
+  return services;
 }
 
 // What belongs together: Helm values are merged, and the defaults of a release may be in another
@@ -145,16 +145,16 @@ std::size_t fail_on_comments(const NamedText& fixed, CheckReport& report) {
 }
 
 // Checks texts, and leaves out the annotations that must not be written. Borrows `checks`.
-Judge judge_for_edits(const CheckOptions& options, std::set<ObjectName> monitored,
+Judge judge_for_edits(const CheckOptions& options, std::set<ObjectName> skipped,
                       const Checks& checks) {
-  return [options, &checks, monitored = std::move(monitored)](const std::vector<NamedText>& some) {
+  return [options, &checks, skipped = std::move(skipped)](const std::vector<NamedText>& some) {
     CheckRun run = checks.check(options, some);
     const auto is_secret = [&](const auto& entry) {
       return options.file_of_value.contains(entry.second);
     };
     for (CheckResult& result : run.report.results)
       if (std::ranges::any_of(annotations_in(result.patch), is_secret) ||
-          monitored.contains({result.namespace_name, result.name}))
+          skipped.contains({result.namespace_name, result.name}))
         result.patch_edits.clear();
     return run;
   };
@@ -230,14 +230,14 @@ CheckRun fix_texts(const CheckOptions& options, std::vector<NamedText> texts, co
                    const FixTarget& target) {
   std::set<std::string> names;
   std::erase_if(texts, [&](const NamedText& one) { return !names.insert(one.file).second; });
-  const auto monitored = monitored_services(options, texts, checks);
+  const auto skipped = wrongly_scraped_services(options, texts, checks);
   CheckOptions uncapped = options;
   uncapped.tempo.max_findings = tempo::no_findings_cap;
-  auto corrections = corrections_of(options, std::move(texts),
-                                    judge_for_edits(uncapped, monitored, checks), checks);
+  auto corrections =
+      corrections_of(options, std::move(texts), judge_for_edits(uncapped, skipped, checks), checks);
   std::vector<std::string> failures;
   for (Correction& one : corrections) write_texts(target, one, failures);
-  CheckRun run = judge_for_edits(options, monitored, checks)(texts_after(corrections));
+  CheckRun run = judge_for_edits(options, skipped, checks)(texts_after(corrections));
   run.failures.insert(run.failures.begin(), failures.begin(), failures.end());
   for (const Correction& one : corrections)
     if (one.is_written) describe_correction(options, target, one, run);
@@ -246,7 +246,8 @@ CheckRun fix_texts(const CheckOptions& options, std::vector<NamedText> texts, co
 
 CheckReport report_after_fix(const CheckOptions& options, std::vector<NamedText> texts,
                              const Checks& checks) {
-  const Judge judge = judge_for_edits(options, monitored_services(options, texts, checks), checks);
+  const Judge judge =
+      judge_for_edits(options, wrongly_scraped_services(options, texts, checks), checks);
   return judge(texts_after(corrections_of(options, std::move(texts), judge, checks))).report;
 }
 

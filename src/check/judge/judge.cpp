@@ -9,7 +9,7 @@
 #include "check/input/subject.hpp"
 #include "check/judge/input_checker.hpp"
 #include "check/judge/open_gateways.hpp"
-#include "check/judge/scraped_twice.hpp"
+#include "check/judge/scrape_findings.hpp"
 #include "check/judge/tenants_twice.hpp"
 #include "check/judge/unfinished_fixes.hpp"
 #include "check/judge/unplaced_results.hpp"
@@ -100,7 +100,7 @@ UnplacedResults judge(const policy::Policy& policy, const CheckOptions& options,
   const policy::FindingCollector collector(policy.model(), options.now);
   note_unfinished_fixes(judged.batch_results, collector);
   judged.run.endpoints = checker.stored().endpoints();
-  note_double_scrapes(judged.run.endpoints, results_of(judged.batch_results), collector);
+  note_scrapes(policy, options, judged.batch_results);
   for (const TenantTwice& twice : tenants_twice(policy, resolved.batches))
     for (CheckResult* result : results_of({&judged.batch_results[twice.batch], 1}))
       collector.add({twice.finding}, *result);

@@ -169,6 +169,7 @@ void ObjectEvaluator::evaluate(const CheckInput& input, const policy::Question& 
     checked->result.older_release = std::move(start.older_release);
   }
   describe_verdict(checked->result, decision);
+  if (checked->would_patch.empty()) checked->would_patch = decision.would_patch;
   add_findings(checked->result, std::move(decision));
   keep_texts(request.object, *checked);
 }

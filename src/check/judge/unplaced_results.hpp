@@ -8,6 +8,7 @@
 #include "check/resolve/resolved.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/kube/json_patch.hpp"
 
 namespace tempo_admission::check {
 
@@ -19,6 +20,7 @@ struct InputResult {
   std::map<std::string, std::string> texts = {};  // by key, of those that have findings
   // The rendering of a chart's tempo.yaml that was judged.
   const helm::TenantFile* rendered_config = nullptr;
+  std::vector<kube::PatchOp> would_patch = {};  // by rules that are not enforced
 };
 
 struct GroupResult {

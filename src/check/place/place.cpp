@@ -10,6 +10,7 @@
 #include <vector>
 #include "check/input/annotation_place.hpp"
 #include "check/judge/chart_config.hpp"
+#include "check/judge/scrape_findings.hpp"
 #include "check/judge/unplaced_results.hpp"
 #include "check/place/chart_words.hpp"
 #include "check/place/shared_files.hpp"
@@ -91,13 +92,8 @@ class FindingPlacer {
   std::string advice_;
 };
 
-// --fix leaves a Service that a ServiceMonitor selects.
 void add_patch_edits(const Subject& subject, CheckResult& result) {
-  bool is_scraped_twice = false;
-  for_each_finding(result, [&](const ReportedFinding& found) {
-    is_scraped_twice |= found.finding.what.code == code::manifest_scraped_twice.code;
-  });
-  if (!result.patch.empty() && subject.annotations && !is_scraped_twice)
+  if (!result.patch.empty() && subject.annotations && !is_wrongly_scraped(result))
     result.patch_edits = {edit_that_adds(annotations_in(result.patch), *subject.annotations)};
 }
 

@@ -97,6 +97,19 @@ void forget_replaced(const Gap& gap, const std::string& subchart, yaml::Value& v
   });
 }
 
+// The first value of an annotation below a key by which Tempo's charts name a Service; null if
+// there is none.
+const yaml::Value* service_annotations_in(const yaml::Value& values) {
+  for (const yaml::Member& member : values.members) {
+    const yaml::Value* own = find_member(member.value, "annotations");
+    if (own != nullptr && !own->members.empty() &&
+        is_one_of(member.key, {"service", "serviceDiscovery"}))
+      return &own->members.front().value;
+    if (const yaml::Value* below = service_annotations_in(member.value)) return below;
+  }
+  return nullptr;
+}
+
 class ValuesResolver {
  public:
   ValuesResolver(const policy::Policy& policy, const CheckOptions& options,
@@ -126,6 +139,7 @@ class ValuesResolver {
                                             const yaml::Value& values) const;
   [[nodiscard]] helm::OperatorContext context_of(const yaml::Value& resource) const;
   void apply_chart(const Installation& installation, bool is_shared, std::vector<MadeRelease>& all);
+  void note_service_annotations(const yaml::Value& values);
   void add_release(MadeRelease release);
   void add_groups(const InputGroup& empty, const helm::TenantFiles& made);
   void add_not_judged(const helm::UnreadValue& value, const InputGroup& group);
@@ -221,7 +235,16 @@ void ValuesResolver::apply_chart(const Installation& installation, bool is_share
                                         .gaps_of_values = merged.gaps,
                                         .made = made},
                                        read_.documents);
+  if (!installation.is_rendered && !made.configs.empty()) note_service_annotations(values.merged);
   all.push_back({std::move(group), &made});
+}
+
+void ValuesResolver::note_service_annotations(const yaml::Value& values) {
+  if (const yaml::Value* found = service_annotations_in(values))
+    say_once(
+        read_.documents.place(*found).text() +
+            ": the annotations of Services are not checked in Helm values; --render checks them",
+        known_.notes);
 }
 
 void ValuesResolver::add_release(MadeRelease release) {

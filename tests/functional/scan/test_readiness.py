@@ -25,9 +25,9 @@ def api(certs, tmp_path):
 @pytest.mark.parametrize(("flags", "mode"), [([], "enforce"), (["--webhook-mode=warn"], "warn"), (["--mode=audit"], "audit")])
 def test_a_row_says_what_enforcing_would_do_whatever_the_mode_is_now(api, policy, flags, mode):
     assert [tuple(row.values()) for row in report_of(api, "--policy", policy(MODES), *flags)["namespaces"]] == [
-        ("bad", "audit", 1, ["ConfigMap/runtime"], ["Service/querier"], [], False),
-        ("good", mode, 0, [], ["Service/querier"], [], True),
-        ("loose", "audit", 0, [], [], ["ConfigMap/tempo-limits"], False)]
+        ("bad", "audit", 1, ["ConfigMap/runtime"], ["Service/querier"], [], False, []),
+        ("good", mode, 0, [], ["Service/querier"], [], True, []),
+        ("loose", "audit", 0, [], [], ["ConfigMap/tempo-limits"], False, [])]
 
 
 @pytest.mark.parametrize("form", ["text", "markdown"])

@@ -69,6 +69,8 @@ def on_one_bucket(name, keep):
 
 
 CHECKED = {
+    "manifest/scrape-fails": manifests(config_map({"main.yaml": text(STORAGE)}), with_key(
+        deployment(), "spec.template.metadata", {"annotations": {"prometheus.io/scrape": "true", "prometheus.io/port": "81"}})),
     "manifest/shared-storage": manifests(*on_one_bucket("long", "900h"), *on_one_bucket("short", "90h")),
     "manifest/tenant-name": manifests(stack_with_limits_by_name()),
     **{code: manifests(*releases(changes)) for code, changes in FLAWS.items()},
@@ -111,6 +113,8 @@ def written_on(day, one):
 
 
 SCANNED = {
+    "scan/leftover-annotation": [written_on(10, with_key(querier(), "metadata.annotations", {"prometheus.io/scrape": "true"}))
+                                 | {"spec": {"ports": []}}],
     "scan/not-restarted": [written_on(20, config_map({"main.yaml": text(STORAGE)})), written_on(10, deployment())],
     "scan/not-annotated": [querier(), monitor("all", TEMPO)],
     "scan/missing-file": [labelled(config_map({"other.yaml": ""})), deployment()],

@@ -1,0 +1,244 @@
+#include "check/judge/scrape_findings.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <deque>
+#include <iterator>
+#include <map>
+#include <optional>
+#include <set>
+#include <span>
+#include <string>
+#include <tuple>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "check/input/creation.hpp"
+#include "check/judge/scrape_targets.hpp"
+#include "check/judge/served_metrics.hpp"
+#include "check/judge/unplaced_results.hpp"
+#include "check/resolve/resolved.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/check/result.hpp"
+#include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/assumptions.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/service_annotations.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+using By = ScrapeTarget::By;
+
+std::string title_of_object(const ScrapeObject& one) {
+  return one.kind + ' ' + std::string(one.object.name());
+}
+
+std::string scraper_of(const ScrapeTarget& target) {
+  if (target.by == By::pod_annotations) return "the pods' annotations";
+  return (target.by >= By::service_annotations ? "the annotations of " : "") +
+         title_of_object(*target.source);
+}
+
+std::string how_to_drop(const ScrapeTarget& target) {
+  const std::string source = title_of_object(*target.source);
+  if (target.by == By::pod_annotations)
+    return "remove prometheus.io/scrape from the pods of " + source;
+  if (target.by < By::pod_annotations) return "remove " + source + ", or narrow its selector";
+  return "set the annotation prometheus.io/scrape: \"false\" on " + source +
+         (target.by == By::added_annotations
+              ? ", or give the rule skipWhenLabel: {app.kubernetes.io/instance: RELEASE}; without "
+                "the webhook, do nothing"
+              : "");
+}
+
+Diagnostic second_scrape(const ScrapeTarget& kept, const ScrapeTarget& surplus,
+                         const ScrapeTarget& to_drop) {
+  const std::string how =
+      surplus.by == By::added_annotations
+          ? " would be scraped twice once the webhook adds its annotations: it is scraped by " +
+                scraper_of(kept)
+          : " is scraped twice: by " + scraper_of(surplus) + " and " + scraper_of(kept);
+  return diagnostic(code::manifest_scraped_twice, {}, "port " + std::to_string(surplus.port) + how,
+                    how_to_drop(to_drop));
+}
+
+std::optional<Diagnostic> failing_scrape(const ScrapeTarget& target, const ServedMetrics& served) {
+  if (!served.port) return std::nullopt;
+  const bool has_port = target.port == *served.port;
+  if (has_port && target.has_tls == served.has_tls.value_or(target.has_tls)) return std::nullopt;
+  const std::string key = has_port ? "scheme" : "port";
+  const std::string wrong =
+      has_port ? (target.has_tls ? "https" : "http") : std::to_string(target.port);
+  const std::string right =
+      has_port ? (target.has_tls ? "http" : "https") : std::to_string(*served.port);
+  const std::string holder =
+      (target.by == By::pod_annotations ? "the pods of " : "") + title_of_object(*target.source);
+  return diagnostic(
+      code::manifest_scrape_fails, {},
+      "the scrape by " + scraper_of(target) +
+          (target.by == By::added_annotations ? " would fail: its " : " fails: its ") + key +
+          " is " + wrong + ", and Tempo serves " + right,
+      target.by < By::pod_annotations
+          ? "have " + holder + " scrape the " + key + ' ' + right
+          : "set the annotation prometheus.io/" + key + ": \"" + right + "\" on " + holder);
+}
+
+// The pods of one workload, or the unknown ones of one Service.
+struct ScrapedPods {
+  const ScrapeObject* owner = nullptr;
+  std::vector<ScrapeTarget> targets = {};
+};
+
+// Borrows all that it is given.
+class ScrapeChecker {
+ public:
+  ScrapeChecker(const policy::Policy& policy, const CheckOptions& options)
+      : policy_(policy), options_(options) {}
+
+  // Of several documents with one name, the first counts: the others are patches or variants.
+  void add(GroupResult& judged) {
+    const auto& inputs = judged.group->inputs;
+    const auto* creation =
+        inputs.empty() ? nullptr : std::get_if<Creation>(&inputs.front().subject->asked);
+    if (creation == nullptr ||
+        !is_one_of(creation->kind, {"Service", "ServiceMonitor", "PodMonitor", "Deployment",
+                                    "StatefulSet", "DaemonSet"}) ||
+        !names_.emplace(creation->kind, creation->namespace_name, creation->name).second)
+      return;
+    const auto json = readers_.emplace_back().read({creation->object, 0});
+    if (!json) return;
+    ScrapeObject& one = objects_.emplace_back(ScrapeObject{kube::Object(*json), creation->kind});
+    judged_[&one] = &judged;
+    for (const InputResult& checked : judged.input_results) {
+      one.added = annotations_in(checked.result.patch);
+      one.added.merge(annotations_in(checked.would_patch));
+    }
+    (one.kind.ends_with("Monitor") ? monitors_ : namespaces_[creation->namespace_name])
+        .push_back(&one);
+  }
+
+  void check() {
+    for (const auto& [name, objects] : namespaces_) {
+      if (policy::exempts_namespace(policy_, name)) continue;
+      std::vector<ScrapedPods> all = pods_among(objects);
+      for (ScrapedPods& pods : all) put_in_order(pods.targets);
+      for (const ScrapedPods& pods : all) note_second_scrapes(pods);
+    }
+  }
+
+ private:
+  using Objects = std::vector<const ScrapeObject*>;
+
+  // With the targets that work; the others are reported here.
+  std::vector<ScrapedPods> pods_among(const Objects& objects) {
+    std::vector<ScrapedPods> all;
+    for (const ScrapeObject* one : objects)
+      if (const auto served = one->is_workload() ? metrics_served_by(*one, options_) : std::nullopt)
+        all.push_back(pods_of(*one, *served, objects));
+    for (const ScrapeObject* one : objects) {
+      if (one->is_workload() || workloads_behind_.contains(one)) continue;
+      if (!judged_.at(one)->input_results.empty() || policy::is_recognized(policy_, one->object))
+        all.push_back({one, targets_through(*one, nullptr, monitors_)});
+    }
+    return all;
+  }
+
+  ScrapedPods pods_of(const ScrapeObject& workload, const ServedMetrics& served,
+                      const Objects& objects) {
+    std::vector<ScrapeTarget> targets = own_targets(workload, monitors_);
+    for (const ScrapeObject* service : objects) {
+      if (service->is_workload() || !selects_pods(*service, workload)) continue;
+      ++workloads_behind_[service];
+      std::ranges::move(targets_through(*service, &workload, monitors_),
+                        std::back_inserter(targets));
+    }
+    ScrapedPods pods{&workload};
+    for (ScrapeTarget& target : targets) {
+      auto what = served.is_meant_by(target) ? failing_scrape(target, served) : std::nullopt;
+      if (what)
+        note(target, workload, *std::move(what));
+      else
+        pods.targets.push_back(std::move(target));
+    }
+    return pods;
+  }
+
+  // The first target is the one to keep. A Service of one workload wins over one of many.
+  void put_in_order(std::vector<ScrapeTarget>& targets) {
+    std::ranges::stable_sort(targets, {}, [this](const ScrapeTarget& one) {
+      return std::pair(one.by, workloads_behind_[one.service]);
+    });
+    if (!targets.empty()) needed_.insert(targets.front().source);
+  }
+
+  // The hint spares what other pods depend on.
+  void note_second_scrapes(const ScrapedPods& pods) {
+    for (const ScrapeTarget& target : pods.targets) {
+      const ScrapeTarget& first = *std::ranges::find_if(pods.targets, [&](const ScrapeTarget& one) {
+        return one.port == target.port && one.path == target.path;
+      });
+      if (&first != &target)
+        note(target, *pods.owner,
+             second_scrape(first, target, needed_.contains(target.source) ? first : target));
+    }
+  }
+
+  void note(const ScrapeTarget& target, const ScrapeObject& owner, Diagnostic what) {
+    const ScrapeObject& holder = target.service != nullptr ? *target.service : owner;
+    if (!said_.emplace(&holder, what.hint).second) return;
+    GroupResult& judged = *judged_.at(&holder);
+    if (judged.input_results.empty()) {
+      const CheckInput& input = judged.group->inputs.front();
+      CheckResult& result = judged.input_results.emplace_back(InputResult{.input = &input}).result;
+      result.line = input.subject->line;
+      result.kind = holder.kind;
+      result.namespace_name = holder.object.namespace_name();
+      result.name = holder.object.name();
+    }
+    policy::FindingCollector(policy_.model(), options_.now)
+        .add({{"check", policy::Mode::warn, {}, std::move(what)}},
+             judged.input_results.front().result);
+  }
+
+  const policy::Policy& policy_;
+  const CheckOptions& options_;
+  std::deque<kube::JsonReader> readers_;  // own what the objects view
+  std::deque<ScrapeObject> objects_;
+  std::set<std::tuple<std::string, std::string, std::string>> names_;
+  std::map<const ScrapeObject*, GroupResult*> judged_;
+  Objects monitors_;
+  std::map<std::string, Objects> namespaces_;  // with their Services and workloads
+  std::map<const ScrapeObject*, std::size_t> workloads_behind_;  // by Service
+  std::set<const ScrapeObject*> needed_;  // sources of a target that is to be kept
+  std::set<std::pair<const ScrapeObject*, std::string>> said_;
+};
+
+}  // namespace
+
+void note_scrapes(const policy::Policy& policy, const CheckOptions& options,
+                  std::span<BatchResult> batch_results) {
+  if (options.is_review) return;
+  ScrapeChecker checker(policy, options);
+  for (BatchResult& one : batch_results)
+    if (one.batch->of == Batch::Of::object && !one.group_results.empty())
+      checker.add(one.group_results.front());
+  checker.check();
+}
+
+bool is_wrongly_scraped(const CheckResult& result) {
+  const auto counts = [](const ReportedFinding& one) {
+    return is_one_of(one.finding.what.code,
+                     {code::manifest_scraped_twice.code, code::manifest_scrape_fails.code});
+  };
+  return std::ranges::any_of(result.findings, counts) ||
+         std::ranges::any_of(result.suppressed, counts, &SuppressedReport::reported);
+}
+
+}  // namespace tempo_admission::check

@@ -1,0 +1,76 @@
+#include "check/judge/served_metrics.hpp"
+
+#include <charconv>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "check/judge/scrape_targets.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/options.hpp"
+#include "tempo_admission/discovery/installation.hpp"
+#include "tempo_admission/tempo/config.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
+#include "tempo_admission/tempo/setting.hpp"
+#include "tempo_admission/tempo/version.hpp"
+
+namespace tempo_admission::check {
+namespace {
+
+ServedMetrics served_with(const discovery::Installation& tempo,
+                          const discovery::WorkloadContainer& reader) {
+  ServedMetrics served;
+  if (tempo.config.empty() || !tempo.exposed.is_known) return served;
+  tempo::ConfigSettings settings;
+  settings.expand_env = true;
+  const auto release = tempo::parse_version(reader.tag);
+  if (release) settings.version = release->version;
+  const tempo::ConfigContents contents = tempo::config_contents(tempo.config, settings);
+  if (contents.fields.empty()) return served;
+  const tempo::EffectiveConfig config(
+      {.version = settings.version, .layers = {layer_of(contents)}});
+
+  const tempo::Setting port = config.value("server.http_listen_port");
+  std::int64_t number =
+      port.is_known() && (release || port.origin == tempo::Setting::Origin::file) ? port.number : 0;
+  if (reader.process.may_set("server.http-listen-port")) {
+    const std::string_view flag = reader.process.value_of("server.http-listen-port");
+    number = 0;
+    std::from_chars(flag.data(), flag.data() + flag.size(), number);
+  }
+  if (number > 0) served.port = number;
+
+  const tempo::Setting file = config.value("server.http_tls_config.cert_file");
+  const tempo::Setting text = config.value("server.http_tls_config.cert");
+  if (file.is_known() && text.is_known()) served.has_tls = !file.text.empty() || !text.text.empty();
+  return served;
+}
+
+}  // namespace
+
+// A sidecar need not declare its ports, so beside one only Tempo's usual ports count.
+bool ServedMetrics::is_meant_by(const ScrapeTarget& target) const {
+  if (!target.path.ends_with("/metrics") || target.port == 7946) return false;
+  return !has_sidecar || target.port == port || target.port == 3100 || target.port == 3200;
+}
+
+std::optional<ServedMetrics> metrics_served_by(const ScrapeObject& workload,
+                                               const CheckOptions& options) {
+  const std::string name = workload.kind + ' ' + in_quotes(workload.object.name());
+  std::optional<ServedMetrics> served;
+  for (const discovery::Installation* tempo : options.installations)
+    for (const discovery::WorkloadContainer& reader : tempo->readers) {
+      const std::string& space = reader.place.namespace_name;
+      const bool is_elsewhere =
+          !tempo->build && !space.empty() && space != workload.object.namespace_name();
+      if (reader.process.name != name || is_elsewhere) continue;
+      // Overlays may give one workload several files.
+      const ServedMetrics own = served_with(*tempo, reader);
+      served = !served || served == own ? own : ServedMetrics();
+    }
+  if (served) served->has_sidecar = workload.pod().json()["spec"]["containers"].size_hint() > 1;
+  return served;
+}
+
+}  // namespace tempo_admission::check

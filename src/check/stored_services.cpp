@@ -1,0 +1,68 @@
+#include "check/stored_services.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/service_annotations.hpp"
+
+namespace tempo_admission::check {
+
+bool is_about_missing_annotation(const policy::Finding& finding) {
+  return finding.what.code == code::service_missing_annotation.code ||
+         finding.what.code == code::service_would_patch.code;
+}
+
+// An empty patch is a write that changes nothing else; with `kubectl annotate`, a value would stop
+// following its rule.
+std::optional<policy::Finding> missing_annotations(std::vector<policy::Finding> findings,
+                                                   const kube::AdmissionRequest& service,
+                                                   const std::string& kubectl) {
+  std::erase_if(findings, std::not_fn(is_about_missing_annotation));
+  if (findings.empty()) return std::nullopt;
+  std::vector<std::string> keys;
+  for (const policy::Finding& finding : findings) {
+    const std::string& path = finding.what.path;  // "metadata.annotations[KEY]"
+    keys.push_back(path.substr(path.find('[') + 1, path.rfind(']') - path.find('[') - 1));
+  }
+  policy::Finding all = std::ranges::max(findings, {}, [](const policy::Finding& finding) {
+    return finding.what.severity == Severity::error;
+  });
+  all.what.path = "metadata.annotations";
+  all.what.message = "missing annotations: " + joined(keys, ", ");
+  all.what.hint = "have them added with:\n" + kubectl + " -n " +
+                  std::string(service.namespace_name) + " patch service " +
+                  std::string(service.name) + " --type=json --patch='[]'";
+  all.step = {.start = 0, .needs_webhook = true};
+  return all;
+}
+
+// The webhook writes its record again if it still needs one.
+std::optional<Diagnostic> check_leftovers(const policy::Policy& policy,
+                                          const policy::Question& service) {
+  const kube::AdmissionRequest& request = service.request;
+  std::vector<std::string> keys = leftover_annotations(policy, service);
+  if (keys.empty()) return std::nullopt;
+  const std::string message =
+      "a webhook added annotations that no rule sets any more: " + joined(keys, ", ");
+  if (request.object.annotations().contains(policy::added_annotation))
+    keys.emplace_back(policy::added_annotation);
+  return diagnostic(code::scan_leftover_annotation, {}, message,
+                    policy::is_load_balancer(request.object)
+                        ? "a live load balancer may depend on them, so write them in the Service, "
+                          "or restore the rule"
+                        : "remove them with:\n" + service.terms.kubectl + " -n " +
+                              std::string(request.namespace_name) + " annotate service " +
+                              std::string(request.name) + ' ' + joined(keys, "- ") + '-');
+}
+
+}  // namespace tempo_admission::check

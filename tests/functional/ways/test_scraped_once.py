@@ -1,0 +1,106 @@
+"""Each pod of Tempo has exactly one target that works, or there is a finding whose hint leads there."""
+
+import copy
+import json
+import re
+
+import pytest
+import yaml
+from fake_api_server import FakeApiServer
+from guarded_cluster import GuardedCluster, apply_patch
+from program import Serve, run
+from repositories import text, write
+from reviews import review
+from scrapes import SCRAPE, TEMPO, drawn, targets, workload
+
+CODES = {"manifest/scraped-twice", "manifest/scrape-fails"}
+SEEDS = range(40)
+
+
+@pytest.fixture(scope="module")
+def admitted(certs, tmp_path_factory):
+    with Serve(certs, tmp_path_factory.mktemp("scrapes") / "log") as server:
+        def admit(objects):
+            stored = copy.deepcopy(objects)
+            for one in stored:
+                if one["kind"] == "Service":
+                    apply_patch(server.post("mutate", review(one)).review, one)
+            return stored
+        yield admit
+
+
+def hints(report, codes=CODES):
+    return [one["hint"] for result in report["results"] for one in result["findings"] if one["code"] in codes]
+
+
+def checked(objects, *arguments):
+    return json.loads(run("check", "--format", "json", *arguments, "-", stdin=text(*objects)).stdout)
+
+
+def is_right(objects, served):
+    return all(own == [served] for own in targets(objects).values())
+
+
+def follow(hint, objects):
+    kind, name = re.search(r"(Service|Deployment|\w+Monitor) ([\w-]+)", hint).groups()
+    (one,) = (one for one in objects if (one["kind"], one["metadata"]["name"]) == (kind, name))
+    annotations = one["spec"].get("template", one)["metadata"].setdefault("annotations", {})
+    if found := re.match(r'set the annotation (\S+): "(\w+)"', hint):
+        annotations[found[1]] = found[2]
+    elif hint.startswith(f"remove {SCRAPE}"):
+        del annotations[SCRAPE]
+    else:
+        assert hint.startswith(f"remove {kind}")
+        objects.remove(one)
+
+
+def test_the_installations_vary(admitted):
+    assert 5 <= sum(is_right(admitted(objects), served) for objects, served in map(drawn, SEEDS)) <= 20
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_a_finding_lasts_as_long_as_the_state_and_its_hint_ends_it(admitted, policy, seed):
+    objects, served = drawn(seed)
+    stored = admitted(objects)
+    without_rule = policy("extends: default\nservices: [{name: component-metrics, mode: 'off'}]")
+    assert bool(hints(checked(objects))) == bool(hints(checked(stored, "--policy", without_rule))) != is_right(stored, served)
+    for _ in range(16):
+        report = checked(stored)
+        if not hints(report):
+            break
+        follow(hints(report)[0], stored)
+        stored = admitted(stored)
+    assert is_right(stored, served) and not hints(report, {"service/different-value"})
+
+
+def assert_no_worse(before, after, served):
+    for name, own in targets(after).items():
+        assert own in (targets(before)[name], [served]) or served not in targets(before)[name] and own.count(served) == 1
+
+
+@pytest.mark.parametrize("seed", SEEDS[:16])
+def test_neither_fix_nor_a_printed_command_causes_it(admitted, tmp_path, seed):
+    objects, served = drawn(seed)
+    write(tmp_path, {f"tempo/{i:02}.yaml": text(one) for i, one in enumerate(objects)})
+    run("check", "--fix", "tempo", cwd=tmp_path)
+    assert_no_worse(objects, [yaml.safe_load(file.read_text()) for file in sorted(tmp_path.glob("tempo/*"))], served)
+    with FakeApiServer(None, tmp_path) as api:
+        api.objects["servicemonitors"] = {}
+        api.store(*objects)
+        report = api.scan("--allow-plain-http").stdout.decode()
+    names = " ".join(re.findall(r"patch service (.*?) --type", report)).split()
+    assert_no_worse(objects, [admitted([one])[0] if one["metadata"]["name"] in names else one for one in objects], served)
+    assert ("not ready" in report) != is_right(admitted(objects), served)
+
+
+def test_the_webhook_warns_once_of_pods_that_ask_to_be_scraped(certs, tmp_path):
+    with GuardedCluster(certs, tmp_path) as cluster:
+        said = [cluster.write(workload("read", TEMPO, 3200, one)).warnings for one in ({}, {SCRAPE: "true"}, {SCRAPE: "true", "a": "b"})]
+    assert ["scraped-twice" in str(one) for one in said] == [False, True, False]
+
+
+@pytest.mark.parametrize(("values", "is_said"), [("gateway: {service: {annotations: {a: b}}}", True), ("gateway: {replicas: 2}", False)])
+def test_check_says_that_the_services_of_values_are_not_checked(tmp_path, values, is_said):
+    write(tmp_path, {"values.yaml": values})
+    done = run("check", "--values", "values.yaml", "--chart", "tempo-distributed@2.26.2", cwd=tmp_path)
+    assert (b"values.yaml:1: the annotations of Services are not checked" in done.stderr) == is_said
