@@ -199,6 +199,8 @@ scan:
   enabled: false
   # -- Also check that nothing [bypasses declared tokens](../../docs/provisioning.md#ways-around-the-tokens). Grants `list` on Ingresses and NetworkPolicies
   network: false
+  # -- Also see the pods that a PodMonitor scrapes, so that `scan.annotate` skips their Services. Grants `list` on PodMonitors
+  podMonitors: false
   # -- Also check the resources of tempo-operator. Grants `list` on TempoStacks and TempoMonolithics
   operator: false
   # -- Keep a [policy report](../../docs/scan.md#policy-reports) for each checked object. Grants writing such reports

@@ -300,6 +300,21 @@ tests:
         summary: A review could not read a stored ConfigMap, so a write may have passed unchecked.
         runbook: docs/alerts.md#tempoadmissionreadsfail
   - {eval_time: 75m, alertname: TempoAdmissionReadsFail, exp_alerts: []}
+- name: an Event that may not be written, and reports that are
+  interval: 1m
+  input_series:
+  - {series: 'tempo_admission_api_writes_total{namespace="tempo-admission", kind="Event", result="forbidden"}', values: 0x9 1x80}
+  - {series: 'tempo_admission_api_writes_total{namespace="tempo-admission", kind="report", result="written"}', values: 0+1x90}
+  alert_rule_test:
+  - {eval_time: 9m, alertname: TempoAdmissionWritesFail, exp_alerts: []}
+  - eval_time: 10m
+    alertname: TempoAdmissionWritesFail
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: tempo-admission, kind: Event, result: forbidden}
+      exp_annotations:
+        summary: Events, reports or annotations cannot be written, so the cluster shows less than was found.
+        runbook: docs/alerts.md#tempoadmissionwritesfail
+  - {eval_time: 75m, alertname: TempoAdmissionWritesFail, exp_alerts: []}
 - name: losses that were refused, and changes whose effect is not known
   interval: 1m
   input_series:

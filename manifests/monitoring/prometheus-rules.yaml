@@ -121,6 +121,12 @@ groups:
     annotations:
       summary: A review could not read a stored ConfigMap, so a write may have passed unchecked.
       runbook: docs/alerts.md#tempoadmissionreadsfail
+  - alert: TempoAdmissionWritesFail
+    expr: sum by (namespace, kind, result) (increase(tempo_admission_api_writes_total{result!~"written|dropped"}[1h])) > 0
+    labels: {severity: warning}
+    annotations:
+      summary: Events, reports or annotations cannot be written, so the cluster shows less than was found.
+      runbook: docs/alerts.md#tempoadmissionwritesfail
   # One alert for each code. The second gauge serves where the first is dropped, or the scanner is older than these rules.
   - alert: TempoAdmissionStoredErrors
     expr: |

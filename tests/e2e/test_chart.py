@@ -280,7 +280,7 @@ def test_the_component_for_reading_gives_the_pods_and_rights_of_the_chart(tmp_pa
 def test_the_components_for_events_and_scans_give_the_rights_of_the_chart(tmp_path, moved, namespace):
     shutil.copytree(MANIFESTS, tmp_path / "manifests")
     components = [f"manifests/components/{name}"
-                  for name in ("events", "scan", "scan-network", "scan-operator", "scan-reports", "scan-annotate")]
+                  for name in ("events", "scan", "scan-network", "scan-operator", "scan-pod-monitors", "scan-reports", "scan-annotate")]
     (tmp_path / "kustomization.yaml").write_text(f"{moved}resources: [manifests/overlays/enforce]\ncomponents: {components}\n")
 
     def parts(objects, role):
@@ -293,6 +293,7 @@ def test_the_components_for_events_and_scans_give_the_rights_of_the_chart(tmp_pa
                 *((objects["ClusterRole", name]["rules"], objects["ClusterRoleBinding", name]["subjects"]) for name in (role, scanner))]
 
     values = "events.enabled=true,scan.enabled=true,scan.network=true,scan.operator=true,scan.reports=true,scan.annotate=true"
+    values += ",scan.podMonitors=true"
     assert parts(rendered(*GIVEN, "--set", values, namespace=namespace), NAME) == parts(kustomized(tmp_path), f"{NAME}-events")
 
 

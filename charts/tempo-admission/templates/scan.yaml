@@ -54,6 +54,9 @@ rules:
   {{- if .Values.scan.operator }}
   - {apiGroups: [tempo.grafana.com], resources: [tempomonolithics, tempostacks], verbs: [list]}
   {{- end }}
+  {{- if .Values.scan.podMonitors }}
+  - {apiGroups: [monitoring.coreos.com], resources: [podmonitors], verbs: [list]}
+  {{- end }}
   {{- if .Values.scan.reports }}
   - {apiGroups: [wgpolicyk8s.io], resources: [policyreports], verbs: [list, create, update, delete]}
   - {apiGroups: [openreports.io], resources: [reports], verbs: [list, create, update, delete]}

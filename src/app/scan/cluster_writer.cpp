@@ -22,7 +22,7 @@ std::optional<std::string> ClusterWriter::write(WrittenKind kind, const std::str
   const bool needs_object = request.method != "POST";
   ApiAnswer answer = api_.send(std::move(request), deadline_);
   const bool is_deleted_since = needs_object && answer && answer->status == 404;
-  if (is_deleted_since) return std::nullopt;
+  if (is_deleted_since || is_namespace_terminating(answer)) return std::nullopt;
   const WriteResult result = result_of_write(answer);
   if (result == WriteResult::written) {
     counters_.count(kind, result);

@@ -20,6 +20,7 @@
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/kube/status.hpp"
+#include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -49,7 +50,10 @@ std::string event_message(const check::CheckResult& result) {
   std::string text =
       counted(summary.errors, "error") + ", " + counted(summary.warnings, "warning") + ": ";
   if (what.position.known()) text += first.key + ':' + std::to_string(what.position.line) + ": ";
+  if (!what.tenant_name.empty()) text += "tenant " + in_quotes(what.tenant_name) + ": ";
   text += what.message + " [" + what.code + ']' + (what.hint.empty() ? "" : "; " + what.hint);
+  tempo::redact(text);
+  std::ranges::replace(text, '\n', ' ');
   return kube::clean_text(text, event_message_limit_bytes);
 }
 
@@ -87,6 +91,7 @@ WriteResult send_event(const check::CheckResult& result, const check::ObjectRefe
     log.say(LogLevel::info, "findings changed", result.file + ": " + event_message(result));
   const char* reason = is_change ? "FindingsChanged" : "FindingsRemain";
   const auto response = api.send(event_creation(result, object, reason), deadline);
+  if (is_namespace_terminating(response)) return WriteResult::dropped;
   const WriteResult outcome = result_of_write(response);
   if (outcome != WriteResult::written)
     log.say(LogLevel::warn, "cannot write an Event",

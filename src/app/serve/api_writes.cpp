@@ -15,6 +15,12 @@ WriteResult result_of_write(const ApiAnswer& answer) {
   return answer->status == 429 ? WriteResult::throttled : WriteResult::failed;
 }
 
+// Source: plugin/pkg/admission/namespace/lifecycle of Kubernetes.
+bool is_namespace_terminating(const ApiAnswer& answer) {
+  return answer && answer->status == 403 &&
+         answer->body.find("\"NamespaceTerminating\"") != std::string::npos;
+}
+
 std::string why_not_written(const ApiAnswer& answer) {
   return answer ? client::refusal_text(*answer) : answer.error().message;
 }

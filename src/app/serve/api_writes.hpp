@@ -26,6 +26,8 @@ inline constexpr auto write_result_names = std::to_array<std::string_view>(
 
 using ApiAnswer = Result<client::Response, client::Failure>;
 [[nodiscard]] WriteResult result_of_write(const ApiAnswer& answer);
+// Nothing can be created in a namespace that is being deleted, and nothing needs to be.
+[[nodiscard]] bool is_namespace_terminating(const ApiAnswer& answer);
 [[nodiscard]] std::string why_not_written(const ApiAnswer& answer);
 
 class WriteCounters {

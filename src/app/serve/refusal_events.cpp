@@ -1,7 +1,9 @@
 #include "app/serve/refusal_events.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <cstddef>
+#include <functional>
 #include <mutex>
 #include <optional>
 #include <stop_token>
@@ -23,6 +25,7 @@
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/kube/status.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/tempo/secret.hpp"
 
 namespace tempo_admission::app {
 namespace {
@@ -44,7 +47,19 @@ std::string message_of_refusal(const Refusal& refusal) {
                      joined(refusal.codes) + "]: ";
   if (first.what.position.known())
     text += first.key + ':' + std::to_string(first.what.position.line) + ": ";
-  return kube::clean_text(text + first.what.message, event_message_limit_bytes);
+  if (!first.what.tenant_name.empty())
+    text += "tenant " + in_quotes(bounded_name(first.what.tenant_name)) + ": ";
+  text += first.what.message;
+  tempo::redact(text);
+  std::ranges::replace(text, '\n', ' ');
+  return kube::clean_text(text, event_message_limit_bytes);
+}
+
+std::size_t digest_of_refusal(const Refusal& refusal) {
+  const kube::AdmissionRequest& request = *refusal.request;
+  return std::hash<std::string>()(std::string(request.namespace_name) + '/' +
+                                  bounded_name(request.kind.kind) + '/' +
+                                  bounded_name(request.name) + '/' + message_of_refusal(refusal));
 }
 
 client::Request event_of_refusal(const Refusal& refusal) {
@@ -74,7 +89,7 @@ RefusalEvents::RefusalEvents(client::ClusterAccess access, WriteCounters& counte
 
 void RefusalEvents::record(const Refusal& refusal) {
   if (refusal.request->dry_run || !is_namespace_name(refusal.request->namespace_name)) return;
-  client::Request event = event_of_refusal(refusal);
+  Event event{event_of_refusal(refusal), digest_of_refusal(refusal)};
   if (const std::lock_guard lock(mutex_); waiting_.size() < max_waiting) {
     waiting_.push_back(std::move(event));
     recorded_.notify_one();
@@ -83,25 +98,40 @@ void RefusalEvents::record(const Refusal& refusal) {
   note_failure(WriteResult::dropped, "too many Events are waiting");
 }
 
+// To count repeats in one Event would need the right to patch Events. The metric counts them.
+bool RefusalEvents::is_repeat(const Event& event) {
+  constexpr std::chrono::minutes window{10};
+  if (const auto now = client::Deadline::clock::now(); now >= forget_at_) {
+    written_.clear();
+    forget_at_ = now + window;
+  }
+  return written_.contains(event.digest);
+}
+
 void RefusalEvents::work(const std::stop_token& stop) {
   leave_signals_to_main_thread();
   while (auto event = next_event(stop)) {
-    const ApiAnswer answer = send(*std::move(event));
+    const ApiAnswer answer = send(std::move(event->request));
     const WriteResult result = result_of_write(answer);
-    if (result == WriteResult::written)
+    if (result == WriteResult::written) {
       counters_.count(WrittenKind::event, result);
-    else
+      written_.insert(event->digest);
+    } else if (!is_namespace_terminating(answer)) {
       note_failure(result, why_not_written(answer));
+    }
   }
 }
 
 // Waits for an Event and for its turn; nullopt once this is being destroyed.
-std::optional<client::Request> RefusalEvents::next_event(const std::stop_token& stop) {
+std::optional<RefusalEvents::Event> RefusalEvents::next_event(const std::stop_token& stop) {
   std::unique_lock lock(mutex_);
-  recorded_.wait(lock, stop, [this] { return !waiting_.empty(); });
+  recorded_.wait(lock, stop, [this] {
+    while (!waiting_.empty() && is_repeat(waiting_.front())) waiting_.pop_front();
+    return !waiting_.empty();
+  });
   recorded_.wait_until(lock, stop, pace_.next_turn(), [] { return false; });
   if (stop.stop_requested()) return std::nullopt;
-  client::Request event = std::move(waiting_.front());
+  Event event = std::move(waiting_.front());
   waiting_.pop_front();
   return event;
 }

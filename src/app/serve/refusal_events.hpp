@@ -6,6 +6,7 @@
 #include <deque>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <stop_token>
 #include <string>
 #include <thread>
@@ -30,17 +31,25 @@ class RefusalEvents {
   void record(const Refusal& refusal);
 
  private:
+  struct Event {
+    client::Request request;
+    std::size_t digest = 0;  // equal for a repeated refusal
+  };
+
+  [[nodiscard]] bool is_repeat(const Event& event);
   void work(const std::stop_token& stop);
-  [[nodiscard]] std::optional<client::Request> next_event(const std::stop_token& stop);
+  [[nodiscard]] std::optional<Event> next_event(const std::stop_token& stop);
   [[nodiscard]] ApiAnswer send(client::Request event) const;
   void note_failure(WriteResult result, const std::string& why);
 
   const client::ClusterAccess access_;
   WriteCounters& counters_;
   Log& log_;
-  EventPace pace_;    // only the thread uses it
+  EventPace pace_;                 // only the thread uses it, and the next two
+  std::set<std::size_t> written_;  // the pace bounds it
+  client::Deadline forget_at_;
   std::mutex mutex_;  // guards the next two
-  std::deque<client::Request> waiting_;
+  std::deque<Event> waiting_;
   client::Deadline quiet_until_;
   std::condition_variable_any recorded_;
   std::jthread thread_;  // last, so that it ends first

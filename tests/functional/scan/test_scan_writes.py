@@ -112,3 +112,23 @@ def test_no_service_is_written_unless_the_webhook_enforces_and_all_is_known(api,
 def test_a_service_that_annotations_could_harm_is_skipped_and_reported(api, objects):
     api.store(*objects)
     assert "scan/not-annotated" in codes(report_of(api, "--annotate")) and api.writes == []
+
+
+def test_a_namespace_that_is_being_deleted_is_no_failure(api):
+    api.store(querier())
+    api.faults["writes"] = [status(403, {"kind": "Status", "details": {"causes": [{"reason": "NamespaceTerminating"}]}})]
+    assert api.scan("--reports").returncode == 0 and api.writes == ["POST"]
+
+
+def test_no_patch_is_sent_that_the_guard_refuses(api, policy):
+    api.store(querier(labels={"name": "querier"}))
+    rules = policy("extends: default\nservices: [{name: jsonnet, selector: {matchLabels: {name: querier}}, annotations: {a: b}}]")
+    assert "scan/not-annotated" in codes(report_of(api, "--annotate", "--policy", rules)) and api.writes == []
+
+
+def test_a_scan_says_that_it_may_not_list_pod_monitors(api):
+    api.store(querier(), monitor("other", {"a": "b"}))
+    api.faults["podmonitors"] = [status(403)]
+    api.faults["v1"] = [status(200, {"kind": "APIResourceList", "resources": [{"name": "podmonitors"}]})]
+    done = api.scan()
+    assert done.returncode == 0 and b"scan.podMonitors" in done.stderr

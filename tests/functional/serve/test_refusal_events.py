@@ -55,3 +55,12 @@ def test_a_flood_beside_a_silent_api_server_is_answered_and_bounded(serve, api):
     assert server.metric(WRITES, kind="Event", result="dropped") > 700
     assert sum(name.startswith(REFUSALS) for name in server.metrics()) == 1001
     assert server.metric(REFUSALS, object_namespace="_other") == 100
+
+
+def test_a_repeated_refusal_gets_one_event_with_its_tenant_on_one_line(serve, api):
+    server = serve("--events", *api.flags)
+    for name in ["same"] * 30 + ["last"]:
+        write(server, 'overrides: {"web\\nshop": {typo: 1}}', name)
+    wait_until(lambda: len(api.events) >= 2, "the Events are written")
+    assert [event["involvedObject"]["name"] for event in api.events] == ["same", "last"]
+    assert "tenant 'web shop'" in api.events[0]["message"]
