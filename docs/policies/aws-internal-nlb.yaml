@@ -2,8 +2,8 @@
 # certificate differ from cluster to cluster, so they come from a Secret that is mounted as --values-dir:
 #   kubectl -n tempo-admission create secret generic load-balancer \
 #     --from-literal=subnets=subnet-0123,subnet-4567 --from-literal=certificate=arn:aws:acm:...
-# A new gateway with another value, such as internet-facing, is refused.
-# Services that exist keep what they have: the controller warns against changing the type of one.
+# A gateway that is created as a LoadBalancer, or becomes one, is refused with another value, such as internet-facing.
+# Live load balancers keep what they have: the controller warns against changing the type of one.
 # This policy has only these rules: it judges no ConfigMap, and adds no annotations for Prometheus.
 # To keep the checks of tenants and of tempo.yaml, add the line `extends: default`.
 apiVersion: tempo-admission.io/v1alpha1
