@@ -13,13 +13,10 @@ namespace {
 
 constexpr const char* old_fault = "already present before this change";
 
-constexpr int heaviest = 3;
-
-// The order in which surplus findings are dropped; those that stop Tempo never are.
 int weight(const Finding& finding) {
-  if (finding.what.stops_tempo()) return heaviest;
-  if (finding.what.severity == Severity::error) return 2;
-  return finding.what.is_old ? 0 : 1;
+  if (finding.what.stops_tempo()) return TenantFindings::heaviest;
+  if (finding.what.severity == Severity::error) return TenantFindings::of_error;
+  return finding.what.is_old ? TenantFindings::of_old : TenantFindings::of_warning;
 }
 
 std::size_t errors_among(const std::vector<Finding>& findings) {
@@ -29,7 +26,7 @@ std::size_t errors_among(const std::vector<Finding>& findings) {
 
 std::size_t drop_over_cap(std::vector<Finding>& findings, std::size_t cap) {
   const std::size_t before = findings.size();
-  for (int lightest = 0; lightest < heaviest && findings.size() > cap; ++lightest) {
+  for (int lightest = 0; lightest < TenantFindings::heaviest && findings.size() > cap; ++lightest) {
     std::size_t surplus = findings.size() - cap;
     // From the end, so that the first ones of each weight are kept.
     for (std::size_t i = findings.size(); i-- > 0 && surplus > 0;) {

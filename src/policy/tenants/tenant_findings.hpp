@@ -5,6 +5,7 @@
 #include <array>
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <set>
@@ -29,6 +30,9 @@ inline constexpr std::size_t max_findings = 100;
 
 class TenantFindings {
  public:
+  // The order in which surplus findings are dropped; those that stop Tempo never are.
+  enum Weight : std::uint8_t { of_old, of_warning, of_error, heaviest };
+
   // `cap` raises the number of findings that are kept.
   TenantFindings(const Model& model, const TextRule& rule,
                  std::optional<std::chrono::sys_seconds> now = std::nullopt, std::size_t cap = 0,
@@ -52,7 +56,7 @@ class TenantFindings {
   void withhold_edits() { withholds_edits_ = true; }
   // True if no further error would be kept: the verdict is known, and looking for more of them only
   // costs time.
-  [[nodiscard]] bool is_full() const { return kept_[1] >= cap_; }
+  [[nodiscard]] bool is_full() const { return kept_[of_error] >= cap_; }
   // Says that the budget ended in keys that are not the rule's: that search has its own verdict.
   void excuse_spent_effort() { covers_spent_effort_ = true; }
   // True after that, or if yaml/too-costly was noted, whether or not it was kept.
@@ -87,7 +91,9 @@ class TenantFindings {
   // Notes a warning in the words of the catalog.
   void note_by_code(const std::string& key, const tempo::UnlistedFinding& finding,
                     std::string_view tenant, const char* hint);
-  [[nodiscard]] bool has_room_beside_old() const { return kept_[0] > 0 && kept_[1] < cap_; }
+  [[nodiscard]] bool has_room_beside_old() const {
+    return kept_[of_old] > 0 && kept_[of_warning] < cap_;
+  }
   void end_list();
   void keep(const std::string& key, Diagnostic&& what, const Handling& handling);
 
@@ -100,7 +106,7 @@ class TenantFindings {
     std::vector<SuppressedFinding> suppressed;
     std::size_t suppressed_count = 0;
   } noted_;
-  std::array<std::size_t, 3> kept_{};  // by weight
+  std::array<std::size_t, heaviest> kept_{};  // by weight
   std::size_t more_ = 0;
   std::size_t more_errors_ = 0;  // of more_
   bool withholds_edits_ = false;
