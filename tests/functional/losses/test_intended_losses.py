@@ -51,6 +51,8 @@ def test_the_entry_names_the_namespace_the_tenant_the_value_and_a_day(policy):
     assert entry == {
         "code": LOSS,
         "namespaces": ["observe"],
+        "configMap": "traces",
+        "oldValue": "100d",
         "tenants": ["maps"],
         "newValue": "4d",
         "until": "2031-03-17",
@@ -87,7 +89,7 @@ OTHERS = {
     "another tenant": ("a tenant", BEFORE, shortened(ads="96h")),
     "one tenant more": ("a tenant", BEFORE, shortened(maps="96h", ads="96h")),
     "a shorter value": ("a tenant", BEFORE, shortened(maps="95h")),
-    "a longer value": ("a tenant", BEFORE, shortened(maps="120h")),
+    "a longer old value": ("a tenant", shortened(maps="9000h"), shortened(maps="96h")),
     "the process for a tenant": ("a tenant", Tempo(tenants={"maps": {}}), Tempo(tenants={"maps": {}}, retention="96h")),
     "the storage for a tenant": ("a tenant", BEFORE, replace(BEFORE, storage=s3("spans-2"))),
     "a tenant for the wildcard": ("the wildcard", BEFORE, shortened(maps="96h")),
@@ -127,6 +129,7 @@ def test_the_pull_request_prints_the_entry_that_the_webhook_needs(tmp_path, poli
     done = PullRequest(tmp_path, helm_release(before), helm_release(after)).run("check", ".", "--policy", refusing, "--now", NOW)
     entries = printed_suppressions(done.stdout.decode())
     printed = printed_suppressions(answer(before, after, refusing)["status"]["message"])
+    assert [one.pop("configMap") for one in printed] == ["traces"] * 2
     assert len(entries) == 2 and sorted(entries, key=str) == sorted(printed, key=str)
     assert run("policy", "validate", policy(REFUSE_LOSSES + text({"suppressions": entries}))).returncode == 0
 

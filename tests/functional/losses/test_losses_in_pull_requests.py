@@ -75,8 +75,8 @@ def single_binary(persistence, **keys):
     return {"release.yaml": flux("2.2.4", chart="tempo", values={"persistence": {"enabled": persistence}}, **keys)}
 
 
-def with_volumes(*volumes):
-    files = stored(LOCAL)
+def with_volumes(*volumes, path="/data/blocks"):
+    files = stored(LOCAL | {"local": {"path": path}})
     files["compose.yaml"]["services"]["traces"]["volumes"] += volumes
     return files
 
@@ -115,7 +115,7 @@ CHANGES = {
     "backend": (stored(s3()), stored({"backend": "gcs", "gcs": {"bucket_name": "spans"}}), LOSS, "storage moves.*backend"),
     "bucket": (helm_release(PLAIN), helm_release(Tempo(storage=s3("spans-2"))), LOSS, "storage moves.*bucket"),
     "prefix": (stored(s3()), stored(s3(prefix="west")), LOSS, "storage moves.*prefix"),
-    "path": (stored(LOCAL), stored(LOCAL | {"local": {"path": "/data/traces"}}), LOSS, "storage moves.*path"),
+    "path": (with_volumes("kept:/data"), with_volumes("kept:/data", path="/data/traces"), LOSS, "storage moves.*path"),
     "endpoint": (stored(s3()), stored(s3(endpoint="other.example.org")), NOT_KNOWN, "endpoint"),
     "volume": (single_binary(True), single_binary(False), LOSS, "volume .* is dropped"),
     "a volume of Compose": (with_volumes("traces:/data"), with_volumes(), LOSS, "volume .* is dropped"),
@@ -160,7 +160,8 @@ HARMLESS = {
     "a longer TempoStack": (stack("120h"), stack("1440h")),
     "beside an unknown value": (with_secret_key(PLAIN), with_secret_key(Tempo(search_bytes=9000))),
     "the same variable": (with_dotenv("120h"), with_dotenv("120h") | {".env": "OTHER=1\nKEEP=120h\n"}),
-    "a new installation": (below("a", helm_release(PLAIN)), below("a", helm_release(PLAIN)) | helm_release(replace(SHORT, namespace="b"))),
+    "a new installation": (below("a", helm_release(PLAIN)),
+                           below("a", helm_release(PLAIN)) | helm_release(replace(SHORT, namespace="b", storage=s3("own")))),
 }
 
 
