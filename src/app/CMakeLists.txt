@@ -62,6 +62,8 @@ add_room(app
     scan/finding_events.cpp
     scan/scan_command.cpp
     scan/scan_gauges.cpp
+    scan/scan_setup.cpp
+    scan/installed_webhook.cpp
     schema/json_schema.cpp
     serve/config_map_client.cpp
     serve/config_map_reader.cpp

@@ -37,19 +37,20 @@ int print_unsent(const policy::Policy& policy, const std::string& file,
 }
 
 // Standard output holds nothing but the policy, so that it can be redirected to a file.
-int print_merged(const PolicyText& text, const Result<ReadyPolicy, Lines>& compiled) {
+int print_merged(const Result<ReadyPolicy, Lines>& compiled) {
   if (!compiled) {
     report_failure(compiled.error());
     return exit_findings;
   }
   print_warnings(compiled->warnings);
-  print_text(compiled->extends.empty() ? text.yaml : compiled->merged);
+  print_text(compiled->merged);
   return exit_ok;
 }
 
 void print_effects(const ReadyPolicy& ready) {
   Table rows{{"", "rule: mode", "namespaces", "effect"}};
-  for (const auto& [name, mode, namespaces, action] : effects_of(ready.policy, now_in_seconds()))
+  for (const auto& [name, mode, namespaces, action, limit] :
+       effects_of(ready.policy, now_in_seconds()))
     rows.push_back({"", name + ": " + std::string(to_string(mode)), namespaces, action});
   print_document(table_as_text(std::move(rows)));
   if (!ready.exempt_namespaces.empty())
@@ -83,7 +84,7 @@ int run(const PolicyValidateCommand& command) {
     choice.own_namespace = registered.own_namespace;
   }
   const auto compiled = compile_policy(*text, choice);
-  if (command.prints) return print_merged(*text, compiled);
+  if (command.prints) return print_merged(compiled);
   if (!compiled) {
     for (const std::string& line : compiled.error()) print_line(line);
     return exit_findings;

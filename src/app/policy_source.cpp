@@ -73,6 +73,7 @@ Result<ReadyPolicy, Lines> compile_policy(const PolicyText& text, const PolicyCh
   policy::LoadOptions options;
   options.ceiling = choice.ceiling;
   options.tempo_version = choice.tempo_version;
+  options.knows_values = choice.values == ValueFiles::read;
   options.judges_all_config_maps = choice.judges_all_config_maps;
   if (!choice.own_namespace.empty()) options.exempt_namespaces = {choice.own_namespace};
   std::map<std::string, std::string> file_of_value;
@@ -94,6 +95,7 @@ Result<ReadyPolicy, Lines> compile_policy(const PolicyText& text, const PolicyCh
   for (const Diagnostic& warning : loaded->warnings) {
     warnings.push_back(describe(text.name, warning));
   }
+  if (loaded->merged.empty()) loaded->merged = text.yaml;
   return ReadyPolicy{std::move(loaded->policy), std::move(warnings),
                      std::move(file_of_value),  std::move(loaded->extends),
                      std::move(loaded->merged), std::move(loaded->exempt_namespaces)};

@@ -35,7 +35,7 @@ struct ReadyPolicy {
   std::map<std::string, std::string>
       file_of_value;         // by value of a fromFile entry; secret, never print it
   std::string extends = {};  // these three as in policy::LoadedPolicy
-  std::string merged = {};
+  std::string merged = {};   // never empty
   std::vector<std::string> exempt_namespaces = {};
 };
 

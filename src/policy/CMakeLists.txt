@@ -87,6 +87,8 @@ add_room(policy
     load/policy_reader.cpp
     load/policy_tree.cpp
     load/presets.cpp
+    load/chart_values.cpp
+    load/weakened_preset.cpp
     tenants/lost_rates.cpp
     tenants/ratchet.cpp
     judge/retention_limits.cpp

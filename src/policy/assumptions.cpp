@@ -41,11 +41,15 @@ std::optional<bool> expands_env(const Policy& policy, const Setup& setup, const 
 std::vector<std::string> limited_fields(const Policy& policy, std::string_view namespace_name) {
   std::vector<std::string> paths;
   for (const TextRule& rule : policy.model().texts) {
-    const auto& namespaces = rule.filter.namespaces;
-    const bool is_here =
-        namespace_name.empty() || namespaces.empty() || matches_any(namespaces, namespace_name);
-    if (rule.format != TextFormat::overrides || rule.mode == Mode::off || !is_here) continue;
-    for (const auto& limit : rule.limits) paths.push_back(limit.path);
+    const auto is_here = [&](const auto& namespaces) {
+      return namespace_name.empty() || namespaces.empty() ||
+             matches_any(namespaces, namespace_name);
+    };
+    if (rule.format != TextFormat::overrides || rule.mode == Mode::off ||
+        !is_here(rule.filter.namespaces))
+      continue;
+    for (const auto& limit : rule.limits)
+      if (limit.mode != Mode::off && is_here(limit.namespaces)) paths.push_back(limit.path);
   }
   return paths;
 }

@@ -558,5 +558,7 @@ FINDING(policy_conflict, "policy/conflict", warning,
         "two rules that can both match set one annotation to different values; the first wins")
 FINDING(policy_no_effect, "policy/no-effect", warning,
         "a part of the policy that cannot do what it seems to say")
+FINDING(policy_weakens_preset, "policy/weakens-preset", warning,
+        "a setting that takes away protection of the preset")
 FINDING(policy_limit_lapses, "policy/limit-lapses", warning,
         "a limit on a setting that some versions of Tempo do not have")

@@ -5,6 +5,7 @@
 #include <array>
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <optional>
@@ -86,7 +87,18 @@ struct NamespaceReadiness {
   std::set<std::string> unguarded = {};
   std::set<std::string> wrongly_scraped = {};
   std::size_t errors = 0;
+  bool has_other_policy = false;  // in the installed webhook
   bool is_ready = false;
+};
+
+// The policy of a scan, beside that of the installed webhook.
+struct UsedPolicy {
+  enum class Installed : std::uint8_t { unknown, none, same, differs };
+
+  std::string name;
+  std::vector<std::string> effects;
+  Installed installed = Installed::unknown;
+  std::string why_unknown;
 };
 
 // A Service to which the webhook adds these annotations at its next write.
@@ -99,6 +111,7 @@ struct UnannotatedService {
 // "/KEY".
 struct StoredReport {
   CheckReport report;
+  UsedPolicy policy;
   std::map<std::string, ObjectReference> references;  // by the file of a result
   std::vector<std::string> failures;                  // why an object could not be judged
   std::vector<ResolvedInstallation> parts;  // of the installations, if the options ask for them

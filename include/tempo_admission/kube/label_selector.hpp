@@ -21,6 +21,8 @@ struct SelectorRequirement {
   std::string key;
   SelectorOperator op = SelectorOperator::exists;
   std::vector<std::string> values;  // non-empty for in and not_in, empty for the others
+
+  friend bool operator==(const SelectorRequirement&, const SelectorRequirement&) = default;
 };
 
 // Both `matchLabels`, as "in" with one value, and `matchExpressions`. Without requirements it

@@ -1,7 +1,8 @@
-// All that a policy can refuse or patch, in words for `policy validate`.
+// All that a policy can refuse or patch, in words for `policy validate`, the log and `scan`.
 #pragma once
 
 #include <chrono>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -15,9 +16,17 @@ struct PolicyEffect {
   Mode mode = Mode::off;
   std::string namespaces;  // the first few
   std::string action;      // "refuses a bad overrides.yaml"
+  std::string limit = {};  // "ingestion.rate_limit_bytes max 50MB", if it is one that is in force
+
+  [[nodiscard]] std::string line() const {
+    return name + ": " + std::string(to_string(mode)) + " in " + namespaces + ": " + action;
+  }
 };
 
 [[nodiscard]] std::vector<PolicyEffect> effects_of(const Policy& policy,
                                                    std::chrono::sys_seconds now);
+
+// Of recognize.charts, if a rule that is on selects Tempo by its label.
+[[nodiscard]] std::set<std::string> recognized_charts(const Policy& policy);
 
 }  // namespace tempo_admission::policy

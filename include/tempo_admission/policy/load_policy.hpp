@@ -21,6 +21,7 @@ struct LoadOptions {
   // Returns the value of a fromFile entry: the content of that file in --values-dir. Called only
   // while loading, on the calling thread.
   std::function<Result<std::string>(std::string_view name)> read_value = {};
+  bool knows_values = true;  // false: any value that a Service has counts as the file's
   // Rules for tenants select each ConfigMap with their key, whatever else they ask of it.
   bool judges_all_config_maps = false;
   // Always exempt, whatever the policy says: the webhook's own namespace.
@@ -31,13 +32,18 @@ struct LoadedPolicy {
   Policy policy;
   Diagnostics warnings;      // e.g. two rules that may both match set one key to different values
   std::string extends = {};  // the name of the preset; empty if the file stands alone
-  std::string merged = {};   // with `extends`: a file that stands alone and decides the same
+  std::string merged = {};   // with `extends` or values: the same as a file that stands alone
   std::vector<std::string> exempt_namespaces = {};
 };
 
+// `yaml` is a policy file, or has values of the chart tempo-admission.
 // Error: all diagnostics, each with its position. Never partial: one error means no policy.
 [[nodiscard]] Result<LoadedPolicy, Diagnostics> load_policy(std::string_view yaml,
                                                             const LoadOptions& options = {});
+
+// Whether two files that load and stand alone differ at most in their layout, and in who may
+// confirm a loss.
+[[nodiscard]] bool judge_alike(std::string_view one, std::string_view other);
 
 // The YAML of a policy compiled into the program ("default", "scrape-gossip-ring"); nullopt if the
 // name is unknown. The view is valid for the life of the program.

@@ -1,5 +1,7 @@
 #include "app/report/readiness_report.hpp"
 
+#include <array>
+#include <cstddef>
 #include <nlohmann/json.hpp>
 #include <nlohmann/json_fwd.hpp>
 #include <set>
@@ -9,6 +11,7 @@
 #include "app/command.hpp"
 #include "app/report/json_parts.hpp"
 #include "app/report/table.hpp"
+#include "tempo_admission/base/clean_text.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -24,6 +27,7 @@ std::string first_and_more(const std::set<std::string>& objects) {
 
 std::string verdict_of_row(const check::NamespaceReadiness& row) {
   if (row.is_ready) return "ready";
+  if (row.has_other_policy) return "not ready: another policy is installed";
   return row.wrongly_scraped.empty()
              ? "not ready"
              : "not ready: scrapes of " + first_and_more(row.wrongly_scraped);
@@ -54,7 +58,28 @@ nlohmann::ordered_json readiness_json(const check::StoredReport& scan) {
   return rows;
 }
 
+nlohmann::ordered_json policy_json(const check::UsedPolicy& used) {
+  constexpr std::array words{"unknown", "none", "same", "differs"};
+  return {{"name", used.name},
+          {"installed", words.at(static_cast<std::size_t>(used.installed))},
+          {"effects", used.effects}};
+}
+
 }  // namespace
+
+bool has_readiness(ReportFormat format) {
+  return format == ReportFormat::text || format == ReportFormat::markdown ||
+         format == ReportFormat::json;
+}
+
+std::string policy_line(const check::UsedPolicy& used) {
+  constexpr std::array endings{
+      "; it was not compared with the installed one: ", "; no webhook is installed.",
+      ", as installed.",
+      "; the installed one differs, so give --policy installed to predict the webhook."};
+  return "The policy is " + used.name + endings.at(static_cast<std::size_t>(used.installed)) +
+         used.why_unknown;
+}
 
 std::string note_of_unlisted(const check::StoredReport& scan) {
   if (scan.unlisted_kinds.empty()) return {};
@@ -74,9 +99,13 @@ void add_readiness(const check::StoredReport& scan, const ScanCommand& command,
   if (command.format == ReportFormat::json)
     report.insert(report.rfind("\n}"),
                   ",\n  \"namespaces\": " + json_part(readiness_json(scan), 1) +
-                      ",\n  \"notListed\": " + json_part(scan.unlisted_kinds, 1));
+                      ",\n  \"notListed\": " + json_part(scan.unlisted_kinds, 1) +
+                      ",\n  \"policy\": " + json_part(policy_json(scan.policy), 1));
   const bool is_text = command.format == ReportFormat::text;
-  if (scan.namespaces.empty() || (!is_text && command.format != ReportFormat::markdown)) return;
+  if (!is_text && command.format != ReportFormat::markdown) return;
+  report += '\n' + (is_text ? one_terminal_line(policy_line(scan.policy)) + '\n'
+                            : table_as_markdown({{"policy"}, {policy_line(scan.policy)}}));
+  if (scan.namespaces.empty()) return;
   report +=
       "\nThe table is about stored objects. The webhook's Events and log have the writes that it "
       "would refuse.\n";

@@ -15,4 +15,9 @@ namespace tempo_admission::app {
 void add_readiness(const check::StoredReport& scan, const ScanCommand& command,
                    std::string& report);
 
+// Other formats have no place for the table or the policy.
+[[nodiscard]] bool has_readiness(ReportFormat format);
+
+[[nodiscard]] std::string policy_line(const check::UsedPolicy& used);
+
 }  // namespace tempo_admission::app

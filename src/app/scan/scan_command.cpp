@@ -21,6 +21,7 @@
 #include "app/scan/finding_events.hpp"
 #include "app/scan/report_sync.hpp"
 #include "app/scan/scan_gauges.hpp"
+#include "app/scan/scan_setup.hpp"
 #include "app/scan/service_annotator.hpp"
 #include "app/serve/api_writes.hpp"
 #include "app/serve/log.hpp"
@@ -38,21 +39,6 @@
 namespace tempo_admission::app {
 namespace {
 
-// What a scan reads from files. Each scan reads them again, so that a new policy or CA needs no
-// restart.
-struct ScanSetup {
-  ReadyPolicy policy;
-  client::ApiServer api;
-};
-
-Result<ScanSetup, Lines> set_up_scan(const ScanCommand& command) {
-  auto policy = load_chosen_policy(command.policy);
-  if (!policy) return tl::unexpected(policy.error());
-  auto api = client::ApiServer::open(command.cluster);
-  if (!api) return tl::unexpected(Lines{api.error().message});
-  return ScanSetup{*std::move(policy), *std::move(api)};
-}
-
 struct ScanPass {
   check::StoredReport scan;
   Lines notes = {};
@@ -60,8 +46,8 @@ struct ScanPass {
 };
 
 // An incomplete scan writes nothing: it may have missed a finding, or the monitor of a Service.
-ScanPass scan_and_write(const ScanCommand& command, ScanSetup& setup, ServiceAnnotator& annotator,
-                        WriteCounters& counters) {
+ScanPass scan_and_write(ScanSetup& setup, ServiceAnnotator& annotator, WriteCounters& counters) {
+  const ScanCommand& command = setup.command;
   ScanPass pass{scan_cluster(setup.api, command, setup.policy)};
   if (!pass.scan.failures.empty()) return pass;
   ClusterWriter writer(setup.api, counters, client::Deadline::clock::now() + command.timeout);
@@ -77,10 +63,15 @@ ScanPass scan_and_write(const ScanCommand& command, ScanSetup& setup, ServiceAnn
   return pass;
 }
 
-int scan_once(const ScanCommand& command, ScanSetup& setup) {
+int scan_once(ScanSetup& setup) {
+  const ScanCommand& command = setup.command;
   ServiceAnnotator annotator;
   WriteCounters unexposed;
-  auto [scan, notes, write_failures] = scan_and_write(command, setup, annotator, unexposed);
+  auto [scan, notes, write_failures] = scan_and_write(setup, annotator, unexposed);
+  if (!command.plans_upgrade) {
+    name_policy(setup, scan);
+    if (!has_readiness(command.format)) notes.push_back(policy_line(scan.policy));
+  }
   print_notes(notes);
   const Summary summary = summarize(scan.report);
   if (!scan.failures.empty()) {
@@ -101,8 +92,7 @@ Result<void, Lines> scan_and_publish(const ScanCommand& command, ScanGauges& gau
                                      FindingEvents& events, ServiceAnnotator& annotator, Log& log) {
   auto setup = set_up_scan(command);
   if (!setup) return tl::unexpected(setup.error());
-  const auto [scan, notes, write_failures] =
-      scan_and_write(command, *setup, annotator, gauges.writes());
+  const auto [scan, notes, write_failures] = scan_and_write(*setup, annotator, gauges.writes());
   for (const std::string& note : notes) log.say(LogLevel::info, "note", note);
   for (const std::string& why : write_failures) log.say(LogLevel::warn, "write failed", why);
   if (!scan.failures.empty()) return tl::unexpected(scan.failures);
@@ -163,7 +153,7 @@ int run(const ScanCommand& given) {
   if (!setup) return report_failed_run(command, setup.error());
   print_warnings(command.adjusted_flags);
   print_warnings(setup->policy.warnings);
-  return command.every.count() == 0 ? scan_once(command, *setup) : scan_repeatedly(command);
+  return command.every.count() == 0 ? scan_once(*setup) : scan_repeatedly(command);
 }
 
 }  // namespace tempo_admission::app

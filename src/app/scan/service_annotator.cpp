@@ -35,8 +35,10 @@ bool send_empty_patch(const check::UnannotatedService& service, ClusterWriter& w
   kube::JsonReader reader;
   const kube::Object object(reader.read({*stored}).value_or(kube::JsonValue()));
   const auto is_there = [&](const auto& one) {
-    return one.first == policy::added_annotation ||
-           object.annotations().find(one.first) == one.second;
+    const auto value = object.annotations().find(one.first);
+    // A value from a file that the scan has not read is empty.
+    return one.first == policy::added_annotation || value == one.second ||
+           (value && one.second.empty());
   };
   if (std::ranges::all_of(service.annotations, is_there)) return true;
   writer.note_failure(WrittenKind::service, WriteResult::unpatched,

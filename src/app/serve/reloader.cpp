@@ -6,7 +6,7 @@
 #include "app/input_file.hpp"
 #include "app/serve/admission_endpoint.hpp"
 #include "tempo_admission/base/words.hpp"
-#include "tempo_admission/policy/in_force.hpp"
+#include "tempo_admission/policy/effects.hpp"
 #include "tempo_admission/policy/suppression.hpp"
 
 namespace tempo_admission::app {
@@ -34,11 +34,20 @@ void log_in_force(JsonWriter& line, const ReadyPolicy& ready) {
   Lines rules;
   for (const auto& rule : ready.policy.rules())
     rules.push_back(rule.name + '=' + std::string(to_string(rule.mode)));
-  const auto lists = policy::in_force(ready.policy);
+  Lines effects;
+  Lines limits;
+  for (const policy::PolicyEffect& row : effects_of(ready.policy, now_in_seconds())) {
+    effects.push_back(row.line());
+    if (row.limit.empty()) continue;
+    const auto slash = row.name.find('/');
+    limits.push_back((slash == row.name.npos ? "" : row.name.substr(slash + 1) + ": ") + row.limit +
+                     (row.namespaces == "all" ? "" : ", in " + row.namespaces));
+  }
   log_list(line, "rules", "ruleCount", rules);
   log_list(line, "exemptNamespaces", "exemptNamespaceCount", ready.exempt_namespaces);
-  log_list(line, "charts", "chartCount", lists.charts);
-  log_list(line, "limits", "limitCount", lists.limits);
+  log_list(line, "charts", "chartCount", recognized_charts(ready.policy));
+  log_list(line, "limits", "limitCount", limits);
+  log_list(line, "effects", "effectCount", effects);
 }
 
 Reloader::Reloader(const ServeCommand& command, Parts parts, policy::Policy policy,

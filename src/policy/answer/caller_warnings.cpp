@@ -177,7 +177,8 @@ void add_summaries(const std::vector<Finding>& findings, std::string_view object
   if (!counts.empty())
     warnings.push_back(kube::clean_warning(shortened(object_name, max_name_characters) + " has " +
                                            joined(counts, " and ") + "; run tempo-admission " +
-                                           (more > 0 ? "check" : "scan") + " to see all"));
+                                           (more > 0 ? "check" : "scan --policy installed") +
+                                           " to see all"));
 }
 
 }  // namespace

@@ -148,17 +148,32 @@ class ConfigJudge {
   const tempo::Tenant& stored_contents() { return stored_config().as_tenant; }
 
   void check_limits() {
-    Effort& effort = after_.effort();
-    for (const auto& limit : config_map_.rule.limits) {
+    check_limits_in(config_map_.rule.mode, after_.effort());
+    Effort spare = config_map_.spare_effort();
+    for (const Mode mode : {Mode::warn, Mode::audit})
+      if (mode < config_map_.rule.mode) check_limits_in(mode, spare);
+  }
+
+  void check_limits_in(Mode mode, Effort& effort) {
+    // Returns whether there is room for more.
+    const auto report = [&](const Diagnostic& what, bool was_there) {
+      if (mode < config_map_.rule.mode)
+        return findings_.note_in_mode(mode, was_there && config_map_.rule.ratchet, text_->key,
+                                      what);
+      note(what, was_there);
+      return !findings_.is_full();
+    };
+    for (const auto& limit : config_map_.limits_in(mode)) {
       if (!limit.versions.contains(new_config().contents.version)) continue;
       const auto one = asked_by(limit);
       if (!effort.spend(steps_of(for_config_limit) + steps_for_limits({limit}, {one}),
-                        "checking the limits"))
-        return note(yaml::too_costly(effort, {}), is_same_text_ && config_map_.keeps_version());
+                        "checking the limits")) {
+        report(yaml::too_costly(effort, {}), is_same_text_ && config_map_.keeps_version());
+        return;
+      }
       policy::check_limits({limit}, one, [&](Diagnostic what) {
         what.path.erase(0, one.name.size() + 1);
-        note(what, is_old(what));
-        return !findings_.is_full();
+        return report(what, is_old(what));
       });
     }
   }

@@ -1,5 +1,7 @@
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/neighbour.hpp"
+#include "policy/model/dated_limits.hpp"
+#include "tempo_admission/policy/modes.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -31,6 +33,25 @@ void ConfigMapUnderRule::choose_versions() {
   what.is_old = is_old;
   findings.note_old_if(is_old && doubt->severity == Severity::error, rule.keys.front(),
                        std::move(what));
+}
+
+// A namespace that is only a guess excludes no limit, as it excludes no rule.
+std::vector<Limit> ConfigMapUnderRule::limits_here(std::vector<Limit> limits) const {
+  std::erase_if(limits, [this](const Limit& one) {
+    return one.mode == Mode::off || (!one.namespaces.empty() && review.holder.has_namespace &&
+                                     !matches_any(one.namespaces, request.namespace_name));
+  });
+  return limits_at(review.now, std::move(limits));
+}
+
+std::vector<Limit> ConfigMapUnderRule::limits_in(Mode mode) const {
+  const auto is_in_other = [&](const Limit& one) {
+    return under_ceiling(one.mode, rule.mode) != mode;
+  };
+  if (std::ranges::all_of(rule.limits, is_in_other)) return {};
+  std::vector<Limit> limits = limits_here(rule.limits);
+  std::erase_if(limits, is_in_other);
+  return limits;
 }
 
 void ConfigMapUnderRule::note_lowered() {

@@ -96,6 +96,13 @@ struct ConfigMapUnderRule {
   }
   [[nodiscard]] bool keeps_version() const { return new_version.is_same(stored_version); }
 
+  // Those that hold in this namespace today, with their exceptions applied.
+  [[nodiscard]] std::vector<Limit> limits_here(std::vector<Limit> limits) const;
+  // Of the rule's limits, those that take effect in this mode.
+  [[nodiscard]] std::vector<Limit> limits_in(Mode mode) const;
+  // For the limits in a lower mode than the rule's, which must not use up what the others need.
+  [[nodiscard]] Effort spare_effort() const { return Effort(readings.after.effort().left() / 4); }
+
   [[nodiscard]] ChosenVersion version_of(const kube::Object& object) const;
   // Sets both versions, and notes what is wrong with the new object's label.
   void choose_versions();

@@ -11,7 +11,6 @@
 #include "policy/judge/kept_elsewhere.hpp"
 #include "policy/judge/legacy_setting.hpp"
 #include "policy/judge/tenant_diff.hpp"
-#include "policy/model/dated_limits.hpp"
 #include "policy/tenants/change_control.hpp"
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/field_limits.hpp"
@@ -131,6 +130,8 @@ class OverridesJudge {
     verdict_.note_versions(judgement);
     lost_rates_ = refused_rates(before, judgement);
     note_content(text, judgement, ratchet);
+    for (const Mode mode : {Mode::warn, Mode::audit})
+      if (mode < config_map_.rule.mode) note_limits_in(mode, text, judgement, ratchet);
     // The cap on findings has hidden these, and must not change the verdict.
     for (const tempo::Tenant* tenant : lost_rates_) findings_.note(text.key, lost_rate(*tenant));
   }
@@ -201,8 +202,9 @@ class OverridesJudge {
     for (const auto& what : judgement.diagnostics) note(what, judgement.tenant_of(what.tenant));
     note_unlisted(text, judgement, ratchet);
     if (!is_readable(judgement)) return;
+    const std::vector<Limit> limits = config_map_.limits_in(config_map_.rule.mode);
     if (judgement.hides_tenants)
-      for (const auto& what : check_hidden_tenants(config_map_.rule)) note(what, nullptr);
+      for (const auto& what : check_hidden_tenants(config_map_.rule, limits)) note(what, nullptr);
     for (auto& [what, was_there] : check_beside_config(config_map_, text.key, judgement.tenants)) {
       // A field that seems lost may be misspelled, and its value must not give way to the default.
       if (judgement.tempo_accepts == false) what.edits.clear();
@@ -210,7 +212,6 @@ class OverridesJudge {
       findings_.note_old_if(was_there && ratchet.is_old(what, nullptr), text.key, what);
     }
     const auto names = names_of(judgement.tenants);
-    const std::vector<Limit> limits = limits_at(config_map_.review.now, config_map_.rule.limits);
     if (!can_afford_checks(names, limits, judgement))
       return note(yaml::too_costly(after_.effort(), {}), nullptr);
     check_names(config_map_.rule, names, [&](const Diagnostic& what) {
@@ -226,6 +227,23 @@ class OverridesJudge {
       judged = &tenant;
       if (!check_limits(limits, tenant, report)) return;
     }
+  }
+
+  void note_limits_in(Mode mode, const ConfigMapText& text,
+                      const tempo::OverridesJudgement& judgement, const Ratchet& ratchet) {
+    const std::vector<Limit> limits = config_map_.limits_in(mode);
+    if (limits.empty() || !is_readable(judgement)) return;
+    Effort effort = config_map_.spare_effort();
+    bool goes_on = effort.spend(steps_for_limits(limits, judgement.tenants), "checking the limits");
+    for (const tempo::Tenant& tenant : judgement.tenants)
+      goes_on = goes_on && check_limits(limits, tenant, [&](Diagnostic what) {
+                  what.tenant_name = tenant.name;
+                  const bool is_old = ratchet.is_old(what, &tenant);
+                  return findings_.note_in_mode(mode, is_old, text.key, std::move(what)) &&
+                         effort.spend(steps_of(for_finding), "describing what is wrong");
+                });
+    if (effort.is_spent())
+      findings_.note_in_mode(mode, false, text.key, yaml::too_costly(effort, {}));
   }
 
   // With all the errors that are kept, the verdict is known.

@@ -13,7 +13,6 @@
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/readings.hpp"
 #include "policy/judge/retention_limits.hpp"
-#include "policy/model/dated_limits.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
@@ -155,14 +154,14 @@ class RetentionFiles {
 // The findings of one limit in one file. They have the limit's mode, whatever that of the rule is.
 class RetentionJudge {
  public:
-  RetentionJudge(ConfigMapUnderRule& judged, const RetentionLimit& limit, const std::string& key)
+  RetentionJudge(ConfigMapUnderRule& judged, const Limit& limit, const std::string& key)
       : judged_(judged), limit_(limit), key_(key) {}
 
   void judge(const ConfigMapText& text, const RetentionFiles& files,
              const std::optional<tempo::Retentions>& retentions, const tempo::Retentions* stored,
              bool is_unchanged) {
     Effort& effort = judged_.readings.after.effort();
-    if (!retentions || !pay_for_limit(limit_.limit, *retentions, judged_.model, effort))
+    if (!retentions || !pay_for_limit(limit_, *retentions, judged_.model, effort))
       note({yaml::too_costly(effort, {}), {}, is_unchanged});
     else if (text.fault)
       note({*text.fault, {}, is_unchanged});
@@ -174,15 +173,14 @@ class RetentionJudge {
   void check(const RetentionFiles& files, const tempo::Retentions& retentions,
              const tempo::Retentions* stored, bool is_unchanged) {
     const TextFormat format = judged_.rule.format;
-    if (format == TextFormat::overrides && files.hides_tenants() &&
-        !limit_.limit.placeholders_allowed)
+    if (format == TextFormat::overrides && files.hides_tenants() && !limit_.placeholders_allowed)
       note({tenant_fault(code::tenants_placeholder,
                          "the tenants depend on the environment (${...}), so their retention "
                          "cannot be checked",
                          "overrides", {}),
             {},
             is_unchanged});
-    check_retention(limit_.limit, format, retentions, stored,
+    check_retention(limit_, format, retentions, stored,
                     [this](RetentionFinding found) { return note(std::move(found)); });
   }
 
@@ -203,19 +201,12 @@ class RetentionJudge {
   }
 
   ConfigMapUnderRule& judged_;
-  const RetentionLimit& limit_;
+  const Limit& limit_;
   const std::string& key_;
   std::size_t cap_ = std::max(max_findings, judged_.review.terms.max_findings);
   std::size_t errors_ = 0;
   std::size_t warnings_ = 0;
 };
-
-// A namespace that is only a guess excludes no limit, as it excludes no rule.
-bool holds_here(const RetentionLimit& limit, const ConfigMapUnderRule& judged) {
-  return limit.mode != Mode::off &&
-         (limit.namespaces.empty() || !judged.review.holder.has_namespace ||
-          matches_any(limit.namespaces, judged.request.namespace_name));
-}
 
 // `old` is the stored file that `text` replaces, if the ratchet has one.
 void note_retention_in(ConfigMapUnderRule& judged, const ConfigMapText& text,
@@ -227,9 +218,7 @@ void note_retention_in(ConfigMapUnderRule& judged, const ConfigMapText& text,
   if (old != nullptr)
     kept = stored.emplace(judged, judged.readings.before, judged.stored_version, *old).retentions();
   const auto retentions = files.retentions();
-  std::vector<RetentionLimit> here = judged.model.retention;
-  std::erase_if(here, [&](const RetentionLimit& limit) { return !holds_here(limit, judged); });
-  for (const RetentionLimit& limit : limits_at(judged.review.now, std::move(here)))
+  for (const Limit& limit : judged.limits_here(judged.model.retention))
     RetentionJudge(judged, limit, text.key)
         .judge(text, files, retentions, kept ? &*kept : nullptr,
                old != nullptr && old->is_same(text));

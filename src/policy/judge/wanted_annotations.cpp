@@ -111,7 +111,9 @@ void WantedAnnotations::claim(const Claim& wanted) {
 
 Result<std::string> WantedAnnotations::value_of(const Claim& claim) {
   const auto& [key, source] = *claim.annotation;
-  if (const auto* injected = std::get_if<InjectedValue>(&source)) return injected->value;
+  if (const auto* injected = std::get_if<InjectedValue>(&source))
+    return injected->is_known ? injected->value
+                              : std::string(service_.annotations().find(key).value_or(""));
   const auto& value = std::get<ValueTemplate>(source);
   if (const auto literal = value.literal()) return std::string(*literal);
   return render(value, {.namespace_name = request_.namespace_name,

@@ -3,7 +3,11 @@
 #include <chrono>
 #include <cstddef>
 #include <functional>
+#include <iterator>
 #include <map>
+#include <optional>
+#include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -17,11 +21,13 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/effects.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/suppression.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -33,6 +39,13 @@ constexpr Verbs adding{"does not add", "records a lack of", "warns of a lack of"
 
 constexpr std::size_t shown_names = 3;
 
+std::string scope_of(const Limit& limit) {
+  std::string text;
+  if (!limit.tenants.empty()) text += ", for " + first_few(limit.tenants, shown_names);
+  if (!limit.except.empty()) text += ", except for " + first_few(limit.except, shown_names);
+  return limit.until ? text + ", until " + text_of_day(*limit.until) : text;
+}
+
 // "ingestion.rate_limit_bytes above 50MB, for shop, until 2027-01-15"
 std::string breach_of(const Limit& limit) {
   std::vector<std::string> ways;
@@ -42,10 +55,46 @@ std::string breach_of(const Limit& limit) {
     ways.emplace_back("with a value that is not allowed");
   if (limit.required || limit.forbidden)
     ways.emplace_back(limit.required ? "if it is missing" : "if it is set");
-  std::string text = limit.path + ' ' + joined(ways, " or ");
-  if (!limit.tenants.empty()) text += ", for " + first_few(limit.tenants, shown_names);
-  if (!limit.except.empty()) text += ", except for " + first_few(limit.except, shown_names);
-  return limit.until ? text + ", until " + text_of_day(*limit.until) : text;
+  return limit.path + ' ' + joined(ways, " or ") + scope_of(limit);
+}
+
+// Where a file is checked.
+struct Reach {
+  Globs namespaces = {};   // empty: all
+  std::string words = {};  // that end a row
+
+  friend bool operator==(const Reach&, const Reach&) = default;
+};
+
+// nullopt if no rule checks such files.
+std::optional<Reach> reach_of(TextFormat format, const Model& model) {
+  Globs whole;
+  Globs partly;
+  for (const TextRule& rule : model.texts) {
+    if (rule.format != format || rule.mode == Mode::off) continue;
+    const ObjectFilter& filter = rule.filter;
+    const bool selects_some =
+        !filter.names.empty() || filter.chart || !filter.skip_when_label.empty() ||
+        filter.selector.requirements.size() > 1 || !covers(filter, kube::Operation::update);
+    std::ranges::copy(filter.namespaces.empty() ? Globs{"*"} : filter.namespaces,
+                      std::back_inserter(selects_some ? partly : whole));
+  }
+  if (is_one_of("*", whole)) return Reach();
+  whole.insert(whole.end(), partly.begin(), partly.end());
+  if (whole.empty()) return std::nullopt;
+  return Reach{is_one_of("*", whole) ? Globs() : whole,
+               partly.empty() ? "" : ", only where a rule selects the file"};
+}
+
+// nullopt if no name matches both. Of two globs that only overlap, the inner one stands for what
+// they share.
+std::optional<Globs> common_globs(const Globs& outer, const Globs& inner) {
+  if (outer.empty() || inner.empty()) return outer.empty() ? inner : outer;
+  Globs common;
+  for (const std::string& a : outer)
+    for (const std::string& b : inner)
+      if (may_overlap({a}, {b})) common.push_back(includes({b}, {a}) ? a : b);
+  return common.empty() ? std::nullopt : std::optional(std::move(common));
 }
 
 class EffectList {
@@ -64,9 +113,11 @@ class EffectList {
     for (const ServiceRule& rule : model_.services) add_service_rule(rule);
     for (std::size_t i = 0; i < model_.texts.size(); ++i)
       add_text_rule(model_.texts[i], model_.rule_names[model_.services.size() + i].section);
-    for (const RetentionLimit& one : model_.retention)
-      add_limit("retention", one.mode, one.namespaces, one.limit);
-    add_losses();
+    const std::vector<Reach> reaches = reaches_of_files();
+    for (const Limit& limit : model_.retention)
+      for (const Reach& reach : reaches) add_limit("retention", Mode::enforce, reach, limit);
+    for (const Reach& reach : reaches) add_losses(model_.loss_mode, reach);
+    if (reaches.empty()) add_losses(Mode::off, {});
     add_rollouts("workloads", "a workload that would not start, given --read-configmaps");
     add_rollouts("operator", "a bad TempoStack or TempoMonolithic");
     return std::move(effects_);
@@ -79,8 +130,11 @@ class EffectList {
     const auto add_row = [&](const Verbs& verbs, const std::string& what) {
       add("services/" + rule.name, rule.mode, rule.filter.namespaces, verbs, what);
     };
-    add_row(adding,
-            counted(rule.annotations.size() + model_.common_annotations.size(), "annotation"));
+    if (const std::size_t count = rule.annotations.size() + model_.common_annotations.size();
+        count > 0)
+      add_row(adding, counted(count, "annotation"));
+    else
+      add_row({"ignores", "checks", "checks", "checks"}, "well-known annotations");
     if (rule.is_exact || is_error(code::service_different_value))
       add_row(refusing, "another value of one");
     if (rule.required || is_error(code::service_missing_annotation))
@@ -93,27 +147,46 @@ class EffectList {
     add(name, rule.mode, namespaces, refusing,
         "a bad " + first_few(rule.keys, shown_names) +
             (rule.filter.names.empty() ? "" : " in " + first_few(rule.filter.names, shown_names)));
-    for (const Limit& limit : rule.limits) add_limit(name, rule.mode, namespaces, limit);
+    for (const Limit& limit : rule.limits) add_limit(name, rule.mode, {namespaces}, limit);
     if (protects_tenants(rule))
       add(name, rule.mode, namespaces, refusing, "a change or a deletion that it does not allow");
   }
 
-  void add_limit(const std::string& name, Mode mode, const Globs& namespaces, const Limit& limit) {
-    add(name, is_past(limit.until, now_) ? Mode::off : mode, namespaces, refusing,
-        breach_of(limit));
+  // `reach` is where the files of the limit are checked.
+  void add_limit(const std::string& name, Mode ceiling, const Reach& reach, const Limit& limit) {
+    const auto namespaces = common_globs(reach.namespaces, limit.namespaces);
+    const bool has_ended = is_past(limit.until, now_);
+    const std::size_t first = effects_.size();
+    add(name, namespaces && !has_ended ? under_ceiling(limit.mode, ceiling) : Mode::off,
+        namespaces.value_or(limit.namespaces),
+        has_ended ? Verbs{"has ended: the exception for"} : refusing,
+        breach_of(limit) + reach.words);
+    for (PolicyEffect& row : std::span(effects_).subspan(first))
+      if (row.mode != Mode::off)
+        row.limit = limit.path + (limit.min ? " min " + limit.min->text : "") +
+                    (limit.max ? " max " + limit.max->text : "") + scope_of(limit);
   }
 
-  void add_losses() {
-    const Mode mode =
-        model_.texts.empty() && model_.rollouts.empty() ? Mode::off : model_.loss_mode;
-    const auto mode_of = [&](const FindingInfo& info) {
-      return is_error(info) ? mode : under_ceiling(mode, Mode::warn);
-    };
-    add("losses", mode_of(code::change_loses_traces), {}, refusing,
+  // Retentions and losses are looked for only in the files that a rule selects. Those of Tempo's
+  // two files are one entry if they are equal.
+  [[nodiscard]] std::vector<Reach> reaches_of_files() const {
+    const auto tenants = reach_of(TextFormat::overrides, model_);
+    const auto config = reach_of(TextFormat::config, model_);
+    if (tenants && tenants == config) return {*tenants};
+    std::vector<Reach> both;
+    if (tenants) both.emplace_back(*tenants).words.insert(0, ", in the tenants");
+    if (config) both.emplace_back(*config).words.insert(0, ", in tempo.yaml");
+    return both;
+  }
+
+  void add_losses(Mode mode, const Reach& reach) {
+    add("losses", is_error(code::change_loses_traces) ? mode : under_ceiling(mode, Mode::warn),
+        reach.namespaces, refusing,
         std::string("an update that loses traces") +
-            (model_.has_strict_updates ? ", or cannot be shown to be harmless" : ""));
+            (model_.has_strict_updates ? ", or cannot be shown to be harmless" : "") + reach.words);
     if (is_error(code::change_not_known))
-      add("losses", mode, {}, refusing, "an update whose effect is not known");
+      add("losses", mode, reach.namespaces, refusing,
+          "an update whose effect is not known" + reach.words);
   }
 
   void add_rollouts(const std::string& name, const std::string& what) {
@@ -163,6 +236,17 @@ class EffectList {
 
 std::vector<PolicyEffect> effects_of(const Policy& policy, std::chrono::sys_seconds now) {
   return EffectList(policy.model(), now).all();
+}
+
+std::set<std::string> recognized_charts(const Policy& policy) {
+  std::set<std::string> charts;
+  const auto add_charts = [&](const auto& rule) {
+    if (rule.mode == Mode::off) return;
+    for (const auto& range : rule.filter.tempo_charts) charts.insert(range.chart);
+  };
+  std::ranges::for_each(policy.model().services, add_charts);
+  std::ranges::for_each(policy.model().texts, add_charts);
+  return charts;
 }
 
 }  // namespace tempo_admission::policy

@@ -65,6 +65,7 @@ Suppression read_suppression(const Location& location) {
   if (const auto p = section.require("code")) one.code = read_suppressed_code(*p);
   section.read("tenants", one.tenants, read_name_globs, NameOf::any);
   section.read("namespaces", one.namespaces, read_name_globs, NameOf::namespace_name);
+  for (const char* key : {"tenants", "namespaces"}) warn_of_empty_scope(section, key);
   section.read("path", one.paths, read_suppressed_paths);
   for (const auto& [key, text] : {std::pair{"oldValue", &one.old_value},
                                   {"newValue", &one.new_value},

@@ -87,12 +87,15 @@ void read_scope(const Section& section, Limit& limit) {
   section.read("except", limit.except, read_name_globs, NameOf::tenant);
   section.read("placeholders", limit.placeholders_allowed, read_choice,
                Words{"refused", "allowed"});
+  section.read("namespaces", limit.namespaces, read_name_globs, NameOf::namespace_name);
+  section.read("mode", limit.mode, read_mode);
   section.read("reason", limit.reason, read_string);
   if (!limit.except.empty() && includes(limit.except, limit.tenants))
     section.find("except")->warning(
         code::policy_no_effect, "except exempts every tenant of this limit",
         "as a glob, \"*\" matches all tenants, and not only the block of that name");
   section.read("until", limit.until, read_date);
+  if (limit.until) warn_of_empty_scope(section, "namespaces");
   const bool is_exception = !limit.tenants.empty() && limit.except.empty() &&
                             (section.find("min") || section.find("max"));
   if (limit.until && !is_exception)
@@ -103,7 +106,7 @@ void read_scope(const Section& section, Limit& limit) {
 Limit read_limit(const Location& location, const LimitedFields& fields) {
   const Section section(
       location, {"path", "min", "max", "allowed", "required", "forbidden", "pattern", "tenants",
-                 "except", "placeholders", "reason", "until"});
+                 "except", "namespaces", "mode", "placeholders", "reason", "until"});
   Limit limit;
   if (const auto path = section.require("path"))
     limit.path = read_path(*path, fields, PathOf::field_or_section);
@@ -131,33 +134,33 @@ std::optional<tempo::FieldValue> read_retention_bound(const Location& location) 
   return location.bad_value("must be a duration above 0", "write, for example, 30d or 36h");
 }
 
-RetentionLimit read_retention_limit(const Location& location, const InheritedMode& inherited) {
+Limit read_retention_limit(const Location& location, const InheritedMode& inherited) {
   const Section section(location, {"min", "max", "tenants", "except", "namespaces", "mode",
                                    "placeholders", "reason", "until"});
-  RetentionLimit one{.limit = {}, .namespaces = {}, .mode = inherited.mode};
-  one.limit.path = retention_path;
-  section.read("min", one.limit.min, read_retention_bound);
-  section.read("max", one.limit.max, read_retention_bound);
-  read_scope(section, one.limit);
-  section.read("namespaces", one.namespaces, read_name_globs, NameOf::namespace_name);
-  section.read("mode", one.mode, read_mode);
+  Limit one;
+  one.mode = inherited.mode;
+  one.path = retention_path;
+  section.read("min", one.min, read_retention_bound);
+  section.read("max", one.max, read_retention_bound);
+  read_scope(section, one);
   one.mode = under_ceiling(one.mode, inherited.ceiling);
   if (!section.find("min") && !section.find("max") && location.is(yaml::NodeKind::mapping))
     location.error(code::policy_missing_key, "a limit on the retention must have min or max");
-  check_bounds(one.limit, section);
+  check_bounds(one, section);
   return one;
 }
 
-void warn_of_lone_exceptions(const std::vector<Location>& items, const auto& entries) {
+void warn_of_lone_exceptions(const std::vector<Location>& items,
+                             const std::vector<Limit>& entries) {
   for (std::size_t i = 0; i < items.size(); ++i) {
-    const Limit& exception = limit_in(entries[i]);
-    const auto is_replaced = [&](const auto& entry) {
-      const Limit& general = limit_in(entry);
+    const Limit& exception = entries[i];
+    const auto is_replaced = [&](const Limit& general) {
       const bool has_same_bound = (general.max && exception.max) || (general.min && exception.min);
       const bool leaves_them_out =
           !general.except.empty() && includes(general.except, exception.tenants);
-      return may_replace(entries[i], entry) && has_same_bound && !leaves_them_out &&
-             may_overlap(general.tenants, exception.tenants);
+      return may_replace(exception, general) &&
+             may_overlap(general.namespaces, exception.namespaces) && has_same_bound &&
+             !leaves_them_out && may_overlap(general.tenants, exception.tenants);
     };
     if (exception.until && std::ranges::none_of(entries, is_replaced))
       items[i].warning(code::policy_no_effect, "this exception replaces no limit in this list",
@@ -173,6 +176,14 @@ const LimitedFields tenant_fields{.is_field = tempo::is_known_field,
                                   .paths = [] { return Words(tempo::known_fields()); },
                                   .read = tempo::read_field_text,
                                   .example = "ingestion.rate_limit_bytes"};
+
+void warn_of_empty_scope(const Section& exception, std::string_view key) {
+  const Location* list = exception.find(key);
+  if (list != nullptr && (list->is_empty_list() || is_left_empty(list->node)))
+    list->warning(code::policy_bad_value,
+                  "an empty list makes this an exception for all " + std::string(key),
+                  "remove the exception; if you mean all, remove the key");
+}
 
 std::string read_path(const Location& location, const LimitedFields& fields, PathOf what) {
   auto path = read_string(location);
@@ -195,9 +206,8 @@ std::vector<Limit> read_limits(const Location& location, const LimitedFields& fi
   return limits;
 }
 
-std::vector<RetentionLimit> read_retention(const Location& location,
-                                           const InheritedMode& inherited) {
-  std::vector<RetentionLimit> limits;
+std::vector<Limit> read_retention(const Location& location, const InheritedMode& inherited) {
+  std::vector<Limit> limits;
   const auto items = read_list(location);
   limits.reserve(items.size());
   for (const auto& item : items) limits.push_back(read_retention_limit(item, inherited));

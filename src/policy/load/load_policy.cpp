@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <set>
 
+#include "policy/load/chart_values.hpp"
 #include "policy/load/extends.hpp"
 #include "policy/load/moved_limits.hpp"
 #include "policy/load/name_globs.hpp"
 #include "policy/load/rollout_rules.hpp"
 #include "policy/load/rule_readers.hpp"
+#include "policy/load/weakened_preset.hpp"
 #include "policy/model/model.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -312,7 +314,9 @@ Result<LoadedPolicy, Diagnostics> load_extending(PolicyTree file, const LoadOpti
   if (!text) return tl::unexpected(text.error());
   const auto document = yaml::read(*text).value();
   LoadReport report;
-  auto merged = extend(tree_of(document.root(), PolicyTree::From::preset), std::move(file), report);
+  auto inherited = tree_of(document.root(), PolicyTree::From::preset);
+  warn_of_weakened_preset(inherited, file, report);
+  auto merged = extend(std::move(inherited), std::move(file), report);
   const auto load_merged = [&] {
     return load_flat(FlatPolicy(merged, name.written_at(), file_limits.max_bytes), options);
   };
@@ -328,7 +332,36 @@ Result<LoadedPolicy, Diagnostics> load_extending(PolicyTree file, const LoadOpti
   });
 }
 
+Result<LoadedPolicy, Diagnostics> load_tree(PolicyTree file, const LoadOptions& options) {
+  if (file.find("extends") != nullptr) return load_extending(std::move(file), options);
+  return Loader(file.value, options).load();
+}
+
+Result<LoadedPolicy, Diagnostics> load_values(const PolicyOfValues& values,
+                                              const LoadOptions& options) {
+  const auto document = yaml::read(values.flat.text(), file_limits);
+  auto loaded = document ? load_tree(tree_of(document->root(), PolicyTree::From::file), options)
+                         : refused(document.error());
+  for (auto& what : loaded ? loaded->warnings : loaded.error()) {
+    what.position = values.flat.in_file(what.position);
+    what.position.line += values.lines_before;
+  }
+  if (loaded && loaded->merged.empty()) loaded->merged = values.flat.text();
+  return loaded;
+}
+
 }  // namespace
+
+bool judge_alike(std::string_view one, std::string_view other) {
+  const auto text_of = [](std::string_view policy) {
+    const auto document = yaml::read(policy, file_limits).value();
+    PolicyTree tree = tree_of(document.root(), PolicyTree::From::file);
+    std::erase_if(tree.children,
+                  [](const PolicyTree& entry) { return entry.name() == "ownersConfirm"; });
+    return sorted_text(tree);
+  };
+  return text_of(one) == text_of(other);
+}
 
 Result<LoadedPolicy, Diagnostics> load_policy(std::string_view text, const LoadOptions& options) {
   const auto document = yaml::read(text, file_limits);
@@ -340,8 +373,11 @@ Result<LoadedPolicy, Diagnostics> load_policy(std::string_view text, const LoadO
     return refused(diagnostic(code::policy_bad_value, document->root().position(),
                               "a policy file must contain one YAML document"));
   auto file = tree_of(document->root(), PolicyTree::From::file);
-  if (file.find("extends") != nullptr) return load_extending(std::move(file), options);
-  return Loader(document->root(), options).load();
+  if (file.text_of("kind") != "Policy") {
+    if (const auto values = policy_of_values(document->root(), file_limits))
+      return *values ? load_values(**values, options) : refused(values->error());
+  }
+  return load_tree(std::move(file), options);
 }
 
 }  // namespace tempo_admission::policy

@@ -9,6 +9,7 @@
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/base/utf8.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/yaml/document.hpp"
 #include "tempo_admission/yaml/kinds.hpp"
 
@@ -68,6 +69,15 @@ PolicyTree tree_of(const yaml::Node& root, PolicyTree::From from) {
     tree.children.back().key = entry.key;
   }
   return tree;
+}
+
+std::string sorted_text(const PolicyTree& tree) {
+  std::vector<std::string> parts;
+  for (const PolicyTree& child : tree.children)
+
+    parts.push_back(std::string(child.name()) + '\1' + sorted_text(child));
+  if (tree.is(yaml::NodeKind::mapping)) std::ranges::sort(parts);
+  return std::string(tree.value.text()) + '\2' + joined(parts, "") + '\3';
 }
 
 FlatPolicy::FlatPolicy(const PolicyTree& root, Position inherited_at, std::size_t max_bytes)

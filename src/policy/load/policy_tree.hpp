@@ -36,6 +36,9 @@ struct PolicyTree {
 // Aliases are expanded. Mistakes, such as duplicate keys, are kept for the loader to report.
 [[nodiscard]] PolicyTree tree_of(const yaml::Node& root, PolicyTree::From from);
 
+// Equal for two trees that differ only in their layout and in the order of their keys.
+[[nodiscard]] std::string sorted_text(const PolicyTree& tree);
+
 // A tree as YAML in block style, without comments.
 class FlatPolicy {
  public:

@@ -58,8 +58,8 @@ enum class PathOf : std::uint8_t { field, field_or_section };
                                                               Mode strictest, Globs exempt);
 
 // Reads `retention`.
-[[nodiscard]] std::vector<RetentionLimit> read_retention(const Location& location,
-                                                         const InheritedMode& inherited);
+[[nodiscard]] std::vector<Limit> read_retention(const Location& location,
+                                                const InheritedMode& inherited);
 
 // Reads one entry of `services`, and the annotations common to all of them.
 [[nodiscard]] ServiceRule read_service_rule(const Location& location,
@@ -85,5 +85,8 @@ void warn_of_idle_keys(const Section& section, const Suppression& one);
 // Finds rules that set one annotation to different values and may both match a Service.
 // `locations[i]` is the position of services[i]. Reports a warning for each annotation that loses.
 void warn_of_conflicts(const Model& model, const std::vector<Location>& locations);
+
+// Removing the last name of `tenants` or `namespaces` widens an exception.
+void warn_of_empty_scope(const Section& exception, std::string_view key);
 
 }  // namespace tempo_admission::policy

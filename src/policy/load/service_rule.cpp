@@ -22,7 +22,7 @@ std::optional<InjectedValue> read_injected(const Location& location, const LoadO
   auto value = options.read_value(*file);
   if (!value) return fail(value.error().message);
   if (value->size() > max_value) return fail("'" + *file + "' is larger than 256 KiB");
-  return InjectedValue{std::move(*file), std::move(*value)};
+  return InjectedValue{std::move(*file), std::move(*value), options.knows_values};
 }
 
 std::optional<ValueTemplate> read_template(const Location& location) {

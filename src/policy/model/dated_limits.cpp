@@ -29,51 +29,34 @@ Limit split_off(Bound bound, Limit& general, const Globs& excepted) {
   return part;
 }
 
-template <class Entry>
-void apply_exceptions(Bound bound, std::vector<Entry>& entries) {
-  std::vector<const Entry*> exceptions;
-  for (const Entry& entry : entries)
-    if (limit_in(entry).until && limit_in(entry).*bound) exceptions.push_back(&entry);
-  std::vector<Entry> parts;
-  for (Entry& general : entries) {
-    if (!(limit_in(general).*bound)) continue;
+void apply_exceptions(Bound bound, std::vector<Limit>& limits) {
+  std::vector<const Limit*> exceptions;
+  for (const Limit& limit : limits)
+    if (limit.until && limit.*bound) exceptions.push_back(&limit);
+  std::vector<Limit> parts;
+  for (Limit& general : limits) {
+    if (!(general.*bound)) continue;
     Globs excepted;
-    for (const Entry* exception : exceptions)
+    for (const Limit* exception : exceptions)
       if (may_replace(*exception, general))
-        std::ranges::copy(limit_in(*exception).tenants, std::back_inserter(excepted));
-    if (!excepted.empty())
-      limit_in(parts.emplace_back(general)) = split_off(bound, limit_in(general), excepted);
+        std::ranges::copy(exception->tenants, std::back_inserter(excepted));
+    if (!excepted.empty()) parts.push_back(split_off(bound, general, excepted));
   }
-  entries.insert(entries.end(), parts.begin(), parts.end());
-}
-
-template <class Entry>
-std::vector<Entry> entries_at(std::optional<std::chrono::sys_seconds> now,
-                              std::vector<Entry> entries) {
-  std::erase_if(entries, [&](const Entry& entry) { return is_past(limit_in(entry).until, now); });
-  for (const Bound bound : {&Limit::min, &Limit::max}) apply_exceptions(bound, entries);
-  std::erase_if(entries, [](const Entry& entry) { return !limit_in(entry).demands_something(); });
-  return entries;
+  limits.insert(limits.end(), parts.begin(), parts.end());
 }
 
 }  // namespace
 
 bool may_replace(const Limit& exception, const Limit& general) {
-  return !general.until && general.path == exception.path;
-}
-
-bool may_replace(const RetentionLimit& exception, const RetentionLimit& general) {
-  return exception.mode >= general.mode && may_replace(exception.limit, general.limit);
+  return !general.until && general.path == exception.path && exception.mode >= general.mode;
 }
 
 std::vector<Limit> limits_at(std::optional<std::chrono::sys_seconds> now,
                              std::vector<Limit> limits) {
-  return entries_at(now, std::move(limits));
-}
-
-std::vector<RetentionLimit> limits_at(std::optional<std::chrono::sys_seconds> now,
-                                      std::vector<RetentionLimit> limits) {
-  return entries_at(now, std::move(limits));
+  std::erase_if(limits, [&](const Limit& one) { return is_past(one.until, now); });
+  for (const Bound bound : {&Limit::min, &Limit::max}) apply_exceptions(bound, limits);
+  std::erase_if(limits, [](const Limit& one) { return !one.demands_something(); });
+  return limits;
 }
 
 }  // namespace tempo_admission::policy

@@ -10,24 +10,13 @@
 
 namespace tempo_admission::policy {
 
-// Takes a Limit or a RetentionLimit.
-[[nodiscard]] auto& limit_in(auto& entry) {
-  if constexpr (requires { entry.limit; })
-    return entry.limit;
-  else
-    return entry;
-}
-
 // An exception in a weaker mode replaces nothing, because its tenants would be left without a
 // bound.
 [[nodiscard]] bool may_replace(const Limit& exception, const Limit& general);
-[[nodiscard]] bool may_replace(const RetentionLimit& exception, const RetentionLimit& general);
 
 // Plain limits, of which a tenant must meet all that apply. Without a time, every exception has
 // ended.
 [[nodiscard]] std::vector<Limit> limits_at(std::optional<std::chrono::sys_seconds> now,
                                            std::vector<Limit> limits);
-[[nodiscard]] std::vector<RetentionLimit> limits_at(std::optional<std::chrono::sys_seconds> now,
-                                                    std::vector<RetentionLimit> limits);
 
 }  // namespace tempo_admission::policy

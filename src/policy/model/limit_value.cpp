@@ -23,7 +23,8 @@ Result<tempo::FieldValue> read_limit_value(std::string_view path, std::string_vi
       size->text = text;
       return size;
     }
-  return failure("not a valid value of " + std::string(path) + ": " + value.error().message);
+  return failure("not a valid value of " + std::string(path) + ": " + value.error().message +
+                 (is_size ? "; write a size as 50000000, 50MB or 50Mi" : ""));
 }
 
 std::optional<long double> number_in(const tempo::FieldValue& value) {

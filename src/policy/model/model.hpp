@@ -75,7 +75,7 @@ struct Model {
   // A write is decided by the state that it leaves, although the next write may repair that.
   bool has_strict_updates = false;
   bool owners_confirm = false;  // a ConfigMap in the namespace may confirm a loss there
-  std::vector<RetentionLimit> retention;
+  std::vector<Limit> retention;
   std::vector<AnnotationRule> common_annotations;  // of every Service rule, after its own
   std::vector<ServiceRule> services;
   std::vector<TextRule> texts;  // of `tenants`, then of `configs`

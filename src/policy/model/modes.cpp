@@ -75,7 +75,7 @@ Mode strictest_mode(const Policy& policy) {
   const Model& model = policy.model();
   Mode mode = model.texts.empty() ? Mode::off : model.loss_mode;
   for (const Policy::RuleName& rule : model.rule_names) mode = std::max(mode, rule.mode);
-  for (const RetentionLimit& limit : model.retention) mode = std::max(mode, limit.mode);
+  for (const Limit& limit : model.retention) mode = std::max(mode, limit.mode);
   return mode;
 }
 

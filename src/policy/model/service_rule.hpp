@@ -15,6 +15,7 @@ namespace tempo_admission::policy {
 struct InjectedValue {
   std::string file;
   std::string value;
+  bool is_known = true;
 };
 
 struct AnnotationRule {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "policy/model/model.hpp"
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -70,6 +71,14 @@ std::vector<std::string> expired_suppressions(const Policy& policy, std::chrono:
     if (one.has_expired(now))
       lines.push_back("suppression of " + one.code + " expired after " + text_of_day(*one.until) +
                       " (" + one.reason + ")");
+  const auto add_ended = [&](const std::vector<Limit>& limits) {
+    for (const Limit& one : limits)
+      if (is_past(one.until, now))
+        lines.push_back("the exception of " + first_few(one.tenants, 3) + " for " + one.path +
+                        " expired after " + text_of_day(*one.until));
+  };
+  for (const TextRule& rule : policy.model().texts) add_ended(rule.limits);
+  add_ended(policy.model().retention);
   return lines;
 }
 

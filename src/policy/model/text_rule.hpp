@@ -32,6 +32,8 @@ struct Limit {
   bool is_text = false;     // the field is a string
   Globs tenants;            // empty: every tenant, the wildcard too
   Globs except;
+  Globs namespaces = {};      // empty: every namespace
+  Mode mode = Mode::enforce;  // that of its rule is a ceiling
   // Values that Tempo expands from the environment pass unchecked.
   bool placeholders_allowed = false;
   std::optional<tempo::FieldValue> min;
@@ -58,14 +60,8 @@ struct Limit {
   }
 };
 
-// One entry of `retention`: how long tenants keep their traces, wherever Tempo takes that from.
-struct RetentionLimit {
-  Limit limit;       // its bounds, tenants, placeholders and reason; the path is retention_path
-  Globs namespaces;  // empty: every namespace
-  Mode mode = Mode::off;  // under the ceiling
-};
-
-// What a suppression calls these limits.
+// The path of the entries of `retention`, which limit how long tenants keep their traces, wherever
+// Tempo takes that from.
 inline constexpr std::string_view retention_path = "retention";
 
 enum class NameCharset : std::uint8_t { any, tempo, admin_api, dns_label };

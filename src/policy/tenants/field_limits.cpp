@@ -279,10 +279,10 @@ tempo::FieldValue shown_as_null(tempo::FieldValue zero) {
   return zero;
 }
 
-Diagnostics check_hidden_tenants(const TextRule& rule) {
+Diagnostics check_hidden_tenants(const TextRule& rule, const std::vector<Limit>& limits) {
   const auto is_checked = [](const Limit& limit) { return !limit.placeholders_allowed; };
   std::string unknown;
-  if (std::any_of(rule.limits.begin(), rule.limits.end(), is_checked)) unknown = "limits";
+  if (std::ranges::any_of(limits, is_checked)) unknown = "limits";
   if (limits_names(rule)) unknown += unknown.empty() ? "names" : " and names";
   if (unknown.empty()) return {};
   return {tenant_fault(

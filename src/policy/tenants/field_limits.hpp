@@ -26,7 +26,8 @@ enum class ZeroMeans : std::uint8_t {
 
 // For a file whose tenants may come from the environment: refuses it where the rule limits fields,
 // names or the number of tenants.
-[[nodiscard]] Diagnostics check_hidden_tenants(const TextRule& rule);
+[[nodiscard]] Diagnostics check_hidden_tenants(const TextRule& rule,
+                                               const std::vector<Limit>& limits);
 
 // Takes one finding; returns false if no more are wanted.
 using LimitReport = std::function<bool(Diagnostic)>;

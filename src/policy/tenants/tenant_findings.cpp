@@ -58,6 +58,18 @@ void TenantFindings::note_always(const std::string& key, Diagnostics faults) {
   }
 }
 
+bool TenantFindings::note_in_mode(Mode mode, bool is_old, const std::string& key, Diagnostic what) {
+  std::size_t& count = in_lower_mode_.at(is_old ? 1 : 0);
+  if (is_old) mark_as_old(what);
+  if (count < cap_ &&
+      collector_.add({rule_.name, mode, key, std::move(what)}, noted_, {.only_warns = is_old})) {
+    always_.push_back(std::move(noted_.findings.back()));
+    noted_.findings.pop_back();
+    ++count;
+  }
+  return in_lower_mode_.front() < cap_;
+}
+
 void TenantFindings::note_old(const std::string& key, Diagnostic what) {
   mark_as_old(what);
   keep(key, std::move(what), {.only_warns = true});

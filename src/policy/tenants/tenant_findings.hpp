@@ -47,6 +47,9 @@ class TenantFindings {
   void note_always(const std::string& key, Diagnostics faults);
   // A finding that existed before this change: reported as a warning.
   void note_old(const std::string& key, Diagnostic what);
+  // For a limit in a lower mode than the rule's. Such findings have a cap of their own, so that
+  // they crowd out no other. Returns whether there is room for more.
+  bool note_in_mode(Mode mode, bool is_old, const std::string& key, Diagnostic what);
   // note_old() if the finding is old, else note().
   void note_old_if(bool is_old, const std::string& key, Diagnostic what) {
     if (is_old) return note_old(key, std::move(what));
@@ -106,7 +109,8 @@ class TenantFindings {
     std::vector<SuppressedFinding> suppressed;
     std::size_t suppressed_count = 0;
   } noted_;
-  std::array<std::size_t, heaviest> kept_{};  // by weight
+  std::array<std::size_t, heaviest> kept_{};    // by weight
+  std::array<std::size_t, 2> in_lower_mode_{};  // new ones, and old ones
   std::size_t more_ = 0;
   std::size_t more_errors_ = 0;  // of more_
   bool withholds_edits_ = false;

@@ -22,7 +22,7 @@ def validated(policy):
 @pytest.mark.parametrize(("rules", "idle", "twin"), [
     *(("exempt: {namespaces: ['%s']}", glob, "lab-*") for glob in ("lab.*", "^lab", "Lab", "lab_1", "a|b", "a,b", "lab-")),
     ("exempt: {users: ['%s']}", "system:serviceaccount:ci:.*", "jane.*"),
-    ("tenants: [{name: overrides, names: ['%s']}]", "tracing/limits", "limits.*"),
+    ("tenants: [{name: mine, key: a.yaml, format: overrides, selector: {}, names: ['%s']}]", "tracing/limits", "limits.*"),
     ("services: [{name: gateway, ports: ['%s']}]", "http-*", "http"),
     (LIMIT, "tenants: ['team-.*']", "tenants: ['Team_*']"),
     (LIMIT, "except: ['*']", "except: ['a*']"),

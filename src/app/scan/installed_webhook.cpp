@@ -1,0 +1,236 @@
+#include "app/scan/installed_webhook.hpp"
+
+#include <algorithm>
+#include <deque>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "app/command.hpp"
+#include "app/policy_source.hpp"
+#include "app/scan/cluster_scan.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/stored_objects.hpp"
+#include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/client/http_client.hpp"
+#include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/label_selector.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/tempo/version.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+bool is_our_registration(const kube::Object& configuration) {
+  for (const auto& [i, webhook] : configuration.json()["webhooks"])
+    if (webhook["name"].string_or_empty().ends_with(".tempo-admission.io")) return true;
+  return false;
+}
+
+// What the selector of every webhook demands, apart from the labels by which the rules select.
+kube::LabelSelector common_selector(const kube::Object& configuration, const char* field) {
+  std::optional<kube::LabelSelector> common;
+  for (const auto& [i, webhook] : configuration.json()["webhooks"]) {
+    const kube::LabelSelector own = kube::read_label_selector(webhook[field]);
+    if (!common) common = own;
+    std::erase_if(common->requirements, [&](const kube::SelectorRequirement& one) {
+      return one.key == "app.kubernetes.io/name" || std::ranges::count(own.requirements, one) == 0;
+    });
+  }
+  return common.value_or(kube::LabelSelector());
+}
+
+// The policy leaves these out itself, so the scan need not list namespaces for them.
+void drop_exempt_namespaces(const std::vector<std::string>& exempt, kube::LabelSelector& selector) {
+  std::erase_if(selector.requirements, [&](const kube::SelectorRequirement& one) {
+    return one.key == "kubernetes.io/metadata.name" && one.op == kube::SelectorOperator::not_in &&
+           std::ranges::all_of(one.values,
+                               [&](const std::string& name) { return is_one_of(name, exempt); });
+  });
+}
+
+// The container of a Deployment that runs `serve`. Borrows the Deployment.
+class ServingContainer {
+ public:
+  explicit ServingContainer(const kube::Object& deployment)
+      : pod_(deployment.json()["spec"]["template"]["spec"]),
+        namespace_name_(deployment.namespace_name()) {
+    for (const auto& [i, container] : pod_["containers"])
+      for (const auto& [j, argument] : container["args"])
+        if (argument.string() == "serve") container_ = container;
+  }
+
+  [[nodiscard]] bool exists() const { return container_.is(kube::JsonType::object); }
+
+  // The flag wins over its variable. Empty if neither is set.
+  [[nodiscard]] std::string setting(const std::string& flag, std::string_view variable) const {
+    std::string_view value;
+    for (const auto& [i, one] : container_["env"]) {
+      if (one["name"].string() != variable) continue;
+      const bool is_namespace =
+          one["valueFrom"]["fieldRef"]["fieldPath"].string() == "metadata.namespace";
+      value = is_namespace ? namespace_name_ : one["value"].string_or_empty();
+    }
+    std::string_view previous;
+    for (const auto& [i, one] : container_["args"]) {
+      const std::string_view argument = one.string_or_empty();
+      if (std::exchange(previous, argument) == flag) value = argument;
+      if (argument.starts_with(flag + '=')) value = argument.substr(flag.size() + 1);
+    }
+    return std::string(value);
+  }
+
+  // The ConfigMap and the key; empty unless a whole ConfigMap is mounted as the file's directory.
+  [[nodiscard]] std::pair<std::string, std::string> source_of(const std::string& path) const {
+    const auto slash = path.rfind('/');
+    for (const auto& [i, mount] : container_["volumeMounts"])
+      for (const auto& [j, volume] : pod_["volumes"])
+        if (mount["mountPath"].string() == path.substr(0, slash) &&
+            mount["name"].string() == volume["name"].string() &&
+            volume["configMap"]["items"].size_hint() == 0)
+          return {std::string(volume["configMap"]["name"].string_or_empty()),
+                  path.substr(slash + 1)};
+    return {};
+  }
+
+ private:
+  kube::JsonValue pod_;
+  std::string_view namespace_name_;
+  kube::JsonValue container_;
+};
+
+PolicyChoice choice_of_webhook(const ServingContainer& container, PolicyChoice choice) {
+  const std::string source = container.setting("--policy", "TEMPO_ADMISSION_POLICY");
+  choice.source = source.empty() ? PolicyChoice().source : source;
+  choice.own_namespace = container.setting("--own-namespace", "TEMPO_ADMISSION_OWN_NAMESPACE");
+  if (choice.values_dir.empty()) choice.values = ValueFiles::left_out;
+  if (choice.tempo_version) return choice;
+  choice.tempo_version_text = container.setting("--tempo-version", "TEMPO_ADMISSION_TEMPO_VERSION");
+  if (const auto version = tempo::parse_version(choice.tempo_version_text))
+    choice.tempo_version = *version;
+  return choice;
+}
+
+policy::Mode mode_of_webhook(const ServingContainer& container) {
+  using enum policy::Mode;
+  for (const policy::Mode mode : {off, audit, warn})
+    if (container.setting("--mode", "TEMPO_ADMISSION_MODE") == to_string(mode)) return mode;
+  return enforce;
+}
+
+// It only lists, as the rest of a scan does. The objects live as long as this does.
+class WebhookFinder {
+ public:
+  using Filter = std::function<bool(const kube::Object&)>;
+
+  WebhookFinder(client::ApiServer& api, client::Deadline deadline)
+      : api_(api), deadline_(deadline) {}
+
+  // An absent object if the filter takes none. Error: it takes several.
+  Result<kube::Object> find(const check::StoredKind& kind, const std::string& namespace_name,
+                            const Filter& is_wanted) {
+    std::map<std::string, kube::Object> found;
+    const auto visit = [&](std::string_view json) -> Result<void> {
+      const kube::Object object(readers_.emplace_back().read({json}).value_or(kube::JsonValue()));
+      if (is_wanted(object))
+        found.emplace(object.name(), object);
+      else
+        readers_.pop_back();
+      return {};
+    };
+    const auto last = api_.list(collection_path(kind, namespace_name), visit, deadline_);
+    const std::string resource(kind.resource);
+    if (!last || !last->is_success())
+      return failure("cannot list " + resource + ": " +
+                     (last ? client::refusal_text(*last) : last.error().message));
+    if (found.size() > 1)
+      return failure("several " + resource + " are the webhook's, such as " + found.begin()->first +
+                     " and " + found.rbegin()->first);
+    return found.empty() ? kube::Object() : found.begin()->second;
+  }
+
+  // A webhook that is called by URL has no Service, and Helm then says where it is.
+  Result<kube::Object> deployment_behind(const kube::Object& configuration) {
+    const auto& [first, webhook] = *configuration.json()["webhooks"].begin();
+    const kube::JsonValue called = webhook["clientConfig"]["service"];
+    const std::string_view name = called["name"].string().value_or(configuration.name());
+    const std::string space(called["namespace"].string().value_or(
+        configuration.annotations().find("meta.helm.sh/release-namespace").value_or("")));
+    if (space.empty()) return failure("the webhook is called by URL, so its policy is not known");
+    const auto service = find({"", "Service", "services"}, space,
+                              [&](const kube::Object& one) { return one.name() == name; });
+    if (!service) return service;
+    const kube::JsonValue selector = service->json()["spec"]["selector"];
+    auto deployment =
+        find({"apps", "Deployment", "deployments"}, space, [&](const kube::Object& one) {
+          for (const auto& [key, value] : selector)
+            if (kube::Object(one.json()["spec"]["template"]).labels().find(key) != value.string())
+              return false;
+          return ServingContainer(one).exists() && (selector.size_hint() > 0 || one.name() == name);
+        });
+    if (deployment && !deployment->present())
+      return failure("no Deployment serves " + space + '/' + std::string(name));
+    return deployment;
+  }
+
+  Result<PolicyText> policy_text(const kube::Object& deployment, const std::string& source) {
+    if (source.starts_with(preset_prefix)) return read_policy_text(source);
+    const auto place = ServingContainer(deployment).source_of(source);
+    const std::string space(deployment.namespace_name());
+    const auto holder = find({"", "ConfigMap", "configmaps"}, space,
+                             [&](const kube::Object& one) { return one.name() == place.first; });
+    if (!holder) return tl::unexpected(holder.error());
+    const auto text = holder->data().find(place.second);
+    if (!text)
+      return failure("the webhook's policy " + in_quotes(source) +
+                     " is in no ConfigMap that it mounts as a whole");
+    return PolicyText{space + "/configmap/" + place.first + '/' + place.second, std::string(*text)};
+  }
+
+ private:
+  client::ApiServer& api_;
+  client::Deadline deadline_;
+  std::deque<kube::JsonReader> readers_;
+};
+
+}  // namespace
+
+Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& api,
+                                                             std::string_view name,
+                                                             const PolicyChoice& given,
+                                                             client::Deadline deadline) {
+  WebhookFinder finder(api, deadline);
+  const auto registration =
+      finder.find({"admissionregistration.k8s.io", "ValidatingWebhookConfiguration",
+                   "validatingwebhookconfigurations"},
+                  "", [&](const kube::Object& one) {
+                    return is_our_registration(one) && (name.empty() || one.name() == name);
+                  });
+  if (!registration) return tl::unexpected(registration.error());
+  if (!registration->present()) return std::nullopt;
+  const auto deployment = finder.deployment_behind(*registration);
+  if (!deployment) return tl::unexpected(deployment.error());
+
+  const ServingContainer container(*deployment);
+  PolicyChoice choice = choice_of_webhook(container, given);
+  const auto text = finder.policy_text(*deployment, choice.source);
+  if (!text) return tl::unexpected(text.error());
+  auto ready = compile_policy(*text, choice);
+  if (!ready) return failure("the webhook's policy does not load: " + ready.error().front());
+
+  check::InstalledWebhook webhook{.namespaces = common_selector(*registration, "namespaceSelector"),
+                                  .objects = common_selector(*registration, "objectSelector"),
+                                  .mode = mode_of_webhook(container)};
+  drop_exempt_namespaces(ready->exempt_namespaces, webhook.namespaces);
+  return InstalledPolicy{
+      std::string(deployment->namespace_name()) + '/' + std::string(deployment->name()),
+      *std::move(ready), std::move(choice), std::move(webhook)};
+}
+
+}  // namespace tempo_admission::app

@@ -1,0 +1,33 @@
+// Finds how the webhook is installed: from its registration to its Service, its Deployment and its
+// policy. Only the cluster's administrators can register a webhook, so no look-alike in a namespace
+// counts.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "app/command.hpp"
+#include "app/policy_source.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/check/stored_objects.hpp"
+#include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/client/http_client.hpp"
+
+namespace tempo_admission::app {
+
+struct InstalledPolicy {
+  std::string deployment;  // "NAMESPACE/NAME"
+  ReadyPolicy ready;       // without the webhook's --mode, as it will be enforced
+  PolicyChoice choice;
+  check::InstalledWebhook webhook;
+};
+
+// `name` is that of the ValidatingWebhookConfiguration; it may be empty if there is one. `given`
+// has what the cluster does not say. nullopt if none is registered. Error: what could not be read
+// or followed.
+[[nodiscard]] Result<std::optional<InstalledPolicy>> find_installed_policy(
+    client::ApiServer& api, std::string_view name, const PolicyChoice& given,
+    client::Deadline deadline);
+
+}  // namespace tempo_admission::app

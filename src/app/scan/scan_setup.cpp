@@ -1,0 +1,105 @@
+#include "app/scan/scan_setup.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <system_error>
+#include <utility>
+
+#include "app/command.hpp"
+#include "app/input_file.hpp"
+#include "app/policy_source.hpp"
+#include "app/scan/installed_webhook.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/check/stored_objects.hpp"
+#include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/client/http_client.hpp"
+#include "tempo_admission/policy/effects.hpp"
+#include "tempo_admission/policy/load_policy.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+// The NAME of "installed:NAME"; empty for "installed". A file of such a name wins.
+std::optional<std::string> wanted_registration(const std::string& source) {
+  constexpr std::string_view prefix = "installed:";
+  std::error_code ignored;
+  if (!(source + ':').starts_with(prefix) || std::filesystem::is_regular_file(source, ignored))
+    return std::nullopt;
+  return source.substr(std::min(source.size(), prefix.size()));
+}
+
+Result<ScanSetup, Lines> as_installed(ScanCommand command, const std::string& name,
+                                      client::ApiServer api) {
+  auto found = find_installed_policy(api, name, command.policy,
+                                     client::Deadline::clock::now() + command.timeout);
+  if (!found || !*found)
+    return tl::unexpected(Lines{(found ? "no such webhook is registered" : found.error().message) +
+                                "; give --policy your policy file, your Helm values, or "
+                                "installed:NAME of a webhook configuration"});
+  InstalledPolicy& installed = **found;
+  installed.webhook.annotates = command.webhook.annotates;
+  if (command.webhook.mode) installed.webhook.mode = command.webhook.mode;
+  command.webhook = std::move(installed.webhook);
+  command.policy = std::move(installed.choice);
+  command.policy.source = installed.deployment;
+  return ScanSetup{std::move(command), std::move(installed.ready), std::move(api), true};
+}
+
+bool is_like_installed(const ScanSetup& setup, const InstalledPolicy& installed) {
+  const check::InstalledWebhook& given = setup.command.webhook;
+  return policy::judge_alike(setup.policy.merged, installed.ready.merged) &&
+         setup.command.policy.tempo_version == installed.choice.tempo_version &&
+         std::ranges::is_permutation(given.namespaces.requirements,
+                                     installed.webhook.namespaces.requirements) &&
+         std::ranges::is_permutation(given.objects.requirements,
+                                     installed.webhook.objects.requirements);
+}
+
+void compare_with_installed(ScanSetup& setup, check::StoredReport& scan) {
+  using enum check::UsedPolicy::Installed;
+  const auto found = find_installed_policy(setup.api, {}, {},
+                                           client::Deadline::clock::now() + setup.command.timeout);
+  if (!found) {
+    scan.policy.why_unknown = found.error().message;
+    return;
+  }
+  scan.policy.installed = none;
+  if (!*found) return;
+  scan.policy.installed = is_like_installed(setup, **found) ? same : differs;
+  for (auto& [name, row] : scan.namespaces) {
+    row.has_other_policy =
+        scan.policy.installed == differs || (name == (*found)->choice.own_namespace &&
+                                             !is_one_of(name, setup.policy.exempt_namespaces));
+    if (row.has_other_policy) row.is_ready = false;
+  }
+}
+
+}  // namespace
+
+Result<ScanSetup, Lines> set_up_scan(ScanCommand command) {
+  auto api = client::ApiServer::open(command.cluster);
+  if (!api) return tl::unexpected(Lines{api.error().message});
+  if (const auto name = wanted_registration(command.policy.source))
+    return as_installed(std::move(command), *name, *std::move(api));
+  auto policy = load_chosen_policy(command.policy);
+  if (!policy) return tl::unexpected(policy.error());
+  return ScanSetup{std::move(command), *std::move(policy), *std::move(api)};
+}
+
+void name_policy(ScanSetup& setup, check::StoredReport& scan) {
+  scan.policy.name = setup.command.policy.source;
+  for (const policy::PolicyEffect& row : effects_of(setup.policy.policy, now_in_seconds()))
+    scan.policy.effects.push_back(row.line());
+  if (setup.is_installed)
+    scan.policy.installed = check::UsedPolicy::Installed::same;
+  else if (scan.failures.empty())
+    compare_with_installed(setup, scan);
+  else
+    scan.policy.why_unknown = "the scan is incomplete";
+}
+
+}  // namespace tempo_admission::app

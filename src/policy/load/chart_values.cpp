@@ -1,0 +1,145 @@
+#include "policy/load/chart_values.hpp"
+
+#include <initializer_list>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+
+#include "policy/load/policy_reader.hpp"
+#include "policy/load/policy_tree.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/yaml/document.hpp"
+#include "tempo_admission/yaml/limits.hpp"
+#include "tempo_admission/yaml/value.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// What the chart writes itself.
+const PolicyTree& of_chart(std::string_view key) {
+  static const auto document =
+      yaml::read(
+          "head: {apiVersion: tempo-admission.io/v1alpha1, kind: Policy, extends: default}\n"
+          "refuseLosses: {lossMode: enforce, severity: {change/loses-traces: error}}\n"
+          "'true': true\n'false': false\n'off': 'off'\n")
+          .value();
+  static const PolicyTree tree = tree_of(document.root(), PolicyTree::From::preset);
+  return *tree.find(key);
+}
+
+// Helm applies merge keys, and reads yes and off as booleans.
+PolicyTree as_helm_reads(const yaml::Value& value, const yaml::Node& key, PolicyTree::From from) {
+  PolicyTree tree{.key = key, .value = value.source, .from = from, .children = {}};
+  if (const bool* is_true = std::get_if<bool>(&value.scalar)) {
+    const char* no = tree.name() == "mode" ? "off" : "false";
+    tree.value = of_chart(*is_true ? "true" : no).value;
+    tree.from = PolicyTree::From::preset;
+  }
+  for (const yaml::Value& item : value.items)
+    tree.children.push_back(as_helm_reads(item, {}, from));
+  for (const yaml::Member& one : value.members)
+    tree.children.push_back(as_helm_reads(one.value, one.written, from));
+  return tree;
+}
+
+bool has_content(const PolicyTree* value) {
+  if (value == nullptr) return false;
+  return !value->children.empty() ||
+         (!is_left_empty(value->value) && !is_one_of(value->value.text(), {"", "false"}));
+}
+
+const yaml::Value* policy_value_in(const yaml::Value& root) {
+  using Path = std::initializer_list<const char*>;
+  for (const Path& path : {Path{"policy"}, Path{"spec", "values", "policy"},
+                           Path{"spec", "source", "helm", "valuesObject", "policy"}}) {
+    const yaml::Value* at = &root;
+    for (const char* key : path) at = at == nullptr ? nullptr : find_member(*at, key);
+    if (at != nullptr && at->kind == yaml::NodeKind::mapping) return at;
+  }
+  return nullptr;
+}
+
+tl::unexpected<Diagnostic> bad_chart_value(const PolicyTree& value, const std::string& why) {
+  return tl::unexpected(diagnostic(code::policy_bad_value, value.key.position(),
+                                   "policy." + std::string(value.name()) + ' ' + why));
+}
+
+// False if the policy has another value for one of them.
+bool add_settings(const PolicyTree& settings, PolicyTree& policy) {
+  for (const PolicyTree& setting : settings.children) {
+    PolicyTree* own = policy.find(setting.name());
+    if (own == nullptr)
+      policy.children.push_back(setting);
+    else if (own->value.text() != setting.value.text() || !add_settings(setting, *own))
+      return false;
+  }
+  return true;
+}
+
+Result<void, Diagnostic> add_values(const PolicyTree& values, PolicyTree& policy) {
+  for (const PolicyTree& value : values.children) {
+    if (!has_content(&value) ||
+        is_one_of(value.name(), {"preset", "inline", "valuesSecret", "refuseLosses"}))
+      continue;
+    if (value.name() == "existingConfigMap")
+      return bad_chart_value(value, "has the policy; give its policy.yaml instead");
+    if (policy.find(value.name()) == nullptr)
+      policy.children.push_back(value);
+    else if (value.name() != "ownersConfirm" &&
+             sorted_text(value) != sorted_text(*policy.find(value.name())))
+      return bad_chart_value(value, "differs from that key in policy.inline; remove one of them");
+  }
+  if (const PolicyTree* value = values.find("refuseLosses");
+      has_content(value) && !add_settings(of_chart("refuseLosses"), policy))
+    return bad_chart_value(
+        *value, "contradicts the policy's lossMode or its severity of change/loses-traces");
+  if (values.text_of("preset") == "recommended" && policy.text_of("extends") != "recommended")
+    return bad_chart_value(*values.find("preset"),
+                           "is recommended, so policy.inline must have extends: recommended");
+  return {};
+}
+
+Result<PolicyOfValues, Diagnostic> without_file(const PolicyTree& values,
+                                                const yaml::Limits& limits) {
+  PolicyTree policy = of_chart("head");
+  if (const PolicyTree* preset = values.find("preset"); has_content(preset))
+    policy.find("extends")->value = preset->value;
+  return add_values(values, policy).map([&] {
+    return PolicyOfValues{{policy, values.value.position(), limits.max_bytes}};
+  });
+}
+
+Result<PolicyOfValues, Diagnostic> with_file(const PolicyTree& values, const yaml::Limits& limits) {
+  const PolicyTree& file = *values.find("inline");
+  const auto document = yaml::read(file.value.text(), limits);
+  if (!document)
+    return bad_chart_value(file, "is not valid YAML in its line " +
+                                     std::to_string(document.error().position.line) + ": " +
+                                     document.error().message);
+  if (!document->root() || document->root().kind() != yaml::NodeKind::mapping ||
+      document->more_documents())
+    return bad_chart_value(file, "must be the text of one policy file");
+  PolicyTree policy = tree_of(document->root(), PolicyTree::From::file);
+  return add_values(values, policy).map([&] {
+    return PolicyOfValues{{policy, {1, 1}, limits.max_bytes}, file.key.position().line};
+  });
+}
+
+}  // namespace
+
+std::optional<Result<PolicyOfValues, Diagnostic>> policy_of_values(const yaml::Node& root,
+                                                                   const yaml::Limits& limits) {
+  const auto all = yaml::to_value(root);
+  const yaml::Value* policy = all ? policy_value_in(*all) : nullptr;
+  if (policy == nullptr) return std::nullopt;
+  const PolicyTree values = as_helm_reads(*policy, {}, PolicyTree::From::file);
+  if (!has_content(values.find("inline"))) return without_file(values, limits);
+  // Positions are then those of the inline file, so the other values must bring none.
+  return with_file(as_helm_reads(*policy, {}, PolicyTree::From::preset), limits);
+}
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,65 @@
+"""A scan predicts the registered webhook, or says that it does not."""
+
+import pytest
+from fake_api_server import FakeApiServer, status
+from stored_objects import GOOD, codes, overrides, querier, report_of
+
+HEAD = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: recommended\n"
+CAP = "tenants: [{name: overrides, limits: [{path: ingestion.rate_limit_bytes, max: 5}]}]\n"
+
+
+def webhook(namespace, rules):
+    def one(kind, **rest):
+        return {"kind": kind, "metadata": {"name": "guard", "namespace": namespace, "uid": f"{kind}-{namespace}"}, **rest}
+
+    container = {"args": ["serve", "--policy", "/rules/policy.yaml", "--mode=warn", f"--own-namespace={namespace}"],
+                 "volumeMounts": [{"name": "rules", "mountPath": "/rules"}]}
+    pod = {"containers": [container], "volumes": [{"name": "rules", "configMap": {"name": "guard"}}]}
+    called = {"name": "overrides.tempo-admission.io", "clientConfig": {"service": {"name": "guard", "namespace": namespace}}}
+    return [one("ConfigMap", data={"policy.yaml": HEAD + rules}), one("Service", spec={"selector": {"app": "guard"}}),
+            one("Deployment", spec={"template": {"metadata": {"labels": {"app": "guard"}}, "spec": pod}}),
+            one("ValidatingWebhookConfiguration", webhooks=[called])]
+
+
+@pytest.fixture
+def api(certs, tmp_path):
+    with FakeApiServer(certs, tmp_path) as server:
+        server.store(overrides(GOOD), *webhook("a-look-alike", "")[:-1])
+        yield server
+
+
+def verdict(api, source):
+    report = report_of(api, "--policy", source)
+    return report["policy"]["installed"], report["namespaces"][0]["ready"]
+
+
+def test_the_policy_and_the_mode_are_those_of_the_registered_webhook(api):
+    api.store(*webhook("system", CAP))
+    report = report_of(api, "--policy", "installed")
+    assert (report["policy"]["name"], report["namespaces"][0]["mode"], report["summary"]["errors"]) == ("system/guard", "warn", 1)
+
+
+@pytest.mark.parametrize(("namespace", "rules", "expected"), [
+    ("system", "ownersConfirm: true", ("same", True)), ("system", CAP, ("differs", False)), ("tempo", "", ("same", False))])
+def test_no_namespace_is_ready_on_the_word_of_another_policy(api, namespace, rules, expected):
+    api.store(*webhook(namespace, rules))
+    assert verdict(api, "preset:recommended") == expected
+
+
+def test_without_a_registration_nothing_is_installed(api):
+    assert verdict(api, "preset:recommended") == ("none", True)
+    done = api.scan("--policy", "installed")
+    assert done.returncode == 2 and b"no such webhook is registered" in done.stderr
+
+
+def test_a_scan_without_the_right_says_that_it_has_not_compared(api):
+    api.faults["validatingwebhookconfigurations"] = [status(403)]
+    done = api.scan()
+    assert done.returncode == 0 and b"The policy is preset:default; it was not compared" in done.stdout
+
+
+def test_a_value_from_the_webhooks_secret_is_not_called_different(api):
+    service = querier()
+    service["metadata"]["annotations"] = {"contact": "unseen"}
+    api.store(service, *webhook("system", "commonAnnotations: {contact: {fromFile: contact}}"))
+    assert "service/different-value" not in codes(report_of(api, "--policy", "installed"))
