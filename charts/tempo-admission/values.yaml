@@ -42,7 +42,7 @@ policy:
   configs: []
   # -- The mode for Tempo's workloads; empty: `enforce`, which refuses only with `readConfigMaps.enabled`
   workloadMode: ""
-  # -- The mode for TempoStack and TempoMonolithic; empty: `warn`
+  # -- The mode for TempoStack and TempoMonolithic; empty: `enforce` with the preset `recommended`, else `warn`
   operatorMode: ""
   # -- What cannot be seen from an object, such as `{expandEnv: true}`
   tempo: {}
@@ -60,7 +60,7 @@ policy:
   retention: []
   # -- Annotations of every rule for Services
   commonAnnotations: {}
-  # -- A whole policy file instead (`--set-file policy.inline=policy.yaml`); without `extends` it needs `webhooks`
+  # -- A whole policy file, to which the values above add the keys that it lacks (`--set-file policy.inline=policy.yaml`); without `extends` it needs `webhooks`
   inline: ""
   # -- Name of a ConfigMap with a whole policy file in the key `policy.yaml`; needs `webhooks`
   existingConfigMap: ""

@@ -4,13 +4,9 @@
 #     --from-literal=subnets=subnet-0123,subnet-4567 --from-literal=certificate=arn:aws:acm:...
 # A gateway that is created as a LoadBalancer, or becomes one, is refused with another value, such as internet-facing.
 # Live load balancers keep what they have: the controller warns against changing the type of one.
-# This policy has only these rules: it judges no ConfigMap, and adds no annotations for Prometheus.
-# To keep the checks of tenants and of tempo.yaml, add the line `extends: default`.
 apiVersion: tempo-admission.io/v1alpha1
 kind: Policy
-mode: enforce
-exempt:
-  namespaces: [kube-system]
+extends: recommended
 services:
 - name: internal-load-balancer
   reason: traces must not leave the network, and every cluster has subnets of its own

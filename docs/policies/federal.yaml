@@ -2,7 +2,7 @@
 # no access policy has the scope admin, and every token expires within 90 days.
 apiVersion: tempo-admission.io/v1alpha1
 kind: Policy
-extends: default
+extends: recommended
 tenants:
 - name: overrides
   reason: changes of tenants are made by the provisioner, after a review

@@ -1,8 +1,11 @@
 # For the time before an upgrade from Tempo 2.10 to 3.0. Both files are judged for 3.0 only: whoever writes
-# them is warned, and neither is refused, not even if 2.10 does not load it. Afterwards, use the default policy again.
+# them is warned, and neither is refused, not even if 2.10 does not load it. Afterwards, remove this policy.
 apiVersion: tempo-admission.io/v1alpha1
 kind: Policy
-extends: default
+extends: recommended
+workloadMode: warn
+operatorMode: warn
+lossMode: warn
 tempo:
   version: "3.0"
 tenants:
@@ -12,3 +15,4 @@ tenants:
 configs:
 - name: config
   reason: Tempo 3.0 does not start with settings of compactors and ingesters
+  mode: warn

@@ -1,7 +1,8 @@
 # Annotations for Prometheus, and nothing else: no ConfigMap is judged, and no webhook sends one.
 apiVersion: tempo-admission.io/v1alpha1
 kind: Policy
-extends: default
+extends: recommended
+operatorMode: "off"
 tenants:
 - {name: overrides, mode: "off"}
 - {name: declared-tenants, mode: "off"}

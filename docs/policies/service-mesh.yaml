@@ -1,12 +1,10 @@
 # Tempo in a mesh. Its members gossip over TCP on port 7946, and their side speaks first: a proxy that
 # waits for a request to detect the protocol delays each connection.
-# This policy has only these rules: it judges no ConfigMap, and adds no annotations for Prometheus.
-# To keep the checks of tenants and of tempo.yaml, add the line `extends: default`.
 apiVersion: tempo-admission.io/v1alpha1
 kind: Policy
-mode: enforce
+extends: recommended
 exempt:
-  namespaces: [kube-system, istio-system, linkerd]
+  namespaces: [istio-system, linkerd]
 services:
 - name: linkerd-gossip
   reason: Linkerd passes on memberlist as it is, without detecting a protocol

@@ -3,7 +3,7 @@
 # ConfigMap: what is created again can have any rate.
 apiVersion: tempo-admission.io/v1alpha1
 kind: Policy
-extends: default
+extends: recommended
 # These hold for an inherited retention too, so that of tempo.yaml must fit the lowest tier.
 # Where tempo.yaml cannot be seen, each tenant needs a retention of its own.
 retention:

@@ -6,7 +6,8 @@ import subprocess
 
 import pytest
 import yaml
-from harness.tools import binary
+from harness.owners import OWNERS_CONFIRM
+from harness.tools import DOCUMENTS, binary
 from test_chart import GIVEN, NAME, notes, printed, refusal, rendered, template, webhooks
 
 HEAD = {"apiVersion": "tempo-admission.io/v1alpha1", "kind": "Policy"}
@@ -81,6 +82,7 @@ def test_what_is_not_judged_does_not_wait_for_the_pods():
     (overrides(limts=LIMITS), "limts"), ({"tenats": []}, "tenats"), (overrides(limits=[{"path": "a", "mx": 1}]), "mx"),
     ({"tenants": [{"name": "overides"}]}, "inherits no rule 'overides' in tenants: write one of declared-tenants, overrides"),
     ({"inline": "extends: default\ntenants: ["}, "policy.inline is not a valid policy: error converting YAML to JSON: yaml: line 2"),
+    ({"preset": "recommended", "inline": "extends: recommended\n\tmode: warn"}, "yaml: line 2"),
     ({**overrides(), "existingConfigMap": "mine"}, "policy.tenants changes the preset")], ids=str)
 def test_a_mistake_fails_the_rendering(policy, why):
     assert why in refusal(*GIVEN, *values(policy))
@@ -102,13 +104,10 @@ def test_the_notes_say_what_a_file_that_stands_alone_leaves_out(tmp_path):
         assert words in said
 
 
-def test_the_notes_list_the_charts_and_limits_that_are_left():
-    assert "  charts that count as Tempo: tempo, tempo-distributed, grafana-tempo\n  limits: none\n" in notes()
-    limits = [*LIMITS, {"path": "compaction.block_retention", "min": "1h", "tenants": ["a-*"], "reason": "audits"}]
-    assert ("  charts that count as Tempo: traces\n  limits:\n    overrides: ingestion.rate_limit_bytes max 50000000\n"
-            '    overrides: compaction.block_retention min "1h" tenants ["a-*"]\n'
-            ) in notes(*values({"recognize": {"charts": ["traces"]}, **overrides(limits=limits)}))
-    assert "  limits: none\n" in notes(*values(overrides(limits=LIMITS, mode="off")))
+def test_the_notes_leave_the_reach_of_own_rules_to_the_program():
+    said = notes(*values({"preset": "recommended", "recognize": {"charts": ["traces"]}, **CHANGES["narrower"]}), "--set", "mode=enforce")
+    assert "charts that count as Tempo: traces\n" in said and "| tempo-admission policy validate -" in said
+    assert "refuses updates" not in said
 
 
 LOSS = "change/loses-traces"
@@ -143,3 +142,34 @@ def test_refuse_losses_is_never_ignored(policy, why):
                                         ("warn", "policy.refuseLosses refuses nothing in mode warn")])
 def test_the_notes_say_whether_losses_are_refused(mode, said):
     assert said in notes(*values({"refuseLosses": True}), "--set", f"mode={mode}")
+
+
+@pytest.mark.parametrize("policy", [
+    "{preset: recommended, ownersConfirm: true}", "{refuseLosses: yes, severity: {overrides/foreign-org-id: error}}",
+    "{tenants: [{name: overrides, ratchet: no, limits: [&a {path: ingestion.rate_limit_bytes, max: 50000000}, {<<: *a, mode: off}]}]}",
+    "{services: [{name: gateway, mode: off}], retention: [{max: 30d}], exempt: {namespaces: [a]}, suppressions: [], workloadMode: ''}",
+    json.dumps({"inline": OWN, "refuseLosses": True, "ownersConfirm": True, "namespaceModes": [{"namespaces": ["a"], "mode": "audit"}]}),
+    json.dumps({"inline": OWN + "ownersConfirm: false", "ownersConfirm": True}),
+    json.dumps({"inline": OWN, "preset": "recommended"}), json.dumps({"inline": OWN, "services": [{"name": "gateway"}]}),
+    json.dumps({"inline": OWN + "lossMode: warn", "refuseLosses": True}),
+    json.dumps({"inline": OWN, "services": [{"mode": "off", "name": "gateway"}]})], ids=range(10))
+def test_the_program_makes_of_values_what_the_chart_renders(tmp_path, policy):
+    def merged(text):
+        done = subprocess.run([binary(), "policy", "validate", "--print", "-"], input=text, text=True, capture_output=True, check=False)
+        return yaml.load(done.stdout, yaml.BaseLoader)
+
+    (tmp_path / "values.yaml").write_text(f"policy: {policy}")
+    done = template(*GIVEN, "--values", tmp_path / "values.yaml", "--show-only", "templates/configmap.yaml")
+    own = merged(f"policy: {policy}")
+    assert (own is None) == (done.returncode != 0), done.stderr
+    assert own is None or own == merged(yaml.safe_load(done.stdout)["data"]["policy.yaml"])
+
+
+@pytest.mark.parametrize("file", sorted((DOCUMENTS / "policies").glob("*.yaml")), ids=lambda file: file.stem)
+def test_each_example_renders_on_the_documented_installation(tmp_path, file):
+    flags = [*GIVEN, *OWNERS_CONFIRM, "--set-file", f"policy.inline={file}"]
+    if "policy webhooks" in template(*flags).stderr:
+        command = [binary(), "policy", "webhooks", "--policy", file, "--fail-closed", "--output", "helm"]
+        (tmp_path / "webhooks.yaml").write_bytes(subprocess.check_output(command))
+        flags += ["--values", tmp_path / "webhooks.yaml"]
+    assert "extends: recommended" in rendered(*flags)["ConfigMap", NAME]["data"]["policy.yaml"]

@@ -10,6 +10,11 @@
 {{- if kindIs "bool" .mode }}{{/* Helm reads an unquoted off as false. */}}
 {{- $_ := set . "mode" "off" }}
 {{- end }}
+{{- range .limits }}
+{{- if kindIs "bool" .mode }}
+{{- $_ := set . "mode" "off" }}
+{{- end }}
+{{- end }}
 {{- end }}
 {{- toJson $changes }}
 {{- end }}
@@ -17,22 +22,32 @@
 {{/* The policy file that the chart writes; empty if it writes none. */}}
 {{- define "tempo-admission.policyText" -}}
 {{- $changes := include "tempo-admission.policyChanges" . | fromJson }}
-{{- if and $changes (or .Values.policy.inline .Values.policy.existingConfigMap) }}
-{{- fail (printf "policy.%s changes the preset, which policy.inline and policy.existingConfigMap replace: write it in that file" (keys $changes | sortAlpha | first)) }}
-{{- end }}
 {{- $text := .Values.policy.inline | default "" }}
-{{- if and (eq .Values.policy.preset "recommended") (or $text .Values.policy.existingConfigMap) (ne (toString (fromYaml $text).extends) "recommended") }}
+{{- $file := fromYaml $text }}
+{{- with $file.Error }}
+{{- fail (printf "policy.inline is not a valid policy: %s; it takes the text of a file, as --set-file gives it" .) }}
+{{- end }}
+{{- range $key, $value := $changes }}
+{{- if eq (toJson $value) (get $file $key | toJson | replace `"mode":false` `"mode":"off"`) }}
+{{- $_ := unset $changes $key }}
+{{- else if or $.Values.policy.existingConfigMap (hasKey $file $key) }}
+{{- /* Under --reuse-values, Helm fills an emptied mapping from the last release again. */}}
+{{- $flag := ternary " and with --reset-then-reuse-values in place of --reuse-values" "" (kindIs "map" $value) }}
+{{- $empty := get (dict "slice" "[]" "string" `""`) (kindOf $value) | default "null" }}
+{{- fail (printf "policy.%s changes the preset, but your policy file decides that key: write it only in the file, and remove the value with --set-json 'policy.%s=%s'%s" $key $key $empty $flag) }}
+{{- end }}
+{{- end }}
+{{- if and (eq .Values.policy.preset "recommended") (or $text .Values.policy.existingConfigMap) (ne (toString $file.extends) "recommended") }}
 {{- fail "your policy file would replace the preset recommended: write `extends: recommended` in policy.inline, or set policy.preset=default to let the file alone decide" }}
+{{- end }}
+{{- if and .Values.policy.ownersConfirm (not .Values.policy.existingConfigMap) (not (hasKey $file "ownersConfirm")) }}
+{{- $_ := set $changes "ownersConfirm" true }}
 {{- end }}
 {{- $head := printf "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: %s\n" .Values.policy.preset }}
 {{- if $changes }}
-{{- $text = printf "%s%s\n" $head (toYaml $changes) }}
-{{- end }}
-{{- if and .Values.policy.ownersConfirm (not .Values.policy.existingConfigMap) (not (hasKey (fromYaml $text) "ownersConfirm")) }}
-{{- $loads := not (fromYaml $text).Error }}
-{{- $text = printf "%s\nownersConfirm: true\n" ($text | default $head | trimSuffix "\n") }}
-{{- if and $loads (not (fromYaml $text).ownersConfirm) }}
-{{- fail "policy.ownersConfirm cannot add its line to this policy.inline: write `ownersConfirm: true` in that file" }}
+{{- $text = printf "%s\n%s\n" ($text | default $head | trimSuffix "\n") (toYaml $changes) }}
+{{- if not (hasKey (fromYaml $text) (keys $changes | first)) }}
+{{- fail (printf "the chart cannot append policy.%s to policy.inline: write that file as one YAML document in block style" (keys $changes | sortAlpha | first)) }}
 {{- end }}
 {{- end }}
 {{- if not .Values.policy.refuseLosses }}
@@ -51,9 +66,6 @@ with off as false. Fails if the policy says otherwise, or if the result is not t
 {{- define "tempo-admission.refusingLosses" -}}
 {{- $code := "change/loses-traces" }}
 {{- $own := fromYaml . }}
-{{- if $own.Error }}
-{{- fail (printf "policy.inline is not a valid policy: %s" $own.Error) }}
-{{- end }}
 {{- $severity := ternary $own.severity dict (kindIs "map" $own.severity) }}
 {{- if or (ne (dig "lossMode" "enforce" $own | toString) "enforce") (ne (dig $code "error" $severity | toString) "error") }}
 {{- fail (printf "policy.refuseLosses contradicts the policy's lossMode or its severity of %s: remove one of them" $code) }}
@@ -103,7 +115,7 @@ write `severity: {change/loses-traces: error}` and `lossMode: enforce` in that f
 {{- end }}
 
 {{/*
-The policy as far as the chart needs it, as JSON: {extends, recognize, exempt, rules, rollouts, namespaceModes, strictUpdates, refusesLosses, error}.
+The policy as far as the chart needs it, as JSON: {extends, recognize, exempt, rules, rollouts, namespaceModes, strictUpdates, refusesLosses}.
 The rules are merged as the program merges them, without those that are off, and have a `section` and a `mode`.
 The chart cannot read policy.existingConfigMap.
 */}}
@@ -150,7 +162,7 @@ The chart cannot read policy.existingConfigMap.
 {{- $refusesLosses := and (eq (get $severity "change/loses-traces" | toString) "error") (eq (dig "lossMode" $mode $own | toString) "enforce") }}
 {{- toJson (dict "strictUpdates" (dig "strictUpdates" $preset.strictUpdates $own) "refusesLosses" $refusesLosses
       "extends" $own.extends "recognize" $recognize "exempt" $exempt "rules" $rules "rollouts" $rollouts
-      "namespaceModes" (ternary $own.namespaceModes list (kindIs "slice" $own.namespaceModes)) "error" $own.Error) }}
+      "namespaceModes" (ternary $own.namespaceModes list (kindIs "slice" $own.namespaceModes))) }}
 {{- end }}
 
 {{/* The lower of a list of two modes. */}}

@@ -16,9 +16,7 @@ them into files/webhooks.yaml, with stand-ins for the Service's name and namespa
 */}}
 {{- define "tempo-admission.webhooksOfPreset" -}}
 {{- $policy := include "tempo-admission.policy" . | fromJson }}
-{{- if $policy.error }}
-{{- fail (printf "policy.inline is not a valid policy: %s" $policy.error) }}
-{{- else if or .Values.policy.existingConfigMap (not $policy.extends) }}
+{{- if or .Values.policy.existingConfigMap (not $policy.extends) }}
 {{- fail (printf "a policy of your own needs the value 'webhooks', which tells the API server what to send: %s" (include "tempo-admission.printWebhooks" .)) }}
 {{- end }}
 {{- $ofPreset := (.Files.Get "files/policy.yaml" | fromYaml).recognize.charts }}

@@ -45,10 +45,11 @@ def codes(response):
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_each_loads_without_a_warning(name, flags, tmp_path):
+def test_each_loads_and_warns_only_of_what_it_is_meant_to_turn_off(name, flags, tmp_path):
     done = run("policy", "validate", "--values-dir", tmp_path, FOLDER / f"{name}.yaml")
     assert (done.returncode, done.stderr) == (0, b"")
-    assert b"warning" not in done.stdout
+    warnings = [line for line in done.stdout.decode().splitlines() if line.startswith("warning")]
+    assert all(name in ("prometheus-only", "migration-2-to-3") and "weakens the preset" in line for line in warnings)
 
 
 @pytest.mark.parametrize("name", NAMES)
@@ -60,14 +61,14 @@ def test_each_refuses_no_chart_for_what_is_not_its_purpose(name, flags, tmp_path
     _, report = check_json(*flags(name), charts)
     refused = {finding["path"] for result in report["results"] for finding in result["findings"]
                if not (name == "tenant-tiers" and " traces for " in finding["message"])}
-    assert (report["summary"]["selected"] > 0) == (name != "aws-internal-nlb")  # The charts' gateways are no load balancers.
+    assert report["summary"]["selected"] > 0
     assert refused == ({"multitenancy_enabled", "usage_report.reporting_enabled"} if name == "federal" else set())
 
 
 def test_prometheus_only_has_the_rules_of_the_default_policy():
     default = yaml.safe_load(run("policy", "default").stdout)
     merged = yaml.safe_load(run("policy", "validate", "--print", FOLDER / "prometheus-only.yaml").stdout)
-    assert merged == {**default, "tenants": [], "configs": []}
+    assert merged.items() >= {**default, "tenants": [], "configs": []}.items()
 
 
 def gateway(scheme=None):
@@ -90,7 +91,7 @@ PROMISES = {
     "federal": ("status", config(multitenancy_enabled=False), config()),
     "migration-2-to-3": ("warnings", kept(24), config()),
     "prometheus-only": ("patch", service(), overrides("overrides:\n  team-a:\n")),
-    "service-mesh": ("patch", service(), service(component="distributor")),
+    "service-mesh": ("patch", service(component="memcached"), service(component="gateway")),
     "tenant-tiers": ("status", kept(2160), kept(72)),
 }
 
@@ -115,7 +116,7 @@ def test_the_gateway_gets_the_load_balancer_of_its_cluster(answer):
 
 def test_the_mesh_leaves_gossip_alone(answer):
     added = patch_of(answer("service-mesh", "mutate", review(service(component="gossip-ring"))))[0]["value"]
-    assert added == {"config.linkerd.io/opaque-ports": "7946", "networking.istio.io/exportTo": "."}
+    assert added == {"config.linkerd.io/opaque-ports": "7946", "networking.istio.io/exportTo": ".", "prometheus.io/scrape": "false"}
 
 
 @pytest.mark.parametrize("written, allowed", [
@@ -167,10 +168,5 @@ def test_under_audit_the_webhook_is_sent_a_config_in_a_secret():
 
 
 @pytest.mark.parametrize("name", ["service-mesh", "aws-internal-nlb"])
-def test_the_line_that_a_comment_offers_brings_back_the_checks_of_tenants(name, flags, tmp_path):
-    written = (FOLDER / f"{name}.yaml").read_text()
-    assert "`extends: default`" in written
-    (tmp_path / "extended.yaml").write_text(written + "extends: default\n")
-    done = run("review", "--phase", "validate", "--policy", tmp_path / "extended.yaml", *flags(name)[2:], "-",
-               stdin=review(overrides("overrides:\n  team-a:\n")))
-    assert "overrides/null-tenant" in codes(json.loads(done.stdout)["response"])
+def test_an_example_about_services_keeps_the_checks_of_tenants(answer, name):
+    assert "overrides/null-tenant" in codes(answer(name, "validate", review(overrides("overrides:\n  team-a:\n"))))

@@ -1,0 +1,81 @@
+"""The manual's steps add up: each page is typed in the state that the one before it leaves."""
+
+import re
+
+import pytest
+from harness.documented import Reader, sections, shell_blocks
+from harness.installation import NAME, NAMESPACE
+from harness.objects import BAD_OVERRIDES, tenants
+from harness.policy_check import checking_policies
+from harness.processes import wait_until
+from test_documented_values import NAMED_FILE, uninstall
+
+INSTALL, TESTING = sections("install.md"), sections("recipes/test-your-policy.md")
+PROD, STAGING = "tempo-prod", "tempo-staging"
+
+
+@pytest.fixture(params=[NAME, f"platform-{NAME}"])
+def installation(cluster, documented_installation, request):
+    for namespace in (PROD, STAGING):
+        cluster.kubectl("create", "namespace", namespace, check=False)
+    documented_installation.name = request.param
+    yield documented_installation
+    uninstall(documented_installation)
+    cluster.kubectl("delete", "configmaps", "--all", "--namespace", STAGING)
+
+
+def with_rate(tenant):
+    return f"overrides: {{{tenant}: {{ingestion: {{rate_limit_bytes: 30000000, burst_size_bytes: 30000000}}}}}}"
+
+
+def test_from_audit_over_a_policy_of_ones_own_to_the_uninstall(cluster, installation):
+    def type_(command, exit_codes=(0,)):
+        with checking_policies(cluster, NAMESPACE, reader.folder / "hook"):
+            return reader.type(re.sub(rf"(helm \w+ |deployment/){NAME}", rf"\g<1>{installation.name}", command), exit_codes)
+
+    def upgrade(command):
+        said = type_(command)
+        installation.roll_out()
+        return said
+
+    def refusing(text):
+        return [name for name in (PROD, STAGING) if not cluster.api.create(tenants(name, text, "probe"), dry_run=True).ok]
+
+    def scan(exit_code):
+        return type_(f"{shell_blocks(INSTALL['What is stored'])[0].strip()} -n {STAGING}", (exit_code,))
+
+    reader = Reader(cluster, installation.folder / "reader", installation.port)
+    type_(shell_blocks(INSTALL["2. Install in audit mode"])[0])
+    installation.run_pods()
+    assert cluster.api.create(tenants(STAGING, with_rate("shop"))).ok
+    assert refusing(BAD_OVERRIDES) == [] and re.search(r"audit .*  ready", scan(0))
+
+    (reader.folder / "modes.yaml").write_text(NAMED_FILE.search(INSTALL["In some namespaces only"])[2])
+    upgrade(shell_blocks(INSTALL["In some namespaces only"])[0])
+    assert refusing(BAD_OVERRIDES) == [STAGING]
+
+    type_(shell_blocks(TESTING["1. Write the limit"])[0].split("\n", 1)[1])
+    notes = upgrade(shell_blocks(TESTING["3. Install it"])[0])
+    assert refusing(with_rate("shop")) == [STAGING] and "not ready" in scan(1)
+    assert "above 20MB" in reader.type(re.search(r"helm get values.*", notes)[0])
+    assert "the installed one differs" in type_(f"tempo-admission scan --policy preset:recommended -n {STAGING}")
+
+    (reader.folder / "policy.yaml").write_text(
+        "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: recommended\nexempt: {namespaces: [sandbox]}\n"
+        "tenants:\n- name: overrides\n  limits:\n  - {path: ingestion.rate_limit_bytes, max: 20MB, namespaces: [tempo-staging]}\n"
+        "  - {path: ingestion.rate_limit_bytes, max: 40MB, tenants: [shop], until: 2099-01-01}\n")
+    type_(shell_blocks(TESTING["3. Install it"])[0].strip() + " --set policy.exempt.namespaces={other}")
+    give_file = shell_blocks(sections("operations.md")["Changing the policy"])[0].strip()
+    flag, new, old = re.search(r"(--set-json '.*?') and with (\S+) in place of (\S+)", type_(give_file, (1,))).groups()
+    type_(f"{shell_blocks(TESTING['3. Install it'])[0].strip().replace(old, new)} {flag}")
+    upgrade(give_file + " " + re.search(r"--set-json '.*?'", type_(give_file, (1,)))[0])
+    assert [refusing(with_rate(name)) for name in ("shop", "ads")] == [[], [STAGING]] and re.search(r"enforce .*  ready", scan(0))
+
+    upgrade(shell_blocks(INSTALL["4. Enforce"])[0].strip() + " --set-json policy.namespaceModes=[]")
+    assert refusing(BAD_OVERRIDES) == [PROD, STAGING] and refusing(with_rate("ads")) == [STAGING]
+
+    last_step = INSTALL["5. Go back or uninstall"]
+    type_(re.search(r"`(kubectl delete .*?)`", last_step)[1])
+    wait_until(lambda: refusing(BAD_OVERRIDES) == [], "the calls to stop")
+    type_(re.search(r"`(helm uninstall .*?)`", last_step)[1])
+    assert not cluster.api.list("Deployment", NAMESPACE)
