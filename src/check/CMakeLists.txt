@@ -35,7 +35,7 @@ add_room(check
     judge/open_gateways.cpp
     judge/provisioning.cpp
     judge/scrape_findings.cpp
-    judge/scrape_targets.cpp
+    scrape_targets.cpp
     judge/served_metrics.cpp
     judge/shared_stores.cpp
     judge/tenants_twice.cpp

@@ -4,7 +4,7 @@
 #include <string_view>
 #include <utility>
 
-#include "check/judge/scrape_targets.hpp"
+#include "check/scrape_targets.hpp"
 
 namespace tempo_admission::check {
 namespace {

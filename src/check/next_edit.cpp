@@ -51,6 +51,11 @@ std::string risk_of_annotating(const kube::Object& service, const CheckResult& r
   return is_wrongly_scraped(result) ? "its pods would be scraped twice, or in vain" : "";
 }
 
+bool has_nothing_to_fix(const NamespaceReadiness& row) {
+  return row.errors == 0 && row.refused.empty() && row.unguarded.empty() &&
+         row.wrongly_scraped.empty();
+}
+
 // No command is printed that would do harm, or nothing.
 void withhold_patch_command(const std::string& why, CheckResult& result) {
   for (ReportedFinding& found : result.findings) {
@@ -201,8 +206,7 @@ void StoredObjects::sum_up_namespaces() {
     if (is_judged)
       row.mode = under_ceiling(strictest_mode(in_namespace(policy_, name)),
                                webhook_.mode.value_or(enforce));
-    row.is_ready = stored_.failures.empty() && row.errors == 0 && row.refused.empty() &&
-                   row.unguarded.empty() && row.wrongly_scraped.empty();
+    row.is_ready = stored_.failures.empty() && has_nothing_to_fix(row);
   }
 }
 

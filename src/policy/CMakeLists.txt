@@ -25,7 +25,7 @@ add_room(policy
     finding_identity.cpp
     owner_confirmations.cpp
     rollouts.cpp
-    service_annotations.cpp
+    judge/service_annotations.cpp
     shared_storage.cpp
     stored_declaration.cpp
     unknown_values.cpp

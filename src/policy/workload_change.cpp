@@ -14,6 +14,7 @@
 #include "policy/model/model.hpp"
 #include "policy/parsed_setup.hpp"
 #include "policy/tenants/lost_rates.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/catalog/findings.hpp"

@@ -163,8 +163,8 @@ class WebhookFinder {
     const std::string space(called["namespace"].string().value_or(
         configuration.annotations().find("meta.helm.sh/release-namespace").value_or("")));
     if (space.empty()) return failure("the webhook is called by URL, so its policy is not known");
-    const auto service = find({"", "Service", "services"}, space,
-                              [&](const kube::Object& one) { return one.name() == name; });
+    auto service = find({"", "Service", "services"}, space,
+                        [&](const kube::Object& one) { return one.name() == name; });
     if (!service) return service;
     const kube::JsonValue selector = service->json()["spec"]["selector"];
     auto deployment =

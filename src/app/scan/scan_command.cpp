@@ -32,7 +32,6 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
-#include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
 #include "tempo_admission/server/health_port.hpp"
 

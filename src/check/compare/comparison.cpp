@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -12,6 +13,7 @@
 #include "check/judge/shared_stores.hpp"
 #include "check/judge/upgrade_start.hpp"
 #include "check/resolve/loose_file.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/position.hpp"
 #include "tempo_admission/catalog/findings.hpp"

@@ -15,10 +15,10 @@
 #include <vector>
 
 #include "check/input/creation.hpp"
-#include "check/judge/scrape_targets.hpp"
 #include "check/judge/served_metrics.hpp"
 #include "check/judge/unplaced_results.hpp"
 #include "check/resolve/resolved.hpp"
+#include "check/scrape_targets.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"

@@ -6,17 +6,25 @@
 #include <string>
 #include <string_view>
 
-#include "check/judge/scrape_targets.hpp"
+#include "check/scrape_targets.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/discovery/installation.hpp"
-#include "tempo_admission/tempo/config.hpp"
+#include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
 #include "tempo_admission/tempo/setting.hpp"
+#include "tempo_admission/tempo/settings.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::check {
 namespace {
+
+std::optional<bool> has_certificate(const tempo::EffectiveConfig& config) {
+  const tempo::Setting file = config.value("server.http_tls_config.cert_file");
+  const tempo::Setting text = config.value("server.http_tls_config.cert");
+  if (!file.is_known() || !text.is_known()) return std::nullopt;
+  return !file.text.empty() || !text.text.empty();
+}
 
 ServedMetrics served_with(const discovery::Installation& tempo,
                           const discovery::WorkloadContainer& reader) {
@@ -41,9 +49,7 @@ ServedMetrics served_with(const discovery::Installation& tempo,
   }
   if (number > 0) served.port = number;
 
-  const tempo::Setting file = config.value("server.http_tls_config.cert_file");
-  const tempo::Setting text = config.value("server.http_tls_config.cert");
-  if (file.is_known() && text.is_known()) served.has_tls = !file.text.empty() || !text.text.empty();
+  served.has_tls = has_certificate(config);
   return served;
 }
 

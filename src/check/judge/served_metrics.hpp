@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "check/judge/scrape_targets.hpp"
+#include "check/scrape_targets.hpp"
 #include "tempo_admission/check/options.hpp"
 
 namespace tempo_admission::check {

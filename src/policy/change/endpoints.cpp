@@ -6,6 +6,7 @@
 
 #include "policy/change/retention_and_storage.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/words.hpp"
 
 namespace tempo_admission::policy {
 namespace {

@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
 #include "policy/judge/wanted_annotations.hpp"
 #include "policy/model/value_template.hpp"

@@ -131,7 +131,7 @@ class OverridesJudge {
     lost_rates_ = refused_rates(before, judgement);
     note_content(text, judgement, ratchet);
     for (const Mode mode : {Mode::warn, Mode::audit})
-      if (mode < config_map_.rule.mode) note_limits_in(mode, text, judgement, ratchet);
+      note_limits_in(mode, text, judgement, ratchet);
     // The cap on findings has hidden these, and must not change the verdict.
     for (const tempo::Tenant* tenant : lost_rates_) findings_.note(text.key, lost_rate(*tenant));
   }
@@ -231,6 +231,7 @@ class OverridesJudge {
 
   void note_limits_in(Mode mode, const ConfigMapText& text,
                       const tempo::OverridesJudgement& judgement, const Ratchet& ratchet) {
+    if (mode >= config_map_.rule.mode) return;
     const std::vector<Limit> limits = config_map_.limits_in(mode);
     if (limits.empty() || !is_readable(judgement)) return;
     Effort effort = config_map_.spare_effort();

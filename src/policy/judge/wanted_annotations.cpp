@@ -13,6 +13,7 @@
 #include "policy/model/value_template.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/policy.hpp"

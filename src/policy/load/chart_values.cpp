@@ -13,6 +13,7 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/document.hpp"
+#include "tempo_admission/yaml/kinds.hpp"
 #include "tempo_admission/yaml/limits.hpp"
 #include "tempo_admission/yaml/value.hpp"
 

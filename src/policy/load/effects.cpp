@@ -66,6 +66,12 @@ struct Reach {
   friend bool operator==(const Reach&, const Reach&) = default;
 };
 
+// Within its namespaces. One requirement of the selector is Tempo's label.
+bool leaves_updates_out(const ObjectFilter& filter) {
+  return !filter.names.empty() || filter.chart || !filter.skip_when_label.empty() ||
+         filter.selector.requirements.size() > 1 || !covers(filter, kube::Operation::update);
+}
+
 // nullopt if no rule checks such files.
 std::optional<Reach> reach_of(TextFormat format, const Model& model) {
   Globs whole;
@@ -73,11 +79,8 @@ std::optional<Reach> reach_of(TextFormat format, const Model& model) {
   for (const TextRule& rule : model.texts) {
     if (rule.format != format || rule.mode == Mode::off) continue;
     const ObjectFilter& filter = rule.filter;
-    const bool selects_some =
-        !filter.names.empty() || filter.chart || !filter.skip_when_label.empty() ||
-        filter.selector.requirements.size() > 1 || !covers(filter, kube::Operation::update);
     std::ranges::copy(filter.namespaces.empty() ? Globs{"*"} : filter.namespaces,
-                      std::back_inserter(selects_some ? partly : whole));
+                      std::back_inserter(leaves_updates_out(filter) ? partly : whole));
   }
   if (is_one_of("*", whole)) return Reach();
   whole.insert(whole.end(), partly.begin(), partly.end());

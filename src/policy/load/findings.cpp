@@ -58,15 +58,7 @@ std::vector<std::string> read_suppressed_paths(const Location& location) {
   return paths;
 }
 
-Suppression read_suppression(const Location& location) {
-  const Section section(location, {"code", "tenants", "namespaces", "path", "oldValue", "newValue",
-                                   "configMap", "reason", "until"});
-  Suppression one;
-  if (const auto p = section.require("code")) one.code = read_suppressed_code(*p);
-  section.read("tenants", one.tenants, read_name_globs, NameOf::any);
-  section.read("namespaces", one.namespaces, read_name_globs, NameOf::namespace_name);
-  for (const char* key : {"tenants", "namespaces"}) warn_of_empty_scope(section, key);
-  section.read("path", one.paths, read_suppressed_paths);
+void read_confirmed_change(const Section& section, Suppression& one) {
   for (const auto& [key, text] : {std::pair{"oldValue", &one.old_value},
                                   {"newValue", &one.new_value},
                                   {"configMap", &one.config_map}}) {
@@ -83,6 +75,18 @@ Suppression read_suppression(const Location& location) {
       p && one.code.starts_with("change/") && one.new_value.empty())
     p->bad_value("cannot be used with change/loses-traces or change/not-known",
                  "remove it, or also set newValue as the finding's hint shows");
+}
+
+Suppression read_suppression(const Location& location) {
+  const Section section(location, {"code", "tenants", "namespaces", "path", "oldValue", "newValue",
+                                   "configMap", "reason", "until"});
+  Suppression one;
+  if (const auto p = section.require("code")) one.code = read_suppressed_code(*p);
+  section.read("tenants", one.tenants, read_name_globs, NameOf::any);
+  section.read("namespaces", one.namespaces, read_name_globs, NameOf::namespace_name);
+  for (const char* key : {"tenants", "namespaces"}) warn_of_empty_scope(section, key);
+  section.read("path", one.paths, read_suppressed_paths);
+  read_confirmed_change(section, one);
   if (const auto p = section.require("reason")) {
     one.reason = read_string(*p).value_or("");
     if (one.reason.empty()) p->bad_value("must say why");

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <iterator>
 #include <string>
+#include <vector>
 
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/position.hpp"

@@ -12,6 +12,7 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/yaml/document.hpp"
+#include "tempo_admission/yaml/kinds.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -36,7 +37,7 @@ constexpr auto safeguards = std::to_array<Safeguard>({
     {"", "lossMode", "enforce", "updates that lose traces"},
     {"", "workloadMode", "enforce", "workloads that would not start"},
     {"", "operatorMode", "warn", "TempoStacks and TempoMonolithics"},
-    {"severity", "change/loses-traces", "", "updates that lose traces"},
+    {"severity", code::change_loses_traces.code, "", "updates that lose traces"},
     {"recognize", "unlabelled", "", "ConfigMaps without Tempo's labels"},
 });
 

@@ -7,10 +7,12 @@
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/field.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
 

@@ -1,6 +1,5 @@
 """What the preset `recommended` makes of single writes that the drawn series do not have."""
 
-import json
 from dataclasses import replace
 
 import pytest

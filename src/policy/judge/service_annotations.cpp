@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "policy/judge/added_annotations.hpp"
-#include "policy/judge/review.hpp"
 #include "policy/judge/wanted_annotations.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"

@@ -1,4 +1,4 @@
-#include "check/judge/scrape_targets.hpp"
+#include "check/scrape_targets.hpp"
 
 #include <algorithm>
 #include <charconv>
