@@ -6,6 +6,7 @@
 // A Secret in a new namespace gets a further value in the same way: the old Secret cannot be read.
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <chrono>
 #include <ctime>
 #include <iterator>
@@ -74,6 +75,32 @@ std::string promise_for(const Logins& logins, const TokenValue& value, const Gra
   return is_declared || noted.empty() ? grant.old_value_until : noted;
 }
 
+// Whether the generation is higher than the one that a rollback went back to.
+bool is_raised_again(const Login& newest, int generation) {
+  int declared = generation;
+  std::from_chars(newest.declared.data(), newest.declared.data() + newest.declared.size(),
+                  declared);
+  return generation > declared;
+}
+
+// Whoever writes the next generation with a past time means to end the current password, and cannot
+// see which generation a rollback has left. The planned rotation that made it is merely repeated.
+bool ends_current_value(const Logins& logins, const std::string& token, const Grant& grant) {
+  const Login& newest = logins.lower_bound({token, newest_in(logins, token)})->second;
+  return grant.has_overlap_ended && newest.declared == std::to_string(grant.generation - 1) &&
+         grant.old_value_until != newest.planned;
+}
+
+bool is_planned_by(const Grant& grant, const TokenValue& value) {
+  return grant.generation == value.generation && !grant.old_value_until.empty() &&
+         !grant.has_overlap_ended;
+}
+
+std::string why_not_rotated(const TokenValue& newest) {
+  return "it is not rotated, because it already has generation " +
+         std::to_string(newest.generation);
+}
+
 bool meet(const std::set<std::string>& some, const std::set<std::string>& others) {
   return std::ranges::any_of(some, [&](const auto& each) { return others.contains(each); });
 }
@@ -98,6 +125,7 @@ class GatewayPlanner {
     for (const auto& [value, login] : stored_.logins) keep_or_revoke(value, login);
     for (const auto& [token, secret] : secrets) plan_secret(token, secret);
     note_promises();
+    for (auto& [value, login] : wanted_.logins) note_declaration(value, login);
     plan_file();
     return std::move(plan_);
   }
@@ -133,6 +161,7 @@ class GatewayPlanner {
     if (value.generation < grant.generation && grant.has_overlap_ended) return true;
     const Logins& logins = stored_.logins;
     const int newest = newest_in(logins, value.token);
+    if (ends_current_value(logins, value.token, grant)) return true;
     if (value.generation == newest) return false;
     const std::string until = promise_for(logins, value, grant);
     if (until.empty()) return value.generation >= grant.generation;
@@ -159,9 +188,9 @@ class GatewayPlanner {
     if (newest.generation == 0) return plan_new_login({token, grant.generation}, *read);
     if (grant.generation > 1 && grant.generation < newest.generation)
       plan_.problems.push_back(tolerable({{"token", token},
-                                          "it is not rotated, because it already has generation " +
-                                              std::to_string(newest.generation),
-                                          "write that generation, or a higher one to rotate it"}));
+                                          why_not_rotated(newest),
+                                          "write a higher generation to rotate it, or that one "
+                                          "with a future oldValueUntil to keep its password"}));
     const auto held = value_for(newest, *read);
     if (held) return plan_held_login(*held, grant, *read);
     if (newest.generation < grant.generation)
@@ -261,6 +290,20 @@ class GatewayPlanner {
     for (auto& [value, login] : wanted_.logins)
       if (value.generation != newest_in(wanted_.logins, value.token))
         login.until = promise_for(wanted_.logins, value, grants_.at(value.token));
+  }
+
+  // Only the file can tell a later run that a rotation was rolled back.
+  void note_declaration(const TokenValue& value, Login& login) {
+    const Grant& grant = grants_.at(value.token);
+    const int declared = grant.declared_generation;
+    if (declared == 0 || value.generation != newest_in(wanted_.logins, value.token)) return;
+    if (declared <= value.generation && is_raised_again(login, declared))
+      changes_.push_back({"update",
+                          {"token", value.token},
+                          why_not_rotated(value) + "; write a higher one to replace its password"});
+    login.declared = declared < value.generation ? std::to_string(declared) : "";
+    if (is_planned_by(grant, value) && (!login.planned.empty() || !stored_.logins.contains(value)))
+      login.planned = grant.old_value_until;
   }
 
   // A Secret that grew too large could not be written, and nothing could be revoked.

@@ -35,7 +35,7 @@ Grants grants_of(const DeclaredObjects& declared, const std::string& own_namespa
     for (const auto& realm : policy.realms)
       if (policy.is_active && declared_or_default(declared.tenants, realm.tenant).is_active)
         grant.tenants.insert(realm.tenant);
-    grant.generation = token.generation;
+    grant.generation = grant.declared_generation = token.generation;
     if (parse_rfc3339(token.old_value_until)) grant.old_value_until = token.old_value_until;
     grant.has_overlap_ended = parse_rfc3339(token.old_value_until).value_or(never) <= now;
     if (parse_rfc3339(token.expiration).value_or(never) <= now) grant.ended = "expired";

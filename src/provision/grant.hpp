@@ -19,6 +19,8 @@ struct Grant {
   int generation = 1;
   std::string old_value_until;     // RFC 3339; empty without a rotation
   bool has_overlap_ended = false;  // that time has passed
+  // As written, even if the rotation is held back; 0 if the declaration's meaning is unclear.
+  int declared_generation = 0;
 
   [[nodiscard]] bool is_usable() const { return ended.empty() && !tenants.empty(); }
 };

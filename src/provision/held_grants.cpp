@@ -35,8 +35,9 @@ void drop_inactive_tenants(Grant& held, const tempo::DeclaredObjects& written) {
 Grant limited_to(Grant held, Grant grant) {
   grant.tenants = std::move(held.tenants);
   grant.scopes = std::move(held.scopes);
+  if (grant.has_overlap_ended) return grant;
   grant.old_value_until.clear();
-  if (!grant.has_overlap_ended) grant.generation = held.generation;
+  grant.generation = held.generation;
   return grant;
 }
 
@@ -53,6 +54,7 @@ Grants held_unless_ended(const Logins& logins, const tempo::DeclaredObjects& wri
     const std::string& policy = declared_or_default(written.tokens, token).access_policy;
     if (!declared_or_default(written.access_policies, policy).is_active) held.tenants.clear();
     grants[token] = limited_to(std::move(held), grants[token]);
+    grants[token].declared_generation = 0;
   }
   return grants;
 }

@@ -18,13 +18,15 @@ namespace {
 constexpr const char* narrowed_key = "narrowed.htpasswd";
 constexpr std::string_view pending_mark = "# pending ";
 
-// What is known of a value stands in comments: MARK NAME TEXT.
+// What is known of a value stands in comments: MARK NAME TEXT. The chart's _rotations.tpl reads the
+// last two.
 struct LoginNote {
   std::string_view mark;
   std::string Login::* text;
 };
-constexpr std::array login_notes = {LoginNote{"# until ", &Login::until},
-                                    LoginNote{"# namespace ", &Login::place}};
+constexpr std::array login_notes = {
+    LoginNote{"# until ", &Login::until}, LoginNote{"# namespace ", &Login::place},
+    LoginNote{"# planned ", &Login::planned}, LoginNote{"# declared ", &Login::declared}};
 
 std::string scope_word(const Grant& grant) {
   if (!grant.scopes.contains("traces:write")) return "read";

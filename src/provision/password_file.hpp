@@ -28,6 +28,10 @@ struct Login {
   std::vector<std::string> users;  // the oldest first
   std::string until = {};          // RFC 3339: what the rotation that replaced it has promised
   std::string place = {};  // its Secret's namespace; empty if that is the file's, or was not noted
+  // The oldValueUntil of the rotation that made it, if that time had not passed yet.
+  std::string planned = {};
+  // The declared generation while that is lower than its own, as after a rollback.
+  std::string declared = {};
   bool operator==(const Login&) const = default;
 };
 using Logins = std::map<TokenValue, Login>;

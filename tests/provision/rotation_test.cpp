@@ -164,6 +164,46 @@ TEST_F(Rotation, ARollbackKeepsTheNewestValueAndThePromise) {
   EXPECT_FALSE(works(first));
 }
 
+const std::string past = "2020-01-01T00:00:00Z";
+
+TEST_F(Rotation, APastTimeAfterARollbackReplacesTheValueOnce) {
+  for (const std::string& rolled_back : {rotation(2), rotation(3), rotation(2, past)}) {
+    run(rolled_back);
+    run("");
+    const Login leaked = held();
+    EXPECT_THAT(run(rotation(2, past)), IsEmpty());
+    EXPECT_FALSE(works(first) || works(leaked)) << rolled_back;
+    EXPECT_TRUE(works(held()));
+    const int writes = servers.writes;
+    run(rotation(2, past));
+    EXPECT_EQ(servers.writes, writes);
+  }
+}
+
+TEST_F(Rotation, APastTimeAfterARollbackEndsTheValueDespiteAnError) {
+  run(rotation(2));
+  run("");
+  run(rotation(2, past) + ", x: 1");
+  EXPECT_FALSE(works(held()));
+}
+
+TEST_F(Rotation, APlannedOneThatIsRepeatedAfterItsTimeKeepsTheValue) {
+  run(rotation(2));
+  const Login second = held();
+  run("");
+  servers.now += std::chrono::days(7);
+  EXPECT_THAT(run(rotation(2)), IsEmpty());
+  EXPECT_TRUE(works(second));
+}
+
+TEST_F(Rotation, AnErrorThatHidesItIsNotARollback) {
+  run(rotation(2, past));
+  const Login second = held();
+  run("rotaton: {}");
+  run(rotation(2, past));
+  EXPECT_TRUE(works(second));
+}
+
 TEST_F(Rotation, ANewNamespaceGetsAFurtherValueAndARotationEndsBoth) {
   const std::string apps = "secretNamespace: apps, ";
   const std::string path = secret_path("apps", "tempo-token-one");
