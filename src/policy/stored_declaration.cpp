@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "policy/judge/config_map_text.hpp"
+#include "policy/judge/copies.hpp"
 #include "policy/judge/readings.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/text_rule.hpp"
@@ -57,6 +58,10 @@ std::set<std::string> keys_of_declaration(const Policy& policy, const Decision& 
 
 StoredDeclaration read_stored_declaration(const Policy& policy, const kube::Object& config_map,
                                           std::chrono::sys_seconds now) {
+  if (is_preflight_declaration(config_map))
+    return {.findings = {},
+            .text = {},
+            .objects = failure("it is a preflight copy, whose changes are not on record")};
   const kube::AdmissionRequest creation = creation_by_nobody(config_map);
   const Question question{.request = creation, .now = now};
   const Decision decision = decide(policy, question);

@@ -5,6 +5,9 @@
 #include <vector>
 
 #include "policy/change/losses.hpp"
+#include "policy/model/model.hpp"
+#include "policy/model/text_rule.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/names.hpp"
@@ -53,6 +56,24 @@ std::string note_on_release(const Policy& policy, const Question& question,
          '\n';
 }
 
+// For a refused change of access, such as a rotation. The ratchet would let a revocation pass,
+// unless the refusal is about who writes.
+std::string note_on_revoking(const Policy& policy, const Question& question,
+                             const Decision& decision) {
+  const auto& rules = policy.model().texts;
+  const auto stops_revocation = [&](const Finding& one) {
+    const auto rule = std::ranges::find(rules, one.rule, &TextRule::name);
+    return denies(one) &&
+           (one.what.cause == Cause::caller || rule == rules.end() || !rule->ratchet);
+  };
+  if (question.request.operation != kube::Operation::update ||
+      std::ranges::count(decision.changes, TenantChange::What::access, &TenantChange::what) == 0 ||
+      std::ranges::any_of(decision.findings, stops_revocation))
+    return {};
+  return "\n  to revoke a token meanwhile, set only its status to inactive: that passes despite "
+         "old errors, and a rotation does not";
+}
+
 }  // namespace
 
 std::string take_owners_command(const Policy& policy, const Question& question,
@@ -79,7 +100,8 @@ std::string refusal_note(const Policy& policy, const Question& question, const D
   if (!owners_command.empty())
     note += "\n  if you intend this, confirm it and try again:\n    " + owners_command +
             "\n  in Git, commit what the first kubectl prints before you commit the change";
-  return note + note_on_release(policy, question, decision);
+  const std::string of_release = note_on_release(policy, question, decision);
+  return note + (of_release.empty() ? note_on_revoking(policy, question, decision) : of_release);
 }
 
 }  // namespace tempo_admission::policy

@@ -364,6 +364,7 @@ Decision judge_in_place(const Review& copy, const kube::AdmissionRequest& reques
   review.is_of_copy = true;
   Decision decision;
   judge_request(review, effort, decision);
+  decision.changes.clear();  // they are on record when the original is written
   return decision;
 }
 

@@ -110,7 +110,6 @@ void forget_original(std::string_view original, const Decision& creation, Decisi
            a.what.hint == b.what.hint;
   });
   update.findings.erase(repeats.begin(), repeats.end());
-  update.changes.clear();
   update.tempo_version = creation.tempo_version;
   update.tempo_version_from = creation.tempo_version_from;
 }

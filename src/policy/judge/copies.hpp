@@ -35,6 +35,13 @@ namespace tempo_admission::policy {
 // the decision on the same files without it, so what both say is not from the original.
 void forget_original(std::string_view original, const Decision& creation, Decision& update);
 
+// Whether it is a declaration that a hook of tempo-tenants stores and deletes, only to ask about a
+// secretNamespace. It is judged in full, but grants nothing: `provision` does not follow it.
+[[nodiscard]] inline bool is_preflight_declaration(const kube::Object& object) {
+  return object.name().find("-preflight") != std::string_view::npos &&
+         object.annotations().find("helm.sh/hook").value_or("").starts_with("pre-");
+}
+
 // Such a copy passes if its original cannot be read. As a creation it would be refused for errors
 // that the update inherits, and that could block a revocation.
 [[nodiscard]] inline bool is_only_for_comparing(const kube::Object& copy) {

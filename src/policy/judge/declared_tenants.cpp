@@ -7,11 +7,13 @@
 #include <tuple>
 #include <utility>
 
+#include "policy/judge/copies.hpp"
 #include "policy/judge/kept_elsewhere.hpp"
 #include "policy/tenants/change_control.hpp"
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/revocation.hpp"
 #include "policy/tenants/tenant_names.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/tempo/declared_objects.hpp"
 
 namespace tempo_admission::policy {
@@ -52,6 +54,11 @@ std::vector<std::string> missing_from(std::vector<std::string> names,
   return names;
 }
 
+// Its tokens were not on record so far.
+bool becomes_real(const kube::AdmissionRequest& request) {
+  return is_preflight_declaration(request.old_object) && !is_preflight_declaration(request.object);
+}
+
 class DeclaredJudge {
  public:
   explicit DeclaredJudge(ConfigMapUnderRule& config_map) : config_map_(config_map) {}
@@ -66,7 +73,7 @@ class DeclaredJudge {
     static const tempo::DeclaredTenantsJudgement none;
     const auto& after = config_map_.judges_new() ? readings.after.declared(rule, now) : none;
     if (!new_texts_.empty()) judge_content(after);
-    if (is_same_ && !config_map_.is_removed()) return;
+    if (is_same_ && !config_map_.is_removed() && !becomes_real(config_map_.request)) return;
     judge_change(config_map_.was_selected ? readings.before.declared(rule, now) : none, after);
   }
 
@@ -193,10 +200,19 @@ class DeclaredJudge {
     diff.removed = remaining ? missing_from(before.tenants, after.tenants) : before.tenants;
     diff.removes_all = diff.removed.size() == before.tenants.size();
     if (!config_map_.readings.recorded.emplace(&before, remaining).second) return;
+    static const tempo::DeclaredTenantsJudgement none;
+    const auto& request = config_map_.request;
+    record(is_preflight_declaration(request.old_object) ? none : before,
+           is_preflight_declaration(request.object) ? none : after, diff);
+  }
+
+  static void record(const tempo::DeclaredTenantsJudgement& before,
+                     const tempo::DeclaredTenantsJudgement& after, FileDiff& diff) {
     for (const auto& tenant : missing_from(after.tenants, before.tenants))
       diff.changes.push_back(whole_change(TenantChange::What::added, tenant));
     for (const auto& tenant : diff.removed)
-      diff.changes.push_back(whole_change(TenantChange::What::removed, tenant));
+      if (!before.tenants.empty())  // those of a preflight copy were never added
+        diff.changes.push_back(whole_change(TenantChange::What::removed, tenant));
     constexpr std::size_t max_recorded = 100;
     for (std::string& line : tempo::access_changes(before.written, after.written, max_recorded))
       diff.changes.emplace_back(whole_change(TenantChange::What::access, {})).after =

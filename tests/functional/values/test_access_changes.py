@@ -36,3 +36,38 @@ def test_a_change_is_named_everywhere(serve, tmp_path, path, value, lines):
     write(tmp_path, {"a/teams.yaml": old, "b/teams.yaml": new})
     printed = run("tenants", ".", "--base", "../a", cwd=tmp_path / "b").stdout.decode()
     assert printed.splitlines() == ["no known limit changes", *lines]
+
+
+def answer(request, *flags):
+    return json.loads(run("review", "--phase", "validate", *flags, stdin=request).stdout)["response"]
+
+
+@pytest.mark.parametrize(("name", "annotations", "is_recorded"), [
+    ("teams-preflight", {"helm.sh/hook": "pre-install,pre-upgrade"}, False),
+    ("teams-preflight-apps", {"helm.sh/hook": "pre-rollback"}, False),
+    ("teams-preflight", {"tempo-admission.io/copy-of": "teams"}, False),
+    ("teams-preflight", {}, True), ("teams", {"helm.sh/hook": "pre-upgrade"}, True)])
+def test_a_preflight_copy_is_not_on_record(name, annotations, is_recorded):
+    copy = declared(STORED)
+    copy["metadata"] |= {"name": name, "annotations": annotations}
+    assert ("tenant-changes" in answer(review(copy))["auditAnnotations"]) == is_recorded
+
+
+def test_a_preflight_copy_that_becomes_real_is_on_record():
+    real = with_key(declared(STORED), "metadata.name", "teams-preflight")
+    copy = with_key(real, "metadata.annotations", {"helm.sh/hook": "pre-upgrade"})
+    assert "added token desk" in answer(review(real, "UPDATE", copy))["auditAnnotations"]["tenant-changes"]
+
+
+@pytest.mark.parametrize(("rule", "can_revoke"), [
+    ("declared: {requireExpiration: true}", True), ("tenantIds: {deny: [maps]}", True),
+    ("tenantIds: {deny: [maps]}, ratchet: false", False), ("allowedChangers: [bob]", False)])
+def test_a_refused_rotation_names_the_revocation_if_that_passes(tmp_path, rule, can_revoke):
+    head = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: default\n"
+    write(tmp_path, {"policy.yaml": f"{head}tenants: [{{name: declared-tenants, {rule}}}]\n"})
+
+    def edit(path, value):
+        return answer(review(declared(with_key(STORED, path, value)), "UPDATE", declared(STORED)), "--policy", tmp_path / "policy.yaml")
+
+    refusal = edit("token.rotation", {"generation": 4, "oldValueUntil": "2021-03-01T00:00:00Z"})["status"]["message"]
+    assert ("set only its status to inactive" in refusal) == edit("token.status", "inactive")["allowed"] == can_revoke
