@@ -96,6 +96,17 @@ certificates:
   certManager:
     # -- An Issuer or ClusterIssuer to use, such as `{kind: ClusterIssuer, name: my-ca}`, instead of a CA of its own
     issuerRef: {}
+    # -- Common name of the serving certificate, for [an issuer that demands one](#an-issuer-of-your-own); 64 bytes at most
+    commonName: ""
+    # -- How long the serving certificate lasts
+    duration: 2160h
+    # -- How long before its end it is renewed; empty: a third of `duration`
+    renewBefore: ""
+    privateKey:
+      # -- Type of its key: `ECDSA`, `RSA` or `Ed25519`
+      algorithm: ECDSA
+      # -- Bits of its key; 0: 256 for ECDSA, and 2048 for RSA
+      size: 0
   secret:
     # -- For the source `secret`: name of a Secret with `tls.crt` and `tls.key`, which you create
     name: ""
@@ -106,7 +117,7 @@ certificates:
 replicaCount: 2
 
 image:
-  # -- Registry of the image, such as `ghcr.io`
+  # -- Registry of the image, such as `ghcr.io`. A parent chart's `global.imageRegistry` does not change it
   registry: ""
   # -- Repository of the image
   repository: tempo-admission
@@ -159,17 +170,22 @@ extraVolumeMounts: []
 
 # -- Annotations for the pods
 podAnnotations: {}
-# -- Labels for the pods
+# -- Labels for the pods. These and the annotations can [put them into a service mesh](#service-meshes)
 podLabels: {}
+# -- Fields that replace those of the pods' security context, such as `{runAsUser: 1000}`; `null` removes one. By default it has
+# `runAsNonRoot`, the seccomp profile `RuntimeDefault`, and except on OpenShift 65532 as user, group and `fsGroup`
+podSecurityContext: {}
+# -- The same for the containers, which by default have a read-only root, no capabilities and no privilege escalation
+securityContext: {}
 # -- Priority class of the pods, such as `system-cluster-critical`
 priorityClassName: ""
 # -- Node selector of the pods
 nodeSelector: {}
 # -- Tolerations of the pods
 tolerations: []
-# -- Affinity of the pods
+# -- Affinity of the webhook's pods. The scanner and the Job get its `nodeAffinity`
 affinity: {}
-# -- How the pods are spread; without a `labelSelector` a constraint is about the pods of this release
+# -- How the webhook's pods are spread; without a `labelSelector` a constraint is about the pods of this release
 topologySpreadConstraints:
 - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway}
 - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: ScheduleAnyway}

@@ -92,3 +92,14 @@ podAnnotations: {}
 nodeSelector: {}
 # -- Tolerations of the pods
 tolerations: []
+# -- Affinity of the pods
+affinity: {}
+# -- How the pods are spread
+topologySpreadConstraints: []
+# -- Priority class of the pods. A Job that waits for a node revokes nothing
+priorityClassName: ""
+# -- Fields that replace those of the pods' security context, such as `{runAsUser: 1000}`; `null` removes one. By default it has
+# `runAsNonRoot`, the seccomp profile `RuntimeDefault`, and except on OpenShift 65532 as user, group and `fsGroup`
+podSecurityContext: {}
+# -- The same for the containers, which by default have a read-only root, no capabilities and no privilege escalation
+securityContext: {}

@@ -14,7 +14,13 @@ spec:
     rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
   template:
     metadata:
-      labels: *pods
+      # The API server is in no service mesh, so the pods opt out.
+      labels:
+        app.kubernetes.io/name: tempo-admission
+        app.kubernetes.io/component: webhook
+        istio.io/dataplane-mode: none
+        sidecar.istio.io/inject: "false"
+      annotations: {linkerd.io/inject: disabled}
     spec:
       serviceAccountName: tempo-admission
       automountServiceAccountToken: false

@@ -23,10 +23,27 @@ constexpr std::string_view single = "tempo";
 
 constexpr auto declared_lists =
     std::to_array<std::string_view>({"tenants", "access_policies", "tokens", "tenantsByName"});
-constexpr auto settings_of_job = std::to_array<std::string_view>(
-    {"backend", "strict", "otherNamespaces", "gateway", "adminApi", "policyConfigMap",
-     "timeoutSeconds", "networkPolicy", "image", "imagePullSecrets", "resources", "podLabels",
-     "podAnnotations", "nodeSelector", "tolerations", "limits"});
+constexpr auto settings_of_job = std::to_array<std::string_view>({"backend",
+                                                                  "strict",
+                                                                  "otherNamespaces",
+                                                                  "gateway",
+                                                                  "adminApi",
+                                                                  "policyConfigMap",
+                                                                  "timeoutSeconds",
+                                                                  "networkPolicy",
+                                                                  "image",
+                                                                  "imagePullSecrets",
+                                                                  "resources",
+                                                                  "podLabels",
+                                                                  "podAnnotations",
+                                                                  "nodeSelector",
+                                                                  "tolerations",
+                                                                  "limits",
+                                                                  "affinity",
+                                                                  "priorityClassName",
+                                                                  "topologySpreadConstraints",
+                                                                  "podSecurityContext",
+                                                                  "securityContext"});
 
 std::string_view name_in(std::string_view charts) {
   return charts.substr(0, charts.find(' '));

@@ -234,10 +234,11 @@ def without(fields, obj):
 
 
 def shared_parts(deployment):
-    """What both ways of installing have in common: not labels, files and flags."""
-    pod = deployment["spec"]["template"]["spec"]
+    """What both ways of installing have in common: not the release's labels, files and flags."""
+    pod, metadata = deployment["spec"]["template"]["spec"], deployment["spec"]["template"]["metadata"]
     return {"deployment": without({"selector", "template"}, deployment["spec"]),
             "pod": without({"containers", "volumes", "topologySpreadConstraints"}, pod),
+            "meshes": {key: value for key, value in (metadata["labels"] | metadata["annotations"]).items() if not key.startswith("app.")},
             "spread": [without({"labelSelector"}, constraint) for constraint in pod["topologySpreadConstraints"]],
             "container": without({"args", "image", "imagePullPolicy", "volumeMounts"}, pod["containers"][0])}
 

@@ -25,6 +25,8 @@ extraVolumes: [{name: scratch, emptyDir: {}}]
 extraVolumeMounts: [{name: scratch, mountPath: /scratch}]
 podAnnotations: {example.com/mesh: disabled}
 podLabels: {example.com/zone: a}
+podSecurityContext: {runAsUser: 20001}
+securityContext: {runAsNonRoot: true}
 priorityClassName: system-cluster-critical
 nodeSelector: {kubernetes.io/os: linux}
 tolerations: [{key: dedicated, operator: Exists}]

@@ -112,3 +112,23 @@ DER keeps both times as text, such as 270131120000Z, before any other time.
 {{- define "tempo-admission.dayIn" -}}
 {{- dateInZone "2006-01-02" (now | dateModify (printf "%dh" (mul 24 .))) "UTC" }}
 {{- end }}
+
+{{/* The seconds of a duration of Go. */}}
+{{- define "tempo-admission.seconds" -}}
+{{- toDate "2006-01-02T15:04:05Z07:00" "1970-01-01T00:00:00Z" | mustDateModify . | unixEpoch }}
+{{- end }}
+
+{{/* `duration` and `renewBefore` of cert-manager's serving Certificate. With --reuse-values, an earlier release has neither. */}}
+{{- define "tempo-admission.certificateTimes" -}}
+{{- $wanted := .Values.certificates.certManager }}
+{{- $duration := $wanted.duration | default "2160h" }}
+{{- $seconds := include "tempo-admission.seconds" $duration | int }}
+{{- $minutes := div $seconds 180 }}
+{{- $third := ternary (printf "%dh" (div $minutes 60)) (printf "%dm" $minutes) (eq (mod $minutes 60) 0) }}
+{{- $renewBefore := $wanted.renewBefore | default $third }}
+{{- if ge (include "tempo-admission.seconds" $renewBefore | int) $seconds }}
+{{- fail (printf "certificates.certManager.renewBefore must be shorter than the duration of %s; lower it, or leave it empty" $duration) }}
+{{- end -}}
+duration: {{ $duration }}
+renewBefore: {{ $renewBefore }}
+{{- end }}

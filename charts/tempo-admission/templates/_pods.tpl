@@ -1,19 +1,34 @@
 {{/* What every pod of the chart has: its user, how it gets the image, and where it may run. */}}
 {{- define "tempo-admission.podSettings" -}}
 securityContext:
-  runAsNonRoot: true
-  {{- /* On OpenShift the namespace has users of its own. */}}
-  {{- if not (or (eq .Values.certificates.source "openshift") (.Capabilities.APIVersions.Has "security.openshift.io/v1")) }}
-  runAsUser: 65532
-  runAsGroup: 65532
-  fsGroup: 65532
-  {{- end }}
-  seccompProfile: {type: RuntimeDefault}
+  {{- include "tempo-admission.podSecurityContext" . | nindent 2 }}
 {{- range $field := list "imagePullSecrets" "priorityClassName" "nodeSelector" "tolerations" }}
 {{- with get $.Values $field }}
 {{ dict $field . | toYaml }}
 {{- end }}
 {{- end }}
+{{- end }}
+
+{{/* For the pods beside the webhook's. A rule that keeps its replicas apart could leave no node for them. */}}
+{{- define "tempo-admission.nodeAffinity" -}}
+{{- with (.Values.affinity).nodeAffinity -}}
+affinity: {nodeAffinity: {{ toJson . }}}
+{{- end }}
+{{- end }}
+
+{{/*
+The labels and annotations of a component's pods. Takes [root, component]. The API server is in no service mesh, so the pods
+opt out unless the values say otherwise. Istio's label would win over a user's annotation or revision, so it is then left out.
+*/}}
+{{- define "tempo-admission.podMetadata" -}}
+{{- $values := (first .).Values }}
+{{- $own := set (include "tempo-admission.selectorLabels" (first .) | fromYaml) "app.kubernetes.io/component" (last .) }}
+{{- $labels := merge $own $values.podLabels $values.commonLabels (dict "istio.io/dataplane-mode" "none") }}
+{{- $annotations := merge (dict) $values.podAnnotations (dict "linkerd.io/inject" "disabled") }}
+{{- if not (or (hasKey $annotations "sidecar.istio.io/inject") (hasKey $labels "istio.io/rev")) }}
+{{- $_ := merge $labels (dict "sidecar.istio.io/inject" "false") }}
+{{- end }}
+{{- dict "labels" $labels "annotations" $annotations | toYaml }}
 {{- end }}
 
 {{/* Not empty if the webhook reads ConfigMaps. With --reuse-values, an earlier release has no `readConfigMaps` at all. */}}

@@ -61,13 +61,12 @@ settled
 {{- define "tempo-admission.policyCheckPod" -}}
 {{- $values := .root.Values }}
 {{- $secret := and .withValues $values.policy.valuesSecret }}
-{{- $labels := set (include "tempo-admission.selectorLabels" .root | fromYaml) "app.kubernetes.io/component" "policy-check" }}
-{{- /* The pod needs no network, and a mesh's sidecar would keep it from ending. */ -}}
+{{- $metadata := include "tempo-admission.podMetadata" (list .root "policy-check") | fromYaml }}
+{{- /* Whatever the values say: the pod needs no network, and a mesh's sidecar would keep it from ending. */}}
+{{- $_ := set $metadata.labels "sidecar.istio.io/inject" "false" }}
+{{- $_ = set $metadata.annotations "linkerd.io/inject" "disabled" -}}
 metadata:
-  labels:
-    {{- merge $labels (dict "sidecar.istio.io/inject" "false") $values.podLabels $values.commonLabels | toYaml | nindent 4 }}
-  annotations:
-    {{- merge (dict "linkerd.io/inject" "disabled") $values.podAnnotations | toYaml | nindent 4 }}
+  {{- toYaml $metadata | nindent 2 }}
 spec:
   restartPolicy: Never
   {{- if not $values.serviceAccount.create }}{{/* The chart's own account does not exist before the hook. */}}
@@ -76,8 +75,8 @@ spec:
   automountServiceAccountToken: false
   enableServiceLinks: false
   {{- include "tempo-admission.podSettings" .root | nindent 2 }}
-  {{- with ($values.affinity).nodeAffinity }}
-  affinity: {nodeAffinity: {{ toJson . }}}
+  {{- with include "tempo-admission.nodeAffinity" .root }}
+  {{ . }}
   {{- end }}
   containers:
     - name: policy-check
@@ -95,9 +94,7 @@ spec:
         {{- toYaml . | nindent 8 }}
       {{- end }}
       securityContext:
-        allowPrivilegeEscalation: false
-        readOnlyRootFilesystem: true
-        capabilities: {drop: [ALL]}
+        {{- include "tempo-admission.securityContext" .root | nindent 8 }}
       volumeMounts:
         - {name: policy, mountPath: /etc/tempo-admission/policy, readOnly: true}
         {{- if $secret }}

@@ -3,7 +3,8 @@
 {{- fail "certificates.source=cert-manager, and the cluster has no API cert-manager.io/v1: install cert-manager first, or choose another source. With `helm template` add --api-versions cert-manager.io/v1" }}
 {{- end }}
 {{- $name := include "tempo-admission.fullname" . }}
-{{- $issuer := .Values.certificates.certManager.issuerRef }}
+{{- $wanted := .Values.certificates.certManager }}
+{{- $issuer := $wanted.issuerRef }}
 {{- if not $issuer }}
 {{- $issuer = dict "kind" "Issuer" "name" (printf "%s-ca" $name) }}
 # Its own CA, so that the caBundle has one CA that outlives many serving certificates.
@@ -51,13 +52,21 @@ metadata:
   labels:
     {{- include "tempo-admission.labels" . | nindent 4 }}
 spec:
-  # No common name: it may have 64 bytes at most, and the API server ignores it.
+  {{- /* The host is no default for it, because it may have 64 bytes at most. The API server ignores it. */}}
+  {{- with $wanted.commonName }}
+  commonName: {{ quote . }}
+  {{- end }}
   dnsNames: [{{ include "tempo-admission.host" . }}]
   secretName: {{ include "tempo-admission.tlsSecret" . | quote }}
-  duration: 2160h
-  renewBefore: 720h
-  usages: [digital signature, server auth]
-  privateKey: {algorithm: ECDSA, size: 256, rotationPolicy: Always}
+  {{- include "tempo-admission.certificateTimes" . | nindent 2 }}
+  {{- $algorithm := ($wanted.privateKey).algorithm | default "ECDSA" }}
+  usages: [digital signature, {{ if eq $algorithm "RSA" }}key encipherment, {{ end }}server auth]
+  privateKey:
+    algorithm: {{ $algorithm }}
+    {{- with ($wanted.privateKey).size | default (get (dict "ECDSA" 256 "RSA" 2048) $algorithm) }}
+    size: {{ . }}
+    {{- end }}
+    rotationPolicy: Always
   issuerRef:
     {{- toYaml $issuer | nindent 4 }}
 {{- end }}

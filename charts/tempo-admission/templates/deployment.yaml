@@ -23,12 +23,7 @@ spec:
     rollingUpdate: {{ ternary "{maxSurge: 0, maxUnavailable: 1}" "{maxSurge: 1, maxUnavailable: 0}" .Values.hostNetwork }}
   template:
     metadata:
-      labels:
-        {{- merge (include "tempo-admission.selectorLabels" . | fromYaml) .Values.podLabels .Values.commonLabels | toYaml | nindent 8 }}
-      {{- with .Values.podAnnotations }}
-      annotations:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
+      {{- include "tempo-admission.podMetadata" (list . "webhook") | nindent 6 }}
     spec:
       serviceAccountName: {{ include "tempo-admission.serviceAccount" . | quote }}
       automountServiceAccountToken: {{ include "tempo-admission.callsApiServer" . | default false }}
@@ -108,9 +103,7 @@ spec:
             {{- toYaml . | nindent 12 }}
           {{- end }}
           securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
+            {{- include "tempo-admission.securityContext" . | nindent 12 }}
           volumeMounts:
             - {name: tls, mountPath: /etc/tempo-admission/tls, readOnly: true}
             {{- if $hasConfig }}

@@ -30,7 +30,15 @@ metadata:
   labels:
     {{- merge (include "tempo-admission.labels" . | fromYaml) .Values.prometheusRule.labels | toYaml | nindent 4 }}
 spec:
-  {{- .Files.Get "files/prometheus-rules.yaml" | nindent 2 }}
+  {{- $rules := .Files.Get "files/prometheus-rules.yaml" }}
+  {{- if eq .Values.certificates.source "cert-manager" }}
+  {{- /* A short certificate always expires soon. The alert is for a renewal that is overdue. */}}
+  {{- $overdue := div (include "tempo-admission.seconds" (include "tempo-admission.certificateTimes" . | fromYaml).renewBefore) 2 }}
+  {{- if lt $overdue (mul 14 86400) }}
+  {{- $rules = replace "14 * 86400" (toString $overdue) $rules }}
+  {{- end }}
+  {{- end }}
+  {{- $rules | nindent 2 }}
 {{- end }}
 {{- if .Values.dashboard.enabled }}
 ---

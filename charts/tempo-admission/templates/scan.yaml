@@ -88,16 +88,14 @@ spec:
       {{- toYaml $pods | nindent 6 }}
   template:
     metadata:
-      labels:
-        {{- merge (dict) $pods .Values.podLabels .Values.commonLabels | toYaml | nindent 8 }}
-      {{- with .Values.podAnnotations }}
-      annotations:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
+      {{- include "tempo-admission.podMetadata" (list . "scan") | nindent 6 }}
     spec:
       serviceAccountName: {{ $name | quote }}
       enableServiceLinks: false
       {{- include "tempo-admission.podSettings" . | nindent 6 }}
+      {{- with include "tempo-admission.nodeAffinity" . }}
+      {{ . }}
+      {{- end }}
       containers:
         - name: scan
           image: {{ include "tempo-admission.image" . | quote }}
@@ -141,9 +139,7 @@ spec:
             {{- toYaml . | nindent 12 }}
           {{- end }}
           securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
+            {{- include "tempo-admission.securityContext" . | nindent 12 }}
       {{- with $volumes }}
           volumeMounts:
             {{- range $volume, $_ := . }}

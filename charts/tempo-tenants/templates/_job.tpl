@@ -24,17 +24,10 @@ template:
     automountServiceAccountToken: true
     enableServiceLinks: false
     securityContext:
-      runAsNonRoot: true
-      {{- if not (.Capabilities.APIVersions.Has "security.openshift.io/v1") }}
-      runAsUser: 65532
-      runAsGroup: 65532
-      fsGroup: 65532
-      {{- end }}
-      seccompProfile: {type: RuntimeDefault}
-    {{- range $field := list "imagePullSecrets" "nodeSelector" "tolerations" }}
+      {{- include "tempo-tenants.podSecurityContext" . | nindent 6 }}
+    {{- range $field := list "imagePullSecrets" "priorityClassName" "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" }}
     {{- with get $.Values $field }}
-    {{ $field }}:
-      {{- toYaml . | nindent 6 }}
+    {{- dict $field . | toYaml | nindent 4 }}
     {{- end }}
     {{- end }}
     containers:
@@ -82,9 +75,7 @@ template:
           {{- toYaml . | nindent 10 }}
         {{- end }}
         securityContext:
-          allowPrivilegeEscalation: false
-          readOnlyRootFilesystem: true
-          capabilities: {drop: [ALL]}
+          {{- include "tempo-tenants.securityContext" . | nindent 10 }}
     {{- if or $admin .Values.policyConfigMap }}
         volumeMounts:
           - {name: files, mountPath: /etc/tempo-tenants, readOnly: true}

@@ -22,7 +22,13 @@ spec:
     matchLabels: {app.kubernetes.io/name: tempo-admission, app.kubernetes.io/component: scan}
   template:
     metadata:
-      labels: {app.kubernetes.io/name: tempo-admission, app.kubernetes.io/component: scan}
+      # The API server is in no service mesh, so the pods opt out.
+      labels:
+        app.kubernetes.io/name: tempo-admission
+        app.kubernetes.io/component: scan
+        istio.io/dataplane-mode: none
+        sidecar.istio.io/inject: "false"
+      annotations: {linkerd.io/inject: disabled}
     spec:
       serviceAccountName: tempo-admission-scan
       enableServiceLinks: false
