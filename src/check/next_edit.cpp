@@ -33,6 +33,20 @@ bool denies_edit(const policy::Decision& stored, policy::Mode enforced) {
   });
 }
 
+// A scan does not know who writes.
+bool refuses_content(const policy::Finding& finding) {
+  return denies(finding) && finding.what.cause != Cause::caller;
+}
+
+bool depends_on_edit(const CheckResult& result) {
+  return !result.allowed() || result.kind == "Service";
+}
+
+bool passes_despite_errors(const CheckResult& result, const policy::Decision& of_edit) {
+  return result.kind == "ConfigMap" && !result.allowed() && !of_edit.rules.empty() &&
+         !denies_edit(of_edit, enforce);
+}
+
 // Of a CheckResult or a NotJudgedObject.
 std::string name_in_namespace(const auto& object) {
   return object.kind + '/' + object.name;
@@ -42,6 +56,11 @@ bool has_finding(const CheckResult& result, const FindingInfo& info) {
   return std::ranges::any_of(result.findings, [&](const ReportedFinding& found) {
     return found.finding.what.code == info.code;
   });
+}
+
+bool has_nothing_to_fix(const NamespaceReadiness& row) {
+  return row.errors == 0 && row.refused.empty() && row.unguarded.empty() &&
+         row.wrongly_scraped.empty();
 }
 
 // Empty if new annotations can do no harm.
@@ -82,6 +101,24 @@ void reword(policy::Finding& finding, const CheckResult& result, policy::Mode of
   if (finding.step && finding.step->needs_webhook && !is_enforced)
     hint.insert(std::min(finding.step->start, hint.size()),
                 "once the webhook enforces this rule, ");
+}
+
+// For an object whose next edit passes: the errors that refuse its creation pass by the ratchet.
+void note_tolerated(const policy::Decision& of_creation, const policy::FindingCollector& collector,
+                    CheckResult& result) {
+  const auto refusal = std::ranges::find_if(of_creation.findings, refuses_content);
+  if (refusal == of_creation.findings.end()) return;
+  for (ReportedFinding& found : result.findings)
+    found.is_tolerated =
+        denies(found.finding) &&
+        std::ranges::any_of(of_creation.findings, [&](const policy::Finding& one) {
+          return one.rule == found.finding.rule && one.what.code == found.finding.what.code;
+        });
+  Diagnostic what = diagnostic(
+      code::scan_not_restorable, {},
+      "this ConfigMap cannot be restored from a backup: only an update may keep its errors",
+      "fix or suppress them, or add the user who restores to exempt.users in the policy");
+  collector.add({{"scan", audit, refusal->key, std::move(what)}}, result);
 }
 
 void show_as_at_edit(const policy::Decision& of_edit, policy::Mode of_webhook,
@@ -165,6 +202,7 @@ void StoredObjects::plan_annotations(const kube::Object& service, const policy::
 
 // Errors stay errors, whatever the webhook does about them.
 void StoredObjects::judge_next_edit(kube::AdmissionRequest update, CheckResult& result) {
+  const kube::AdmissionRequest creation = update;
   update.operation = kube::Operation::update;
   update.old_object = update.object;
   const bool is_in_reach = !left_out_.contains(update.namespace_name);
@@ -175,8 +213,7 @@ void StoredObjects::judge_next_edit(kube::AdmissionRequest update, CheckResult& 
   else if (result.keys.empty())
     stored_.namespaces[result.namespace_name].unguarded.insert(name_in_namespace(result));
   policy::Decision decision;
-  if (is_sent && (!result.allowed() || result.kind == "Service"))
-    decision = decide_edit(policy_, update);
+  if (is_sent && depends_on_edit(result)) decision = decide_edit(policy_, update);
   if (result.kind == "Service") {
     result.is_unguarded = decision.rules.empty();
     if (is_sent && std::ranges::none_of(decision.rules, &policy::RuleHit::would_patch))
@@ -186,6 +223,9 @@ void StoredObjects::judge_next_edit(kube::AdmissionRequest update, CheckResult& 
   std::erase_if(result.findings, [&](const ReportedFinding& found) {
     return !is_sent && found.finding.what.code == code::manifest_webhook_refuses.code;
   });
+  if (passes_despite_errors(result, decision))
+    note_tolerated(decide_edit(policy_, creation),
+                   policy::FindingCollector(policy_.model(), options_.now), result);
   show_as_at_edit(decision, webhook_.mode.value_or(audit), result);
 }
 

@@ -70,7 +70,7 @@ FINDING(overrides_dedicated_column, "overrides/dedicated-column", refused,
 FINDING(overrides_fatal_value, "overrides/fatal-value", fatal_later,
         "a value that crashes Tempo when it is used")
 FINDING(overrides_newer_field, "overrides/newer-field", warning,
-        "a field that no version known here has, and this Tempo is newer than those")
+        "a field that the version checked does not have, and this Tempo may be newer")
 FINDING(overrides_older_field, "overrides/older-field", warning,
         "a field that no version known here has, and this Tempo is older than those")
 FINDING(overrides_no_rate_limit, "overrides/no-rate-limit", warning,
@@ -164,7 +164,7 @@ FINDING(config_legacy_overrides_disabled, "config/legacy-overrides-disabled", fa
 FINDING(config_endpoint, "config/endpoint", fatal_start,
         "an S3 endpoint or a listen address in a form that Tempo cannot use")
 FINDING(config_newer_field, "config/newer-field", warning,
-        "a field that no version known here has, and this Tempo is newer than those")
+        "a field that the version checked does not have, and this Tempo may be newer")
 FINDING(config_older_field, "config/older-field", warning,
         "a field that no version known here has, and this Tempo is older than those")
 FINDING(config_not_open_source, "config/not-open-source", warning,
@@ -190,7 +190,7 @@ FINDING(config_native_aws_auth, "config/native-aws-auth", warning,
 FINDING(config_legacy_cache, "config/legacy-cache", warning, "the deprecated `storage.trace.cache`")
 FINDING(config_metrics_window, "config/metrics-window", warning,
         "metrics queries ask live-stores for more than they keep")
-FINDING(config_span_logging, "config/span-logging", warning, "every span is logged")
+FINDING(config_span_logging, "config/span-logging", warning, "received or discarded spans are logged")
 FINDING(config_mcp_server, "config/mcp-server", warning,
         "the MCP server is enabled: traces may reach a language model")
 FINDING(config_concurrent_shards, "config/concurrent-shards", warning,
@@ -529,6 +529,8 @@ FINDING(scan_leftover_annotation, "scan/leftover-annotation", warning,
         "an annotation that the webhook added, and that no rule gives the Service any more")
 FINDING(scan_not_annotated, "scan/not-annotated", warning,
         "a Service that scan --annotate skips, because new annotations could do harm")
+FINDING(scan_not_restorable, "scan/not-restorable", warning,
+        "a ConfigMap that passes only by the ratchet: the webhook would refuse to create it again")
 FINDING(scan_unguarded, "scan/unguarded", warning,
         "a file of Tempo that the webhook never refuses, whatever it holds")
 

@@ -65,6 +65,8 @@ struct ReportedFinding {
   // It would stop Tempo, but what is not known of the installation may remove it.
   bool may_stop_tempo = false;
   bool may_be_rejected = false;  // the same for a finding by which Tempo does not load the file
+  // In a scan: its rule enforces, and only the ratchet has lowered the finding's mode.
+  bool is_tolerated = false;
 
   // False if it has no edits, or if they cannot be written in the file.
   [[nodiscard]] bool is_fixable() const {

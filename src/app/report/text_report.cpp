@@ -62,8 +62,9 @@ bool names_rule(const policy::Finding& finding, Rule rule) {
 std::string origin(const CheckResult& result, const ReportedFinding& reported, Rule rule) {
   const policy::Finding& finding = reported.finding;
   std::vector<std::string> parts;
-  if (names_rule(finding, rule))
-    parts.push_back("rule " + finding.rule + " (" + std::string(to_string(finding.mode)) + ")");
+  const std::string mode(reported.is_tolerated ? "enforce; tolerated until it is edited"
+                                               : to_string(finding.mode));
+  if (names_rule(finding, rule)) parts.push_back("rule " + finding.rule + " (" + mode + ")");
   std::vector<std::string> place;
   if (result.written == Written::object) place.push_back(finding.key);
   if (!finding.what.path.empty())

@@ -144,12 +144,13 @@ def test_a_file_that_may_be_elsewhere_is_listed_as_not_judged(api, volume):
     assert (api.scan().returncode, api.scan("--fail-on", "not-judged").returncode) == (0, 1)
 
 
-@pytest.mark.parametrize("code", ["scan/missing-file", "scan/not-restarted", "scan/unguarded"])
+@pytest.mark.parametrize("code", ["scan/missing-file", "scan/not-restarted", "scan/not-restorable", "scan/unguarded"])
 @pytest.mark.parametrize("example", ["Bad", "Good"])
 def test_the_examples_of_the_page(api, code, example):
     section = (ROOT / "docs/findings/scan.md").read_text().split(f"### {code}\n")[1]
     api.store(*yaml.safe_load_all(section.split(f"{example}:\n\n```yaml\n")[1].split("```")[0]))
-    assert codes(report_of(api)) == ([code] if example == "Bad" else [])
+    causes = ["declared/unknown-policy"] if code == "scan/not-restorable" else []
+    assert codes(report_of(api)) == ([*causes, code] if example == "Bad" else [])
 
 
 @pytest.mark.parametrize(("flags", "has_condition"), [([], True), (["--webhook-mode", "audit"], True),
@@ -188,6 +189,18 @@ def test_an_error_is_called_denied_only_if_the_next_update_is(api, extended, rul
     api.store(overrides(text))
     report = report_of(api, *extended(f"tenants: [{{name: overrides, {rule}}}]\n"))
     assert (report["summary"]["errors"], report["results"][0]["allowed"], "unguarded" in report["results"][0]) == (1, allowed, unguarded)
+
+
+@pytest.mark.parametrize(("policy", "is_tolerated"), [
+    ("retention: [{max: 10d}]", True), ("tenants: [{name: overrides, tenantIds: {deny: ['team-*']}}]", True),
+    ("tenants: [{name: overrides, tenantIds: {deny: ['team-*']}, mode: warn}]", False),
+    ("tenants: [{name: overrides, tenantIds: {deny: ['team-*']}, ratchet: false}]", False),
+    ("tenants: [{name: overrides, allowedChangers: [bob]}]", False)])
+def test_what_only_the_ratchet_lets_pass_cannot_be_restored(api, extended, policy, is_tolerated):
+    api.store(overrides(GOOD + "    compaction: {block_retention: 20d}\n"))
+    text = api.scan(*extended(policy)).stdout.decode()
+    assert "1 object" in text
+    assert ("[scan/not-restorable]" in text) == ("(enforce; tolerated until it is edited)" in text) == is_tolerated
 
 
 def test_the_plan_of_an_upgrade_is_that_of_check(api):

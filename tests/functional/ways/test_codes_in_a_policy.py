@@ -116,6 +116,7 @@ SCANNED = {
     "scan/leftover-annotation": [written_on(10, with_key(querier(), "metadata.annotations", {"prometheus.io/scrape": "true"}))
                                  | {"spec": {"ports": []}}],
     "scan/not-restarted": [written_on(20, config_map({"main.yaml": text(STORAGE)})), written_on(10, deployment())],
+    "scan/not-restorable": [labelled(config_map({"overrides.yaml": "overrides: {a: {cost_attribution: {dimensions: {b: c}}}}"}))],
     "scan/not-annotated": [querier(), monitor("all", TEMPO)],
     "scan/missing-file": [labelled(config_map({"other.yaml": ""})), deployment()],
     "scan/unread-retention": [config_map({"main.yaml": text(STORAGE | {"backend_worker": {"compaction": {"block_retention": "900h"}}})}),
