@@ -19,29 +19,31 @@ from typing import Any, NamedTuple
 import yaml  # type: ignore[import-untyped]
 from chart_data import HELM, OUTPUT, Record, at, load, nested, numbers, read_records
 
-# A key is recorded in a section if Helm fails for each of these values.
-WRONG: dict[str, list[Any]] = {"blocks": [False], "mappings": [True, ["a"], "two words"], "lists": [{"a": "b"}, "two words"]}
+# A key is recorded in a section if Helm fails for each of these values. A loop takes mappings from a list or from a mapping alike.
+WRONG: dict[str, list[Any]] = {"blocks": [False], "mappings": [True, ["a"], "two words", [{"name": "a"}]],
+                               "lists": [{"a": "b"}, "two words", {"a": {"name": "b"}}]}
 
 
 class Shape(NamedTuple):
     section: str  # a key of WRONG
-    switch: str  # without which the chart does not look at the key; may be empty
+    switches: str  # those above the key that are off by default, with blanks between them
     path: str
 
 
 def shapes_in(chart: Path, record: Record) -> set[Shape]:
-    """Of the first two levels: the blocks, which have fixed keys, and the keys whose default is a mapping or a list."""
+    """At any depth: the blocks, which have fixed keys, and the keys whose default is a mapping or a list."""
     defaults = load((chart / "values.yaml").read_text())
     parents = {name for section, name, _ in record.facts if section == "keys"}
-    paths = {f"{name}.{json.loads(key)}".lstrip(".") for section, name, key in record.facts if section == "keys" and "." not in name}
+    paths = {f"{name}.{json.loads(key)}".lstrip(".") for section, name, key in record.facts if section == "keys"}
     shapes = set()
     for path in paths:
         keys = tuple(path.split("."))
-        switch = f"{keys[0]}.enabled" if len(keys) > 1 and at(defaults, (keys[0], "enabled")) is False else ""
+        above = [(*keys[:depth], "enabled") for depth in range(1, len(keys))]
+        switches = " ".join(".".join(switch) for switch in above if at(defaults, switch) is False)
         if path in parents:
-            shapes.add(Shape("blocks", switch, path))
+            shapes.add(Shape("blocks", switches, path))
         if isinstance(default := at(defaults, keys), dict | list):
-            shapes.add(Shape("lists" if isinstance(default, list) else "mappings", switch, path))
+            shapes.add(Shape("lists" if isinstance(default, list) else "mappings", switches, path))
     return shapes
 
 
@@ -56,7 +58,7 @@ def as_values(settings: dict[str, Any]) -> str:
 
 
 def is_needed(shape: Shape, chart: Path) -> bool:
-    given: dict[str, Any] = {"ingest.kafka.address": "kafka"} | ({shape.switch: True} if shape.switch else {})
+    given: dict[str, Any] = {"ingest.kafka.address": "kafka"} | dict.fromkeys(shape.switches.split(), True)
     beside = {path: value for path, value in given.items() if not path.startswith(shape.path + ".")}
     always_fails = not any(renders(chart, as_values(beside | {shape.path: wrong})) for wrong in WRONG[shape.section])
     return always_fails and renders(chart, as_values(given))
@@ -89,7 +91,7 @@ def record_shapes(name: str, directory: Path) -> None:
             within = [versions[chart] for chart in run]
             if holds:
                 sections = ranges.setdefault(f"{name} >={within[0]} <={within[-1]}", {})
-                sections.setdefault(shape.section, {}).setdefault(shape.switch, []).append(shape.path)
+                sections.setdefault(shape.section, {}).setdefault(shape.switches, []).append(shape.path)
     head = "# Written by scripts/chart_shapes.py. src/helm/chart_data.hpp explains the sections.\n"
     (OUTPUT / f"{name}.shapes.yaml").write_text(head + yaml.safe_dump(ranges, default_flow_style=None, width=120))
 

@@ -183,10 +183,28 @@ bool has_keys_of_values(const FileText& file) {
          (is_meant_as_values(file) && std::ranges::any_of(paths_of_single_binary, has_keys));
 }
 
+// Whether a text installs Tempo's chart or runs its image, in the form of any tool. A template of
+// any language need not be valid YAML.
+bool plainly_deploys_tempo(std::string_view text) {
+  static const std::string name =
+      R"((tempo|tempo-distributed|lgtm-distributed|tempo-tenants)(-\d|[^\w./-]|$))";
+  static const std::string start = R"((?m)^([^#\n]*[\s{,"'])?)";
+  static const std::string colon = R"(["']?[ \t:]+["']?)";  // it may be what is missing
+  static const RE2 installs =
+      pattern(start + "(chart|chart_ref|remoteChart|chartPath)" + colon + R"((\S*/)?)" + name);
+  static const RE2 runs = pattern(start + "image" + colon + R"(\S*grafana/)" + name);
+  static const RE2 lists = pattern(start + "name" + colon + name);
+  if (has_template(text) || has_any_word(text, {"<%", "%{", "{%"})) return false;
+  const bool has_list = has_top_key(text, "helmCharts") || has_top_key(text, "dependencies");
+  return has_match(text, installs) || has_match(text, runs) || (has_list && has_match(text, lists));
+}
+
 Content content_of_unparsed(const FileText& file, const Diagnostic& why) {
   const Content content = content_of_lines(file);
   const bool is_open = content == Content::other || content == Content::unreadable;
-  if (!is_open || !is_beyond_limit(why) || !has_keys_of_values(file)) return content;
+  if (!is_open) return content;
+  if (!is_beyond_limit(why)) return plainly_deploys_tempo(file.text) ? Content::manifests : content;
+  if (!has_keys_of_values(file)) return content;
   return says_kind(file.text) ? Content::manifests : Content::values;
 }
 

@@ -60,7 +60,7 @@ struct ChartShape {
   std::string_view path;
   bool is_list = false;
   bool may_be_empty = false;
-  std::string_view only_with = {};  // a switch that is off by default
+  std::string_view only_with = {};  // switches that are off by default, with blanks between them
 };
 
 // Of a release of a chart. Each includes those before it.

@@ -119,14 +119,20 @@ std::string key_of_field(std::string_view field, const KeyReader& reader) {
   return key.is_switch ? "" : std::move(key.path);
 }
 
-// For a key that is written as a field of tempo.yaml; else empty.
-std::string key_for_field_like(const IgnoredKey& key, const KeyReader& reader) {
+// "query_frontend.search" of "queryFrontend.config.search".
+std::string as_field_of_config(const IgnoredKey& key) {
   const std::string path = key.path();
   auto levels = names_in_path(path);
   std::erase_if(levels, [](std::string_view name) { return name == "tempo" || name == "config"; });
   std::string field;
   for (const char c : joined(levels, "."))
     field += is_upper(c) ? '_' + lower_case({&c, 1}) : std::string(1, c);
+  return field;
+}
+
+// For a key that is written as a field of tempo.yaml; else empty.
+std::string key_for_field_like(const IgnoredKey& key, const KeyReader& reader) {
+  const std::string field = as_field_of_config(key);
   std::string meant = key_of_field(field, reader);
   for (const auto& [written, other] : other_names)
     if (meant.empty() && written == field && key.member->value.members.empty())
@@ -155,6 +161,16 @@ std::optional<std::string> key_of_tenants_like(const IgnoredKey& key, const Char
   return std::nullopt;
 }
 
+// Without a pinned version, Helm may install a chart that passes a new field on.
+std::string advice_on_removing(const IgnoredKey& key, const KeyReader& reader) {
+  const ChartRelease& release = *reader.values.release;
+  const std::string field = as_field_of_config(key);
+  const bool is_newer = !reader.has_field(field, release.tempo) &&
+                        reader.has_field(field, known_releases(release.name).back().tempo);
+  return is_newer ? "keep it if you install a later chart, whose Tempo has this field"
+                  : "remove it";
+}
+
 std::string advice_for(const IgnoredKey& key, const KeyReader& reader) {
   const ChartRelease& release = *reader.values.release;
   const auto ask = [&](const std::string& path) {
@@ -173,7 +189,7 @@ std::string advice_for(const IgnoredKey& key, const KeyReader& reader) {
   for (const Member& below : key.member->value.members)
     if (const auto same = same_key_elsewhere({key.path(), &below}, release))
       return ask(*same) + " move '" + reader.root + path_below(key.path(), below.key) + "' there";
-  return "remove it";
+  return advice_on_removing(key, reader);
 }
 
 // A value that decides how long traces stay, or where.

@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 #include "helm/chart_pods.hpp"
+#include "helm/ignored_keys.hpp"
 #include "helm/installation.hpp"
 #include "helm/value_trees.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -147,6 +148,13 @@ bool is_doubtful(const ChartContainer& container, const Installation& installati
          find_member(*installation.values, own.substr(0, own.find('.'))) == nullptr;
 }
 
+// Values with a key that the guessed chart does not read may be those of the single binary, with
+// Tempo's settings at the wrong level.
+bool may_have_no_components(const Installation& installation, const ChartValues& values) {
+  return !installation.label && !installation.is_named && values.release->name != "tempo" &&
+         !ignored_keys(values).empty();
+}
+
 }  // namespace
 
 std::string bundled_store_of(const ChartValues& values) {
@@ -181,6 +189,7 @@ RunningTempo running_tempo(const Installation& installation, const ChartValues& 
     one.has_released_image =
         !has_other_image && runs_release(container, installation, tempo.images.back().tag);
   }
+  if (may_have_no_components(installation, values)) tempo.targets.clear();
   name_versions(tempo);
   return tempo;
 }

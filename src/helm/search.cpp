@@ -285,6 +285,10 @@ class Search {
                               label.starts_with(distributed_chart) &&
                               (is_in_chart || find_member(values, "structuredConfig") != nullptr);
     if (is_own_block && member.key != "structuredConfig") return nullptr;
+    // Both charts read `config` only at the top. With --chart, another key may be a subchart.
+    if (member.key == "config" && is_in_chart && !context.is_root &&
+        (context.holder == block_name || context.names_chart))
+      return nullptr;
     return find_key(label, context.holder, member.key);
   }
 

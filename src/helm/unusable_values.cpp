@@ -18,11 +18,16 @@
 namespace tempo_admission::helm {
 namespace {
 
-// A template reads a component's values only if the component is enabled.
-bool is_component_enabled(const Value& users, const ChartShape& shape) {
-  const std::string_view component = shape.path.substr(0, shape.path.find('.'));
-  const Value* enabled = find_path(users, path_below(component, "enabled"));
-  return enabled == nullptr ? shape.only_with.empty() : is_true(enabled);
+// A template reads the values of a block only if that block and all above it are enabled.
+bool are_blocks_enabled(const Value& users, const ChartShape& shape) {
+  const auto off_by_default = split(shape.only_with, ' ');
+  const std::string_view path = shape.path;
+  for (auto dot = path.find('.'); dot != std::string_view::npos; dot = path.find('.', dot + 1)) {
+    const std::string key = path_below(path.substr(0, dot), "enabled");
+    const Value* enabled = find_path(users, key);
+    if (enabled == nullptr ? is_one_of(key, off_by_default) : !is_true(enabled)) return false;
+  }
+  return true;
 }
 
 bool breaks_shape(const Value& users, const ChartShape& shape) {
@@ -32,7 +37,7 @@ bool breaks_shape(const Value& users, const ChartShape& shape) {
   const bool may_be_yaml = string_of(value).find_first_of(":[\n") != std::string_view::npos;
   const bool is_tolerated = shape.may_be_empty && (!is_true(value) || may_be_yaml);
   const bool fits = value->kind == (shape.is_list ? NodeKind::sequence : NodeKind::mapping);
-  return !fits && !may_be_substituted && !is_tolerated && is_component_enabled(users, shape);
+  return !fits && !may_be_substituted && !is_tolerated && are_blocks_enabled(users, shape);
 }
 
 std::string how_to_shape(const ChartShape& shape, const Value& value, const ChartRelease& release) {

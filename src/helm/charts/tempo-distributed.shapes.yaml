@@ -1,12 +1,29 @@
 # Written by scripts/chart_shapes.py. src/helm/chart_data.hpp explains the sections.
+tempo-distributed >=1.11.0 <=3.3.0:
+  mappings:
+    gateway.enabled gateway.ingress.enabled: [gateway.ingress.labels]
 tempo-distributed >=1.13.0 <=2.26.2:
   blocks:
     ? ''
     : [ingester.zoneAwareReplication]
+  lists:
+    ingester.zoneAwareReplication.enabled: [ingester.zoneAwareReplication.zones]
 tempo-distributed >=1.16.0 <=2.26.2:
   blocks:
     ? ''
     : [compactor.autoscaling]
+    compactor.autoscaling.enabled: [compactor.autoscaling.hpa, compactor.autoscaling.keda]
+tempo-distributed >=1.20.0 <=3.3.0:
+  blocks:
+    ? ''
+    : [queryFrontend.config.metrics]
+tempo-distributed >=1.21.1 <=3.3.0:
+  blocks:
+    ? ''
+    : [tempo.memberlist.service]
+  mappings:
+    ? ''
+    : [tempo.memberlist.service.annotations]
 tempo-distributed >=1.22.1 <=3.3.0:
   lists:
     memcachedExporter.enabled: [memcachedExporter.extraArgs]
@@ -18,6 +35,10 @@ tempo-distributed >=1.30.0 <=2.16.4:
   lists:
     ? ''
     : [compactor.extraContainers]
+tempo-distributed >=1.31.0 <=3.3.0:
+  blocks:
+    ? ''
+    : [distributor.config.log_discarded_spans]
 tempo-distributed >=1.32.6 <=2.26.2:
   blocks:
     ? ''
@@ -54,6 +75,10 @@ tempo-distributed >=1.41.2 <=3.3.0:
 tempo-distributed >=1.42.1 <=3.3.0:
   lists:
     gateway.enabled: [gateway.extraContainers]
+tempo-distributed >=1.46.0 <=3.3.0:
+  blocks:
+    ? ''
+    : [distributor.config.cost_attribution]
 tempo-distributed >=1.47.4 <=2.26.2:
   mappings:
     ? ''
@@ -66,9 +91,14 @@ tempo-distributed >=1.52.0 <=2.26.2:
   blocks:
     ? ''
     : [ingester.serviceDiscovery]
+  mappings:
+    ? ''
+    : [ingester.serviceDiscovery.annotations]
 tempo-distributed >=1.52.0 <=3.3.0:
   blocks:
     metricsGenerator.enabled: [metricsGenerator.serviceDiscovery]
+  mappings:
+    metricsGenerator.enabled: [metricsGenerator.serviceDiscovery.annotations]
 tempo-distributed >=1.52.6 <=2.26.2:
   mappings:
     ? ''
@@ -95,15 +125,17 @@ tempo-distributed >=1.9.0 <=2.16.4:
 tempo-distributed >=1.9.0 <=2.26.2:
   blocks:
     ? ''
-    : [compactor, compactor.config, compactor.service, enterpriseFederationFrontend, ingester, ingester.appProtocol, ingester.autoscaling,
-      ingester.config, ingester.persistence, ingester.service, traces.opencensus]
+    : [compactor, compactor.config, compactor.config.compaction, compactor.service, enterpriseFederationFrontend, ingester,
+      ingester.appProtocol, ingester.autoscaling, ingester.config, ingester.persistence, ingester.service, traces.opencensus]
   lists:
     ? ''
     : [compactor.extraArgs, compactor.extraVolumeMounts, compactor.extraVolumes, ingester.extraArgs, ingester.extraVolumeMounts,
       ingester.extraVolumes]
   mappings:
     ? ''
-    : [compactor.podAnnotations, compactor.podLabels, ingester.annotations, ingester.podAnnotations, ingester.podLabels]
+    : [compactor.podAnnotations, compactor.podLabels, compactor.service.annotations, ingester.annotations, ingester.podAnnotations,
+      ingester.podLabels, ingester.service.annotations]
+    traces.opencensus.enabled: [traces.opencensus.receiverConfig]
 tempo-distributed >=1.9.0 <=2.6.4:
   blocks:
     ? ''
@@ -112,31 +144,53 @@ tempo-distributed >=1.9.0 <=2.6.4:
 tempo-distributed >=1.9.0 <=3.3.0:
   blocks:
     ? ''
-    : [distributor, distributor.appProtocol, distributor.autoscaling, distributor.config, distributor.service, distributor.serviceDiscovery,
-      enterprise, gateway, memcached, memcached.image, memcached.service, memcachedExporter, metaMonitoring, metaMonitoring.grafanaAgent,
-      metricsGenerator, querier, querier.appProtocol, querier.autoscaling, querier.config, querier.service, queryFrontend,
-      queryFrontend.appProtocol, queryFrontend.autoscaling, queryFrontend.config, queryFrontend.query, queryFrontend.service,
-      queryFrontend.serviceDiscovery, rbac, server, serviceAccount, storage, storage.trace, tempo, tempo.image, tempo.memberlist,
-      traces, traces.jaeger, traces.otlp, traces.zipkin]
+    : [distributor, distributor.appProtocol, distributor.autoscaling, distributor.config, distributor.config.log_received_spans,
+      distributor.service, distributor.serviceDiscovery, enterprise, gateway, memcached, memcached.image, memcached.service,
+      memcachedExporter, metaMonitoring, metaMonitoring.grafanaAgent, metricsGenerator, querier, querier.appProtocol, querier.autoscaling,
+      querier.config, querier.config.frontend_worker, querier.config.search, querier.config.trace_by_id, querier.service,
+      queryFrontend, queryFrontend.appProtocol, queryFrontend.autoscaling, queryFrontend.config, queryFrontend.config.search,
+      queryFrontend.config.trace_by_id, queryFrontend.query, queryFrontend.service, queryFrontend.serviceDiscovery, rbac,
+      server, serviceAccount, storage, storage.trace, storage.trace.block, storage.trace.pool, tempo, tempo.image, tempo.memberlist,
+      traces, traces.jaeger, traces.jaeger.grpc, traces.jaeger.thriftBinary, traces.jaeger.thriftCompact, traces.jaeger.thriftHttp,
+      traces.otlp, traces.otlp.grpc, traces.otlp.http, traces.zipkin]
     enterprise.enabled: [enterprise.image]
     gateway.enabled: [gateway.autoscaling, gateway.basicAuth, gateway.image, gateway.ingress, gateway.nginxConfig, gateway.service]
     memcachedExporter.enabled: [memcachedExporter.image]
+    metaMonitoring.grafanaAgent.enabled: [metaMonitoring.grafanaAgent.logs, metaMonitoring.grafanaAgent.metrics, metaMonitoring.grafanaAgent.metrics.scrapeK8s]
     metricsGenerator.enabled: [metricsGenerator.appProtocol, metricsGenerator.config, metricsGenerator.service]
+    queryFrontend.query.enabled: [queryFrontend.query.image]
   lists:
     ? ''
-    : [distributor.extraArgs, distributor.extraVolumeMounts, distributor.extraVolumes, extraObjects, querier.extraArgs, querier.extraVolumeMounts,
+    : [distributor.extraArgs, distributor.extraVolumeMounts, distributor.extraVolumes, querier.extraArgs, querier.extraVolumeMounts,
       querier.extraVolumes, queryFrontend.extraArgs, queryFrontend.extraVolumeMounts, queryFrontend.extraVolumes]
     gateway.enabled: [gateway.extraVolumeMounts, gateway.extraVolumes]
-    metricsGenerator.enabled: [metricsGenerator.extraArgs, metricsGenerator.extraVolumeMounts, metricsGenerator.extraVolumes,
-      metricsGenerator.ports]
+    gateway.enabled gateway.ingress.enabled: [gateway.ingress.hosts]
+    metaMonitoring.grafanaAgent.enabled: [metaMonitoring.grafanaAgent.logs.additionalClientConfigs, metaMonitoring.grafanaAgent.metrics.additionalRemoteWriteConfigs]
+    metaMonitoring.serviceMonitor.enabled: [metaMonitoring.serviceMonitor.relabelings]
+    metricsGenerator.enabled: [metricsGenerator.extraArgs, metricsGenerator.extraVolumeMounts, metricsGenerator.extraVolumes]
+    queryFrontend.query.enabled: [queryFrontend.query.extraArgs, queryFrontend.query.extraVolumeMounts]
   mappings:
     ? ''
-    : [distributor.podAnnotations, distributor.podLabels, global, memberlist, memcached.podLabels, metaMonitoring.serviceMonitor,
-      prometheusRule, querier.podAnnotations, querier.podLabels, queryFrontend.image, queryFrontend.podAnnotations, queryFrontend.podLabels,
-      serviceAccount.annotations, tempo.podAnnotations, tempo.podLabels, tempo.structuredConfig]
-    gateway.enabled: [gateway.podAnnotations, gateway.podLabels]
-    metricsGenerator.enabled: [metricsGenerator.annotations, metricsGenerator.podAnnotations, metricsGenerator.podLabels]
+    : [distributor.podAnnotations, distributor.podLabels, distributor.service.annotations, distributor.service.labels, distributor.serviceDiscovery.annotations,
+      distributor.serviceDiscovery.labels, global, memberlist, memcached.podLabels, memcached.service.annotations, metaMonitoring.serviceMonitor,
+      prometheusRule, querier.podAnnotations, querier.podLabels, querier.service.annotations, queryFrontend.image, queryFrontend.podAnnotations,
+      queryFrontend.podLabels, queryFrontend.service.annotations, queryFrontend.service.labels, queryFrontend.serviceDiscovery.annotations,
+      queryFrontend.serviceDiscovery.labels, serviceAccount.annotations, tempo.podAnnotations, tempo.podLabels, tempo.structuredConfig]
+    gateway.enabled: [gateway.podAnnotations, gateway.podLabels, gateway.service.annotations, gateway.service.labels]
+    gateway.enabled gateway.ingress.enabled: [gateway.ingress.annotations]
+    metaMonitoring.grafanaAgent.enabled: [metaMonitoring.grafanaAgent.annotations, metaMonitoring.grafanaAgent.labels, metaMonitoring.grafanaAgent.logs.remote,
+      metaMonitoring.grafanaAgent.metrics.remote]
+    metaMonitoring.serviceMonitor.enabled: [metaMonitoring.serviceMonitor.annotations, metaMonitoring.serviceMonitor.labels]
+    metricsGenerator.enabled: [metricsGenerator.annotations, metricsGenerator.podAnnotations, metricsGenerator.podLabels,
+      metricsGenerator.service.annotations]
     prometheusRule.enabled: [prometheusRule.annotations, prometheusRule.labels]
+    traces.jaeger.grpc.enabled: [traces.jaeger.grpc.receiverConfig]
+    traces.jaeger.thriftBinary.enabled: [traces.jaeger.thriftBinary.receiverConfig]
+    traces.jaeger.thriftCompact.enabled: [traces.jaeger.thriftCompact.receiverConfig]
+    traces.jaeger.thriftHttp.enabled: [traces.jaeger.thriftHttp.receiverConfig]
+    traces.otlp.grpc.enabled: [traces.otlp.grpc.receiverConfig]
+    traces.otlp.http.enabled: [traces.otlp.http.receiverConfig]
+    traces.zipkin.enabled: [traces.zipkin.receiverConfig]
 tempo-distributed >=2.1.0 <=2.16.1:
   lists:
     ? ''
@@ -161,9 +215,11 @@ tempo-distributed >=2.11.0 <=3.3.0:
     memcachedFrontendSearch.enabled: [memcachedFrontendSearch.extraContainers]
     memcachedParquetFooter.enabled: [memcachedParquetFooter.extraContainers]
   mappings:
-    memcachedBloom.enabled: [memcachedBloom.annotations, memcachedBloom.livenessProbe, memcachedBloom.podLabels]
-    memcachedFrontendSearch.enabled: [memcachedFrontendSearch.annotations, memcachedFrontendSearch.livenessProbe, memcachedFrontendSearch.podLabels]
-    memcachedParquetFooter.enabled: [memcachedParquetFooter.annotations, memcachedParquetFooter.livenessProbe, memcachedParquetFooter.podLabels]
+    memcachedBloom.enabled: [memcachedBloom.annotations, memcachedBloom.livenessProbe, memcachedBloom.podLabels, memcachedBloom.service.annotations]
+    memcachedFrontendSearch.enabled: [memcachedFrontendSearch.annotations, memcachedFrontendSearch.livenessProbe, memcachedFrontendSearch.podLabels,
+      memcachedFrontendSearch.service.annotations]
+    memcachedParquetFooter.enabled: [memcachedParquetFooter.annotations, memcachedParquetFooter.livenessProbe, memcachedParquetFooter.podLabels,
+      memcachedParquetFooter.service.annotations]
 tempo-distributed >=2.12.0 <=2.26.2:
   lists:
     ? ''
@@ -180,11 +236,6 @@ tempo-distributed >=2.12.0 <=3.3.0:
     ? ''
     : [distributor.resources, querier.resources, queryFrontend.resources]
     metricsGenerator.enabled: [metricsGenerator.resources]
-tempo-distributed >=2.13.0 <=3.3.0:
-  mappings:
-    ? ''
-    : [route]
-    gateway.enabled: [gateway.route]
 tempo-distributed >=2.16.0 <=3.3.0:
   blocks:
     ? ''
@@ -206,13 +257,14 @@ tempo-distributed >=2.16.5 <=2.26.2:
     : [compactor.extraEnvFrom, compactor.extraPorts]
 tempo-distributed >=2.17.0 <=2.26.2:
   blocks:
-    backendScheduler.enabled: [backendScheduler.config, backendScheduler.service]
+    backendScheduler.enabled: [backendScheduler.config, backendScheduler.config.provider, backendScheduler.config.provider.compaction,
+      backendScheduler.config.provider.retention, backendScheduler.config.work, backendScheduler.service]
   lists:
     backendScheduler.enabled: [backendScheduler.extraArgs, backendScheduler.extraEnv, backendScheduler.extraEnvFrom, backendScheduler.extraPorts,
       backendScheduler.extraVolumeMounts, backendScheduler.extraVolumes]
   mappings:
-    backendScheduler.enabled: [backendScheduler.annotations, backendScheduler.image, backendScheduler.labels, backendScheduler.podAnnotations,
-      backendScheduler.podLabels, backendScheduler.resources]
+    backendScheduler.enabled: [backendScheduler.annotations, backendScheduler.config.provider.compaction.compaction, backendScheduler.image,
+      backendScheduler.labels, backendScheduler.podAnnotations, backendScheduler.podLabels, backendScheduler.resources, backendScheduler.service.annotations]
 tempo-distributed >=2.17.0 <=3.3.0:
   blocks:
     ? ''
@@ -221,6 +273,7 @@ tempo-distributed >=2.17.3 <=3.3.0:
   lists:
     ? ''
     : [queryFrontend.extraEnvFrom, queryFrontend.extraPorts]
+    queryFrontend.query.enabled: [queryFrontend.query.extraEnv, queryFrontend.query.extraEnvFrom]
 tempo-distributed >=2.17.5 <=2.26.2:
   mappings:
     ? ''
@@ -241,9 +294,9 @@ tempo-distributed >=2.24.0 <=2.26.2:
       liveStore.extraVolumes]
   mappings:
     blockBuilder.enabled: [blockBuilder.annotations, blockBuilder.image, blockBuilder.labels, blockBuilder.podAnnotations,
-      blockBuilder.podLabels, blockBuilder.resources]
+      blockBuilder.podLabels, blockBuilder.resources, blockBuilder.service.annotations]
     liveStore.enabled: [liveStore.annotations, liveStore.image, liveStore.labels, liveStore.podAnnotations, liveStore.podLabels,
-      liveStore.resources]
+      liveStore.resources, liveStore.service.annotations]
 tempo-distributed >=2.24.0 <=3.3.0:
   blocks:
     ? ''
@@ -271,8 +324,11 @@ tempo-distributed >=2.6.5 <=3.3.0:
 tempo-distributed >=3.0.0 <=3.3.0:
   blocks:
     ? ''
-    : [backendScheduler.config, backendScheduler.service, backendWorker, backendWorker.autoscaling, backendWorker.config,
-      backendWorker.service, blockBuilder.config, blockBuilder.service, liveStore.service]
+    : [backendScheduler.config, backendScheduler.config.provider, backendScheduler.config.provider.compaction, backendScheduler.config.provider.retention,
+      backendScheduler.config.work, backendScheduler.service, backendWorker, backendWorker.autoscaling, backendWorker.config,
+      backendWorker.config.backend_scheduler_client, backendWorker.config.backoff, backendWorker.service, blockBuilder.config,
+      blockBuilder.service, liveStore.service]
+    backendWorker.autoscaling.enabled: [backendWorker.autoscaling.hpa, backendWorker.autoscaling.keda]
   lists:
     ? ''
     : [backendScheduler.extraArgs, backendScheduler.extraEnv, backendScheduler.extraEnvFrom, backendScheduler.extraPorts,
@@ -282,11 +338,13 @@ tempo-distributed >=3.0.0 <=3.3.0:
       liveStore.extraEnv, liveStore.extraEnvFrom, liveStore.extraPorts, liveStore.extraVolumeMounts, liveStore.extraVolumes]
   mappings:
     ? ''
-    : [backendScheduler.annotations, backendScheduler.image, backendScheduler.labels, backendScheduler.podAnnotations, backendScheduler.podLabels,
-      backendScheduler.resources, backendWorker.annotations, backendWorker.image, backendWorker.labels, backendWorker.podAnnotations,
-      backendWorker.podLabels, backendWorker.resources, blockBuilder.annotations, blockBuilder.image, blockBuilder.labels,
-      blockBuilder.podAnnotations, blockBuilder.podLabels, blockBuilder.resources, liveStore.annotations, liveStore.image,
-      liveStore.labels, liveStore.podAnnotations, liveStore.podLabels, liveStore.resources]
+    : [backendScheduler.annotations, backendScheduler.config.provider.compaction.compaction, backendScheduler.image, backendScheduler.labels,
+      backendScheduler.podAnnotations, backendScheduler.podLabels, backendScheduler.resources, backendScheduler.service.annotations,
+      backendWorker.annotations, backendWorker.config.compaction, backendWorker.image, backendWorker.labels, backendWorker.podAnnotations,
+      backendWorker.podLabels, backendWorker.resources, backendWorker.service.annotations, blockBuilder.annotations, blockBuilder.image,
+      blockBuilder.labels, blockBuilder.podAnnotations, blockBuilder.podLabels, blockBuilder.resources, blockBuilder.service.annotations,
+      liveStore.annotations, liveStore.image, liveStore.labels, liveStore.podAnnotations, liveStore.podLabels, liveStore.resources,
+      liveStore.service.annotations]
 tempo-distributed >=3.2.0 <=3.3.0:
   blocks:
     ? ''

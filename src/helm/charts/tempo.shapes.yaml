@@ -16,6 +16,9 @@ tempo >=1.20.0 <=2.2.4:
   mappings:
     ? ''
     : [service.labels]
+tempo >=1.24.2 <=2.2.4:
+  blocks:
+    tempo.metricsGenerator.enabled: [tempo.metricsGenerator.storage, tempo.metricsGenerator.traces_storage]
 tempo >=1.8.0 <=2.2.4:
   blocks:
     ? ''
@@ -25,7 +28,9 @@ tempo >=1.8.0 <=2.2.4:
     ? ''
     : [extraVolumes, tempo.extraVolumeMounts]
     tempoQuery.enabled: [tempoQuery.extraVolumeMounts]
+    tempoQuery.enabled tempoQuery.ingress.enabled: [tempoQuery.ingress.extraPaths]
   mappings:
     ? ''
     : [annotations, extraLabels, podAnnotations, podLabels, service.annotations, serviceAccount.annotations, serviceAccount.labels]
     serviceMonitor.enabled: [serviceMonitor.additionalLabels, serviceMonitor.annotations]
+    tempoQuery.enabled tempoQuery.ingress.enabled: [tempoQuery.ingress.labels]

@@ -60,6 +60,13 @@ UnlistedFinding repeat_of(UnlistedFinding finding) {
   return finding;
 }
 
+// Removing a field that the running Tempo has would change what it does, such as turn TLS off.
+void word_as_perhaps_new(Diagnostic& what) {
+  what.message += "; it may be new in your Tempo";
+  if (what.hint.starts_with("remove it"))
+    what.hint = "keep it if your Tempo has it; the tag of its image says which version runs";
+}
+
 }  // namespace
 
 void Report::allow_for_later(const TempoProcess& process) {
@@ -74,7 +81,7 @@ FindingInfo Report::weighed(const FindingInfo& code) const {
 
 void Report::word_for_later(const FindingInfo& code, Entry& entry) const {
   if (code.code == code::config_newer_field.code || code.code == code::overrides_newer_field.code)
-    entry.what.message += "; it may be new in your Tempo";
+    word_as_perhaps_new(entry.what);
   else if (judged_as_ && (may_be_relaxed(code) || is_about_new_name(code.code)))
     entry.what.message += " (in Tempo " + exact_name(*judged_as_) + "; a later one may differ)";
   else

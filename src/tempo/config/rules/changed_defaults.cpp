@@ -82,6 +82,26 @@ constexpr auto unlisted_in_3_1 = std::to_array<ChangedDefault>({
     {"overrides.defaults.read.metrics_spanonly_fetch", "false", "true"},
 });
 
+// A field that came with a default which cuts or refuses what passed before. Most new fields only
+// name what Tempo did anyway, and the table of fields cannot tell the two apart. Sources:
+// modules/distributor and modules/frontend of grafana/tempo.
+struct NewLimit {
+  std::string_view path;
+  Version since;  // under any name
+  std::string_view effect;
+};
+
+constexpr std::string_view cuts_attributes = "longer attributes are cut before they are stored";
+constexpr auto new_limits = std::to_array<NewLimit>({
+    {"distributor.max_span_attr_byte", Version::v2_7, cuts_attributes},
+    {"distributor.max_attribute_bytes", Version::v2_7, cuts_attributes},
+    {"query_frontend.max_query_expression_size_bytes", Version::v2_7, "longer queries are refused"},
+    {"query_frontend.search.max_spans_per_span_set", Version::v2_7,
+     "a search for more spans is refused"},
+    {"query_frontend.metrics.max_intervals", Version::v2_9,
+     "a metrics query with more steps is refused"},
+});
+
 Message words_for(const ChangedDefault& change, Version version) {
   return {quoted_excerpt(change.path) + " is " + std::string(change.value) +
               " by default in Tempo " + std::string(to_string(version)) + ", not " +
@@ -128,6 +148,22 @@ void check_memcached(const ClientBlock& client, const ConfigReading& reading) {
   }
 }
 
+void check_new_limits(Version before, const ConfigReading& reading) {
+  for (const NewLimit& limit : new_limits) {
+    if (before >= limit.since) continue;
+    const auto* field = find_config_field(limit.path, reading.version());
+    if (field == nullptr || is_set(std::string(limit.path), reading.values())) continue;
+    reading.report().add(code::config_changed_default, reading.values().place_for(limit.path),
+                         Path{.name = limit.path}, [&] {
+                           Message words = words_for(
+                               {limit.path, "unlimited", field->default_value}, reading.version());
+                           words.message.append(": ").append(limit.effect);
+                           words.hint = "raise it with the upgrade if you need more";
+                           return words;
+                         });
+  }
+}
+
 void check_listed_defaults(Version before, const ConfigReading& reading) {
   std::vector<std::string_view> blocks;
   for (const FieldRow& row : config_fields().root().rows) {
@@ -149,6 +185,7 @@ void check_changed_defaults(const ConfigReading& reading) {
   const auto before = reading.settings().upgraded_from;
   if (!before) return;
   check_listed_defaults(*before, reading);
+  check_new_limits(*before, reading);
   if (*before >= Version::v3_1 || reading.version() < Version::v3_1) return;
   for (const ChangedDefault& change : unlisted_in_3_1) report_unless_set(change, reading);
   for (const ClientBlock& client : cache_clients(reading, "memcached"))
