@@ -58,11 +58,6 @@ bool has_finding(const CheckResult& result, const FindingInfo& info) {
   });
 }
 
-bool has_nothing_to_fix(const NamespaceReadiness& row) {
-  return row.errors == 0 && row.refused.empty() && row.unguarded.empty() &&
-         row.wrongly_scraped.empty();
-}
-
 // Empty if new annotations can do no harm.
 std::string risk_of_annotating(const kube::Object& service, const CheckResult& result) {
   if (policy::is_load_balancer(service))

@@ -506,9 +506,9 @@ FINDING(manifest_gateway_bypassed, "manifest/gateway-bypassed", warning,
 FINDING(manifest_user_configurable_limit, "manifest/user-configurable-limit", warning,
         "a field that the policy limits, and that Tempo's API can replace")
 FINDING(manifest_team_without_rate, "manifest/team-without-rate", warning,
-        "a declared tenant under the block that stops undeclared ones")
+        "a declared tenant under the entry that stops undeclared ones")
 FINDING(manifest_no_retry_hint, "manifest/no-retry-hint", warning,
-        "a declared tenant whose block turns Tempo's retry hint off by omitting it")
+        "a declared tenant whose entry turns Tempo's retry hint off by omitting it")
 FINDING(manifest_config_not_stored, "manifest/config-not-stored", error,
         "a workload whose checksum is that of a `tempo.yaml` which is not stored")
 FINDING(manifest_would_not_start, "manifest/would-not-start", error,

@@ -137,7 +137,7 @@ void check_teams(const auto& declared, const TenantLimits& limits,
   add_for_teams(
       stopped,
       diagnostic(code::manifest_team_without_rate, {},
-                 "every span is refused, because a tenant without a block gets the rate 0",
+                 "every span is refused, because a tenant without an entry gets the rate 0",
                  "set a rate and a burst in limits.common; a tenant of the list 'tenants' also "
                  "needs an entry in limits.otherTenants"),
       collector, found);
@@ -146,7 +146,7 @@ void check_teams(const auto& declared, const TenantLimits& limits,
       diagnostic(
           code::manifest_no_retry_hint, {},
           "spans above the rate are refused without a retry hint, so clients over gRPC drop them",
-          "add ingestion.retry_info_enabled: true to limits.common, or to each tenant's block"),
+          "add ingestion.retry_info_enabled: true to limits.common, or to each tenant's entry"),
       collector, found);
 }
 

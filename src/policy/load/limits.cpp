@@ -93,7 +93,7 @@ void read_scope(const Section& section, Limit& limit) {
   if (!limit.except.empty() && includes(limit.except, limit.tenants))
     section.find("except")->warning(
         code::policy_no_effect, "except exempts every tenant of this limit",
-        "as a glob, \"*\" matches all tenants, and not only the block of that name");
+        "as a glob, \"*\" matches all tenants, and not only the entry of that name");
   section.read("until", limit.until, read_date);
   if (limit.until) warn_of_empty_scope(section, "namespaces");
   const bool is_exception = !limit.tenants.empty() && limit.except.empty() &&

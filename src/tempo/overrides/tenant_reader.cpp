@@ -278,7 +278,7 @@ void TenantReader::check_rate_limit(const RawTenant& raw, const Tenant& tenant, 
   const auto words = [&] {
     return Message{why_spans_are_refused(tenant, missing),
                    stops_others
-                       ? "give each tenant that may send spans a block of its own, with a rate"
+                       ? "give each tenant that may send spans an entry of its own, with a rate"
                        : rate_limit_hint(missing, section != raw.key)};
   };
   report_.add(code::overrides_no_rate_limit, position, path, words);
