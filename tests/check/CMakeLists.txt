@@ -16,7 +16,6 @@ add_room_test(check
     json_conversion_test.cpp
     judge/config_file_test.cpp
     judge/object_test.cpp
-    judge/scraped_twice_test.cpp
     judge/unfinished_fixes_test.cpp
     line_diff_test.cpp
     place/excerpt_test.cpp

@@ -12,6 +12,7 @@ from program import Serve, run
 from repositories import text, write
 from reviews import review
 from scrapes import SCRAPE, TEMPO, drawn, targets, workload
+from stored_objects import monitor, querier
 
 CODES = {"manifest/scraped-twice", "manifest/scrape-fails"}
 SEEDS = range(40)
@@ -104,3 +105,10 @@ def test_check_says_that_the_services_of_values_are_not_checked(tmp_path, values
     write(tmp_path, {"values.yaml": values})
     done = run("check", "--values", "values.yaml", "--chart", "tempo-distributed@2.26.2", cwd=tmp_path)
     assert (b"values.yaml:1: the annotations of Services are not checked" in done.stderr) == is_said
+
+
+def test_without_its_pods_a_service_is_compared_with_its_monitors(admitted):
+    objects = [querier(), querier("other", TEMPO), monitor("m", {"app.kubernetes.io/instance": "t"})]
+    for state, words in ((objects, "port 3200 would be scraped twice once"), (admitted(objects), "port 3200 is scraped twice")):
+        found = [(result["name"], words in one["message"]) for result in checked(state)["results"] for one in result["findings"]]
+        assert found == [("querier", True)]
