@@ -46,8 +46,8 @@ def stat(panel, width, height):
     return [text(width / 2, height / 2 + 20, number(value, defaults["unit"]), "n", style=f"fill:{THRESHOLDS[passed[-1]]}")]
 
 
-def table(panel, width, _height):
-    """One line for each combination of labels, a column for each query, as the panel's transformations have it."""
+def table(panel, width, height):
+    """A line for each combination of labels and a column for each query, in the panel's order, as far as they fit."""
     names = panel["transformations"][-1]["options"]["renameByName"]
     keys, lines = list(names)[:2], {}
     for series in panel["results"]:
@@ -56,7 +56,11 @@ def table(panel, width, _height):
     values = [f"Value #{target['refId']}" for target in panel["targets"]]
     places = [12, 160, width - 200, width - 100, width - 12]
     rows = [[names[column] for column in (*keys, *values)]]
-    rows += [[*labels, *(cells.get(value, "0") for value in values)] for labels, cells in sorted(lines.items())]
+    body = [[*labels, *(cells.get(value, "0") for value in values)] for labels, cells in sorted(lines.items())]
+    for order in reversed(panel.get("options", {}).get("sortBy", [])):
+        column = rows[0].index(order["displayName"])
+        body.sort(key=lambda row, column=column: int(row[column]), reverse=order["desc"])
+    rows += body[:(height - 48) // 19]
     return [text(x, 42 + 19 * line, cell, ("e" if column > 1 else "") + (" t" if line == 0 else ""))
             for line, row in enumerate(rows) for column, (x, cell) in enumerate(zip(places, row))]
 

@@ -64,6 +64,11 @@ class Dashboard(unittest.TestCase):
         self.assertEqual([], missing, "run scripts/dashboard_picture.py")
         self.assertIn("A drawing of the panels", picture)
 
+    def test_the_picture_starts_its_table_of_rules_with_those_that_would_refuse(self):
+        table = (ROOT / "docs" / "dashboard.svg").read_text().split(">Rules in audit and warn</text>")[1]
+        first_column = re.findall(r'<text x="12"[^>]*>([^<]*)', table)
+        self.assertIn("overrides", first_column[1:4])
+
 
 class Alerts(unittest.TestCase):
     def test_each_fires_in_a_unit_test(self):

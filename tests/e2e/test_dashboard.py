@@ -50,7 +50,8 @@ def observed(cluster, install, folder):
 
 
 def scanner_of_broken_objects(cluster, folder):
-    namespace = cluster.create_namespace("tempo")
+    namespace = "tempo-dev"  # The manual's picture shows this name.
+    cluster.kubectl("create", "namespace", namespace)
     for obj in (tenants(namespace, BAD_OVERRIDES, "tempo-runtime"), service(namespace, "tempo-querier")):
         assert cluster.api.create(obj).ok
     return Scanner(folder / "scan.log", "--every=5s", f"--namespace={namespace}", *access_flags(cluster, folder / "token"))
@@ -93,7 +94,7 @@ def test_the_table_counts_each_refusal_of_the_audit_once(observed):
 def test_the_query_of_the_install_page_counts_the_first_refusal_too(observed):
     query = re.search(r"(?s)```promql\n(.*?)```", sections("install.md")["What would be refused"])[1]
     in_audit = query.replace("_total", '_total{outcome="would_deny",code=~"overrides/.*"}')
-    assert {float(series["value"][1]) for series in observed[0].query(in_audit)} == {observed[2]}
+    assert {float(series["value"][1]) for series in observed[0].query(f"sum by (code) ({in_audit})")} == {observed[2]}
 
 
 def test_prometheus_evaluates_every_alert(observed):

@@ -17,6 +17,7 @@ SHARED_MIMIR = GOOD_OVERRIDES + """\
     metrics_generator: {remote_write_headers: {X-Scope-OrgID: all}}
 """
 GOOD_CONFIG = "server: {http_listen_port: 3200}\n"
+NAMESPACES = ("tempo-staging", "tempo-prod")  # The manual's picture shows these names.
 PAUSE = 0.05  # between two writes
 
 
@@ -35,7 +36,8 @@ class Traffic:
     def __init__(self, cluster, installation):
         self._cluster = cluster
         self._installation = installation
-        self._namespace = cluster.create_namespace("dashboard")
+        for name in NAMESPACES:
+            cluster.api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})  # It may exist already.
         self.bad_tenants = 0
 
     def write(self, seconds):
@@ -76,7 +78,7 @@ class Traffic:
             wait_until(lambda: replica.reloads("policy", "failure"), f"{replica.name} to refuse the policy")
 
     def _objects(self, turn):
-        where = self._namespace
+        where = NAMESPACES[turn % len(NAMESPACES)]
         yield from (service(where) for _ in range(1 + turn % 4))
         yield tenants(where, SHARED_MIMIR)
         yield tempo_config(where, GOOD_CONFIG)
