@@ -39,7 +39,8 @@ class ArgoCluster(ControlPlane):
         self.kubectl("wait", "--for=condition=Established", "crd", "--all")
         self._run("kube-controller-manager", [tool("kube-controller-manager"), f"--kubeconfig={self.kubeconfig}", *ALONE,
                                               "--controllers=garbagecollector"])
-        anywhere = {"sourceRepos": ["*"], "destinations": [{"server": "*", "namespace": "*"}]}
+        anywhere = {"sourceRepos": ["*"], "destinations": [{"server": "*", "namespace": "*"}],
+                    "clusterResourceWhitelist": [{"group": "*", "kind": "*"}]}
         self._apply(own_object("v1", "ConfigMap", "argocd-cm"), own_object(API, "AppProject", "default", spec=anywhere),
                     own_object("v1", "Secret", "argocd-secret", stringData={"server.secretkey": "of the test"}))
         shutil.copytree(CHART, self.repository / "chart")

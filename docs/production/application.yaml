@@ -1,0 +1,23 @@
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: tempo-admission, namespace: argocd}
+spec:
+  project: default
+  source:
+    repoURL: https://git.example.com/platform.git
+    targetRevision: HEAD
+    path: charts/tempo-admission
+    helm:
+      releaseName: tempo-admission
+      valueFiles: [../../tempo-admission/values.yaml]
+  destination: {server: "https://kubernetes.default.svc", namespace: tempo-admission}
+  syncPolicy:
+    automated: {prune: true}
+    syncOptions: [CreateNamespace=true]
+  ignoreDifferences:  # cert-manager writes the caBundle
+  - group: admissionregistration.k8s.io
+    kind: MutatingWebhookConfiguration
+    jqPathExpressions: [".webhooks[]?.clientConfig.caBundle"]
+  - group: admissionregistration.k8s.io
+    kind: ValidatingWebhookConfiguration
+    jqPathExpressions: [".webhooks[]?.clientConfig.caBundle"]

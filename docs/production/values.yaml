@@ -1,0 +1,27 @@
+image: {registry: REGISTRY}
+
+# If the cluster has a Tempo already, start with audit and Ignore, and read the findings.
+mode: enforce
+failurePolicy: Fail
+rolloutsFailClosed: true
+
+readConfigMaps: {enabled: true}
+events: {enabled: true}
+certificates: {source: cert-manager}
+
+policy:
+  preset: recommended
+  ownersConfirm: true
+  # Replace these two limits with your own.
+  retention: [{max: 90d}]
+  tenants:
+  - name: overrides
+    limits:
+    - {path: ingestion.rate_limit_bytes, max: 50MB}
+
+scan: {enabled: true, podMonitors: true}
+
+# Use the labels that your Prometheus selects.
+serviceMonitor: {enabled: true, labels: {release: kube-prometheus-stack}}
+prometheusRule: {enabled: true, labels: {release: kube-prometheus-stack}}
+dashboard: {enabled: true}
