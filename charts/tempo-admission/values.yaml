@@ -1,10 +1,10 @@
 # `make docs` makes the table in README.md from the comments that start with two hyphens.
 
 # -- The most severe mode that any rule may use. `audit`: nothing is changed or refused, only reported; `warn`: the same, and
-# whoever writes the object is warned; `enforce`: Services are patched, bad tenant ConfigMaps refused; `"off"`
+# whoever writes the object is warned; `enforce`: Services are patched, and bad objects refused; `"off"`: nothing is checked
 mode: audit
 # -- What the API server does with tenant ConfigMaps while no pod answers: `Ignore` lets them pass, `Fail` refuses them.
-# Services always pass
+# With the preset `recommended`, the same holds for `tempo.yaml`. Services always pass
 failurePolicy: Ignore
 # -- With `failurePolicy: Fail`, also refuse a new workload of Tempo or a new checksum of its `tempo.yaml` while no pod answers, so that
 # [an outage does not split a release](../../docs/enforcing.md#while-the-webhook-is-down). Scaling, restarts and deletions still pass
@@ -23,7 +23,7 @@ events:
   enabled: false
 
 policy:
-  # -- The built-in policy that the values below change: `default`, `recommended` or `scrape-gossip-ring`
+  # -- The [built-in policy](../../docs/policy.md#presets) that the values below change: `default`, `recommended` or `scrape-gossip-ring`
   preset: default
   # -- [Refuse an update that loses stored traces](#refusing-updates-that-lose-traces), also in `tempo.yaml`; needs `mode: enforce`
   refuseLosses: false
@@ -38,7 +38,7 @@ policy:
   services: []
   # -- The same for tenants, such as `[{name: overrides, limits: [{path: ingestion.rate_limit_bytes, max: 50000000}]}]`
   tenants: []
-  # -- The same for `tempo.yaml`, such as `[{name: config, mode: enforce}]`
+  # -- The same for `tempo.yaml`, such as `[{name: config, tempoVersion: "3.0"}]`
   configs: []
   # -- The mode for Tempo's workloads; empty: `enforce`, which refuses only with `readConfigMaps.enabled`
   workloadMode: ""

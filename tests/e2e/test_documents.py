@@ -16,7 +16,7 @@ INSTALL, OPERATE = sections("install.md"), sections("operations.md") | sections(
 CHART_PAGE = sections("../charts/tempo-admission/README.md")
 FOLDER = "my-tempo-admission"
 TYPED = {"1. An image", "2. Install in audit mode", "4. Enforce", "A certificate of your own",
-         "Overlays", "The way out, at once", "Certificates", "Changing the policy", "Webhook configurations of your own",
+         "Overlays", "Certificates", "Changing the policy", "Webhook configurations of your own",
          "A policy of your own"}
 TYPED_IN_GITOPS = {"A refused helm upgrade", "A stuck helm uninstall"}  # with both Helms
 TYPED_IN_PROVISIONING = {"A release of tempo-tenants is locked"}
@@ -35,14 +35,14 @@ def installation(cluster, documented_installation):
 def test_helm_works_as_written_from_the_first_command_to_the_last(cluster, folder, installation):
     reader = Reader(cluster, folder / "helm-reader", installation.port)
     for step in (install_to_look_first, enforce, add_a_limit, use_a_policy_of_ones_own,
-                 back_to_audit, take_the_way_out, uninstall):
+                 back_to_audit, turn_it_off, uninstall):
         step(cluster, reader, installation)
 
 
 def test_kustomize_works_as_written_from_the_first_command_to_the_last(cluster, folder, installation):
     reader = Reader(cluster, folder / "kustomize-reader", installation.port)
     for step in (apply_audit_only, apply_enforce, renew_the_certificate, rotate_the_ca_in_the_order_of_the_table,
-                 change_the_policy, register_for_it, restart, apply_audit_again, take_the_way_out, remove_everything):
+                 change_the_policy, register_for_it, restart, apply_audit_again, turn_it_off, remove_everything):
         step(cluster, reader, installation)
 
 
@@ -197,8 +197,8 @@ def apply_audit_again(cluster, reader, installation):
     assert cluster.api.create(tenants("tempo", BAD_OVERRIDES), dry_run=True).ok
 
 
-def take_the_way_out(cluster, reader, installation):
-    out, = shell_blocks(OPERATE["The way out, at once"])
+def turn_it_off(cluster, reader, installation):
+    out, = shell_blocks(sections("emergencies.md")["The webhook is down"])
     assert f"`{out.strip()}`" in INSTALL["5. Go back or uninstall"]
     reader.type(out)
     assert all(cluster.api.get(kind, None, NAME).code == 404 for kind in CONFIGURATIONS)
@@ -213,6 +213,6 @@ def remove_everything(cluster, reader, installation):
 
 
 def test_pages_name_only_files_that_exist():
-    for page in ("install.md", "operations.md", "troubleshooting.md"):
+    for page in ("install.md", "operations.md", "troubleshooting.md", "emergencies.md", "production.md"):
         for word in re.findall(r"\b(?:manifests|certs|charts)/[\w./-]+\w", (DOCUMENTS / page).read_text()):
             assert (DOCUMENTS.parent / word).exists(), f"{page} names {word}"

@@ -60,7 +60,7 @@ def test_a_rollback_in_an_outage_starts_no_pod_and_emergency_writes_pass(cluster
     finally:
         webhook.route()
         webhook.wait_until_called()
-    assert deploy(tempo, "helm", replace(start, major=3)).returncode == 0  # as docs/troubleshooting.md says
+    assert deploy(tempo, "helm", replace(start, major=3)).returncode == 0  # as docs/emergencies.md says
     again = tempo.helm("rollback", "pier", "1")
     assert again.returncode == 0, again.stderr
     assert "pier-backend-worker" not in generations(tempo)

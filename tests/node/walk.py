@@ -117,9 +117,7 @@ def check_retry():
     before = run(pods)
     refusal = typed(upgrade("168h"))
     assert "manifest/config-not-stored" in refusal and run(pods) == before
-    entry = re.search(r"\{code: [^\\}]*\}", refusal)[0]
-    Path("confirmation.yaml").write_text(f"policy: {{suppressions: [{entry}]}}")
-    typed("helm upgrade tempo-admission charts/tempo-admission --namespace tempo-admission --reuse-values --values confirmation.yaml\n")
+    typed(re.search(r"kubectl -n \S+ create configmap .*?--field-manager=[\w-]+", refusal)[0] + "\n")
     wait_until(lambda: "STATUS: deployed" in run(upgrade("168h")), "the confirmed upgrade has passed")
     wait_until(lambda: "168h" in run("kubectl -n tempo logs deployment/printer"), "a new pod has printed the new file")
 

@@ -159,7 +159,7 @@ class Installation:
                    "the API server to call the webhook", timeout=15)
 
     def remove(self):
-        """As docs/troubleshooting.md says: the configurations first, then nobody asks for an answer."""
+        """As docs/install.md says: the configurations first, then nobody asks for an answer."""
         for kind in CONFIGURATIONS:
             self.cluster.api.delete(kind, None, self.name)
         wait_until(self._no_longer_called, "the API server to call no webhook", timeout=15)

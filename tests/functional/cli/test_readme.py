@@ -42,6 +42,12 @@ def test_the_three_commands_are_those_that_the_tests_of_the_install_page_type():
     assert [command in page for command in re.split(r"(?m)^#.*\n", block("sh"))[1:]] == [True] * 3
 
 
+def test_the_tutorial_and_the_charts_page_install_as_the_readme_does():
+    _, install, _, enforce = re.split(r"(?m)^#.*\n", block("sh"))
+    tutorial, chart = ((ROOT / page).read_text() for page in ("docs/tutorial.md", "charts/tempo-admission/README.md"))
+    assert install in chart and install in tutorial and enforce in tutorial
+
+
 def test_the_readme_shows_what_check_prints_for_the_example():
     command, shown = re.search(r"```\n\$ tempo-admission (check \S+)\n(.*?)```", (ROOT / "README.md").read_text(), re.DOTALL).groups()
     result = run(*command.split(), cwd=ROOT)
