@@ -24,6 +24,7 @@
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/pinned_version.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/policy/service_annotations.hpp"
 #include "tempo_admission/tempo/config.hpp"
@@ -82,7 +83,8 @@ std::optional<Change> change_in(const Rollout& rollout) {
 
 // Empty unless it is a version.
 std::string label_of(const kube::Object& workload) {
-  auto label = workload.labels().find(kube::version_label);
+  auto label = workload.labels().find(policy::pinned_version_label);
+  if (!label) label = workload.labels().find(kube::version_label);
   if (!label) label = kube::Object(pod_of(workload)).labels().find(kube::version_label);
   return label && tempo::parse_version(*label) ? std::string(*label) : "";
 }

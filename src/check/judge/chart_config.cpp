@@ -238,11 +238,13 @@ Diagnostics check_image(const TenantFile& file, const CheckResult& result) {
   const bool knows_label =
       !file.chart.empty() && !tempo.label.empty() && !tempo.label.ends_with(tempo::or_later);
   if (result.tempo_version_from == policy::VersionSource::image && knows_label &&
-      tempo::release_of(tag) != tempo::release_of(tempo.label))
+      tempo::release_of(tag) != tempo::release_of(label_for_webhook(file)))
     found.push_back(diagnostic(
         code::manifest_version_differs, tempo.tag_position,
-        "the image is Tempo " + tag + ", but the chart labels its objects with " + tempo.label,
-        "the webhook takes the version from the label; set tempoVersion in its policy, or "
+        "the image is Tempo " + tag + ", but the chart labels its objects with " +
+            label_for_webhook(file),
+        "the webhook takes the version from the label; add tempo-admission.io/tempo-version to "
+        "global.commonLabels, set tempoVersion in its policy, or "
         "use the chart for this Tempo"));
   const auto own = tempo::parse_version(deciding_label(file));
   if (tag == "latest" && own && own->version < version_of_latest)

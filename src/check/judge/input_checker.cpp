@@ -92,8 +92,10 @@ std::string advice_on_webhook(const CheckResult& of_tempo, const CheckResult& of
   if (of_webhook.tempo_version == of_tempo.tempo_version)
     return "the webhook sees neither image nor flags; set tempoVersion and tempo.expandEnv in its "
            "policy";
-  return "the webhook does not see the image; set tempoVersion: \"" + of_tempo.tempo_version +
-         "\" in its rule '" + refusal.rule + "', or use the chart for this Tempo";
+  return "the webhook does not see the image; add the label tempo-admission.io/tempo-version, set "
+         "tempoVersion: \"" +
+         of_tempo.tempo_version + "\" in its rule '" + refusal.rule +
+         "', or use the chart for this Tempo";
 }
 
 Diagnostic as_refusal_of_webhook(const CheckResult& of_tempo, const CheckResult& of_webhook,

@@ -16,6 +16,7 @@
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/helm/rendering.hpp"
 #include "tempo_admission/helm/tenant_file.hpp"
+#include "tempo_admission/policy/pinned_version.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/tempo/text.hpp"
@@ -147,7 +148,7 @@ class MadeFiles {
         .planned = file.object};
     const bool is_known = !is_config || (file.is_exact && file.kind == TenantFile::Kind::config);
     if (!file.chart.empty() && !file.tempo.label.empty() && is_known && is_in_config_map)
-      input.seen_by_webhook = {.version_label = file.tempo.label};
+      input.seen_by_webhook = {.version_label = label_for_webhook(file)};
   }
 
   void add_object(const helm::ExtraObject& object) {
@@ -196,6 +197,11 @@ void add_remarks_on_values(const helm::TenantFiles& made, const CheckOptions& op
   };
   for (const TenantFile& file : made.files) add(file);
   for (const helm::PossibleConfigs& renderings : made.configs) add(renderings.back());
+}
+
+std::string label_for_webhook(const helm::TenantFile& file) {
+  const auto pinned = file.object.labels.find(policy::pinned_version_label);
+  return pinned != file.object.labels.end() ? pinned->second : file.tempo.label;
 }
 
 }  // namespace tempo_admission::check

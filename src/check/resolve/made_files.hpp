@@ -26,4 +26,7 @@ void add_made_files(const helm::TenantFiles& made, const policy::Policy& policy,
 void add_remarks_on_values(const helm::TenantFiles& made, const CheckOptions& options,
                            ResolvedInputs& resolved, InputGroup& group);
 
+// The version that the webhook reads from the labels of the file's ConfigMap.
+[[nodiscard]] std::string label_for_webhook(const helm::TenantFile& file);
+
 }  // namespace tempo_admission::check

@@ -6,14 +6,13 @@
 
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/pinned_version.hpp"
 #include "tempo_admission/tempo/later_release.hpp"
 
 namespace tempo_admission::policy {
 namespace {
 
 constexpr std::size_t max_label = 63;
-// For a pinned image. A chart writes the usual label itself, and its values can only add others.
-constexpr std::string_view pinned_version_label = "tempo-admission.io/tempo-version";
 
 Diagnostic doubt_of(const FindingInfo& info, std::string message) {
   return diagnostic(info, {}, std::move(message),

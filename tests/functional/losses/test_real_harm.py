@@ -134,3 +134,11 @@ def test_the_second_of_two_config_maps_gets_the_warnings_about_both(cluster, con
         said = str(update(cluster, first, second).warnings)
         assert words in said and unquoted not in said
     assert words not in str(cluster.write(edited(RUNTIME, "5000000", "6000000")).warnings)
+
+
+@pytest.mark.parametrize("labels", [{}, {"tempo-admission.io/tempo-version": "2.10.8"}], ids=len)
+def test_check_knows_the_label_of_a_pinned_image_in_values(labels):
+    values = {"global": {"commonLabels": labels}, "tempo": {"image": {"tag": "2.10.8"}},
+              "per_tenant_overrides": {"web": RATE | {"metrics_generator": {"max_active_entities": 5}}}}
+    said = run("check", "--values", "-", "--chart", "tempo-distributed@1.61.3", stdin=json.dumps(values)).stdout.decode()
+    assert "loads it" in said and [code in said for code in ("webhook-refuses", "version-differs")] == [not labels] * 2
