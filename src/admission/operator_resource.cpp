@@ -16,6 +16,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/check.hpp"
 #include "tempo_admission/check/cluster_texts.hpp"
 #include "tempo_admission/check/comparison.hpp"
@@ -74,6 +75,15 @@ bool changes_what_keeps_traces(const kube::AdmissionRequest& request) {
   });
 }
 
+bool has_certain_loss(check::CheckReport& report) {
+  bool has_one = false;
+  for (check::CheckResult& result : report.results)
+    for_each_finding(result, [&](const check::ReportedFinding& found) {
+      has_one |= found.finding.what.code == code::change_loses_traces.code;
+    });
+  return has_one;
+}
+
 check::CheckReport changes_between(Rollout& rollout, const policy::Policy& policy,
                                    check::CheckRun before, check::CheckRun after) {
   // A third is enough for as many tenants as fit into a resource.
@@ -86,7 +96,7 @@ check::CheckReport changes_between(Rollout& rollout, const policy::Policy& polic
   const check::Errors errors =
       rollout.rule.mode == policy::Mode::enforce ? check::Errors::reported : check::Errors::hidden;
   auto report = compare(policy, options, old, now, pair_installations(old, now), errors).report;
-  if (!effort.is_spent()) return report;
+  if (!effort.is_spent() || has_certain_loss(report)) return report;
   if (changes_what_keeps_traces(rollout.request)) rollout.add_uncompared(resource_field);
   return {};
 }
