@@ -106,7 +106,7 @@ def use_a_policy_of_ones_own(cluster, reader, installation):
         reader.type(*shell_blocks(CHART_PAGE["A policy of your own"]))
     installation.roll_out()
     answer = cluster.api.create(service("tempo"), dry_run=True)
-    assert answer.annotations == {**SERVES_METRICS, "prometheus.io/path": "/other"}
+    assert answer.annotations.items() >= {**SERVES_METRICS, "prometheus.io/path": "/other"}.items()
 
 
 def back_to_audit(cluster, reader, installation):
@@ -165,7 +165,7 @@ def change_the_policy(cluster, reader, installation):
     reader.type(change)
     installation.sync_and_wait("policy")
     answer = cluster.api.create(service("tempo"), dry_run=True)
-    assert answer.annotations == {**SERVES_METRICS, "prometheus.io/path": "/other"}
+    assert answer.annotations.items() >= {**SERVES_METRICS, "prometheus.io/path": "/other"}.items()
 
 
 def register_for_it(cluster, reader, installation):

@@ -35,13 +35,13 @@ class Answer:
 
 
 def answer_of(*runs):
-    """Of the reports together. Services are left out: only some installations have any."""
+    """Of the reports together. Services are left out: only some installations have any. Only a scan looks at a restore."""
     findings, suppressed = set(), 0
     for done in runs:
         assert done.returncode in (0, 1), done.stderr.decode()
         report = json.loads(done.stdout)
         findings |= {(found["severity"], found["code"], KEYS_OF_VALUES.sub("", found["path"] or ""))
-                     for found in findings_in(report) if not found["code"].startswith(("service/", "annotation/"))}
+                     for found in findings_in(report) if not found["code"].startswith(("service/", "annotation/", "scan/not-restorable"))}
         suppressed += report["summary"]["suppressed"]
     return Answer(frozenset(findings), suppressed)
 

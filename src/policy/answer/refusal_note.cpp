@@ -99,7 +99,8 @@ std::string refusal_note(const Policy& policy, const Question& question, const D
     note += "\n  with the webhook's Helm chart, add such an entry to the value policy.suppressions";
   if (!owners_command.empty())
     note += "\n  if you intend this, confirm it and try again:\n    " + owners_command +
-            "\n  in Git, commit what the first kubectl prints before you commit the change";
+            "\n  with GitOps, run only the part up to the pipe, and commit its output before you "
+            "commit the change";
   const std::string of_release = note_on_release(policy, question, decision);
   return note + (of_release.empty() ? note_on_revoking(policy, question, decision) : of_release);
 }

@@ -35,7 +35,8 @@ namespace {
 // By Mode.
 using Verbs = std::array<std::string_view, mode_count>;
 constexpr Verbs refusing{"ignores", "records", "warns of", "refuses"};
-constexpr Verbs adding{"does not add", "records a lack of", "warns of a lack of", "adds"};
+constexpr Verbs adding{"does not add", "records that it would add", "warns that it would add",
+                       "adds"};
 
 constexpr std::size_t shown_names = 3;
 

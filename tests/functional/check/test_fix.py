@@ -544,7 +544,7 @@ def test_a_service_that_a_service_monitor_selects_is_left_alone(file):
         before = [path.read_text() for path in files]
         done = run("check", "--fix", *files)
         assert [path.read_text() for path in files] == before
-        assert "or a ServiceMonitor scrapes the Service" in done.stderr.decode()
+        assert "they would cause a second or a failing scrape" in done.stderr.decode()
 
 
 def test_a_tenant_that_prevents_the_scoped_form_is_named(file):

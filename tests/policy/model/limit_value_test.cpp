@@ -30,7 +30,7 @@ TEST(LimitValue, IsRefusedWhereTempoWouldNotTakeIt) {
 TEST(LimitValue, SaysWhyTempoRefusesIt) {
   EXPECT_EQ(read_limit_value("ingestion.rate_limit_bytes", "fast").error().message,
             "not a valid value of ingestion.rate_limit_bytes: 'rate_limit_bytes' must be a whole "
-            "number, not a string");
+            "number, not a string; write a size as 50000000, 50MB or 50Mi");
 }
 
 tempo::FieldValue value(decltype(tempo::FieldValue::value) of) {
