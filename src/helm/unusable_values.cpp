@@ -13,6 +13,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/helm/text_search.hpp"
 #include "tempo_admission/helm/texts.hpp"
 
 namespace tempo_admission::helm {
