@@ -144,6 +144,8 @@ std::string codes_found(const FindingExample& example) {
                                .of_releases = run.exposed_services});
   for (CheckResult& result : check_links(loaded->policy, how, links).results)
     report.results.push_back(std::move(result));
+  check_installations(loaded->policy, how,
+                      resolve_all(loaded->policy, how, {{"example", text}}).parts, report);
   std::string codes;
   for (const auto& result : report.results)
     for (const auto& found : result.findings) codes += found.finding.what.code + "\n";
