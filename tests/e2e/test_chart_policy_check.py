@@ -91,13 +91,14 @@ def test_a_bad_policy_installs_nothing_and_helm_prints_the_cause(cluster, releas
     assert not cluster.kubectl("get", "jobs", "--namespace", release.namespace, "--output", "name").stdout
 
 
-def test_a_bad_policy_fails_the_upgrade_and_the_pods_keep_the_old_one(release):
+def test_a_bad_policy_fails_the_upgrade_and_the_pods_keep_the_old_one(cluster, release):
     release.passes(*TO_ENFORCE, *GOOD, checks=1)
     for bad, cause in ((BAD, CAUSE), (policy(tenants=tenants(min=60_000_000)), "min"), (policy(tenants=tenants(max="50Mb")), "50Mb"),
                        (policy(severity={"overrides/no-rate-limt": "error"}), "overrides/no-rate-limit"),
                        (policy(tenants=[], inline=HEAD + "tenants: [{name: overrides, limits: [5]}]\n"), "policy.yaml:4:")):
         assert cause in release.fails(*bad)
-    assert "max 50000000" in release.passes(*TO_AUDIT, checks=0)
+    release.passes(*TO_AUDIT, checks=0)
+    assert "max: 50000000" in cluster.api.get("ConfigMap", release.namespace, NAME).body["data"]["policy.yaml"]
 
 
 def test_mode_failure_policy_and_rollback_run_no_hook(release):
