@@ -92,6 +92,7 @@ int run(const PolicyValidateCommand& command) {
   for (const std::string& warning : compiled->warnings) print_line("warning: " + warning);
   for (const std::string& line : policy::expired_suppressions(compiled->policy, now_in_seconds()))
     print_line("warning: " + line);
+  for (const std::string& note : compiled->notes) print_line("note: " + note);
   print_line(text->name + ": valid, " + counted(compiled->policy.rules().size(), "rule"));
   print_effects(*compiled);
   print_namespace_modes(compiled->policy);

@@ -7,6 +7,7 @@
 #include "app/input_file.hpp"
 #include "tempo_admission/base/nearest_name.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/later_release.hpp"
 
 namespace tempo_admission::app {
@@ -60,6 +61,13 @@ std::vector<std::string> version_warnings(const PolicyChoice& choice) {
           std::string(to_string(choice.tempo_version->version))};
 }
 
+// Only `recommended` promises to guard the whole cluster. With another preset, a rule for some
+// namespaces is an ordinary policy, and a warning in every run would be needless.
+bool is_only_noted(const Diagnostic& warning, std::string_view preset) {
+  return warning.code == code::policy_weakens_preset.code && warning.path == "namespaces" &&
+         preset != "recommended";
+}
+
 }  // namespace
 
 Result<PolicyText> read_policy_text(const std::string& source, FileKind kind) {
@@ -92,13 +100,16 @@ Result<ReadyPolicy, Lines> compile_policy(const PolicyText& text, const PolicyCh
     return tl::unexpected(std::move(lines));
   }
   std::vector<std::string> warnings = version_warnings(choice);
+  std::vector<std::string> notes;
   for (const Diagnostic& warning : loaded->warnings) {
-    warnings.push_back(describe(text.name, warning));
+    auto& lines = is_only_noted(warning, loaded->extends) ? notes : warnings;
+    lines.push_back(describe(text.name, warning));
   }
   if (loaded->merged.empty()) loaded->merged = text.yaml;
   return ReadyPolicy{std::move(loaded->policy), std::move(warnings),
                      std::move(file_of_value),  std::move(loaded->extends),
-                     std::move(loaded->merged), std::move(loaded->exempt_namespaces)};
+                     std::move(loaded->merged), std::move(loaded->exempt_namespaces),
+                     std::move(notes)};
 }
 
 Result<ReadyPolicy, Lines> load_chosen_policy(const PolicyChoice& choice) {

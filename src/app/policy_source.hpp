@@ -37,6 +37,7 @@ struct ReadyPolicy {
   std::string extends = {};  // these three as in policy::LoadedPolicy
   std::string merged = {};   // never empty
   std::vector<std::string> exempt_namespaces = {};
+  std::vector<std::string> notes = {};  // Only `policy validate` prints these.
 };
 
 using Lines = std::vector<std::string>;

@@ -92,6 +92,13 @@ def test_less_protection_gets_a_warning(policy, keys, words):
     assert done.returncode == 0 and [words in one for one in warnings] == [True] * bool(words), warnings
 
 
+@pytest.mark.parametrize(("preset", "setting", "level"), [
+    ("recommended", "namespaces: [lab]", "warning"), ("default", "namespaces: [lab]", "note"), ("default", "mode: audit", "warning")])
+def test_what_is_unguarded_is_named_under_each_preset(policy, preset, setting, level):
+    done = run("policy", "validate", policy(f"extends: {preset}\ntenants: [{{name: overrides, {setting}}}]\n"))
+    assert re.findall(r"(?m)^(\w+): .*unguarded: overrides.yaml", done.stdout.decode()) == [level]
+
+
 def test_a_size_in_another_spelling_gets_one_that_loads(policy):
     def validate(size):
         return run("policy", "validate", policy(text_of(tenants=[{"name": "overrides", "limits": [{"path": BURST, "max": size}]}])))
