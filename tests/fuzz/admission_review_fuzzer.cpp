@@ -26,7 +26,7 @@ std::string text_of(const json& value, const char* key) {
   return value.contains(key) && value[key].is_string() ? value[key].get<std::string>() : "";
 }
 
-void check_refusal(const Admission& admission) {
+void check_refusal(const admission::Admission& admission) {
   const auto body = json::parse(admission.body, nullptr, false);
   expect(admission.http_status == 400, "an answer is 200 or 400");
   expect(body.is_object() && text_of(body, "kind") == "Status" &&
