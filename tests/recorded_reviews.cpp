@@ -1,5 +1,6 @@
 #include "recorded_reviews.hpp"
 
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -9,7 +10,6 @@
 #include <stdexcept>
 
 #include "recorded_text.hpp"
-#include "test_data.hpp"
 
 namespace tempo_admission {
 namespace {
@@ -25,6 +25,10 @@ std::vector<RecordedReview> committed() {
 }
 
 std::vector<RecordedReview> in_folder(const std::string& folder) {
+  if (!std::filesystem::path(folder).is_absolute() || !std::filesystem::is_directory(folder)) {
+    throw std::runtime_error("TEMPO_ADMISSION_RECORDINGS: '" + folder +
+                             "' is not the absolute path of a folder; correct it or unset it");
+  }
   std::vector<RecordedReview> reviews;
   for (const auto& entry : std::filesystem::directory_iterator(folder)) {
     const std::string name = entry.path().filename();
@@ -44,9 +48,10 @@ void PrintTo(const ReviewSource& source, std::ostream* stream) {
 }
 
 std::vector<ReviewSource> review_sources() {
-  const std::string beside = test_data() / "../../shared/data/admission-reviews";
   std::vector<ReviewSource> sources = {{"committed", ""}};
-  if (std::filesystem::is_directory(beside)) sources.push_back({"beside", beside});
+  const char* const name = std::getenv("TEMPO_ADMISSION_RECORDINGS");
+  if (name == nullptr || *name == '\0') return sources;
+  sources.push_back({"beside", (std::filesystem::path(name) / "admission-reviews").string()});
   return sources;
 }
 

@@ -1,5 +1,5 @@
 // AdmissionReviews as a real API server sent them: tests/kube/data/reviews.jsonl.gz, which
-// tests/e2e/record.py writes, and more where ../shared/data lies beside the checkout.
+// tests/e2e/record.py writes, and more in the folder that TEMPO_ADMISSION_RECORDINGS names.
 #pragma once
 
 #include <iosfwd>
@@ -14,7 +14,7 @@ struct RecordedReview {
   std::string body;
 };
 
-// Where reviews come from, as a test parameter. Those beside the checkout only where there are any.
+// Where reviews come from, as a test parameter. The second needs the variable to be set.
 struct ReviewSource {
   std::string name;
   std::string folder;  // empty: the committed file

@@ -13,7 +13,7 @@ from harness.processes import wait_until
 from harness.release import Release
 from harness.reports import DEFINITIONS, report_api
 from harness.scanner import scan_as_installed
-from sequences.releases import START, objects_of, runtime_of
+from support.sequences.releases import START, objects_of, runtime_of
 from test_documented_values import follow, uninstall
 
 INSTALL = sections("install.md")

@@ -9,7 +9,7 @@ import subprocess
 import pytest
 from harness.release import Release
 from harness.tools import binary, tool
-from scrapes import TEMPO, service
+from support.scrapes import TEMPO, service
 
 SCHEME = "service.beta.kubernetes.io/aws-load-balancer-scheme"
 RECORD = "tempo-admission.io/added"

@@ -7,7 +7,7 @@ import yaml
 from harness.owners import OWNERS_CONFIRM, Owner, printed_commands
 from harness.release import Release
 from harness.tools import tool
-from sequences.releases import START, objects_of
+from support.sequences.releases import START, objects_of
 from test_retries import generations
 from test_sequences import Tempo
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 import yaml
 from harness.release import GUARDED, Release
-from sequences.releases import CHARTS, START, objects_of
+from support.sequences.releases import CHARTS, START, objects_of
 from test_sequences import Tempo
 
 

@@ -13,8 +13,8 @@ from harness.processes import wait_until
 from harness.release import GUARDED, Release
 from harness.second_webhook import second_webhook
 from harness.tools import tool
-from sequences import oracle
-from sequences.releases import SERIES, START, config_of, objects_of
+from support.sequences import oracle
+from support.sequences.releases import SERIES, START, config_of, objects_of
 
 
 @pytest.fixture(scope="module")

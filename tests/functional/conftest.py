@@ -1,14 +1,8 @@
 """Fixtures: certificates made once, servers ended with their test."""
 
-import sys
-from pathlib import Path
-
 import pytest
 
-sys.path.append(str(Path(__file__).resolve().parents[1]))  # recordings.py
-sys.path.append(str(Path(__file__).resolve().parents[1] / "e2e"))  # harness/processes.py
-
-from program import Serve, make_certificates  # noqa: E402
+from support.program import Serve, make_certificates
 
 
 @pytest.fixture(scope="session")

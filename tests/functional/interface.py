@@ -9,11 +9,10 @@ import sys
 import tempfile
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
 from fake_api_server import FakeApiServer, Handler, Scanner
-from program import ROOT, Serve, make_certificates, run
-
-sys.path.append(str(ROOT / "tests"))
-from recordings import CHARTS, lines  # noqa: E402
+from support.program import ROOT, Serve, make_certificates, run
+from support.recordings import CHARTS, lines
 
 LIST = Path(__file__).with_name("released") / "interface.txt"
 CHART_SCHEMAS = {"chart": ROOT / "charts/tempo-admission/values.schema.json",

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 from harness.release import Release
-from sequences.releases import HASHED, START, objects_of
+from support.sequences.releases import HASHED, START, objects_of
 from test_drift import as_list, difference
 
 

@@ -8,7 +8,7 @@ import yaml
 from argo_cd import ArgoCluster
 from harness.owners import OWNERS_CONFIRM, Owner
 from harness.release import Release
-from sequences.releases import START, objects_of
+from support.sequences.releases import START, objects_of
 from test_drift import as_list
 
 

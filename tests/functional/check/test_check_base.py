@@ -4,8 +4,8 @@ import json
 from xml.etree import ElementTree
 
 import pytest
-from program import run
 from repositories import flux, text
+from support.program import run
 
 RATES = "ingestion: {rate_limit_bytes: 1000000, burst_size_bytes: 1000000}"
 TEMPLATE = "overrides:\n{{- range .Values.tenants }}\n  {{ . }}:\n    ingestion: {rate_limit_bytes: 1}\n{{- end }}\n"

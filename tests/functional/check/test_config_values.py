@@ -1,7 +1,7 @@
 """Values of tempo.yaml that look harmless: a number without its unit, a key without its block."""
 
 import pytest
-from program import check_json
+from support.program import check_json
 
 
 def findings_in(text, version):

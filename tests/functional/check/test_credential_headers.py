@@ -3,8 +3,8 @@
 import json
 
 import pytest
-from program import check_json
 from reviews import overrides
+from support.program import check_json
 
 TENANT = "overrides: {a: {metrics_generator: {remote_write_headers: {NAME: abc}}}}"
 REMOTE_WRITE = "metrics_generator: {storage: {remote_write: [{url: 'http://mimir/push', %s}]}}"

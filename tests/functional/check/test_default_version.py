@@ -3,7 +3,7 @@
 import json
 
 import pytest
-from program import check_json, run
+from support.program import check_json, run
 
 STORAGE = "storage: {trace: {backend: local, wal: {path: /w}, local: {path: /b}}}\n"
 GONE_IN_3_1 = ["master_name: main", "sentinel_username: me", "sentinel_password: word", "idle_timeout: 1m", "max_connection_age: 1h"]

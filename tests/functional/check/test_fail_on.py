@@ -4,8 +4,8 @@ import subprocess
 import xml.etree.ElementTree as ET
 
 import pytest
-from program import BINARY, clean_environment
 from repositories import BUCKET, flux, run, write
+from support.program import BINARY, clean_environment
 
 GOOD = {"storage": {"trace": {"backend": "s3"} | BUCKET["storage"]["trace"]}}
 CLEAN = {"release.yaml": flux(values=GOOD)}

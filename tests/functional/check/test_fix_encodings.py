@@ -6,7 +6,7 @@ import random
 
 import pytest
 import yaml
-from program import run
+from support.program import run
 
 ENCODINGS = {"utf-8": ("utf-8", b""), "utf-8-bom": ("utf-8", codecs.BOM_UTF8),
              "utf-16-le": ("utf-16-le", codecs.BOM_UTF16_LE), "utf-16-be": ("utf-16-be", codecs.BOM_UTF16_BE)}

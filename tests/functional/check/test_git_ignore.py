@@ -6,7 +6,7 @@ import random
 import subprocess
 
 import pytest
-from program import run
+from support.program import run
 
 TYPO = "overrides:\n  a:\n    ingestion:\n      rate_limit_byte: 1\n      burst_size_bytes: 1\n"
 DIRECTORIES = ["/".join(names) for depth in range(4) for names in itertools.product(["a", "b c"], repeat=depth)]

@@ -5,7 +5,7 @@ import textwrap
 
 import pytest
 import yaml
-from program import run
+from support.program import run
 
 LOST = "configmap/defaults-lost"
 DEFAULTS = """\

@@ -8,9 +8,9 @@ import json
 from itertools import pairwise
 
 import pytest
-import recordings
-from program import check_json, run
 from reviews import GOOD_TENANT, overrides, review
+from support import recordings
+from support.program import check_json, run
 
 DATA = recordings.TESTS / "tempo" / "data"
 CONFIG_FIELDS = json.loads(gzip.decompress((DATA / "config_fields.json.gz").read_bytes()))

@@ -4,7 +4,7 @@ import json
 import re
 
 import pytest
-from program import run
+from support.program import run
 
 NAMES = ["[x](y)", "<b>", "`a`", "*a*", "a|b", "&lt;", "~~a~~", "$a$", "https://a.example", "www.a.example"]
 

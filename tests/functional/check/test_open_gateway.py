@@ -5,7 +5,7 @@ import json
 import pytest
 import yaml
 from fake_api_server import FakeApiServer
-from program import ROOT, check_json
+from support.program import ROOT, check_json
 
 CODE = "manifest/open-gateway"
 OWN = "client_max_body_size 20m;\n"

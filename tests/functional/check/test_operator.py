@@ -4,9 +4,9 @@ import json
 
 import pytest
 from generated_values import findings_in, with_key
-from program import check_json, run
 from repositories import OLD, an_object, text, write
 from reviews import overrides, review
+from support.program import check_json, run
 
 API = "tempo.grafana.com/v1alpha1"
 STACK = an_object(API, "TempoStack", spec={"storage": {"secret": {"name": "store", "type": "gcs"}}})

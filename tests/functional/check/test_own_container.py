@@ -6,7 +6,7 @@ The expectations for 2.10.8 and 3.0.3 are what those programs did; other release
 import json
 
 import pytest
-from program import run
+from support.program import run
 
 STORAGE = {"storage": {"trace": {"backend": "local", "local": {"path": "/var/tempo/blocks"}}}}
 OPEN = {"distributor": {"receivers": {"otlp": {"protocols": {"grpc": {"endpoint": "0.0.0.0:4317"}}}}}}

@@ -5,7 +5,7 @@ import re
 from xml.etree import ElementTree
 
 import pytest
-from program import run
+from support.program import run
 
 FORMATS = ["text", "json", "sarif", "junit", "markdown", "code-quality"]
 OUTPUTS = [["--format", name] for name in FORMATS] + [["--upgrade", "3.0", "--format", name] for name in ("text", "json", "markdown")]

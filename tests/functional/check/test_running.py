@@ -4,7 +4,7 @@ import json
 import textwrap
 
 import pytest
-from program import run
+from support.program import run
 
 STORAGE = "storage: {trace: {backend: local, local: {path: /var/tempo/blocks}}}\n"
 OTLP = "distributor:\n  receivers:\n    otlp:\n      protocols:\n        grpc:\n        http:\n"

@@ -5,8 +5,8 @@ import json
 import subprocess
 
 import pytest
-from program import BINARY, check_json, clean_environment, run
 from reviews import GOOD_TENANT, TYPO, overrides, service
+from support.program import BINARY, check_json, clean_environment, run
 
 MIB = 1 << 20
 NOTHING = [b"", b"\n \n", b"---\n", b"---\n# Source: tempo/templates/a.yaml\n--- # b\n...\n", b"null\n", b"\xef\xbb\xbf\r\n",

@@ -4,7 +4,7 @@ import json
 
 import pytest
 import yaml
-from program import check_json, run
+from support.program import check_json, run
 
 STORAGE = {"backend": "local", "local": {"path": "/var/tempo/blocks"}, "wal": {"path": "/var/tempo/wal"}}
 

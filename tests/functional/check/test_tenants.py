@@ -5,11 +5,11 @@ import re
 import textwrap
 
 import pytest
-import recordings
 import yaml
 from fake_api_server import FakeApiServer
-from program import run
 from stored_objects import manifest, workload
+from support import recordings
+from support.program import run
 
 RATE, SIZE, RETENTION = "ingestion.rate_limit_bytes", "global.max_bytes_per_trace", "compaction.block_retention"
 PROCESSORS = "metrics_generator.processors"

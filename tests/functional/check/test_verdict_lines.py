@@ -1,7 +1,7 @@
 """The line above a result's findings says what it is about, and claims only what is known."""
 
 import pytest
-from program import run
+from support.program import run
 
 STACK = """\
 apiVersion: tempo.grafana.com/v1alpha1

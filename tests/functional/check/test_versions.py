@@ -3,8 +3,8 @@
 import json
 
 import pytest
-from program import check_json, run
 from reviews import GOOD_TENANT, TYPO, overrides, review
+from support.program import check_json, run
 
 STORAGE = "storage: {trace: {backend: local, wal: {path: /w}, local: {path: /b}}}\n"
 UNTIL_2_7 = STORAGE + "querier: {search: {prefer_self: 10}}\n"

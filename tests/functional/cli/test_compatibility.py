@@ -6,8 +6,8 @@ import interface
 import jsonschema
 import pytest
 import yaml
-from program import run
-from recordings import lines
+from support.program import run
+from support.recordings import lines
 
 # Files as each release had them: {release, kind, path, text}. A new release adds its own; none is ever edited.
 STORED = lines(interface.LIST.with_name("files.jsonl.gz"))

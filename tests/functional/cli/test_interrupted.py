@@ -6,8 +6,8 @@ import subprocess
 import sys
 
 import pytest
-from program import BINARY
 from repositories import write
+from support.program import BINARY
 
 # Its dependency has to be downloaded, into a copy of the chart.
 DEPENDENCY = {"name": "cache", "version": "1.0.0", "repository": "https://charts.example"}

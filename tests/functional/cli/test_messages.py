@@ -1,9 +1,9 @@
 """A message speaks of what the user wrote, and leads to a step that works."""
 
 import pytest
-from program import run
 from repositories import config_map, write
 from reviews import GOOD_TENANT, service
+from support.program import run
 
 VALUES = "multitenancyEnabled: true\nper_tenant_" + GOOD_TENANT
 NAMED = {"values.yaml": "# tempo-admission/chart: tempo-distributed@2.26.2\n" + VALUES}

@@ -3,7 +3,7 @@
 import re
 
 import pytest
-from program import check_json, run
+from support.program import check_json, run
 
 TYPO = "server:\n  http_listen_prot: 3200\n"
 SERVICE = """apiVersion: v1

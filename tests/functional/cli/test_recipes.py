@@ -20,7 +20,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
-from program import BINARY, ROOT, clean_environment
+from support.program import BINARY, ROOT, clean_environment
 
 DOCS = ROOT / "docs"
 OTHER_PAGES = ("first-run.md", "check.md", "fixing.md", "tenants.md", "keeping-traces.md", "team-limits.md", "settings.md",

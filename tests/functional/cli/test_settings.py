@@ -7,7 +7,7 @@ import xml.etree.ElementTree as ElementTree
 import jsonschema
 import pytest
 import yaml
-from program import run
+from support.program import run
 
 NAME = ".tempo-admission.yaml"
 USED = f"using the settings of {NAME}"

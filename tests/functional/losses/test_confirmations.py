@@ -10,10 +10,10 @@ import pytest
 import yaml
 from changed_installations import printed_suppressions
 from guarded_cluster import RECOMMENDED, GuardedCluster, edited
-from program import run
 from reviews import review
 from rollouts import STORAGE, changed, pod_of, workload
-from sequences.releases import START, Values, config_of, objects_of
+from support.program import run
+from support.sequences.releases import START, Values, config_of, objects_of
 
 OWNERS = RECOMMENDED + "ownersConfirm: true\n"
 NAME = "tempo-admission-confirmations"

@@ -2,8 +2,8 @@
 
 import pytest
 from changed_installations import REFUSE_LOSSES, PullRequest, Tempo, compose_project, s3
-from program import run
 from repositories import write
+from support.program import run
 
 BEFORE = compose_project(Tempo())
 AFTER = {

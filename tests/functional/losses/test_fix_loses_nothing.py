@@ -16,8 +16,8 @@ from changed_installations import (
     s3,
     values_of,
 )
-from program import run
 from repositories import flux, text
+from support.program import run
 
 SHORT_DEFAULTS = Tempo(defaults=kept("72h"), tenants={"maps": {}})
 

@@ -8,10 +8,10 @@ import pytest
 from changed_installations import PullRequest, codes, codes_in, update
 from fake_api_server import FakeApiServer
 from guarded_cluster import GuardedCluster, owning
-from program import ROOT
 from rollouts import changed, pod_of, workload
-from sequences.releases import CHARTS, START, config_of, objects_of
 from stored_objects import report_of
+from support.program import ROOT
+from support.sequences.releases import CHARTS, START, config_of, objects_of
 
 HELD = "[manifest/config-not-stored]"
 RECORDED = json.loads((ROOT / "tests/admission/checksums.json").read_text())

@@ -18,8 +18,8 @@ from changed_installations import (
     s3,
     update,
 )
-from program import run
 from repositories import text
+from support.program import run
 
 NOW = "2031-03-10T09:00:00Z"
 BEFORE = Tempo(tenants={"maps": kept("2400h"), "ads": kept("2400h"), "*": kept("2400h")})

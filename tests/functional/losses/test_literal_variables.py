@@ -8,7 +8,7 @@ import pytest
 from changed_installations import PullRequest, codes, printed_suppressions
 from guarded_cluster import GuardedCluster
 from rollouts import pod_of
-from sequences.releases import START, objects_of
+from support.sequences.releases import START, objects_of
 
 # What the files have in place of the variable, and values that the variable takes.
 SETTINGS = {"720h": ["720h", "168h"], "2160h": ["2160h", "48h"], "spans": ["spans", "other"]}

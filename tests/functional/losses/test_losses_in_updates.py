@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 from changed_installations import LOSS, NOT_KNOWN, REFUSE_LOSSES, Tempo, codes_in, config_map_of, kept, report_of, s3, update
-from program import run
 from reviews import review
+from support.program import run
 
 OWN = Tempo(tenants={"maps": kept("2400h"), "*": kept("120h")})
 

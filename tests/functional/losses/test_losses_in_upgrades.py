@@ -2,8 +2,8 @@
 
 import pytest
 from changed_installations import KAFKA, LOSS, Tempo, about_losses, bare_files, compose_project, kept, report_of, s3, values_of
-from program import run
 from repositories import flux, text, write
+from support.program import run
 
 STORE = {"storage": {"trace": s3()}} | KAFKA
 

@@ -19,10 +19,10 @@ from changed_installations import (
     s3,
 )
 from fake_api_server import FakeApiServer, Getter, status
-from program import ROOT, run
 from repositories import an_object, text, write
 from reviews import review
 from stored_objects import codes
+from support.program import ROOT, run
 
 MARK = "tempo-admission.io/copy-of"
 NOT_READ, BAD_COPY, FLAT_FORMAT = "configmap/not-read", "configmap/bad-copy", "overrides/legacy-format"

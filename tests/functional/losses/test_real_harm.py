@@ -5,9 +5,9 @@ from dataclasses import replace
 
 import pytest
 from guarded_cluster import GuardedCluster, edited
-from program import run
 from rollouts import STORAGE, workload
-from sequences.releases import START, config_map, objects_of
+from support.program import run
+from support.sequences.releases import START, config_map, objects_of
 
 RUNTIME, CONFIG, *_ = objects_of(START)
 RATE = {"ingestion": {"rate_limit_bytes": 4000000, "burst_size_bytes": 4000000}}

@@ -15,8 +15,8 @@ from guarded_cluster import RECOMMENDED, GuardedCluster, Written, preflight_copy
 from hypothesis import HealthCheck, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, precondition, rule, run_state_machine_as_test
-from sequences import oracle
-from sequences.releases import CHARTS, SERIES, Values, config_maps_of, objects_of
+from support.sequences import oracle
+from support.sequences.releases import CHARTS, SERIES, Values, config_maps_of, objects_of
 
 DAYS = st.sampled_from([2, 30, 31, 90])
 OPTIONAL_DAYS = st.none() | DAYS

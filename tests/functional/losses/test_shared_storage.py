@@ -5,9 +5,9 @@ from dataclasses import replace
 import pytest
 from fake_api_server import FakeApiServer
 from guarded_cluster import edited
-from program import run
 from repositories import text, write
-from sequences.releases import START, objects_of
+from support.program import run
+from support.sequences.releases import START, objects_of
 
 CODE = "manifest/shared-storage"
 SHORT = replace(START, major=3, retention=2)

@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 from guarded_cluster import RECOMMENDED, GuardedCluster
 from rollouts import changed, pod_of, resource
-from sequences.releases import START, config_of, objects_of, runtime_of
+from support.sequences.releases import START, config_of, objects_of, runtime_of
 
 SMALL = "  t{n}:\n    ingestion:\n      rate_limit_bytes: 5000000\n      burst_size_bytes: 5000000\n"
 IN_BRACES = "  t{n}: {ingestion: {rate_limit_bytes: 5000000, burst_size_bytes: 5000000}, compaction: {block_retention: 900h}}\n"

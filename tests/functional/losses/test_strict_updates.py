@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 from guarded_cluster import GuardedCluster, edited
 from rollouts import STORAGE, changed, pod_of, workload
-from sequences.releases import RETENTION_FLAGS, START, Values, config_of, objects_of, runtime_of
+from support.sequences.releases import RETENTION_FLAGS, START, Values, config_of, objects_of, runtime_of
 
 RUNTIME, CONFIG, COMPACTOR, _ = objects_of(START)
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 from fake_api_server import status
 from guarded_cluster import RECORD, GuardedCluster, preflight_copy_of
-from sequences.releases import START, Values, config_of, objects_of, runtime_of
+from support.sequences.releases import START, Values, config_of, objects_of, runtime_of
 
 RAISED = replace(START, retention=60)
 

@@ -8,7 +8,7 @@ import pytest
 from guarded_cluster import RECOMMENDED, GuardedCluster, preflight_copy_of
 from reviews import service
 from rollouts import resource
-from sequences.releases import Values, objects_of
+from support.sequences.releases import Values, objects_of
 
 CHOICES = {"major": [2, 3], "retention": [2, 30, 90], "defaults": [None, 60], "bucket": ["spans", "other"], "flag": [None, 1],
            "tenants": [{}, {"shop": None}, {"shop": 90}, {"*": 7}], "typo": ["", "config", "tenants", "flags"]}

@@ -11,10 +11,10 @@ from dataclasses import replace
 import pytest
 from fake_api_server import FakeApiServer
 from guarded_cluster import GuardedCluster
-from program import ROOT, run
 from reviews import review, service
 from rollouts import resource
-from sequences.releases import START, objects_of
+from support.program import ROOT, run
+from support.sequences.releases import START, objects_of
 
 SCHEMA = json.loads((ROOT / "src/policy/policy.schema.json").read_text())
 SEEDS = range(int(os.environ.get("POLICIES", "30")))

@@ -4,8 +4,8 @@ import itertools
 import json
 
 import pytest
-from program import check_json, run
 from reviews import GOOD_TENANT, gzipped_overrides, overrides, review
+from support.program import check_json, run
 
 RATE = GOOD_TENANT.replace("15000000", "${RATE}")
 LIMITED = "limits: [{path: ingestion.rate_limit_bytes, max: 20000000}]"

@@ -5,8 +5,8 @@ import re
 
 import pytest
 import yaml
-from program import ROOT, run, wait_until
 from reviews import GOOD_TENANT, TYPO, annotations_added, overrides, review, service
+from support.program import ROOT, run, wait_until
 
 EXTENDS = "extends: default\n"
 LIMIT = "tenants:\n- name: overrides\n  limits:\n  - {path: ingestion.rate_limit_bytes, max: 50000000}\n"

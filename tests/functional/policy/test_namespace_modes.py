@@ -4,10 +4,10 @@ import json
 import re
 
 import pytest
-from program import run, wait_until
 from reviews import TYPO, overrides, review, service
 from rollouts import resource, review_of, workload
-from sequences.releases import Values, runtime_of
+from support.program import run, wait_until
+from support.sequences.releases import Values, runtime_of
 
 RULES = "extends: recommended\nretention: [{max: 100d}]\n"
 REVIEWS = {

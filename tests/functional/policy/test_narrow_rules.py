@@ -4,8 +4,8 @@ import json
 
 import pytest
 from changed_installations import Tempo, config_map_of, kept
-from program import run
 from reviews import review, service
+from support.program import run
 
 TENANTS = config_map_of(Tempo(tenants={"maps": kept("900h")}), "overrides.yaml")
 OLD_PATH, NEW_PATH = "compactor.compaction.block_retention", "backend_worker.compaction.block_retention"

@@ -4,8 +4,8 @@ import json
 
 import pytest
 import yaml
-from program import run
 from reviews import GOOD_TENANT, TYPO, overrides, review, service
+from support.program import run
 
 SCHEME = "service.beta.kubernetes.io/aws-load-balancer-scheme"
 RATE = "ingestion.rate_limit_bytes"

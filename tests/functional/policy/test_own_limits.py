@@ -8,9 +8,9 @@ from dataclasses import replace
 
 import pytest
 from guarded_cluster import edited
-from program import run
 from reviews import review
-from sequences.releases import START, objects_of
+from support.program import run
+from support.sequences.releases import START, objects_of
 
 RUNTIME, CONFIG, *_ = objects_of(START)
 RATE, BURST = "ingestion.rate_limit_bytes", "ingestion.burst_size_bytes"

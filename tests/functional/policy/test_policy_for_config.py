@@ -4,7 +4,7 @@ import json
 import textwrap
 
 import pytest
-from program import check_json
+from support.program import check_json
 
 STORAGE = "storage: {trace: {backend: local, local: {path: /data}}}\n"
 LOOPBACK = "distributor: {receivers: {zipkin: {}}}\n"

@@ -5,8 +5,8 @@ import gzip
 import json
 
 import pytest
-from program import check_json, run
 from reviews import GOOD_TENANT, annotations_added, review, service
+from support.program import check_json, run
 
 CRASHES = "overrides:\n  team-a:\n"
 CONFIG = "storage:\n  trace:\n    backend: local\n    local: {path: /var/tempo}\n    wal: {path: /var/wal}\n"

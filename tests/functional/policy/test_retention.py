@@ -7,9 +7,9 @@ import pytest
 import yaml
 from changed_installations import Tempo, config_map_of, helm_release, kept, manifests, report_of, update
 from fake_api_server import FakeApiServer
-from program import run
 from repositories import text, write
 from reviews import review
+from support.program import run
 
 ABOVE, BELOW, UNLIMITED = "tenants/above-maximum", "tenants/below-minimum", "tenants/unlimited"
 RANGE = "extends: default\nretention: [{min: 20d, max: 40d}]\n"

@@ -6,9 +6,9 @@ from dataclasses import dataclass, field
 import pytest
 import yaml
 from changed_installations import LIMITS, Tempo, config_map_of, kept, report_of
-from program import ROOT, run
 from repositories import config_map, container, deployment, text, write
 from reviews import overrides, review
+from support.program import ROOT, run
 from teams import FLAWS, releases, stack_with_limits_by_name
 
 TEAMS = ("team-a", "team-b")

@@ -4,7 +4,7 @@ import json
 import re
 
 import pytest
-from program import run
+from support.program import run
 
 LIMIT = "tenants: [{name: overrides, limits: [{path: ingestion.rate_limit_bytes, max: 5MB, %s}]}]"
 

@@ -6,8 +6,8 @@ import shlex
 import sys
 
 import pytest
-from program import run
 from stored_objects import GOOD, manifest, querier, workload
+from support.program import run
 
 STALE = querier("stale")
 STALE["metadata"]["annotations"] = {"prometheus.io/scrape": "true", "prometheus.io/port": "3100", "prometheus.io/path": "/metrics"}

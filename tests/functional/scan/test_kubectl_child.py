@@ -4,7 +4,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from program import BINARY, clean_environment, run, wait_until
+from support.program import BINARY, clean_environment, run, wait_until
 
 PROVISION = ("provision", "--backend=gateway", "-n", "tracing", "--config-map=tenants")
 HAS_CONTEXT = r"""[ "$1" = config ] && { printf 'dev\nhttps://server'; exit; }"""

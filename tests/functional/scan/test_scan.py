@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 from fake_api_server import FakeApiServer, Scanner, status
-from program import ROOT, check_json, is_sanitized
 from stored_objects import GOOD, MISSPELT, TEMPO, codes, manifest, monitor, overrides, querier, report_of, workload
+from support.program import ROOT, check_json, is_sanitized
 
 FINDINGS = "tempo_admission_scan_findings"
 COMPLETE = "tempo_admission_scan_complete"

@@ -8,7 +8,7 @@ import time
 
 import pytest
 from fake_api_server import TOKEN, FakeApiServer, Scanner, status
-from program import BINARY, clean_environment, make_certificates, run
+from support.program import BINARY, clean_environment, make_certificates, run
 
 BODY = "marker-of-a-body"
 

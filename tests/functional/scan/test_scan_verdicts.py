@@ -6,8 +6,8 @@ import re
 import pytest
 import yaml
 from fake_api_server import FakeApiServer, status
-from program import ROOT, check_json, run
 from stored_objects import GOOD, MISSPELT, TEMPO, codes, manifest, overrides, querier, report_of, workload
+from support.program import ROOT, check_json, run
 
 CONFIG = "storage: {trace: {backend: local, local: {path: /var/tempo}}}\n"
 WITH_TENANTS = CONFIG + "overrides: {per_tenant_override_config: /runtime/overrides.yaml}\n"

@@ -3,8 +3,8 @@
 import shlex
 
 import pytest
-from program import run as run_program
 from repositories import BAD, CONFIG, Report, config_map, container, deployment, flux, helm_charts, overlay, text, write
+from support.program import run as run_program
 
 GIT = {".git/HEAD": "ref: refs/heads/main\n"}
 TEMPO = overlay("prod", {"release.yaml": flux(values=BAD)})

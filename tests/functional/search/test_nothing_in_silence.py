@@ -4,7 +4,6 @@ import json
 import subprocess
 
 import pytest
-from program import BINARY, clean_environment
 from repositories import (
     CONFIG,
     GOOD,
@@ -23,6 +22,7 @@ from repositories import (
     umbrella,
     write,
 )
+from support.program import BINARY, clean_environment
 
 BROKEN = CONFIG + "querier:\n  no_such_field: 1\n"
 OTHER = {"other.yaml": "replicas: 1\n"}

@@ -5,8 +5,8 @@ import json
 import pytest
 import yaml
 from generated_values import findings_in, with_key
-from program import check_json, run
 from repositories import BUCKET, CONFIG, GOOD, OLD, an_object, config_map, container, deployment, flux, text, write
+from support.program import check_json, run
 
 SINGLE, PARTS = ("tempo", "2.2.4"), ("tempo-distributed", "2.26.2")
 STORED = with_key(BUCKET, "storage.trace.backend", "s3") | {"traces": {"otlp": {"grpc": {"enabled": True}}}}

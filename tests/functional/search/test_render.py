@@ -9,7 +9,6 @@ import sys
 
 import pytest
 import yaml
-from program import BINARY
 from repositories import (
     CONFIG,
     GOOD,
@@ -28,6 +27,7 @@ from repositories import (
     umbrella,
     write,
 )
+from support.program import BINARY
 
 NEXT = "99.0.0"  # no such release is recorded
 WRONG = CONFIG + "server:\n  http_listen_prot: 3200\n"

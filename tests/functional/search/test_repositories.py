@@ -4,7 +4,7 @@ import json
 import subprocess
 
 import pytest
-from program import BINARY, check_json, clean_environment
+from support.program import BINARY, check_json, clean_environment
 
 TYPO = "per_tenant_overrides:\n  a:\n    ingestion: {rate_limit_byte: 1, burst_size_bytes: 2}\n"
 GOOD = TYPO.replace("rate_limit_byte:", "rate_limit_bytes:")

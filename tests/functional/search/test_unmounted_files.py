@@ -2,8 +2,8 @@
 
 import pytest
 from changed_installations import Tempo, bare_files, below, config_map_of, kept, report_of
-from program import run
 from repositories import write
+from support.program import run
 
 TEMPO = Tempo(retention="72h", defaults=kept("960h"), tenants={"search": {}})
 FILES = bare_files(TEMPO)

@@ -5,7 +5,7 @@ import os
 import subprocess
 
 import pytest
-from program import BINARY, clean_environment, run
+from support.program import BINARY, clean_environment, run
 
 TENANT = "overrides:\n  a:\n    ingestion: {rate_limit_bytes: 1000000, burst_size_bytes: 1000000}\n"
 # Without these capabilities, root obeys the modes of files, too.

@@ -5,8 +5,8 @@ import random
 import re
 
 import pytest
-from program import run
 from reviews import GOOD_TENANT, TYPO, overrides, review, service
+from support.program import run
 
 # What Flux looks for in an error, whatever its status (fluxcd/pkg/ssa).
 DELETING = re.compile(r"is\simmutable|immutable\sfield")

@@ -3,8 +3,8 @@
 import re
 
 import pytest
-from program import run, wait_until
 from reviews import review, service
+from support.program import run, wait_until
 
 EXTREMES = {"DURATION": ("0s", "2000000h"), "SIZE": ("0", "1000000GiB"), "NUMBER": ("0", "18446744073709551615")}
 

@@ -8,9 +8,9 @@ from dataclasses import replace
 import pytest
 import yaml
 from guarded_cluster import GuardedCluster
-from program import ROOT
 from rollouts import changed, pod_of
-from sequences.releases import HASHED, START, config_of, objects_of, runtime_of
+from support.program import ROOT
+from support.sequences.releases import HASHED, START, config_of, objects_of, runtime_of
 
 GOLDEN = ROOT / "tests/golden/workloads.yaml"
 TENANTS, CONFIG, COMPACTOR, _ = objects_of(START)

@@ -8,9 +8,9 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from fake_api_server import TOKEN, status
-from program import run, wait_until
 from reviews import review, service
 from stored_config_maps import FOR_BOTH, ONLY_FOR_2, ConfigMapServer, upgrade
+from support.program import run, wait_until
 
 READS = "tempo_admission_configmap_reads_total"
 WAITING_REVIEWS = 100

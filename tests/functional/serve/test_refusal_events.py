@@ -4,8 +4,8 @@ import threading
 
 import pytest
 from fake_api_server import FakeApiServer, status
-from program import wait_until
 from reviews import GOOD_TENANT, TYPO, overrides, review
+from support.program import wait_until
 
 REFUSALS, WRITES = "tempo_admission_refusals_total", "tempo_admission_api_writes_total"
 

@@ -4,8 +4,8 @@ import json
 
 import pytest
 import yaml
-from program import run
 from rollouts import changed, pod_of, resource, review_of, workload
+from support.program import run
 
 DIFFERS = "[manifest/version-differs]"
 BALLAST = ["-mem-ballast-size-mbs=512"]

@@ -4,8 +4,8 @@ import json
 import shlex
 
 import pytest
-from program import check_json, run
 from reviews import annotations_added, patch_of, review, service
+from support.program import check_json, run
 
 PORT = "prometheus.io/port"
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"

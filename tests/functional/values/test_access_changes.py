@@ -4,9 +4,9 @@ import json
 
 import pytest
 from generated_values import with_key
-from program import run, wait_until
 from repositories import config_map, text, write
 from reviews import review
+from support.program import run, wait_until
 
 SECRET = "glsa_" + "Qx7Lm2Vr9Tz4Bn6Wk1Hs8Dc3Fy5Jp0Ae"
 STORED = {"tenant": {"name": "shop"}, "token": {"name": "desk", "access_policy": "some"},

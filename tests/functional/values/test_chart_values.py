@@ -1,13 +1,10 @@
 """Helm values are judged as their chart reads them: its keys, its tempo.yaml, its Tempo, and the chart after an upgrade."""
 
 import json
-import sys
 
 import pytest
-from program import ROOT, check_json, run
-
-sys.path.append(str(ROOT / "scripts"))
 from chart_templates import Reads, definitions_in
+from support.program import check_json, run
 
 SINGLE = "tempo@2.2.3"
 DISTRIBUTED = "tempo-distributed@2.26.2"

@@ -3,14 +3,11 @@
 import json
 import re
 import subprocess
-import sys
 from pathlib import Path
 
 import pytest
-from program import BINARY, ROOT, clean_environment
-
-sys.path.append(str(ROOT / "scripts"))
 from chart_data import OUTPUT, chart_text, numbers, read_records
+from support.program import BINARY, ROOT, clean_environment
 
 # Values that Helm has rendered with the real charts.
 RENDERED = [json.loads(line) for line in (ROOT / "tests/functional/rendered_findings.jsonl").read_text().splitlines()]

@@ -6,7 +6,7 @@ import textwrap
 import pytest
 import yaml
 from generated_values import findings_in
-from program import check_json, run
+from support.program import check_json, run
 
 NEW, OLD = "tempo-distributed@3.3.0", "tempo-distributed@2.26.2"
 START = """\

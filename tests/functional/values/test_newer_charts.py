@@ -1,15 +1,12 @@
 """The chart tempo 3.x, and releases of both charts whose files are not among the records."""
 
 import json
-import sys
 
 import pytest
 from changed_installations import KAFKA, LOSS, NOT_KNOWN, PullRequest, about_losses, codes, report_of, s3
-from program import ROOT, run
-from repositories import flux, write
-
-sys.path.append(str(ROOT / "scripts"))
 from chart_data import OUTPUT, Record, chart_text, read_records
+from repositories import flux, write
+from support.program import run
 
 SINGLE, DISTRIBUTED = "tempo", "tempo-distributed"
 STORE = {"storage": {"trace": s3()}} | KAFKA

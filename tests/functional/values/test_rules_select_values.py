@@ -2,8 +2,8 @@
 
 import pytest
 from changed_installations import LIMITS, report_of, s3
-from program import run
 from repositories import flux, text, write
+from support.program import run
 
 INSTANCE = "app.kubernetes.io/instance"
 VALUES = {"multitenancyEnabled": True, "storage": {"trace": s3()}, "per_tenant_overrides": {"shop": LIMITS}}

@@ -4,7 +4,7 @@ import json
 
 import pytest
 import yaml
-from program import check_json, run
+from support.program import check_json, run
 
 LIMITS = """limits:
   configMap: tenant-limits

@@ -5,7 +5,7 @@ import shutil
 
 import pytest
 import yaml
-from program import ROOT, check_json, run
+from support.program import ROOT, check_json, run
 
 CHART = ROOT / "charts/tempo-tenants"
 GOOD = """tenants:

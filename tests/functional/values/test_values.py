@@ -1,7 +1,7 @@
 """`check --values`: which Tempo the values are judged for, and what happens between several files."""
 
 import pytest
-from program import check_json
+from support.program import check_json
 
 COMPACTOR = "tempo: {structuredConfig: {compactor: {}}}\n"  # Tempo 3.0 has no compactor
 RULES = """tenants: [{name: tenants, selector: {}, key: overrides.yaml, format: overrides}]

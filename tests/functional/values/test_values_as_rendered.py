@@ -5,8 +5,8 @@ import json
 import pytest
 import yaml
 from generated_values import CHARTS, RECORDED, S3, codes_in, findings_in, with_key
-from program import check_json, run
 from repositories import flux, text
+from support.program import check_json, run
 
 RECORDS = [json.loads(line) for line in RECORDED.read_text().splitlines()]
 CREDENTIAL = with_key(S3, "s3.secret_key", "made-up")

@@ -9,7 +9,7 @@ import re
 import pytest
 import yaml
 from generated_values import LIMITS, PROCESSORS, REMOTE_WRITE, S3, findings_in, with_key
-from program import ROOT, check_json, run
+from support.program import ROOT, check_json, run
 
 SINGLE, OLD_SINGLE = "tempo@2.2.4", "tempo@1.10.3"
 DISTRIBUTED, KAFKA = "tempo-distributed@2.26.2", "tempo-distributed@3.0.6"

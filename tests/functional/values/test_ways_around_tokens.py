@@ -7,8 +7,8 @@ import pytest
 import yaml
 from fake_api_server import FakeApiServer, status
 from generated_values import findings_in, with_key
-from program import ROOT, check_json, run
 from repositories import CONFIG, an_object, config_map, container, deployment, text, write
+from support.program import ROOT, check_json, run
 from teams import FLAWS, GATEWAY, RATES, STOP, TEAM, USER_OVERRIDES, releases
 
 NO_POLICY, BYPASSED, NOT_READ = "manifest/no-network-policy", "manifest/gateway-bypassed", "configmap/overrides-not-read"

@@ -6,7 +6,7 @@ import re
 
 import pytest
 from planted_faults import FAULTS, cases
-from program import ROOT
+from support.program import ROOT
 from ways_in import RECORDED, WAYS, Answer, as_manifests, policy_flags
 
 CASES = {f"{installation.name}, {policy}": (installation, policy) for installation, policy in cases()}

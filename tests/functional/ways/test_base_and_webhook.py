@@ -4,9 +4,9 @@ import random
 
 import pytest
 from changed_installations import PullRequest, report_of, s3
-from program import run
 from repositories import flux, text
 from reviews import overrides, review
+from support.program import run
 
 POLICY = """extends: default
 tenants:

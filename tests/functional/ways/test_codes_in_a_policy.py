@@ -6,9 +6,9 @@ import re
 import pytest
 from fake_api_server import FakeApiServer
 from generated_values import LIMITS, S3, findings_in, with_key
-from program import ROOT, run
 from repositories import an_object, config_map, container, deployment, text, write
 from stored_objects import TEMPO, monitor, querier
+from support.program import ROOT, run
 from teams import FLAWS, USER_OVERRIDES, releases, stack_with_limits_by_name
 
 STORAGE = {"storage": {"trace": S3}}

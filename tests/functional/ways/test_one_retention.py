@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 from changed_installations import PullRequest, Tempo, bare_files, compose_project, helm_release, kept, manifests, report_of
-from program import run
+from support.program import run
 
 TENANT = "search"
 DAYS = ["72h", "240h", "960h"]

@@ -8,11 +8,11 @@ import pytest
 import yaml
 from fake_api_server import FakeApiServer
 from guarded_cluster import GuardedCluster, apply_patch
-from program import Serve, run
 from repositories import text, write
 from reviews import review
-from scrapes import SCRAPE, TEMPO, drawn, targets, workload
 from stored_objects import monitor, querier
+from support.program import Serve, run
+from support.scrapes import SCRAPE, TEMPO, drawn, targets, workload
 
 CODES = {"manifest/scraped-twice", "manifest/scrape-fails"}
 SEEDS = range(40)

@@ -6,7 +6,7 @@
     app.kubernetes.io/managed-by: Helm
 {{- end }}
 
-{{/* The checksum is of this text, so its layout is that of rendered_config() in tests/sequences/releases.py. */}}
+{{/* The checksum is of this text, so its layout is that of rendered_config() in tests/support/sequences/releases.py. */}}
 {{- define "config" }}
 apiVersion: v1
 kind: ConfigMap
