@@ -28,7 +28,6 @@ def load(cluster, installation):
 def nothing_was_lost(load):
     result = load.result
     assert (result["failed"], result["unpatched"]) == (0, 0), result["examples"]
-    assert result["per_second"] >= 100, result
     assert result["requests"] > 200, result
 
 

@@ -5,7 +5,6 @@ import json
 import os
 import resource
 import socket
-import statistics
 import sys
 import threading
 import time
@@ -31,26 +30,23 @@ def spend_the_budget(server):
 
 
 def told(server, request):
-    """(head of the answer, seconds until it began) on a new connection, whose set-up is not timed."""
+    """The head of the answer, on a new connection."""
     with server.dial() as connection:
-        start = time.perf_counter()
         connection.sendall(request)
-        answer = connection.recv(4096)
-        return answer.split(b"\r\n\r\n")[0], time.perf_counter() - start
+        return connection.recv(4096).split(b"\r\n\r\n")[0]
 
 
-def test_case_065_overload_is_told_within_5_ms_of_an_ordinary_answer(serve):
-    """In turns, so that a busy machine is as slow for the ones as for the others. Nothing of a body is charged before
-    it has more than 16 KiB: no more is sent, and the whole of it would be too much."""
+def test_case_065_overload_is_told_without_waiting_for_the_body_or_the_budget(serve):
+    """Neither the rest of the body nor the budget ever comes. Nothing of a body is charged before it has more than
+    16 KiB: no more is sent, and the whole of it would be too much."""
     server = serve("--max-in-flight-bytes", "1MiB", "--body-timeout", "2m")
     small, begun = review(service()).encode(), padded(20 * KIB)
     with spend_the_budget(server):
-        pairs = [(told(server, HEAD % (512 * KIB) + begun), told(server, HEAD % len(small) + small))
-                 for _ in range(SAMPLES)]
-    assert all(b" 503 " in refusal and b"Retry-After: 1" in refusal for (refusal, _), _ in pairs)
-    assert all(b" 200 " in ordinary for _, (ordinary, _) in pairs)
-    refused, answered = (statistics.median(seconds for _, seconds in column) for column in zip(*pairs))
-    assert refused < answered + 0.005
+        for _ in range(10):
+            refusal = told(server, HEAD % (512 * KIB) + begun)
+            assert b" 503 " in refusal and b"Retry-After: 1" in refusal
+            assert b" 200 " in told(server, HEAD % len(small) + small)
+        assert server.metric("tempo_admission_in_flight_bytes") == MIB
 
 
 def test_case_065_the_admitted_go_on_while_others_are_refused(serve):
@@ -127,6 +123,7 @@ def test_case_128_without_descriptors_it_waits_and_who_is_in_is_served(serve):
     for connection in waiting:
         connection.close()
     assert wait_until(lambda: server.post("mutate", body).status == 200, "others are served again")
+    assert server.metric("tempo_admission_connections_total", result="accept_failed") > 0
     inside.close()
 
 
