@@ -7,9 +7,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 import yaml
+from program import run
 from repositories import Tree, an_object, config_map, flux, text, write
 from reviews import review
-from support.program import run
 
 LOSS, NOT_KNOWN = "change/loses-traces", "change/not-known"
 REFUSE_LOSSES = f"extends: default\nseverity: {{{LOSS}: error}}\n"

@@ -9,7 +9,7 @@ import threading
 from dataclasses import dataclass
 from urllib.parse import parse_qsl, urlsplit
 
-from support.program import BINARY, Serve, clean_environment, run, wait_until
+from program import BINARY, Serve, clean_environment, run, wait_until
 
 TOKEN = "marker-of-the-token"
 PLURALS = {"Ingress": "ingresses", "NetworkPolicy": "networkpolicies"}

@@ -14,7 +14,7 @@ import sys
 from pathlib import Path
 
 import yaml
-from support.program import check_json
+from program import check_json
 
 RECORDED = Path(__file__).with_name("rendered_findings.jsonl")
 CHARTS = [f"tempo@{version}" for version in ("1.10.3", "1.18.3", "1.24.4", "2.2.4")] + [

@@ -8,9 +8,9 @@ from dataclasses import dataclass
 
 from changed_installations import printed_suppressions
 from fake_api_server import FakeApiServer, Getter
+from program import Serve, wait_until
 from reviews import overrides, patch_of, review
 from rollouts import review_of
-from support.program import Serve, wait_until
 
 RECOMMENDED = "extends: recommended\n"
 RECORD = "tempo-admission.io/last-change"

@@ -5,13 +5,11 @@ Run it for a release, to add the new lines to released/interface.txt. It never r
 
 import json
 import re
-import sys
 import tempfile
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[1]))
 from fake_api_server import FakeApiServer, Handler, Scanner
-from support.program import ROOT, Serve, make_certificates, run
+from program import ROOT, Serve, make_certificates, run
 from support.recordings import CHARTS, lines
 
 LIST = Path(__file__).with_name("released") / "interface.txt"

@@ -1,4 +1,7 @@
-"""Another name for support.program, also for programs that have only this folder on their import path."""
+"""Another name for support.program, which also puts `support` on the import path.
+
+The modules of this folder import it by this name, because programs use them without pytest.
+"""
 
 import sys
 from pathlib import Path

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any
 
 import yaml
-from support.program import BINARY, clean_environment
+from program import BINARY, clean_environment
 
 Tree = dict[str, Any]
 

@@ -5,8 +5,8 @@ from pathlib import Path
 from typing import Any
 
 from fake_api_server import FakeApiServer, Handler
+from program import PATIENCE_SECONDS
 from reviews import TEMPO, review
-from support.program import PATIENCE_SECONDS
 
 FOR_BOTH = "storage: {trace: {backend: local, local: {path: /var/tempo/blocks}, wal: {path: /var/tempo/wal}}}\n"
 ONLY_FOR_2 = FOR_BOTH + "ingester: {max_block_duration: 17m}\n"

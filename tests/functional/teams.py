@@ -2,8 +2,8 @@
 
 import yaml
 from generated_values import with_key
+from program import ROOT
 from repositories import an_object, flux
-from support.program import ROOT
 
 GATEWAY = yaml.safe_load((ROOT / "charts/tempo-tenants/gateway-values.yaml").read_text())
 TEAM = {"expiration": "2099-01-01T00:00:00Z"}

@@ -18,9 +18,9 @@ import yaml
 from fake_api_server import FakeApiServer
 from generated_values import findings_in, with_key
 from planted_faults import STRICT_POLICY, TENANTS_FILE, cases
+from program import run
 from repositories import an_object, flux, text, write
 from reviews import review
-from support.program import run
 
 RECORDED = Path(__file__).with_name("rendered_answers.jsonl")
 CONFIG_FILE = "/conf/tempo.yaml"
