@@ -6,6 +6,7 @@ from dataclasses import replace
 
 import pytest
 from harness.documented import Reader, sections, shell_blocks
+from harness.documented_steps import follow, uninstall
 from harness.installation import NAME, NAMESPACE
 from harness.objects import BAD_OVERRIDES, SERVES_METRICS, service, tenants
 from harness.policy_check import checking_policies
@@ -14,7 +15,6 @@ from harness.release import Release
 from harness.reports import DEFINITIONS, report_api
 from harness.scanner import scan_as_installed
 from support.sequences.releases import START, objects_of, runtime_of
-from test_documented_values import follow, uninstall
 
 INSTALL = sections("install.md")
 PROD, STAGING = "tempo-prod", "tempo-staging"

@@ -1,6 +1,5 @@
 """What the chart renders: the webhooks that the program prints, names that agree, and refusals that say what to do."""
 
-import base64
 import json
 import re
 import shlex
@@ -10,49 +9,13 @@ import subprocess
 import pytest
 import yaml
 
+from harness.chart_output import CONFIGURATIONS, GIVEN, KUBERNETES, NAME, notes, printed, refusal, rendered, template, webhooks
 from harness.release import CHART
 from harness.tools import MANIFESTS, binary, tool
 
-NAME = "tempo-admission"
-CONFIGURATIONS = ["MutatingWebhookConfiguration", "ValidatingWebhookConfiguration"]
-KUBERNETES = ["--kube-version", "1.34"]  # without one, a Helm that `go build` made believes in 1.20
-GIVEN = ["--set", "certificates.source=secret", "--set", "certificates.secret.name=given",
-         "--set", "certificates.secret.caBundle=-----BEGIN CERTIFICATE-----"]
 WITH_CERT_MANAGER = ["--set", "certificates.source=cert-manager", "--api-versions", "cert-manager.io/v1"]
 OWN_POLICY = ("apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\ntenants:\n- name: limits\n  format: overrides\n"
               "  key: limits.yaml\n  selector: {matchLabels: {tier: gold}}\n  deleteProtection: true\n")
-
-
-def template(*arguments, release=NAME, namespace=NAME):
-    return subprocess.run([tool("helm"), "template", release, CHART, "--namespace", namespace, *KUBERNETES, *map(str, arguments)],
-                          text=True, capture_output=True)
-
-
-def rendered(*arguments, **names):
-    """{(kind, name): object}."""
-    done = template(*arguments, **names)
-    assert done.returncode == 0, done.stderr
-    return {(o["kind"], o["metadata"]["name"]): o for o in yaml.safe_load_all(done.stdout) if o}
-
-
-def refusal(*arguments):
-    done = template(*arguments)
-    assert done.returncode == 1 and not done.stdout, done.stdout
-    return done.stderr
-
-
-def webhooks(objects, name=NAME):
-    """Both lists in the order of the program, which a patch of kustomize changes, and without the CA."""
-    order = [webhook["name"] for webhook in printed()[1]]
-    lists = [sorted(objects[kind, name]["webhooks"], key=lambda w: order.index(w["name"])) for kind in CONFIGURATIONS]
-    for webhook in (webhook for webhooks in lists for webhook in webhooks):
-        webhook["clientConfig"].pop("caBundle", None)
-    return lists
-
-
-def printed(*arguments):
-    done = subprocess.run([binary(), "policy", "webhooks", *map(str, arguments)], check=True, text=True, capture_output=True)
-    return [configuration["webhooks"] for configuration in yaml.safe_load_all(done.stdout)]
 
 
 def kustomized(overlay):
@@ -209,14 +172,6 @@ def test_a_port_that_is_taken_is_refused(value, why):
 @pytest.mark.parametrize("suffix", ["helm-tls", "helm-ca"])
 def test_a_secret_that_helm_deletes_cannot_be_ones_own(suffix):
     assert "give yours another name" in refusal(*GIVEN, "--set", f"certificates.secret.name={NAME}-{suffix}")
-
-
-def notes(*arguments):
-    """What Helm prints after an installation, which `helm template` leaves out."""
-    text = '{{ include "tempo-admission/templates/NOTES.txt" . | b64enc }}'
-    extra = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "notes"}, "data": {"text": text}}
-    objects = rendered(*GIVEN, *arguments, "--set-json", f"extraObjects={json.dumps([extra])}")
-    return base64.b64decode(objects["ConfigMap", "notes"]["data"]["text"]).decode()
 
 
 @pytest.mark.parametrize("mode,does", [

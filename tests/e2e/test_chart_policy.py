@@ -6,9 +6,9 @@ import subprocess
 
 import pytest
 import yaml
+from harness.chart_output import GIVEN, NAME, notes, printed, refusal, rendered, template, webhooks
 from harness.owners import OWNERS_CONFIRM
 from harness.tools import DOCUMENTS, binary
-from test_chart import GIVEN, NAME, notes, printed, refusal, rendered, template, webhooks
 
 HEAD = {"apiVersion": "tempo-admission.io/v1alpha1", "kind": "Policy"}
 TEMPO = {"matchLabels": {"app.kubernetes.io/name": "tempo"}}

@@ -8,11 +8,11 @@ import subprocess
 
 import pytest
 import yaml
+from harness.chart_output import GIVEN, rendered
 from harness.installation import NAME
 from harness.policy_check import checking_policies, pod_of_job
 from harness.release import CHART, Release
 from harness.tools import REPOSITORY, binary
-from test_chart import GIVEN, rendered
 
 JOB = f"{NAME}-policy-check"
 HEAD = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: default\n"

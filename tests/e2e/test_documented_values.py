@@ -1,17 +1,14 @@
 """The changes to an enforcing release that docs/install.md and docs/operations.md show, typed in as they are."""
 
 import json
-import re
 
 import pytest
-from harness.documented import Reader, sections, shell_blocks
+from harness.documented import Reader, shell_blocks
+from harness.documented_steps import INSTALL, OPERATE, follow, uninstall
 from harness.installation import NAME, NAMESPACE
 from harness.objects import GOOD_OVERRIDES, monitoring_kind, tenants
-from harness.policy_check import checking_policies
 from harness.processes import wait_until
 
-INSTALL, OPERATE = sections("install.md"), sections("operations.md")
-NAMED_FILE = re.compile(r"^```yaml\n# (\S+)\n(.*?)^```$", re.DOTALL | re.MULTILINE)
 POLICY = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: recommended\nretention: [{max: 30d}]\n"
 
 
@@ -40,20 +37,6 @@ def prometheus_operator(cluster):
                "the API server to serve the operator's kinds")
     yield
     cluster.kubectl("delete", "-f", "-", stdin=kinds)
-
-
-def uninstall(installation):
-    installation.remove()
-    installation.cluster.helm("uninstall", installation.name, "--namespace", installation.namespace, "--ignore-not-found")
-
-
-def follow(section, reader, installation):
-    """Saves the section's files, types its first commands, and replaces the pods."""
-    for name, text in NAMED_FILE.findall(section):
-        (reader.folder / name).write_text(text)
-    with checking_policies(installation.cluster, NAMESPACE, reader.folder / "hook"):
-        reader.type(shell_blocks(section)[0])
-    installation.roll_out()
 
 
 def test_a_policy_file_takes_effect_and_losses_stay_refused(cluster, reader, installation):

@@ -7,6 +7,7 @@ import pytest
 import yaml
 from harness import charts, provisioning
 from harness.documented import Reader, sections, shell_blocks
+from harness.documented_steps import INSTALL, follow, uninstall
 from harness.gateway import Gateway
 from harness.installation import NAME, NAMESPACE, Installation
 from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, tenants, unique
@@ -14,7 +15,6 @@ from harness.owners import printed_commands
 from harness.policy_check import checking_policies
 from harness.processes import wait_until
 from harness.release import INSTALLED
-from test_documented_values import INSTALL, follow, uninstall
 
 PAGE = sections("emergencies.md")
 STAND_IN = charts.FOLDER / "on-call"

@@ -3,9 +3,9 @@
 import re
 
 import pytest
+from harness.chart_output import GIVEN, NAME, rendered
 from harness.objects import tempo_labels, tenants, unique
 from harness.tools import MANIFESTS
-from test_chart import GIVEN, NAME, rendered
 
 CODE = "[change/loses-traces]"
 

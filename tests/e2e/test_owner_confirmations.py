@@ -6,10 +6,9 @@ import pytest
 import yaml
 from harness.owners import OWNERS_CONFIRM, Owner, printed_commands
 from harness.release import Release
+from harness.tempo_release import Tempo, generations
 from harness.tools import tool
 from support.sequences.releases import START, objects_of
-from test_retries import generations
-from test_sequences import Tempo
 
 
 @pytest.fixture(scope="module")

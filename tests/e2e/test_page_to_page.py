@@ -4,11 +4,11 @@ import re
 
 import pytest
 from harness.documented import Reader, sections, shell_blocks
+from harness.documented_steps import NAMED_FILE, uninstall
 from harness.installation import NAME, NAMESPACE
 from harness.objects import BAD_OVERRIDES, tenants
 from harness.policy_check import checking_policies
 from harness.processes import wait_until
-from test_documented_values import NAMED_FILE, uninstall
 
 INSTALL, TESTING = sections("install.md"), sections("recipes/test-your-policy.md")
 PROD, STAGING = "tempo-prod", "tempo-staging"

@@ -6,8 +6,8 @@ from dataclasses import replace
 import pytest
 import yaml
 from harness.release import GUARDED, Release
+from harness.tempo_release import Tempo, generations
 from support.sequences.releases import CHARTS, START, objects_of
-from test_sequences import Tempo
 
 
 @pytest.fixture(scope="module")
@@ -19,10 +19,6 @@ def webhook(cluster, folder):
 @pytest.fixture
 def tempo(cluster, webhook, tmp_path):
     return Tempo(cluster, tmp_path)
-
-
-def generations(tempo):
-    return {one["metadata"]["name"]: one["metadata"]["generation"] for one in tempo.cluster.api.list("Deployment", tempo.namespace)}
 
 
 def deploy(tempo, tool, values):

@@ -1,19 +1,15 @@
 """Series of upgrades and rollbacks under the preset `recommended`, with a real API server and Helm."""
 
-import json
 import secrets
-import subprocess
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 
 import pytest
-import yaml
 from harness.faulty_webhook import allow
 from harness.processes import wait_until
 from harness.release import GUARDED, Release
 from harness.second_webhook import second_webhook
-from harness.tools import tool
-from support.sequences import oracle
+from harness.tempo_release import Tempo
 from support.sequences.releases import SERIES, START, config_of, objects_of
 
 
@@ -21,30 +17,6 @@ from support.sequences.releases import SERIES, START, config_of, objects_of
 def webhook(cluster, folder):
     with Release(cluster, folder / f"sequences-{secrets.token_hex(2)}", *GUARDED) as release:
         yield release
-
-
-class Tempo:
-    def __init__(self, cluster, chart):
-        self.cluster, self.chart, self.namespace = cluster, chart, cluster.create_namespace("sequence")
-        self.program = "helm"
-        (chart / "templates").mkdir()
-        (chart / "Chart.yaml").write_text("{apiVersion: v2, name: pier, version: 1.0.0}")
-
-    def helm(self, *arguments):
-        return subprocess.run([tool(self.program), *arguments, "--namespace", self.namespace], env=self.cluster.environment(),
-                              text=True, capture_output=True, timeout=120, check=False)
-
-    def deploy(self, values, *flags):
-        (self.chart / "templates" / "all.yaml").write_text(yaml.safe_dump_all(objects_of(values)))
-        return self.helm("upgrade", "--install", "pier", self.chart, *flags)
-
-    def keeps(self):
-        """The days of each tenant if all pods restarted now. Each must start."""
-        listed = self.cluster.kubectl("get", "deployments,configmaps", "--namespace", self.namespace, "--output", "json").stdout
-        stored = {one["metadata"]["name"]: one for one in json.loads(listed)["items"]}
-        pods = oracle.restarted(stored)
-        assert pods.keys() == {name for name, one in stored.items() if one["kind"] == "Deployment"}
-        return oracle.kept_by(pods.values(), stored)
 
 
 @pytest.fixture

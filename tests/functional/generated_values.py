@@ -100,7 +100,7 @@ def codes_in(report):
 
 
 def record(directory, helm="helm"):
-    from values.test_values_hints import followed_values
+    from values_hints import followed_values  # That module imports this one.
     with RECORDED.open("w") as file:
         for chart, values in [*generated(), *followed_values()]:
             render = subprocess.run([helm, "template", "traces", Path(directory, chart.replace("@", "-")), "--values", "-"],

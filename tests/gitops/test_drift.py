@@ -1,17 +1,16 @@
 """Argo CD and Flux apply the same manifests again and again: nothing that this project adds looks like drift to them."""
 
-import json
 import secrets
 
 import pytest
 import yaml
 
+from drift import BY_ARGO_CD, as_list, difference
 from harness import charts
 from harness.installation import CONFIGURATIONS, NAME
 from harness.processes import wait_until
 from harness.release import CHART, Release
 
-BY_ARGO_CD = ("--server-side", "--field-manager=argocd-controller")
 WITHOUT_A_CLUSTER = {
     "cert-manager": [],
     "openshift": [],
@@ -58,10 +57,6 @@ def tempo(whole_cluster, folder):
         webhook.stop()
 
 
-def as_list(made):
-    return json.dumps({"apiVersion": "v1", "kind": "List", "items": made})
-
-
 def injected(cluster):
     return all("caBundle" in webhook["clientConfig"] for kind in CONFIGURATIONS
                for webhook in cluster.api.get(kind, None, NAME).body["webhooks"])
@@ -70,12 +65,6 @@ def injected(cluster):
 def patched(cluster, namespace):
     return any("prometheus.io/scrape" in service["metadata"].get("annotations", {})
                for service in cluster.api.list("Service", namespace))
-
-
-def difference(cluster, made):
-    """What Argo CD's server-side diff compares: a dry run of the next apply with what is stored."""
-    done = cluster.kubectl("diff", *BY_ARGO_CD, "-f", "-", stdin=as_list(made), check=False)
-    return done.stdout + done.stderr
 
 
 @pytest.mark.parametrize("source", WITHOUT_A_CLUSTER)

@@ -4,9 +4,9 @@ import secrets
 from dataclasses import replace
 
 import pytest
+from drift import as_list, difference
 from harness.release import Release
 from support.sequences.releases import HASHED, START, objects_of
-from test_drift import as_list, difference
 
 
 @pytest.fixture

@@ -6,10 +6,10 @@ from dataclasses import replace
 import pytest
 import yaml
 from argo_cd import ArgoCluster
+from drift import as_list
 from harness.owners import OWNERS_CONFIRM, Owner
 from harness.release import Release
 from support.sequences.releases import START, objects_of
-from test_drift import as_list
 
 
 def made(values):

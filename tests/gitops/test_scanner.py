@@ -2,12 +2,12 @@
 
 import json
 
+from drift import BY_ARGO_CD, as_list, difference
 from harness.objects import SERVES_METRICS, service
 from harness.processes import wait_until
 from harness.release import Release
 from harness.reports import report_api
 from harness.scanner import scan_as_installed
-from test_drift import BY_ARGO_CD, as_list, difference
 
 
 def test_an_annotated_service_is_no_drift_and_takes_its_report_along(whole_cluster, folder):
