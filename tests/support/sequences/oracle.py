@@ -3,13 +3,13 @@
 import functools
 from dataclasses import dataclass
 
-import yaml
+from support import fast_yaml
 
 TENANTS = ("billing", "shop", "unlisted")
 DEFAULT_DAYS = 14
 SECTIONS = {"compactor": "compactor", "backend-worker": "backend_worker"}  # of tempo.yaml, by the target that deletes traces
 
-parsed = functools.cache(yaml.safe_load)
+parsed = functools.cache(fast_yaml.load)
 
 
 def days_of(duration):

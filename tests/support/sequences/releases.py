@@ -3,7 +3,7 @@
 import hashlib
 from dataclasses import dataclass, field, replace
 
-import yaml
+from support import fast_yaml
 
 TAGS = {2: "2.10.8", 3: "3.0.3"}
 CHARTS = {"tempo": "2.2.4", "tempo-distributed": "2.26.2"}
@@ -39,7 +39,7 @@ def metadata(name, values):
 
 
 def config_map(name, key, tree, values):
-    text = yaml.safe_dump(tree)
+    text = fast_yaml.dump(tree)
     name += f"-{digest(text)}" if values.is_hashed else ""
     return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata(name, values), "data": {key: text}}
 
@@ -79,7 +79,7 @@ def rendered_config(values):
 
 
 def config_of(values):
-    return yaml.safe_load(rendered_config(values)) if values.chart else plain_config_of(values)
+    return fast_yaml.load(rendered_config(values)) if values.chart else plain_config_of(values)
 
 
 def config_maps_of(values):
