@@ -15,10 +15,10 @@ option(TEMPO_ADMISSION_CCACHE "Compile through ccache where it is installed" ON)
 if(TEMPO_ADMISSION_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
   find_program(TEMPO_ADMISSION_CCACHE_PROGRAM ccache)
   if(TEMPO_ADMISSION_CCACHE_PROGRAM)
-    set(CMAKE_CXX_COMPILER_LAUNCHER ${TEMPO_ADMISSION_CCACHE_PROGRAM})
-    if(TEMPO_ADMISSION_PCH) # ccache leaves alone what uses a precompiled header, unless it is told not to
-      list(PREPEND CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros)
-    endif()
+    # With the base directory, a clone or an image takes from the cache what was compiled below another path. Without the
+    # sloppiness, ccache leaves alone what uses a precompiled header.
+    set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_SLOPPINESS=pch_defines,time_macros
+                                    ${TEMPO_ADMISSION_CCACHE_PROGRAM})
   endif()
 endif()
 

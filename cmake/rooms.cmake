@@ -1,9 +1,9 @@
 # A room is a folder under src/ with a static library of the same name.
-#   add_room(yaml SOURCES document.cpp PUBLIC base PRIVATE PkgConfig::libyaml)
+#   add_room(yaml SOURCES edits.cpp HOT document.cpp PUBLIC base PRIVATE PkgConfig::libyaml)
 #   add_room_test(yaml SOURCES document_test.cpp)
 
-# More than half of a source's compile time is the standard library's headers. The objects are the same bytes without
-# this. The presets ci and lint do without, so that a missing #include is an error.
+# Without optimization, more than half of a source's compile time is the standard library's headers. The objects are the
+# same bytes without this. The presets ci and lint do without, so that a missing #include is an error.
 if(TEMPO_ADMISSION_PCH AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   set(standard_headers <algorithm> <array> <charconv> <chrono> <cmath> <cstdint> <cstring> <functional> <map> <memory>
                        <optional> <set> <span> <string> <string_view> <tl/expected.hpp> <unordered_map> <unordered_set>
@@ -24,10 +24,6 @@ endfunction()
 function(compile_in_batches target size)
   if(TEMPO_ADMISSION_UNITY)
     set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE ${size})
-    # GCC inlines less in what it takes for a large source. The command line is not what a review waits for.
-    if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT target MATCHES "^app|_test$")
-      target_compile_options(${target} PRIVATE --param=large-unit-insns=1000000)
-    endif()
   endif()
 endfunction()
 
@@ -43,24 +39,43 @@ function(link_first target)
   endforeach()
 endfunction()
 
-# COLD sources run once for each command: optimized for size, they compile in half the time.
+# Most of the compile time at -O2 goes into inlining the standard library, which pays only where a review spends its
+# instructions. So only HOT sources get that; tests/budgets fails if one is missing from those lists.
+function(optimize target)
+  cmake_parse_arguments(CODE "HOT" "" "" ${ARGN})
+  if(NOT CMAKE_BUILD_TYPE STREQUAL "Release")
+    precompile(${target} base) # GCC 14 refuses to share one between levels of optimization.
+  elseif(CODE_HOT) # GCC inlines less in what it takes for a large source.
+    target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:--param=large-unit-insns=1000000>)
+  else()
+    target_compile_options(${target} PRIVATE -O1 $<$<CXX_COMPILER_ID:GNU>:-fno-inline-functions-called-once>)
+  endif()
+endfunction()
+
+# Reads the arguments of the add_room() that calls it.
+function(set_up_room_target target)
+  target_include_directories(${target} PUBLIC ${PROJECT_SOURCE_DIR}/include PRIVATE ${PROJECT_SOURCE_DIR}/src)
+  target_link_libraries(${target} PUBLIC ${ROOM_PUBLIC} PRIVATE build_settings ${ROOM_PRIVATE})
+  compile_in_batches(${target} 45)
+  optimize(${target} ${ARGN})
+endfunction()
+
 function(add_room name)
-  cmake_parse_arguments(ROOM "" "" "SOURCES;COLD;PUBLIC;PRIVATE" ${ARGN})
-  add_library(${name} STATIC ${ROOM_SOURCES})
-  target_include_directories(${name} PUBLIC ${PROJECT_SOURCE_DIR}/include PRIVATE ${PROJECT_SOURCE_DIR}/src)
-  target_link_libraries(${name} PUBLIC ${ROOM_PUBLIC} PRIVATE build_settings ${ROOM_PRIVATE})
-  precompile(${name} base)
-  compile_in_batches(${name} 40)
+  cmake_parse_arguments(ROOM "" "" "SOURCES;HOT;PUBLIC;PRIVATE" ${ARGN})
+  if(NOT ROOM_SOURCES)
+    add_library(${name} STATIC ${ROOM_HOT})
+    set_up_room_target(${name} HOT)
+  else()
+    add_library(${name} STATIC ${ROOM_SOURCES})
+    set_up_room_target(${name})
+  endif()
+  if(ROOM_SOURCES AND ROOM_HOT)
+    add_library(${name}_hot OBJECT ${ROOM_HOT})
+    set_up_room_target(${name}_hot HOT)
+    target_sources(${name} PRIVATE $<TARGET_OBJECTS:${name}_hot>)
+  endif()
   list(FILTER ROOM_PUBLIC EXCLUDE REGEX "::")
   set_target_properties(${name} PROPERTIES ROOMS_BELOW "${ROOM_PUBLIC}")
-  if(ROOM_COLD)
-    add_library(${name}_cold STATIC ${ROOM_COLD})
-    target_include_directories(${name}_cold PRIVATE ${PROJECT_SOURCE_DIR}/src)
-    target_link_libraries(${name}_cold PRIVATE ${name} build_settings ${ROOM_PRIVATE})
-    target_compile_options(${name}_cold PRIVATE $<$<CONFIG:Release>:-Os>)
-    compile_in_batches(${name}_cold 40)
-    target_link_libraries(${name} PRIVATE ${name}_cold)
-  endif()
 endfunction()
 
 # Tests may look into their own room's private headers.

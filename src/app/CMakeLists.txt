@@ -2,41 +2,26 @@ configure_file(program_version.hpp.in ${CMAKE_CURRENT_BINARY_DIR}/generated/app/
 
 add_room(app
   SOURCES
-    files/file_search.cpp
-    files/input_groups.cpp
-    files/missing_bases.cpp
-    files/progress.cpp
-    files/replace_file.cpp
-    files/repository_root.cpp
-    input_file.cpp
-    report/old_findings.cpp
-    report/report.cpp
-    report/scan_report.cpp
-    report/text_report.cpp
-    serve/admission_endpoint.cpp
-    serve/decision_log.cpp
-    serve/log.cpp
-    serve/refusals.cpp
-    serve/worker_metrics.cpp
-    terminal_text.cpp
-  COLD
-    serve/api_writes.cpp
     check_command.cpp
     child_process.cpp
     cluster_access.cpp
     command_line.cpp
-    report/endpoint_table.cpp
-    report/readiness_report.cpp
-    report/table.cpp
     explain/explain_command.cpp
     files/base_tree.cpp
     files/checked_inputs.cpp
     files/file_fixer.cpp
+    files/file_search.cpp
     files/git_ignore.cpp
+    files/input_groups.cpp
+    files/missing_bases.cpp
+    files/progress.cpp
     files/read_state.cpp
     files/renderer.cpp
+    files/replace_file.cpp
+    files/repository_root.cpp
     flag_values.cpp
     health_command.cpp
+    input_file.cpp
     manual/completion.cpp
     manual/help.cpp
     manual/man_page.cpp
@@ -48,23 +33,31 @@ add_room(app
     provision/provision_flags.cpp
     provision/provision_output.cpp
     report/code_quality_report.cpp
+    report/endpoint_table.cpp
     report/json_report.cpp
     report/junit_report.cpp
     report/markdown_report.cpp
+    report/old_findings.cpp
+    report/readiness_report.cpp
+    report/report.cpp
     report/sarif_report.cpp
+    report/scan_report.cpp
+    report/table.cpp
+    report/text_report.cpp
     report/upgrade_report.cpp
     run.cpp
     scan/cluster_scan.cpp
     scan/cluster_writer.cpp
+    scan/finding_events.cpp
+    scan/installed_webhook.cpp
     scan/policy_report.cpp
     scan/report_sync.cpp
-    scan/service_annotator.cpp
-    scan/finding_events.cpp
     scan/scan_command.cpp
     scan/scan_gauges.cpp
     scan/scan_setup.cpp
-    scan/installed_webhook.cpp
+    scan/service_annotator.cpp
     schema/json_schema.cpp
+    serve/api_writes.cpp
     serve/config_map_client.cpp
     serve/config_map_reader.cpp
     serve/configuration.cpp
@@ -73,6 +66,7 @@ add_room(app
     serve/metrics.cpp
     serve/read_counters.cpp
     serve/refusal_events.cpp
+    serve/refusals.cpp
     serve/registration_check.cpp
     serve/reloader.cpp
     serve/serve_command.cpp
@@ -83,14 +77,29 @@ add_room(app
     settings/settings_file.cpp
     settings/settings_report.cpp
     signals.cpp
-    usage.cpp
     tenants/limit_changes.cpp
     tenants/limit_table.cpp
     tenants/tenants_command.cpp
+    terminal_text.cpp
+    usage.cpp
     webhooks/configuration_json.cpp
     webhooks/registered_webhooks.cpp
     webhooks/webhooks_command.cpp
     webhooks/yaml_text.cpp
+  HOT
+    serve/admission_endpoint.cpp
+    serve/decision_log.cpp
+    serve/log.cpp
+    serve/worker_metrics.cpp
   PUBLIC admission check crypto server client provision
   PRIVATE CLI11::CLI11 nlohmann_json::nlohmann_json spdlog::spdlog prometheus-cpp::core)
-target_include_directories(app_cold PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated)
+target_include_directories(app PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated)
+
+# A library of its own, so that a new commit compiles nothing else.
+set(commit_source ${CMAKE_CURRENT_BINARY_DIR}/generated/program_commit.cpp)
+add_custom_target(write_commit BYPRODUCTS ${commit_source} VERBATIM COMMENT "Reading the commit"
+  COMMAND ${CMAKE_COMMAND} -DSOURCES=${PROJECT_SOURCE_DIR} -DCOMMIT=${TEMPO_ADMISSION_COMMIT} -DOUT=${commit_source}
+          -P ${PROJECT_SOURCE_DIR}/cmake/write_commit.cmake)
+add_library(program_commit STATIC ${commit_source})
+target_link_libraries(program_commit PRIVATE build_settings)
+target_link_libraries(app PRIVATE program_commit)

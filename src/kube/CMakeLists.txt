@@ -1,5 +1,5 @@
 add_room(kube
-  SOURCES
+  HOT
     admission_request.cpp
     admission_response.cpp
     annotations.cpp

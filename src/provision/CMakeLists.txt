@@ -13,7 +13,3 @@ add_room(provision
     writes.cpp
   PUBLIC policy client crypto
   PRIVATE nlohmann_json::nlohmann_json)
-# A run waits for servers, and code that is optimized for size compiles in half the time.
-target_compile_options(provision PRIVATE $<$<CONFIG:Release>:-Os>)
-# GCC 14 refuses a precompiled header that was made for another level of optimization.
-set_target_properties(provision PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)

@@ -1,5 +1,5 @@
 add_room(server
-  SOURCES
+  HOT
     asio.cpp
     http/body_buffer.cpp
     tls/client_names.cpp

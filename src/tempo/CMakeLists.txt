@@ -2,8 +2,8 @@ add_room(tempo
   SOURCES
     config/config.cpp
     config/config_contents.cpp
-    config/config_findings.cpp
     config/config_document.cpp
+    config/config_findings.cpp
     config/config_text.cpp
     config/config_values.cpp
     config/decoded_config.cpp
@@ -45,12 +45,12 @@ add_room(tempo
     config/start/start_rule.cpp
     config/start/start_scene.cpp
     config/unknown_key.cpp
+    declared/access_changes.cpp
     declared/declared_tenants.cpp
     declared/gateway.cpp
     declared/label_matchers.cpp
     declared/name.cpp
     declared/objects.cpp
-    declared/access_changes.cpp
     declared/owners.cpp
     declared/reader.cpp
     declared/report.cpp
@@ -76,34 +76,21 @@ add_room(tempo
     findings/unknown_field.cpp
     findings/version_search.cpp
     findings/wrong_type.cpp
-    overrides/decoded_file.cpp
-    overrides/decoded_tenant.cpp
     overrides/env_expansion.cpp
     overrides/field_text.cpp
     overrides/format_edits.cpp
-    overrides/overrides.cpp
     overrides/scoped_form.cpp
     overrides/second_document.cpp
-    overrides/tenant_name.cpp
-    overrides/tenant_reader.cpp
-    overrides/tenant_values.cpp
     recognition.cpp
     rules/dedicated_columns.cpp
     rules/fatal_values.cpp
     rules/filter_policy_rules.cpp
     rules/generator_rules.cpp
     rules/header_rules.cpp
-    rules/limit_rules.cpp
-    rules/rule.cpp
     rules/validators.cpp
-    schema/field_table.cpp
-    schema/field_value.cpp
-    schema/schema.cpp
     schema/tempo_fields.cpp
     schema/version.cpp
     strict/any_value.cpp
-    strict/decoding.cpp
-    strict/strict_reader.cpp
     strict/types/block_fields.cpp
     strict/types/go_texts.cpp
     strict/types/go_url.cpp
@@ -111,13 +98,27 @@ add_room(tempo
     strict/types/remote_write.cpp
     strict/types/text_types.cpp
     strict/types/type_reader.cpp
-    values/duration.cpp
-    values/go_number.cpp
     values/names.cpp
     values/quantity.cpp
     values/secret.cpp
-    values/tenant_id.cpp
     values/tenant_regexes.cpp
+  HOT
+    overrides/decoded_file.cpp
+    overrides/decoded_tenant.cpp
+    overrides/overrides.cpp
+    overrides/tenant_name.cpp
+    overrides/tenant_reader.cpp
+    overrides/tenant_values.cpp
+    rules/limit_rules.cpp
+    rules/rule.cpp
+    schema/field_table.cpp
+    schema/field_value.cpp
+    schema/schema.cpp
+    strict/decoding.cpp
+    strict/strict_reader.cpp
+    values/duration.cpp
+    values/go_number.cpp
+    values/tenant_id.cpp
   PUBLIC base yaml
   PRIVATE PkgConfig::re2)
 # The table is only data, and need not be compiled again with every source of a batch.

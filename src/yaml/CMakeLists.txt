@@ -1,5 +1,5 @@
 add_room(yaml
-  SOURCES
+  HOT
     added_entry.cpp
     block_lines.cpp
     document.cpp
