@@ -2,8 +2,6 @@
 FROM debian:bookworm-slim AS build
 ARG JOBS=2
 ARG PRESET=release
-# Lets a compiler cache that is mounted here (scripts/image.sh does) recognize the sources under this path.
-ENV CCACHE_BASEDIR=/source
 WORKDIR /source
 COPY scripts/setup.sh scripts/
 RUN scripts/setup.sh build
@@ -12,7 +10,10 @@ COPY cmake cmake
 COPY docs/findings docs/findings
 COPY include include
 COPY src src
-RUN cmake --preset "$PRESET" -DTEMPO_ADMISSION_TESTS=OFF && cmake --build --preset "$PRESET" -j "$JOBS"
+# What `version` prints. The build context has no .git to ask.
+ARG COMMIT=
+RUN cmake --preset "$PRESET" -DTEMPO_ADMISSION_TESTS=OFF -DTEMPO_ADMISSION_COMMIT="$COMMIT" \
+    && cmake --build --preset "$PRESET" -j "$JOBS"
 COPY LICENSE ./
 COPY scripts/image-root.sh scripts/
 RUN scripts/image-root.sh "build/$PRESET/tempo-admission" /image

@@ -80,7 +80,7 @@ make_image() {
     mkdir -p "$cache"
     images build --pull=false --format docker --signature-policy "$work/policy.json" \
         --volume "$cache:/root/.cache/ccache" --build-arg JOBS="$(nproc)" --build-arg PRESET="${PRESET:-release}" \
-        --tag "$tag" . >"$work/build.log" 2>&1 || { tail -50 "$work/build.log" >&2; return 1; }
+        --build-arg COMMIT="$(git rev-parse HEAD 2>/dev/null)" --tag "$tag" . >"$work/build.log" 2>&1 || { tail -50 "$work/build.log" >&2; return 1; }
 }
 
 unpack() {

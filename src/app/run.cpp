@@ -77,6 +77,7 @@ int run(const SettingsSchemaCommand& /*command*/) {
 int run(const VersionCommand& /*command*/) {
   print_line("tempo-admission " + std::string(program_version));
   print_line("supports Tempo " + tempo::list_of(tempo::known_versions));
+  if (const std::string commit = program_commit(); !commit.empty()) print_line("commit " + commit);
   return exit_ok;
 }
 

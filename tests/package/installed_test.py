@@ -5,7 +5,6 @@ usage: tests/package/installed_test.py DIRECTORY     DIRECTORY: where scripts/pa
 """
 
 import json
-import os
 import subprocess
 import sys
 import tempfile
@@ -37,6 +36,7 @@ class Installed(unittest.TestCase):
         for arguments in (["--version"], ["help"], ["help", "check"]):
             self.assertIn("tempo-admission", call(binary, *arguments, cwd=self.folder))
         self.assertEqual(call(binary, "version"), call(binary.with_name("kubectl-tempo_admission"), "version"))
+        self.assertIn("commit " + call("git", "rev-parse", "HEAD", cwd=ROOT)[:8], call(binary, "version").splitlines())
         checked = program.run("check", "--overrides", "-", stdin=TYPO, cwd=self.folder)
         self.assertEqual(1, checked.returncode)
         self.assertIn(b"did you mean 'rate_limit_bytes'", checked.stdout)
@@ -62,8 +62,7 @@ class Installed(unittest.TestCase):
     def test_make_install_in_a_clone_that_is_then_removed(self):
         with tempfile.TemporaryDirectory() as clone:
             call("git", "clone", ROOT.as_uri(), clone)
-            # With this base directory the clone takes from the compiler's cache what the checkout has put there.
-            call("make", "install", "PREFIX=/opt/tempo", f"DESTDIR={self.folder}", cwd=clone, env={**os.environ, "CCACHE_BASEDIR": clone})
+            call("make", "install", "PREFIX=/opt/tempo", f"DESTDIR={self.folder}", cwd=clone)
         self.assert_works(self.folder / "opt/tempo/bin/tempo-admission")
         self.assert_documented(self.folder / "opt/tempo/share")
 

@@ -1,6 +1,7 @@
 """The command line: help, environment twins, and errors that say what to do."""
 
 import json
+import re
 
 import pytest
 from program import run
@@ -91,6 +92,10 @@ def test_the_version_is_told():
     done = run("version")
     assert done.returncode == 0
     assert done.stdout.startswith(b"tempo-admission ")
+
+
+def test_the_version_keeps_its_lines_and_ends_with_the_commit_if_that_is_known():
+    assert re.fullmatch(rb"tempo-admission [\d.]+\nsupports Tempo .+\n(commit [0-9a-f]{8}\n)?", run("version").stdout)
 
 
 def test_the_version_flag_prints_what_the_command_does():
