@@ -82,10 +82,11 @@ docs: ## Write what is generated from the sources: pages about findings, the cha
 	@scripts/docs.py $(BUILD)/tempo-admission
 	@$(helm_docs) charts
 
-lint: ## clang-format, shellcheck, actionlint; clang-tidy, ruff and mypy on new files (CHANGED=1: clang-tidy on what you changed)
+lint: ## clang-format, shellcheck, actionlint; clang-tidy, ruff and mypy on new files (clang-tidy skips what has passed; FULL=1: nothing; CHANGED=1: all but your edits)
 	@scripts/setup.sh build test lint
 	@$(call configure,lint)
-	@JOBS=$(JOBS) scripts/lint.sh build/lint $(if $(CHANGED),--changed)
+	@.venv/bin/python tests/architecture/ci_test.py --quiet Stamps
+	@JOBS=$(JOBS) scripts/lint.sh build/lint $(if $(FULL),--full,$(if $(CHANGED),--changed))
 
 tidy: ## clang-tidy on all of src/ (ALL=1: the tests too)
 	@scripts/setup.sh build test lint

@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Runs the linters; every finding is an error. BUILD_DIR has compile_commands.json.
-# Usage: scripts/lint.sh BUILD_DIR [--changed | --shipped | --all]
+# Usage: scripts/lint.sh BUILD_DIR [--full | --changed | --shipped | --all]
 #   without an option  clang-format, shellcheck and actionlint on all files; clang-tidy, ruff and mypy on those
-#                      that scripts/lint-spared.txt does not list
+#                      that scripts/lint-spared.txt does not list. clang-tidy skips a file that has passed on this machine
+#   --full             the same, but clang-tidy skips nothing, because a header can break a file that has not changed
 #   --changed          the same, but clang-tidy on what differs from HEAD and on the sources that include such a header
 #   --shipped          only clang-tidy, on all of src/
 #   --all              only clang-tidy, on the tests and benchmarks too
@@ -11,11 +12,11 @@ cd "$(dirname "$0")/.."
 
 readonly build_dir=${1:?a build directory with compile_commands.json}
 readonly scope=${2:---new}
-readonly jobs=${JOBS:-$(nproc)}
+readonly stamp_folder=${XDG_CACHE_HOME:-$HOME/.cache}/tempo-admission/clang-tidy
 status=0
 
 main() {
-    if [[ $scope == --new || $scope == --changed ]]; then
+    if [[ $scope == --new || $scope == --full || $scope == --changed ]]; then
         new=$(scripts/new-files.sh scripts/lint-spared.txt)
         step clang-format "$(files '*.cpp' '*.hpp')" clang-format-19 --dry-run -Werror
         step shellcheck "$(files '*.sh' .ci/run)" shellcheck --severity=warning --shell=bash
@@ -26,11 +27,11 @@ main() {
     fi
     case $scope in
         # A new header is checked as a file of its own, so that the old headers it includes need not be.
-        --new) step clang-tidy "$(grep -E '\.[ch]pp$' <<<"$new")" tidy '^$' misc-include-cleaner ;;
+        --new | --full) step clang-tidy "$(grep -E '\.[ch]pp$' <<<"$new")" tidy '^$' misc-include-cleaner ;;
         --changed) step clang-tidy "$(changed_sources | compiled)" tidy '/(src|include)/' '' ;;
         --shipped) step clang-tidy "$(files 'src/*.cpp')" tidy '/(src|include)/' '' ;;
         --all) step clang-tidy "$(files '*.cpp' | compiled)" tidy '/(src|include|tests|bench)/' '' ;;
-        *) sed -n '3,8s/^# //p' "$0" >&2; exit 2 ;;
+        *) sed -n '3,9s/^# //p' "$0" >&2; exit 2 ;;
     esac
     return "$status"
 }
@@ -70,17 +71,11 @@ compiled() {
     grep -Fxf <(sed -n "s|^ *\"file\": \"$PWD/\(.*\)\",\{0,1\}\$|\1|p" "$build_dir/compile_commands.json") || true
 }
 
-# tidy HEADER_FILTER MORE_CHECKS FILE...: one process for each file, so that a slow file does not hold up the others.
-# The build may be GCC's, whose options clang does not know; cmake/build_settings.cmake explains the other warnings that
-# are off.
+# tidy HEADER_FILTER MORE_CHECKS FILE...: the other scopes report findings in included headers, which no stamp covers.
 tidy() {
-    # shellcheck disable=SC2016 # for the inner shell
-    printf '%s\n' "${@:3}" | xargs -P "$jobs" -I{} bash -c '
-        out=$(timeout 300 clang-tidy-19 -p "$1" --header-filter="$2" --checks="$3" --quiet \
-            --extra-arg=-Wno-unknown-warning-option --extra-arg=-Wno-deprecated-declarations \
-            --extra-arg=-Wno-unused-command-line-argument --extra-arg=-Wno-sign-conversion \
-            --extra-arg=-Wno-missing-designated-field-initializers "$4" 2>&1) && exit 0
-        printf "%s\n" "$out" | grep -v "warnings generated"; exit 1' _ "$build_dir" "$1" "$2" {}
+    local stamps=
+    [[ $scope != --new ]] || stamps=$stamp_folder
+    STAMPS=$stamps scripts/tidy.sh "$build_dir" "$@"
 }
 
 main

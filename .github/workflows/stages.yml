@@ -45,6 +45,7 @@ jobs:
         with:
           path: &cached |
             ~/.cache/ccache
+            ~/.cache/tempo-admission
             tests/e2e/.cache
           key: ${{ env.CACHE }}-${{ github.sha }}
           restore-keys: ${{ env.CACHE }}-

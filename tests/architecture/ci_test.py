@@ -85,6 +85,91 @@ class NewFiles(InFolder):
         self.assertEqual((1, "", "old.py"), (done.returncode, done.stdout, done.stderr.split()[-1]))
 
 
+@unittest.skipUnless(shutil.which("clang-tidy-19"), "`make lint` installs clang-tidy, and then runs this")
+class Stamps(InFolder):
+    """scripts/tidy.sh with the real clang-tidy, behind a script that notes which files it is given."""
+
+    CLEAN, FINDING = "inline int answer() { return 1; }\n", "inline int Answer() { return 1; }\n"
+
+    def setUp(self):
+        super().setUp()
+        self.write(".clang-tidy", (ROOT / ".clang-tidy").read_text())
+        self.write("cmake/build_settings.cmake", "")
+        self.write("compile_flags.txt", "-xc++\n-std=c++20\n")
+        self.install_tool("19.1")
+        for name in ("a.cpp", "a.hpp"):
+            self.write(name, self.CLEAN)
+        self.assertEqual((True, ["a.cpp", "a.hpp"]), self.tidy())
+
+    def install_tool(self, version):
+        self.write("bin/clang-tidy-19", f'#!/bin/bash\n[ "$1" != --version ] || exec echo {version}\n'
+                   f'echo "${{@: -1}}" >>linted\nexec {shutil.which("clang-tidy-19")} "$@"\n')
+
+    def tidy(self, stamps="stamps"):
+        """Returns whether the run passed, and the files that clang-tidy saw."""
+        self.write("linted", "")
+        done = self.call("env", f"STAMPS={stamps}", ROOT / "scripts/tidy.sh", ".", "^$", "", "a.cpp", "a.hpp")
+        return done.returncode == 0, sorted((self.folder / "linted").read_text().split())
+
+    def test_a_file_that_has_passed_is_skipped_only_with_stamps(self):
+        self.assertEqual((True, []), self.tidy())
+        self.assertEqual((True, ["a.cpp", "a.hpp"]), self.tidy(stamps=""))
+
+    def test_a_planted_finding_fails_every_warm_run(self):
+        for name in ("a.cpp", "a.hpp"):
+            self.write(name, self.FINDING)
+            self.assertEqual([(False, [name])] * 2, [self.tidy(), self.tidy()])
+            self.write(name, self.CLEAN)
+
+    def test_another_configuration_or_tool_lints_everything_again(self):
+        self.write(".clang-tidy", (ROOT / ".clang-tidy").read_text() + "# changed\n")
+        self.assertEqual((True, ["a.cpp", "a.hpp"]), self.tidy())
+        self.write("cmake/build_settings.cmake", "# changed\n")
+        self.assertEqual((True, ["a.cpp", "a.hpp"]), self.tidy())
+        self.install_tool("19.2")
+        self.assertEqual((True, ["a.cpp", "a.hpp"]), self.tidy())
+
+
+class Commit(InFolder):
+    """cmake/write_commit.cmake, which tells `version` the commit."""
+
+    def setUp(self):
+        super().setUp()
+        for name in ("cmake/write_commit.cmake", ".gitattributes"):
+            self.write(name, (ROOT / name).read_text())
+        self.call("git", "init")
+        self.call("git", "add", "--all")
+
+    def commit(self):
+        self.call("git", "-c", "user.name=a", "-c", "user.email=a@example.com", "commit", "--allow-empty", "--message=a")
+        return self.call("git", "rev-parse", "HEAD").stdout[:8]
+
+    def written(self, sources=".", given=""):
+        self.call("cmake", f"-DSOURCES={self.folder / sources}", f"-DCOMMIT={given}", "-DOUT=out.cpp", "-P",
+                  f"{sources}/cmake/write_commit.cmake").check_returncode()
+        return re.search(r'return "(.*)"', (self.folder / "out.cpp").read_text())[1]
+
+    def test_the_source_is_written_only_for_a_new_commit(self):
+        self.assertEqual(self.commit(), self.written())
+        os.utime(self.folder / "out.cpp", (0, 0))
+        self.written()
+        self.assertEqual(0, (self.folder / "out.cpp").stat().st_mtime)
+        self.assertEqual(self.commit(), self.written())
+
+    def test_an_archive_knows_its_commit(self):
+        archived = self.commit()
+        self.call("sh", "-c", "git archive --prefix=archive/ HEAD | tar -x")
+        self.commit()
+        self.assertEqual(archived, self.written("archive"))
+
+    def test_a_copy_in_another_repository_knows_only_what_it_is_told(self):
+        self.commit()
+        shutil.copytree(self.folder / "cmake", self.folder / "copy/cmake")
+        self.assertEqual("", self.written("copy"))
+        self.assertEqual("0123abcd", self.written("copy", given="0123abcd" * 5))
+        self.assertRaises(subprocess.CalledProcessError, self.written, "copy", given='main"')
+
+
 class Setup(InFolder):
     def test_without_apt_it_names_the_libraries_and_the_dockerfile(self):
         for program in ("bash", "cat", "dirname", "head", "sed", "sort"):
