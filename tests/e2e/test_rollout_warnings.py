@@ -5,6 +5,12 @@ import json
 import pytest
 from harness.objects import tempo_labels
 from harness.processes import wait_until
+from support import objects
+from support.objects import (
+    selecting,
+    with_metadata,
+    with_pod,
+)
 
 SENT = 'apiserver_admission_webhook_request_total{code="200",name="workloads'
 OPERATOR = "/apis/tempo.grafana.com/v1alpha1"
@@ -21,13 +27,9 @@ def namespace(cluster, installation):
 
 
 def deployment(namespace, name, labels, image, **more):
-    pod = {"metadata": {"labels": {"app": name}}, "spec": {"containers": [{"name": "main", "image": image, **more}]}}
-    return {
-        "apiVersion": "apps/v1",
-        "kind": "Deployment",
-        "metadata": {"name": name, "namespace": namespace, "labels": {**labels, "app.kubernetes.io/version": "2.10.7"}},
-        "spec": {"selector": {"matchLabels": {"app": name}}, "template": pod},
-    }
+    return objects.workload(
+        with_metadata(name=name, namespace=namespace, labels={**labels, "app.kubernetes.io/version": "2.10.7"}),
+        selecting({"app": name}), with_pod(containers=[{"name": "main", "image": image, **more}], volumes=None))
 
 
 def calls(cluster):

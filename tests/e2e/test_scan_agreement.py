@@ -13,6 +13,13 @@ from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, tempo_labels, tenants
 from harness.processes import wait_until
 from harness.scanner import access_flags, scan
 from harness.tools import binary
+from support.objects import (
+    mounting,
+    selecting,
+    tempo_version,
+    with_metadata,
+    workload,
+)
 
 OBJECTS = 50
 HEAD = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: default\n"
@@ -38,12 +45,9 @@ Stored = collections.namedtuple("Stored", "namespace name key text")
 
 
 def deployment(namespace, name, version):
-    container = {"name": "tempo", "image": f"grafana/tempo:{version}", "args": ["-config.file=/conf/tempo.yaml"],
-                 "volumeMounts": [{"name": "files", "mountPath": "/conf"}]}
-    pod = {"metadata": {"labels": {"app": name}},
-           "spec": {"containers": [container], "volumes": [{"name": "files", "configMap": {"name": name}}]}}
-    return {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": name, "namespace": namespace},
-            "spec": {"selector": {"matchLabels": {"app": name}}, "template": pod}}
+    return workload(
+        with_metadata(name=name, namespace=namespace, labels=None), selecting({"app": name}), tempo_version(version),
+        mounting({"conf": name}))
 
 
 def store(cluster, namespace, name, labels, key, text, image):

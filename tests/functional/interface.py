@@ -10,6 +10,10 @@ from pathlib import Path
 
 from fake_api_server import FakeApiServer, Handler, Scanner
 from program import ROOT, Serve, make_certificates, run
+from support import objects
+from support.objects import (
+    with_metadata,
+)
 from support.recordings import CHARTS, lines
 
 LIST = Path(__file__).with_name("released") / "interface.txt"
@@ -106,8 +110,7 @@ def log_fields(records, messages):
 
 
 def config_map(name, labels, data):
-    metadata = {"name": name, "namespace": "tempo", "labels": labels, "resourceVersion": "2"}
-    return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data}
+    return objects.config_map(data, with_metadata(name=name, labels=labels, resourceVersion="2"))
 
 
 def ingester(labels):

@@ -5,8 +5,8 @@ import subprocess
 from pathlib import Path
 from typing import Any
 
-import yaml
 from program import BINARY, clean_environment
+from support import fast_yaml
 
 Tree = dict[str, Any]
 
@@ -33,7 +33,7 @@ GOOD, BAD, TYPO = rate(1000), rate("15MB"), rate(1000, "rate_limit_byte")
 
 
 def text(*documents: object) -> str:
-    return str(yaml.safe_dump_all(documents, sort_keys=False, width=1000))
+    return fast_yaml.dump(*documents, sort_keys=False, width=1000)
 
 
 def an_object(api: str, kind: str, name: str = "traces", namespace: str = "", **rest: object) -> Tree:

@@ -1,41 +1,27 @@
 """Workloads of Tempo and resources of tempo-operator, and their reviews."""
 
-import copy
 
-from reviews import TEMPO, review
+from reviews import review
+from support import objects
+from support.objects import (
+    in_namespace,
+    mounting,
+    named,
+    of_kind,
+    tempo_version,
+    with_container,
+    with_labels,
+)
 
 STORAGE = "storage: {trace: {backend: local, local: {path: /var/tempo/blocks}, wal: {path: /var/tempo/wal}}}\n"
 
 
 def workload(tag="2.10.7", label="2.10.7", args=(), kind="Deployment", mounts=None, namespace="tempo"):
     """`mounts` has the ConfigMap for each directory."""
-    mounts = mounts or {"conf": "lake-config", "runtime": "lake-runtime"}
-    container = {
-        "name": "main",
-        "image": f"grafana/tempo:{tag}",
-        "args": ["-target=all", "-config.file=/conf/tempo.yaml", *args],
-        "volumeMounts": [{"name": name, "mountPath": f"/{name}"} for name in mounts],
-    }
-    volumes = [{"name": name, "configMap": {"name": source}} for name, source in mounts.items()]
-    return {
-        "apiVersion": "apps/v1",
-        "kind": kind,
-        "metadata": {"name": "lake-all", "namespace": namespace, "labels": {**TEMPO, "app.kubernetes.io/version": label}},
-        "spec": {
-            "selector": {"matchLabels": dict(TEMPO)},
-            "template": {"metadata": {"labels": dict(TEMPO)}, "spec": {"containers": [container], "volumes": volumes}},
-        },
-    }
-
-
-def pod_of(obj):
-    return obj["spec"]["template"]["spec"]
-
-
-def changed(obj, change):
-    other = copy.deepcopy(obj)
-    change(other)
-    return other
+    return objects.workload(
+        of_kind(kind), named("lake-all"), in_namespace(namespace), with_labels({"app.kubernetes.io/version": label}),
+        tempo_version(tag), with_container(name="main", args=["-target=all", "-config.file=/conf/tempo.yaml", *args]),
+        mounting(mounts or {"conf": "lake-config", "runtime": "lake-runtime"}))
 
 
 def resource(kind="TempoStack", namespace="tempo", **spec):

@@ -6,18 +6,22 @@ from typing import Any
 
 from fake_api_server import FakeApiServer, Handler
 from program import PATIENCE_SECONDS
-from reviews import TEMPO, review
+from reviews import review
+from support import objects
+from support.objects import (
+    in_namespace,
+    mounting,
+    named,
+    tempo_version,
+    with_spec,
+)
 
 FOR_BOTH = "storage: {trace: {backend: local, local: {path: /var/tempo/blocks}, wal: {path: /var/tempo/wal}}}\n"
 ONLY_FOR_2 = FOR_BOTH + "ingester: {max_block_duration: 17m}\n"
 
 
 def workload(tag: str, name: str) -> dict[str, Any]:
-    container = {"name": "tempo", "image": f"grafana/tempo:{tag}", "args": ["-config.file=/conf/tempo.yaml"],
-                 "volumeMounts": [{"name": "conf", "mountPath": "/conf"}]}
-    pod = {"containers": [container], "volumes": [{"name": "conf", "configMap": {"name": name}}]}
-    return {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "hill", "labels": TEMPO},
-            "spec": {"template": {"metadata": {"labels": TEMPO}, "spec": pod}}}
+    return objects.workload(named("hill"), in_namespace(None), with_spec(selector=None), tempo_version(tag), mounting({"conf": name}))
 
 
 def upgrade(name: str = "hill-config", **request: Any) -> str:

@@ -14,13 +14,13 @@ import tempfile
 from dataclasses import dataclass
 from pathlib import Path
 
-import yaml
 from fake_api_server import FakeApiServer
 from generated_values import findings_in, with_key
 from planted_faults import STRICT_POLICY, TENANTS_FILE, cases
 from program import run
 from repositories import an_object, flux, text, write
 from reviews import review
+from support import fast_yaml
 
 RECORDED = Path(__file__).with_name("rendered_answers.jsonl")
 CONFIG_FILE = "/conf/tempo.yaml"
@@ -60,8 +60,8 @@ def check(folder, files, *arguments, **options):
 
 def files_of(installation):
     """With sorted keys, as Helm writes them: some findings are at the first of several keys."""
-    return {"tempo.yaml": yaml.safe_dump(with_key(installation.config, "overrides.per_tenant_override_config", TENANTS_FILE)),
-            "overrides.yaml": yaml.safe_dump({"overrides": installation.tenants})}
+    return {"tempo.yaml": fast_yaml.dump(with_key(installation.config, "overrides.per_tenant_override_config", TENANTS_FILE)),
+            "overrides.yaml": fast_yaml.dump({"overrides": installation.tenants})}
 
 
 def values_of(installation):
@@ -206,7 +206,7 @@ def record(directory, helm="helm"):
             output, flags = real_output(installation, directory, helm), policy_flags(policy, Path(folder))
             assert output, f"the chart refuses {installation.name}"
             checked = answer_of(run("check", "--format", "json", "-", *flags, stdin=output))
-            webhook = reviewed(filter(None, yaml.safe_load_all(output)), flags)
+            webhook = reviewed(filter(None, fast_yaml.load_all(output)), flags)
             print(json.dumps({"installation": installation.name, "policy": policy, "check": sorted(checked.findings),
                               "suppressed": checked.suppressed, "webhook": sorted(webhook.findings)}), file=file)
 

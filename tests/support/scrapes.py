@@ -2,7 +2,7 @@
 
 import random
 
-import yaml
+from support import fast_yaml
 
 SCRAPE, PORT, SCHEME = (f"prometheus.io/{name}" for name in ("scrape", "port", "scheme"))
 TEMPO = {"app.kubernetes.io/name": "tempo"}
@@ -32,7 +32,7 @@ def drawn(seed):
     scheme, port = draw.choice(["http"] * 4 + ["https"]), draw.choice([3200, 3200, 3100])
     server = {"http_listen_port": port} | ({"http_tls_config": {"cert_file": "/tls/c", "key_file": "/tls/k"}} if scheme == "https" else {})
     config = {"server": server, "storage": {"trace": {"backend": "gcs", "gcs": {"bucket_name": "b"}}}}
-    objects = [made("v1", "ConfigMap", "conf", TEMPO, data={"tempo.yaml": yaml.safe_dump(config)})]
+    objects = [made("v1", "ConfigMap", "conf", TEMPO, data={"tempo.yaml": fast_yaml.dump(config)})]
     for name, zones in (("read", "a"), ("write", "ab")):
         labels = TEMPO | {"part": name}
         for zone in zones:

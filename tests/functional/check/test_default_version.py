@@ -3,6 +3,10 @@
 import json
 
 import pytest
+from support import objects
+from support.objects import (
+    with_metadata,
+)
 from support.program import check_json, run
 
 STORAGE = "storage: {trace: {backend: local, wal: {path: /w}, local: {path: /b}}}\n"
@@ -14,7 +18,7 @@ def with_redis(field):
 
 
 def config_map(text):
-    return json.dumps({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "tempo"}, "data": {"tempo.yaml": text}})
+    return json.dumps(objects.config_map({"tempo.yaml": text}, with_metadata(namespace=None, labels=None)))
 
 
 def errors_of(text, *flags):

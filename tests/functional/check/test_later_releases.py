@@ -9,7 +9,11 @@ from itertools import pairwise
 
 import pytest
 from reviews import GOOD_TENANT, overrides, review
-from support import recordings
+from support import objects, recordings
+from support.objects import (
+    named,
+    with_labels,
+)
 from support.program import check_json, run
 
 DATA = recordings.TESTS / "tempo" / "data"
@@ -26,7 +30,7 @@ LATER = [*OF_A_KNOWN_MINOR, "3.99", "99.0.1"]
 
 
 def config_map(key, text, version, name="tempo"):
-    return {**overrides("", name=name, version=version), "data": {key: text}}
+    return objects.config_map({key: text}, named(name), with_labels({"app.kubernetes.io/version": version}))
 
 
 def findings(report):

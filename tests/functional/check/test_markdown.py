@@ -4,19 +4,23 @@ import json
 import re
 
 import pytest
+from support import objects
+from support.objects import (
+    in_namespace,
+    named,
+    with_spec,
+)
 from support.program import run
 
 NAMES = ["[x](y)", "<b>", "`a`", "*a*", "a|b", "&lt;", "~~a~~", "$a$", "https://a.example", "www.a.example"]
 
 
 def config_map(name):
-    return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "c", "labels": {"app.kubernetes.io/name": "tempo"}},
-            "data": {"overrides.yaml": json.dumps({"overrides": {"t": {name: 1}}})}}
+    return objects.config_map({"overrides.yaml": json.dumps({"overrides": {"t": {name: 1}}})}, named("c"), in_namespace(None))
 
 
 def service(name):
-    return {"apiVersion": "v1", "kind": "Service", "spec": {"ports": [{"name": "http-metrics", "port": 3200}]},
-            "metadata": {"name": name, "labels": {"app.kubernetes.io/name": "tempo", "app.kubernetes.io/component": "querier"}}}
+    return objects.service(named(name), in_namespace(None), with_spec(selector=None))
 
 
 @pytest.mark.parametrize("name", NAMES)

@@ -4,6 +4,17 @@ import json
 import textwrap
 
 import pytest
+from support import objects
+from support.objects import (
+    mounting,
+    of_kind,
+    selecting,
+    with_args,
+    with_container,
+    with_metadata,
+    with_sidecars,
+    with_spec,
+)
 from support.program import run
 
 STORAGE = "storage: {trace: {backend: local, local: {path: /var/tempo/blocks}}}\n"
@@ -19,16 +30,15 @@ def config_map(text, name="traces", key="tempo.yaml"):
 
 
 def workload(name="all", arguments=(), replicas=1, ports=(), sidecars=()):
-    container = {"name": "tempo", "image": "grafana/tempo:2.10.8", "args": ["-config.file=/conf/tempo.yaml", *arguments],
-                 "ports": list(ports), "volumeMounts": [{"name": "conf", "mountPath": "/conf"}]}
-    pod = {"containers": [container, *sidecars], "volumes": [{"name": "conf", "configMap": {"name": "traces"}}]}
-    spec = {"replicas": replicas, "template": {"metadata": {"labels": {"app": name, "of": "tempo"}}, "spec": pod}}
-    return json.dumps({"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": name}, "spec": spec})
+    return json.dumps(objects.workload(
+        of_kind("StatefulSet"), with_metadata(name=name, namespace=None, labels=None), selecting({"app": name, "of": "tempo"}),
+        with_spec(replicas=replicas, selector=None), mounting({"conf": "traces"}),
+        with_args(*arguments), with_container(ports=list(ports)), with_sidecars(*sidecars)))
 
 
 def service(port, app="all", **more):
-    spec = {"selector": {"app": app}, "ports": [{"port": port, **more}]}
-    return json.dumps({"apiVersion": "v1", "kind": "Service", "metadata": {"name": "front"}, "spec": spec})
+    return json.dumps(objects.service(
+        with_metadata(name="front", namespace=None, labels=None), with_spec(selector={"app": app}, ports=[{"port": port, **more}])))
 
 
 def findings(*objects, arguments=()):

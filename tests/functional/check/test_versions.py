@@ -4,6 +4,10 @@ import json
 
 import pytest
 from reviews import GOOD_TENANT, TYPO, overrides, review
+from support import objects
+from support.objects import (
+    with_labels,
+)
 from support.program import check_json, run
 
 STORAGE = "storage: {trace: {backend: local, wal: {path: /w}, local: {path: /b}}}\n"
@@ -14,7 +18,7 @@ TENANT_SINCE_2_8 = GOOD_TENANT + "      max_attribute_bytes: 2048\n"
 
 
 def config_map(text, label):
-    return {**overrides("", name="tempo", version=label), "data": {"tempo.yaml": text}}
+    return objects.config_map({"tempo.yaml": text}, with_labels({"app.kubernetes.io/version": label}))
 
 
 def release(text, label, image):

@@ -11,7 +11,8 @@ import yaml
 from changed_installations import printed_suppressions
 from guarded_cluster import RECOMMENDED, GuardedCluster, edited
 from reviews import review
-from rollouts import STORAGE, changed, pod_of, workload
+from rollouts import STORAGE, workload
+from support.objects import modified, pod_of
 from support.program import run
 from support.sequences.releases import START, Values, config_of, objects_of
 
@@ -85,7 +86,7 @@ def test_a_confirmed_rollout_may_not_drop_its_volume(cluster):
         def mount(one):
             pod_of(one)["volumes"].append({"name": "data", **volume})
             pod_of(one)["containers"][0]["volumeMounts"].append({"name": "data", "mountPath": "/var/tempo"})
-        return changed(workload(mounts={"conf": file}), mount)
+        return modified(workload(mounts={"conf": file}), mount)
 
     claim = {"persistentVolumeClaim": {"claimName": "blocks"}}
     for name, keep in (("long", "900h"), ("short", "90h")):

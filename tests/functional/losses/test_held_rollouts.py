@@ -8,8 +8,9 @@ import pytest
 from changed_installations import PullRequest, codes, codes_in, update
 from fake_api_server import FakeApiServer
 from guarded_cluster import GuardedCluster, owning
-from rollouts import changed, pod_of, workload
+from rollouts import workload
 from stored_objects import report_of
+from support.objects import modified, pod_of
 from support.program import ROOT
 from support.sequences.releases import CHARTS, START, config_of, objects_of
 
@@ -34,7 +35,7 @@ def compactor_of(values):
 
 
 def annotated(one, annotations):
-    return changed(one, lambda copy: copy["spec"]["template"]["metadata"].update(annotations=annotations))
+    return modified(one, lambda copy: copy["spec"]["template"]["metadata"].update(annotations=annotations))
 
 
 def is_quiet(written):
@@ -131,7 +132,7 @@ def test_a_scan_names_the_workload_that_has_not_rolled(certs, tmp_path, chart):
 
 
 def scaled(one, replicas):
-    return changed(one, lambda copy: copy["spec"].update(replicas=replicas))
+    return modified(one, lambda copy: copy["spec"].update(replicas=replicas))
 
 
 @pytest.mark.parametrize("edit", [{"typo": "config"}, {"major": 3}], ids=str)
@@ -178,7 +179,7 @@ def test_a_bucket_in_a_flag_needs_no_configmap(cluster):
 
 
 def test_removing_the_key_needs_a_confirmation(cluster, start):
-    emptied = changed(config_of(start), lambda one: one["data"].pop("tempo.yaml"))
+    emptied = modified(config_of(start), lambda one: one["data"].pop("tempo.yaml"))
     warned = update(config_of(start), emptied)
     assert warned["allowed"] and codes_in(warned) == ["change/not-known"]
     refused = cluster.write(emptied)

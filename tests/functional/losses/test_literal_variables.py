@@ -7,7 +7,7 @@ import json
 import pytest
 from changed_installations import PullRequest, codes, printed_suppressions
 from guarded_cluster import GuardedCluster
-from rollouts import pod_of
+from support.objects import pod_of
 from support.sequences.releases import START, objects_of
 
 # What the files have in place of the variable, and values that the variable takes.

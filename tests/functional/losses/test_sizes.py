@@ -6,7 +6,8 @@ from dataclasses import replace
 
 import pytest
 from guarded_cluster import RECOMMENDED, GuardedCluster
-from rollouts import changed, pod_of, resource
+from rollouts import resource
+from support.objects import modified, pod_of
 from support.sequences.releases import START, config_of, objects_of, runtime_of
 
 SMALL = "  t{n}:\n    ingestion:\n      rate_limit_bytes: 5000000\n      burst_size_bytes: 5000000\n"
@@ -28,7 +29,7 @@ def compactor(runtime="pier-runtime", tag="2.10.8"):
         pod_of(one)["volumes"][1]["configMap"]["name"] = runtime
         pod_of(one)["containers"][0]["image"] = f"grafana/tempo:{tag}"
 
-    return changed(COMPACTOR, edit)
+    return modified(COMPACTOR, edit)
 
 
 def store(cluster, *objects):
@@ -80,10 +81,10 @@ def test_beyond_the_limits_only_a_changed_file_needs_a_confirmation(cluster):
 
 
 def test_a_pod_that_is_too_large_restarts_freely_and_changes_with_a_confirmation(cluster):
-    padded = changed(COMPACTOR, lambda one: pod_of(one)["containers"][0].update(env=[{"name": "PAD", "value": "x" * 70_000}]))
+    padded = modified(COMPACTOR, lambda one: pod_of(one)["containers"][0].update(env=[{"name": "PAD", "value": "x" * 70_000}]))
     assert "too large to compare" in cluster.write(padded).refusal
     store(cluster, padded)
-    assert cluster.write(changed(padded, lambda one: one["spec"]["template"]["metadata"]["annotations"].update(at="now"))).is_allowed
+    assert cluster.write(modified(padded, lambda one: one["spec"]["template"]["metadata"]["annotations"].update(at="now"))).is_allowed
 
 
 def stack(retention, rate, rules=0, teams=0):

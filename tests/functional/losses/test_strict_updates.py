@@ -4,7 +4,8 @@ from dataclasses import replace
 
 import pytest
 from guarded_cluster import GuardedCluster, edited
-from rollouts import STORAGE, changed, pod_of, workload
+from rollouts import STORAGE, workload
+from support.objects import modified, pod_of
 from support.sequences.releases import RETENTION_FLAGS, START, Values, config_of, objects_of, runtime_of
 
 RUNTIME, CONFIG, COMPACTOR, _ = objects_of(START)
@@ -56,7 +57,7 @@ def test_only_tenants_that_tempo_reads_excuse_a_shorter_retention(cluster, folde
 @pytest.mark.parametrize(("days", "is_allowed"), [(90, True), (30, False)])
 def test_the_annotation_of_tempo_tenants_names_the_neighbour(cluster, days, is_allowed):
     named = {"name": "limits", "annotations": {"tempo-admission.io/tempo-config": "pier-config"}}
-    before, after = (changed(runtime_of(values), lambda one: one["metadata"].update(named)) for values in (START, Values()))
+    before, after = (modified(runtime_of(values), lambda one: one["metadata"].update(named)) for values in (START, Values()))
     cluster.store(before, edited(config_of(Values(retention=days)), "/runtime-config/", "/limits/"))
     assert cluster.write(after).is_allowed == is_allowed
 
@@ -86,7 +87,7 @@ def test_a_claim_does_not_become_an_empty_directory(cluster):
 def test_the_old_compactor_is_not_restarted_on_the_file_of_tempo_3_but_may_be_scaled_down(cluster):
     cluster.store(RUNTIME, config_of(replace(START, major=3)), COMPACTOR)
     assert "compactor keeps 14 days" in cluster.write(edited(COMPACTOR, "checksum/config", "restartedAt")).refusal
-    assert cluster.write(changed(COMPACTOR, lambda one: one["spec"].update(replicas=0))).is_allowed
+    assert cluster.write(modified(COMPACTOR, lambda one: one["spec"].update(replicas=0))).is_allowed
 
 
 def test_a_workload_follows_its_file_and_never_holds_it_up(cluster):

@@ -6,6 +6,10 @@ import json
 
 import pytest
 from reviews import GOOD_TENANT, annotations_added, review, service
+from support import objects
+from support.objects import (
+    with_metadata,
+)
 from support.program import check_json, run
 
 CRASHES = "overrides:\n  team-a:\n"
@@ -20,8 +24,7 @@ def answer(obj, *flags, phase="validate", **request):
 
 
 def config_map(name, data, **labels):
-    return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name, "namespace": "tempo", "labels": labels},
-            "data": data}
+    return objects.config_map(data, with_metadata(name=name, labels=labels))
 
 
 def of_chart(obj, chart):

@@ -8,7 +8,7 @@ from dataclasses import replace
 import pytest
 import yaml
 from guarded_cluster import GuardedCluster
-from rollouts import changed, pod_of
+from support.objects import modified, pod_of
 from support.program import ROOT
 from support.sequences.releases import HASHED, START, config_of, objects_of, runtime_of
 
@@ -23,7 +23,7 @@ def with_container(workload=COMPACTOR, *flags, **fields):
         pod_of(one)["containers"][0].update(fields)
         pod_of(one)["containers"][0]["args"] += flags
 
-    return changed(workload, edit)
+    return modified(workload, edit)
 
 
 def with_volume(number, **source):
@@ -31,7 +31,7 @@ def with_volume(number, **source):
         volumes = pod_of(one)["volumes"]
         volumes[number] = {"name": volumes[number]["name"], **source}
 
-    return changed(COMPACTOR, edit)
+    return modified(COMPACTOR, edit)
 
 
 def config_with(old, new):
@@ -48,9 +48,9 @@ def hashed(**edits):
 
 
 PATCHED, ON_3 = with_container(image="grafana/tempo:2.10.7"), with_container(image="grafana/tempo:3.0.3")
-RESTARTED = changed(COMPACTOR, lambda one: one["spec"]["template"]["metadata"]["annotations"].update(restartedAt="now"))
+RESTARTED = modified(COMPACTOR, lambda one: one["spec"]["template"]["metadata"]["annotations"].update(restartedAt="now"))
 WITH_VARIABLE = [TENANTS, config_with("720h", "${KEEP}"), keeping(value="720h")]
-VERIFYING = changed(COMPACTOR, lambda one: pod_of(one).update(
+VERIFYING = modified(COMPACTOR, lambda one: pod_of(one).update(
     initContainers=pod_of(with_container(COMPACTOR, "-config.verify", name="verify"))["containers"]))
 # The stored objects, and the workload that is written.
 CASES = {

@@ -4,7 +4,8 @@ import json
 
 import pytest
 import yaml
-from rollouts import changed, pod_of, resource, review_of, workload
+from rollouts import resource, review_of, workload
+from support.objects import modified, pod_of
 from support.program import run
 
 DIFFERS = "[manifest/version-differs]"
@@ -72,7 +73,7 @@ JUDGED = {
 
 @pytest.mark.parametrize("change", [*HARMLESS, *JUDGED])
 def test_only_a_change_to_what_tempo_runs_with_is_judged(change):
-    assert bool(warnings(changed(BROKEN, (HARMLESS | JUDGED)[change]), BROKEN)) == (change in JUDGED)
+    assert bool(warnings(modified(BROKEN, (HARMLESS | JUDGED)[change]), BROKEN)) == (change in JUDGED)
 
 
 def test_deletion_subresources_the_other_phase_and_exempt_namespaces_pass():
@@ -87,7 +88,7 @@ def test_deletion_subresources_the_other_phase_and_exempt_namespaces_pass():
     [({"app.kubernetes.io/name": "loki"}, False), ({"app.kubernetes.io/name": "traces", "helm.sh/chart": "tempo-distributed-3.3.0"}, True)],
 )
 def test_a_workload_is_tempos_by_its_name_label_or_its_chart(labels, is_tempos):
-    assert bool(warnings(changed(BROKEN, lambda o: o["metadata"]["labels"].update(labels)))) == is_tempos
+    assert bool(warnings(modified(BROKEN, lambda o: o["metadata"]["labels"].update(labels)))) == is_tempos
 
 
 @pytest.mark.parametrize(
@@ -110,10 +111,10 @@ def test_a_policy_can_make_it_a_refusal(policy):
 
 
 def test_a_workload_beyond_the_bounds_says_that_it_is_not_judged():
-    large = changed(workload(), lambda o: pod_of(o)["containers"][0]["args"].extend(["-log.level=info"] * 5000))
+    large = modified(workload(), lambda o: pod_of(o)["containers"][0]["args"].extend(["-log.level=info"] * 5000))
     (warning,) = warnings(large, workload())
     assert warning.endswith("[yaml/too-large]")
-    assert warnings(changed(large, HARMLESS["scaling"]), large) == []
+    assert warnings(modified(large, HARMLESS["scaling"]), large) == []
 
 
 TOWER = "---\nexporters:\n  otlp: &f0 x\n" + "".join(f"  f{n + 1}: &f{n + 1} [{f'*f{n},' * 9}]\n" for n in range(5))
@@ -127,8 +128,8 @@ MULTIPLIED = {
 @pytest.mark.parametrize("text", MULTIPLIED.values(), ids=MULTIPLIED)
 def test_aliases_in_a_string_count_towards_the_bounds(text):
     """The engine looks for clients of Tempo in any string that may hold YAML."""
-    with_variable = changed(workload(), lambda o: pod_of(o)["containers"][0].update(env=[{"name": "A", "value": text}]))
-    for new, old in ((with_variable, workload()), (changed(resource(), lambda o: o["spec"].update(serviceAccount=text)), resource())):
+    with_variable = modified(workload(), lambda o: pod_of(o)["containers"][0].update(env=[{"name": "A", "value": text}]))
+    for new, old in ((with_variable, workload()), (modified(resource(), lambda o: o["spec"].update(serviceAccount=text)), resource())):
         (warning,) = warnings(new, old)
         assert warning.endswith("[yaml/too-large]")
 
@@ -161,7 +162,7 @@ def test_an_enforcing_policy_refuses_only_the_errors_that_a_change_brings(policy
     bad = resource(extraConfig=TYPO)
     assert "log_recieved_spans" in ask(bad, resource(), *flags)["status"]["message"]
     assert warnings(resource(extraConfig=TYPO, replicationFactor=2), bad, *flags)
-    assert warnings(changed(bad, lambda o: o["metadata"].update(finalizers=[])), bad, *flags) == []
+    assert warnings(modified(bad, lambda o: o["metadata"].update(finalizers=[])), bad, *flags) == []
 
 
 def test_a_fraction_reaches_the_judge_as_it_is_written():

@@ -5,7 +5,8 @@ import json
 import pytest
 from fake_api_server import FakeApiServer, Handler
 from reviews import GOOD_TENANT, TEMPO
-from rollouts import STORAGE, changed, pod_of, resource, review_of, workload
+from rollouts import STORAGE, resource, review_of, workload
+from support.objects import modified, pod_of
 
 REFUSED = "[manifest/would-not-start]"
 CONFIG = STORAGE + "overrides: {per_tenant_override_config: /runtime/overrides.yaml}\n"
@@ -107,7 +108,7 @@ def test_a_workload_before_its_configmap_passes_at_the_second_apply(cluster):
 def test_pods_that_still_run_are_protected_although_they_would_not_start_again(cluster):
     cluster.store(config=TYPO)
     assert not cluster.ask(PATCHED, OLD | {"status": {"replicas": 3, "readyReplicas": 3}})["allowed"]
-    assert cluster.is_quiet(changed(OLD, lambda o: o["spec"].update(replicas=0)))
+    assert cluster.is_quiet(modified(OLD, lambda o: o["spec"].update(replicas=0)))
 
 
 @pytest.mark.parametrize("status", [{"unavailableReplicas": 1}, {"replicas": 3, "readyReplicas": 2}, {"numberUnavailable": 1}])
@@ -138,7 +139,7 @@ def test_files_that_this_tempo_does_not_read_do_not_count(cluster):
     cluster.store(config=STORAGE, tenants="overrides: [")
     assert cluster.is_quiet(workload(mounts={"conf": "lake-config", "runtime": "lake-runtime", "ca": "absent"}))
     cluster.api.stored["lake-config"] = {"tempo.yaml": STORAGE + "hush_key: 1\n", "own.yaml": STORAGE}
-    assert cluster.is_quiet(changed(OLD, lambda o: pod_of(o)["containers"][0].update(args=["-config.file=/conf/own.yaml"])))
+    assert cluster.is_quiet(modified(OLD, lambda o: pod_of(o)["containers"][0].update(args=["-config.file=/conf/own.yaml"])))
 
 
 def test_a_file_beyond_the_budget_is_not_read(cluster):
