@@ -39,9 +39,9 @@ struct Change {
 
 // E. Myers, An O(ND) Difference Algorithm and Its Variations, 1986: the shortest way from (0, 0) to
 // (old.size(), new.size()), where equal lines are diagonal steps.
-class Comparison {
+class LineComparison {
  public:
-  Comparison(const TextLines& before, const TextLines& after) : old_(before), new_(after) {
+  LineComparison(const TextLines& before, const TextLines& after) : old_(before), new_(after) {
     while (first_ < old_.size() && first_ < new_.size() && old_[first_] == new_[first_]) ++first_;
     old_end_ = old_.size();
     new_end_ = new_.size();
@@ -206,7 +206,7 @@ std::string line_diff(std::string_view file, std::string_view before, std::strin
   const Text old_text(before, Ours::nothing);
   const bool may_imitate = before.find("tempo-admission:") != std::string_view::npos;
   const Text new_text(after, may_imitate ? Ours::address : Ours::address_and_comments);
-  const auto changes = Comparison(old_text.lines, new_text.lines).changes();
+  const auto changes = LineComparison(old_text.lines, new_text.lines).changes();
   if (changes.empty()) return {};
   std::string diff = "--- " + std::string(file) + "\n+++ " + std::string(file) + '\n';
   for (std::size_t first = 0; first < changes.size();) {
