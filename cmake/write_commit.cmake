@@ -1,5 +1,7 @@
 # Run by every build. It rewrites OUT only if the commit has changed, so that nothing is compiled otherwise.
 #   cmake -DSOURCES=FOLDER -DCOMMIT=[ID] -DOUT=program_commit.cpp -P write_commit.cmake
+cmake_minimum_required(VERSION 3.25)
+
 set(archived "$Format:%H$") # `git archive` puts the commit here
 
 if(NOT COMMIT STREQUAL "")
