@@ -44,7 +44,8 @@ run_clang_tidy() {
     out=$(clang-tidy-19 -p "$build_dir" --header-filter="$header_filter" --checks="$more_checks" --quiet \
         --extra-arg=-Wno-unknown-warning-option --extra-arg=-Wno-deprecated-declarations \
         --extra-arg=-Wno-unused-command-line-argument --extra-arg=-Wno-sign-conversion \
-        --extra-arg=-Wno-missing-designated-field-initializers "$1" 2>&1) && return
+        --extra-arg=-Wno-missing-designated-field-initializers --extra-arg=-Wno-ignored-optimization-argument \
+        "$1" 2>&1) && return
     printf '%s\n' "$out" | grep -v 'warnings generated'
     return 1
 }
