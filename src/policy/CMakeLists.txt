@@ -9,9 +9,9 @@ add_room(policy
     ${CMAKE_CURRENT_BINARY_DIR}/embedded_text.cpp
     answer/audit_annotations.cpp
     answer/caller_warnings.cpp
-    tenants/announced_removals.cpp
-    tenants/change_control.cpp
-    judge/config_map_text.cpp
+    answer/denial.cpp
+    answer/finding_text.cpp
+    answer/refusal_note.cpp
     assumptions.cpp
     change/confirmations.cpp
     change/endpoints.cpp
@@ -23,93 +23,98 @@ add_room(policy
     decide.cpp
     decide_change.cpp
     finding_identity.cpp
-    owner_confirmations.cpp
-    rollouts.cpp
-    judge/service_annotations.cpp
-    shared_storage.cpp
-    stored_declaration.cpp
-    unknown_values.cpp
-    workload_change.cpp
-    answer/denial.cpp
-    answer/refusal_note.cpp
-    tenants/field_limits.cpp
-    load/findings.cpp
-    load/glob_sets.cpp
-    lint/annotation_lint.cpp
-    lint/known_annotations.cpp
-    lint/value_grammar.cpp
-    answer/finding_text.cpp
-    judge/gzip.cpp
-    judge/held_files.cpp
-    judge/kept_elsewhere.cpp
     judge/both_files.cpp
     judge/change_record.cpp
     judge/config.cpp
     judge/config_beside.cpp
     judge/config_map.cpp
+    judge/config_map_text.cpp
+    judge/config_map_under_rule.cpp
     judge/copies.cpp
     judge/declared_tenants.cpp
+    judge/either_reading.cpp
     judge/fetched_object.cpp
+    judge/gzip.cpp
+    judge/held_files.cpp
+    judge/kept_elsewhere.cpp
     judge/legacy_setting.cpp
-    judge/added_annotations.cpp
+    judge/lost_traces.cpp
     judge/neighbour.cpp
     judge/neighbour_warnings.cpp
-    judge/either_reading.cpp
-    judge/lost_traces.cpp
     judge/not_judged.cpp
     judge/overrides.cpp
     judge/readings.cpp
     judge/retention.cpp
+    judge/retention_limits.cpp
     judge/secret.cpp
-    judge/service.cpp
-    model/finding_collector.cpp
-    model/limit_value.cpp
-    model/modes.cpp
-    model/dated_limits.cpp
-    load/extends.cpp
-    load/filter.cpp
-    load/limits.cpp
+    judge/tempo_version.cpp
+    judge/tenant_diff.cpp
+    judge/unjudged.cpp
+    judge/unlabelled.cpp
+    judge/wanted_config_maps.cpp
+    lint/annotation_lint.cpp
+    lint/known_annotations.cpp
+    lint/value_grammar.cpp
+    load/chart_values.cpp
     load/config_rule.cpp
     load/effects.cpp
+    load/extends.cpp
+    load/filter.cpp
+    load/findings.cpp
+    load/glob_sets.cpp
+    load/limits.cpp
     load/load_policy.cpp
-    load/rollout_rules.cpp
-    load/service_rule.cpp
-    load/suppression_keys.cpp
-    load/tenant_rule.cpp
-    load/users.cpp
-    model/object_filter.cpp
-    tenants/tenant_fields.cpp
-    model/policy.cpp
-    model/suppression.cpp
     load/moved_limits.cpp
     load/name_globs.cpp
     load/namespace_modes.cpp
     load/policy_reader.cpp
     load/policy_tree.cpp
     load/presets.cpp
-    load/chart_values.cpp
+    load/rollout_rules.cpp
+    load/rule_conflicts.cpp
+    load/service_rule.cpp
+    load/suppression_keys.cpp
+    load/tenant_rule.cpp
+    load/users.cpp
     load/weakened_preset.cpp
+    model/dated_limits.cpp
+    model/finding_collector.cpp
+    model/limit_value.cpp
+    model/modes.cpp
+    model/object_filter.cpp
+    model/policy.cpp
+    model/service_rule.cpp
+    model/suppression.cpp
+    model/value_template.cpp
+    owner_confirmations.cpp
+    rollouts.cpp
+    services/added_annotations.cpp
+    services/annotation_plan.cpp
+    services/nearest_rule.cpp
+    services/service.cpp
+    services/service_annotations.cpp
+    services/service_findings.cpp
+    services/service_write.cpp
+    services/wanted_annotations.cpp
+    shared_storage.cpp
+    stored_declaration.cpp
+    tenants/announced_removals.cpp
+    tenants/change_control.cpp
+    tenants/field_limits.cpp
+    tenants/limits_cost.cpp
     tenants/lost_rates.cpp
     tenants/ratchet.cpp
-    judge/retention_limits.cpp
     tenants/revocation.cpp
-    load/rule_conflicts.cpp
-    judge/tempo_version.cpp
-    judge/tenant_diff.cpp
-    judge/unjudged.cpp
-    judge/unlabelled.cpp
-    judge/config_map_under_rule.cpp
-    judge/wanted_annotations.cpp
-    judge/wanted_config_maps.cpp
     tenants/tenant_changes.cpp
+    tenants/tenant_fields.cpp
     tenants/tenant_findings.cpp
     tenants/tenant_names.cpp
-    model/value_template.cpp
+    unknown_values.cpp
     webhooks/key_condition.cpp
     webhooks/label_domain.cpp
     webhooks/rule_needs.cpp
     webhooks/unsent_requests.cpp
     webhooks/webhooks_for.cpp
-    tenants/limits_cost.cpp
+    workload_change.cpp
   PUBLIC kube tempo
   PRIVATE crypto yaml PkgConfig::re2 PkgConfig::zlib)

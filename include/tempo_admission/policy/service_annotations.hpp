@@ -1,6 +1,7 @@
 // What the rules for Services mean to those who see more than one Service's review.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,6 +23,11 @@ inline constexpr std::string_view added_annotation = "tempo-admission.io/added";
 // The keys that the webhook has added to a stored Service, and that no rule gives it any more.
 [[nodiscard]] std::vector<std::string> leftover_annotations(const Policy& policy,
                                                             const Question& question);
+
+// For a Service of Tempo's that no rule concerns: the condition that the nearest rule has missed.
+// nullopt for any other Service, and for those that the presets leave out on purpose.
+[[nodiscard]] std::optional<std::string> why_no_rule_selects(const Policy& policy,
+                                                             const Question& question);
 
 // By the name label, or by one of the charts in `recognize`.
 [[nodiscard]] bool is_recognized(const Policy& policy, const kube::Object& object);

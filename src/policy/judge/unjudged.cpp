@@ -41,6 +41,12 @@ std::string obstacle(const Review& review, const TextRule& rule) {
     return "is for ConfigMaps, and this is a Secret";
   if (rule.mode == Mode::off) return "is off";
   if (!review.is_covered_by(filter)) return "is not for this operation";
+  return missed_condition(filter, request);
+}
+
+}  // namespace
+
+std::string missed_condition(const ObjectFilter& filter, const kube::AdmissionRequest& request) {
   switch (mismatch(filter, request.object, request)) {
     case Mismatch::none:
       return {};
@@ -57,8 +63,6 @@ std::string obstacle(const Review& review, const TextRule& rule) {
   }
   return "skips it because of one of its labels (skipWhenLabel)";
 }
-
-}  // namespace
 
 std::optional<std::string> why_not_selected(const Review& review, const TextRule& rule) {
   const std::string reason = obstacle(review, rule);

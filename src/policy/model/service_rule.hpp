@@ -8,6 +8,7 @@
 
 #include "policy/model/object_filter.hpp"
 #include "policy/model/value_template.hpp"
+#include "tempo_admission/kube/object.hpp"
 
 namespace tempo_admission::policy {
 
@@ -33,6 +34,21 @@ struct ServiceRule : Rule {
   bool required = false;  // a missing annotation is an error on the final object
   bool is_exact = false;  // another value of one of its own annotations is an error
   std::vector<AnnotationRule> annotations;
+
+  // Such a rule judges every write. Its `operations` decide only when it adds.
+  [[nodiscard]] bool makes_demands() const { return required || is_exact; }
+  [[nodiscard]] bool looks_at_ports() const { return !ports.empty() || !without_ports.empty(); }
 };
+
+// Whether the Service meets `types` and `headless`.
+[[nodiscard]] bool takes_type(const ServiceRule& rule, const kube::Object& service);
+
+// Whether a Service with these ports meets `ports` and `withoutPorts`.
+[[nodiscard]] bool takes_ports(const ServiceRule& rule,
+                               const std::vector<kube::ServicePort>& ports);
+
+// Whether one of the ports has one of the names, and can serve HTTP.
+[[nodiscard]] bool has_port(const std::vector<kube::ServicePort>& ports,
+                            const std::vector<std::string>& names);
 
 }  // namespace tempo_admission::policy

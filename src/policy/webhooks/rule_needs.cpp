@@ -69,8 +69,8 @@ LabelDomain namespaces_of(const Model& model, const ObjectFilter& filter) {
 // A rule for new Services puts back what an update strips.
 std::bitset<kube::operation_count> operations_of(const ServiceRule& rule) {
   auto operations = rule.filter.operations;
-  if (covers(rule.filter, kube::Operation::create))
-    operations.set(static_cast<std::size_t>(kube::Operation::update));
+  operations.set(static_cast<std::size_t>(kube::Operation::update));
+  if (rule.makes_demands()) operations.set(static_cast<std::size_t>(kube::Operation::create));
   return operations;
 }
 

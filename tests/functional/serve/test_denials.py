@@ -34,7 +34,7 @@ def test_an_update_is_forbidden_in_the_words_in_which_a_creation_is_invalid(phas
 
 def test_so_is_the_update_of_a_service_and_a_deletion(policy):
     required = policy("mode: enforce\nservices: [{name: s, selector: {}, required: true, annotations: {a: b}}]\n")
-    assert status(review(service(), "UPDATE", service()), "--policy", required)["code"] == 403
+    assert status(review(service(), "UPDATE", service(annotations={"a": "b"})), "--policy", required)["code"] == 403
     protected = policy(RULE % "deleteProtection: true")
     assert status(review(None, "DELETE", overrides(GOOD_TENANT)), "--policy", protected)["code"] == 403
 

@@ -1,4 +1,4 @@
-#include "policy/judge/added_annotations.hpp"
+#include "policy/services/added_annotations.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -10,8 +10,8 @@
 #include <variant>
 #include <vector>
 
-#include "policy/judge/wanted_annotations.hpp"
 #include "policy/model/value_template.hpp"
+#include "policy/services/wanted_annotations.hpp"
 #include "tempo_admission/base/fnv.hpp"
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/words.hpp"

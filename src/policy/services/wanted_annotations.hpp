@@ -20,13 +20,13 @@ namespace tempo_admission::policy {
 // Prometheus connects to the pods at this port, not to the Service.
 inline constexpr std::string_view scraped_port_key = "prometheus.io/port";
 
-// An annotation that a rule requires and no earlier rule provides.
+// An annotation that a rule gives the Service.
 struct Claim {
   const AnnotationRule* annotation;
   const ServiceRule* rule;
   std::size_t hit;  // index into WantedAnnotations::hits()
   bool is_exact = false;
-  bool only_keeps = false;  // its rule is for new Services, and the stored one has the key
+  bool only_keeps = false;  // the rule's `operations` let it add nothing in this write
 
   [[nodiscard]] bool is_enforced() const { return rule->mode == Mode::enforce; }
   // True if the value is made from the Service, and so can change with it.
@@ -38,32 +38,33 @@ class WantedAnnotations {
  public:
   WantedAnnotations(const Review& review, const kube::Object& service);
 
-  // The rules that select the Service, in policy order.
+  // The rules that select the Service and have something to do in this write, in policy order.
   [[nodiscard]] const std::vector<const ServiceRule*>& hits() const { return hits_; }
+  // Those whose value counts, because no earlier rule provides their key.
   [[nodiscard]] const std::vector<Claim>& claims() const { return claims_; }
+  // The own annotations of every rule with `required` or `exact`, whichever rule provides the key.
+  [[nodiscard]] const std::vector<Claim>& demands() const { return demands_; }
   // Error: what the Service lacks for the template.
   [[nodiscard]] Result<std::string> value_of(const Claim& claim);
   [[nodiscard]] const std::vector<kube::ServicePort>& ports();
 
  private:
-  void claim_annotations(const Model& model);
+  [[nodiscard]] bool is_selected_by(const ServiceRule& rule);
+  [[nodiscard]] bool may_add(const ServiceRule& rule) const;
+  [[nodiscard]] bool has_something_to_keep(const ServiceRule& rule) const;
   void claim_own_annotations(std::size_t hit);
   void claim(const Claim& wanted);
-  void keep_annotations_of(const ServiceRule& rule);
-  [[nodiscard]] bool is_selected_by(const ServiceRule& rule);
 
+  const Review& review_;
   const kube::AdmissionRequest& request_;
   const kube::Object& service_;
   std::optional<std::vector<kube::ServicePort>> ports_;
   std::vector<const ServiceRule*> hits_;
   std::vector<Claim> claims_;
+  std::vector<Claim> demands_;
 };
 
 // The cloud creates a load balancer then, so the Service counts as new.
 [[nodiscard]] bool becomes_load_balancer(const kube::AdmissionRequest& request);
-
-// True if the rule is for a Service with these ports.
-[[nodiscard]] bool takes_ports(const ServiceRule& rule,
-                               const std::vector<kube::ServicePort>& ports);
 
 }  // namespace tempo_admission::policy

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "policy/judge/wanted_annotations.hpp"
+#include "policy/services/wanted_annotations.hpp"
 
 namespace tempo_admission::policy {
 

@@ -6,12 +6,12 @@
 #include <variant>
 #include <vector>
 
-#include "policy/judge/added_annotations.hpp"
-#include "policy/judge/wanted_annotations.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/service_rule.hpp"
 #include "policy/model/value_template.hpp"
+#include "policy/services/added_annotations.hpp"
+#include "policy/services/wanted_annotations.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/annotations.hpp"
 #include "tempo_admission/kube/object.hpp"

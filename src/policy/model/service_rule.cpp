@@ -1,0 +1,35 @@
+#include "policy/model/service_rule.hpp"
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/object.hpp"
+
+namespace tempo_admission::policy {
+
+// A manifest may leave out what the API server fills in.
+bool takes_type(const ServiceRule& rule, const kube::Object& service) {
+  if (rule.types.empty() && !rule.is_headless.has_value()) return true;
+  const kube::JsonValue spec = service.json()["spec"];
+  const std::string_view type = spec["type"].string_or_empty();
+  const bool is_headless = spec["clusterIP"].string_or_empty() == "None";
+  return (rule.types.empty() || is_one_of(type.empty() ? "ClusterIP" : type, rule.types)) &&
+         rule.is_headless.value_or(is_headless) == is_headless;
+}
+
+bool takes_ports(const ServiceRule& rule, const std::vector<kube::ServicePort>& ports) {
+  return (rule.ports.empty() || has_port(ports, rule.ports)) &&
+         !has_port(ports, rule.without_ports);
+}
+
+bool has_port(const std::vector<kube::ServicePort>& ports, const std::vector<std::string>& names) {
+  for (const std::string& name : names)
+    for (const kube::ServicePort& port : ports)
+      if (port.name == name && port.can_serve_http()) return true;
+  return false;
+}
+
+}  // namespace tempo_admission::policy

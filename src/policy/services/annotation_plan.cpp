@@ -1,0 +1,190 @@
+#include "policy/services/annotation_plan.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <iterator>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "policy/model/service_rule.hpp"
+#include "policy/services/added_annotations.hpp"
+#include "policy/services/service_write.hpp"
+#include "policy/services/wanted_annotations.hpp"
+#include "tempo_admission/kube/annotations.hpp"
+#include "tempo_admission/kube/json_patch.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/service_annotations.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// Collects the operations that set annotations of one object.
+class AnnotationPatch {
+ public:
+  explicit AnnotationPatch(const kube::StringMap& present) : present_(present) {}
+
+  void add(std::string_view key, std::string value) { added_.emplace(key, std::move(value)); }
+  void replace(std::string_view key, std::string value) {
+    replaced_.push_back(kube::set_annotation(key, std::move(value)));
+  }
+
+  [[nodiscard]] std::vector<kube::PatchOp> operations() && {
+    auto all = kube::add_missing(present_, std::move(added_));
+    std::ranges::move(replaced_, std::back_inserter(all));
+    return all;
+  }
+
+ private:
+  kube::StringMap present_;
+  kube::Annotations added_;
+  std::vector<kube::PatchOp> replaced_;
+};
+
+}  // namespace
+
+std::string redacted_value(const Claim& claim, std::string_view value) {
+  const auto* injected = std::get_if<InjectedValue>(&claim.annotation->value);
+  return injected != nullptr ? "<from file " + injected->file + ">" : std::string(value);
+}
+
+AnnotationPlan::AnnotationPlan(ServiceWrite& write) : write_(write) {
+  additions_.reserve(write.wanted().claims().size());
+  for (const Claim& claim : write.wanted().claims()) plan(claim);
+  drop_scraping_without_port();
+  drop_what_does_not_fit();
+}
+
+void AnnotationPlan::plan(const Claim& claim) {
+  const auto present = write_.service().annotations().find(claim.annotation->key);
+  auto wanted = write_.wanted().value_of(claim);
+  if (!wanted) return deviations_.push_back({claim, present, std::move(wanted)});
+  if (!present) return add_or_put_back(claim, *std::move(wanted));
+  if (*present == *wanted) return;
+  if (write_.follows_service(claim, *present) || write_.follows_rule(claim, *present))
+    additions_.push_back({claim, *std::move(wanted), present});
+  else
+    deviations_.push_back({claim, present, std::move(wanted)});
+}
+
+// To put back a stored value changes nothing for the cloud. What a client wrote is the client's to
+// remove, unless the rule demands just that value.
+void AnnotationPlan::add_or_put_back(const Claim& claim, std::string wanted) {
+  const auto& key = claim.annotation->key;
+  const auto stored = write_.stored().annotations().find(key);
+  const bool is_put_back =
+      stored && write_.keeps_stored_value(claim) && !write_.follows_service(claim, *stored) &&
+      (kube::author_of_annotation(write_.stored(), key) != kube::Author::client ||
+       (claim.rule->makes_demands() && *stored == wanted));
+  if (claim.only_keeps && !is_put_back) return;
+  if (is_put_back && *stored != wanted)
+    deviations_.push_back({claim, stored, std::exchange(wanted, std::string(*stored))});
+  additions_.push_back({claim, std::move(wanted)});
+}
+
+// Without a port, Prometheus would scrape every port. What other rules add stays, because one that
+// only audits must not change what is enforced.
+void AnnotationPlan::drop_scraping_without_port() {
+  for (const Deviation& unfilled : deviations_) {
+    if (unfilled.value || unfilled.claim.annotation->key != scraped_port_key) continue;
+    std::erase_if(additions_, [&](const Addition& one) {
+      return one.claim.rule == unfilled.claim.rule &&
+             one.claim.annotation->key.starts_with("prometheus.io/");
+    });
+  }
+}
+
+void AnnotationPlan::drop_what_does_not_fit() {
+  if (additions_.empty()) return;
+  const std::size_t bytes = bytes_after_patch();
+  if (bytes <= kube::total_annotation_limit_bytes) return;
+  overflow_ = {additions_.front().claim.rule, bytes};
+  additions_.clear();
+}
+
+std::size_t AnnotationPlan::bytes_after_patch() const {
+  std::size_t bytes = write_.service().annotations().total_bytes();
+  for (const Addition& one : additions_) {
+    bytes += one.value.size();
+    bytes = one.replaced ? bytes - one.replaced->size() : bytes + one.claim.annotation->key.size();
+  }
+  return bytes;
+}
+
+const Addition* AnnotationPlan::addition_of(const Claim& claim) const {
+  for (const Addition& one : additions_)
+    if (one.claim.annotation == claim.annotation && one.claim.rule == claim.rule) return &one;
+  return nullptr;
+}
+
+std::string_view AnnotationPlan::value_after(std::string_view key) const {
+  for (const Addition& one : additions_)
+    if (one.claim.annotation->key == key && (!one.replaced || one.claim.is_enforced()))
+      return one.value;
+  return write_.service().annotations().find(key).value_or("");
+}
+
+// A value without an owner that equals the rule's is taken for ours.
+bool AnnotationPlan::belongs_in_record(const Claim& claim) const {
+  const auto& key = claim.annotation->key;
+  return claim.is_enforced() && write_.wanted().value_of(claim).value_or("") == value_after(key) &&
+         kube::author_of_annotation(write_.service(), key) == kube::Author::webhook;
+}
+
+// The record alone is no reason to change a live load balancer.
+bool AnnotationPlan::may_write_record() const {
+  return kube::author_of_annotation(write_.service(), added_annotation) == kube::Author::webhook &&
+         !(additions_.empty() && write_.is_live_load_balancer()) &&
+         std::ranges::any_of(write_.wanted().claims(), &Claim::is_enforced);
+}
+
+// nullopt if the Service has the right record, or is to get none.
+std::optional<std::string> AnnotationPlan::new_record() const {
+  const std::vector<Claim>& claims = write_.wanted().claims();
+  const auto written = write_.service().annotations().find(added_annotation);
+  if (!written && std::ranges::none_of(claims, needs_record)) return std::nullopt;
+  if (!may_write_record()) return std::nullopt;
+  AddedAnnotations added = write_.record();
+  for (const Claim& claim : claims) {
+    const auto& key = claim.annotation->key;
+    const bool lacks_entry =
+        (needs_record(claim) || added.has(key)) && added.rule_of(key, value_after(key)).empty();
+    if (lacks_entry && belongs_in_record(claim)) added.set(claim, value_after(key));
+  }
+  added.keep_if([&](std::string_view key) { return !value_after(key).empty(); });
+  std::string text = added.text();
+  const std::size_t bytes = bytes_after_patch() + added_annotation.size() + text.size();
+  if (bytes > kube::total_annotation_limit_bytes || text == written.value_or(""))
+    return std::nullopt;
+  return text;
+}
+
+void AnnotationPlan::hand_out(Decision& decision) && {
+  const kube::StringMap present = write_.service().annotations();
+  AnnotationPatch sent(present);
+  AnnotationPatch held_back(present);
+  if (auto record = new_record()) {
+    if (present.contains(added_annotation))
+      sent.replace(added_annotation, *std::move(record));
+    else
+      sent.add(added_annotation, *std::move(record));
+  }
+  for (Addition& one : additions_) {
+    const Claim& claim = one.claim;
+    decision.rules[claim.hit].would_patch = true;
+    AnnotationPatch& patch = claim.is_enforced() ? sent : held_back;
+    auto value = claim.is_enforced() ? std::move(one.value) : redacted_value(claim, one.value);
+    if (one.replaced)
+      patch.replace(claim.annotation->key, std::move(value));
+    else
+      patch.add(claim.annotation->key, std::move(value));
+  }
+  decision.patch = std::move(sent).operations();
+  decision.would_patch = std::move(held_back).operations();
+}
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,74 @@
+// What the rules would change in the annotations of a Service, and the patch that does it. Knows
+// nothing of findings.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "policy/model/service_rule.hpp"
+#include "policy/services/service_write.hpp"
+#include "policy/services/wanted_annotations.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/policy/decision.hpp"
+
+namespace tempo_admission::policy {
+
+// An annotation that the Service lacks, or whose value is to follow the Service or the rule.
+struct Addition {
+  Claim claim;
+  std::string value;
+  std::optional<std::string_view> replaced = std::nullopt;
+};
+
+// An annotation that stays other than its rule says.
+struct Deviation {
+  Claim claim;
+  std::optional<std::string_view> value;  // nullopt: it stays absent
+  Result<std::string> wanted;             // Error: why the template cannot be filled in
+};
+
+// The additions that were given up, because the API server would reject the Service with them.
+struct Overflow {
+  const ServiceRule* rule;
+  std::size_t bytes;
+};
+
+// A value as it may be shown: an injected one is hidden.
+[[nodiscard]] std::string redacted_value(const Claim& claim, std::string_view value);
+
+// Borrows the write.
+class AnnotationPlan {
+ public:
+  explicit AnnotationPlan(ServiceWrite& write);
+
+  [[nodiscard]] const std::vector<Addition>& additions() const { return additions_; }
+  [[nodiscard]] const std::vector<Deviation>& deviations() const { return deviations_; }
+  [[nodiscard]] const std::optional<Overflow>& overflow() const { return overflow_; }
+  // Null if the claim adds nothing.
+  [[nodiscard]] const Addition* addition_of(const Claim& claim) const;
+  // The value of the annotation after the patch; empty if there is none.
+  [[nodiscard]] std::string_view value_after(std::string_view key) const;
+
+  // Gives the decision the patch of the enforced rules, and the one that the others hold back.
+  void hand_out(Decision& decision) &&;
+
+ private:
+  void plan(const Claim& claim);
+  void add_or_put_back(const Claim& claim, std::string wanted);
+  void drop_scraping_without_port();
+  void drop_what_does_not_fit();
+  [[nodiscard]] std::size_t bytes_after_patch() const;
+  [[nodiscard]] std::optional<std::string> new_record() const;
+  [[nodiscard]] bool may_write_record() const;
+  [[nodiscard]] bool belongs_in_record(const Claim& claim) const;
+
+  ServiceWrite& write_;
+  std::vector<Addition> additions_;
+  std::vector<Deviation> deviations_;
+  std::optional<Overflow> overflow_;
+};
+
+}  // namespace tempo_admission::policy

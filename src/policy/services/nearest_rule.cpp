@@ -1,0 +1,115 @@
+// Explains why no rule concerns a Service that has Tempo's labels.
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "policy/judge/review.hpp"
+#include "policy/judge/unjudged.hpp"
+#include "policy/model/model.hpp"
+#include "policy/model/object_filter.hpp"
+#include "policy/model/service_rule.hpp"
+#include "policy/services/wanted_annotations.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/load_policy.hpp"
+#include "tempo_admission/policy/modes.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/service_annotations.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// A rule that the owner has narrowed, or turned off, tells more than one for another component.
+enum class Closeness : std::uint8_t { other_component, other_ports, other_type, left_out };
+
+struct MissedCondition {
+  Closeness closeness;
+  std::string words;  // the rest of a sentence about the rule
+};
+
+// presets/default.yaml gives the reasons.
+bool is_left_out_by_presets(const kube::Object& service) {
+  const auto label = [&](std::string_view key) { return service.labels().find(key).value_or(""); };
+  const std::string_view component = label("app.kubernetes.io/component");
+  const bool is_headless_of_bitnami = label(helm_chart_label).starts_with("grafana-tempo-") &&
+                                      service.json()["spec"]["clusterIP"].string() == "None";
+  return component.starts_with("memcached") || component == "vulture" ||
+         label("app.kubernetes.io/managed-by") == "tempo-operator" || is_headless_of_bitnami;
+}
+
+std::string type_wanted_by(const ServiceRule& rule) {
+  std::vector<std::string> traits;
+  if (!rule.types.empty()) traits.push_back("of the type " + joined(rule.types, " or "));
+  if (rule.is_headless) traits.emplace_back(*rule.is_headless ? "headless" : "not headless");
+  return "is only for Services that are " + joined(traits, " and ");
+}
+
+std::vector<MissedCondition> conditions_missed(const ServiceRule& rule, const Review& review) {
+  const kube::AdmissionRequest& request = review.request;
+  const std::vector<kube::ServicePort> ports = request.object.service_ports();
+  std::vector<MissedCondition> missed;
+  if (rule.mode == Mode::off) missed.push_back({Closeness::left_out, "is off"});
+  if (const Mismatch why = mismatch(rule.filter, request.object, request); why != Mismatch::none) {
+    const bool is_for_other = why == Mismatch::labels || why == Mismatch::chart;
+    missed.push_back({is_for_other ? Closeness::other_component : Closeness::left_out,
+                      missed_condition(rule.filter, request)});
+  }
+  if (!takes_type(rule, request.object))
+    missed.push_back({Closeness::other_type, type_wanted_by(rule)});
+  if (!rule.ports.empty() && !has_port(ports, rule.ports))
+    missed.push_back(
+        {Closeness::other_ports, "needs a TCP port named " + joined(rule.ports, " or ")});
+  if (has_port(ports, rule.without_ports))
+    missed.push_back({Closeness::other_ports, "is not for a Service with a port named " +
+                                                  joined(rule.without_ports, " or ")});
+  if (missed.empty())
+    missed.push_back({Closeness::left_out, "adds nothing in this operation (operations)"});
+  return missed;
+}
+
+// A policy that extends a preset has lost the rules that it turns off.
+std::vector<ServiceRule> with_removed_rules(std::vector<ServiceRule> rules) {
+  static const Policy built_in = load_policy(*preset("default")).value().policy;
+  const auto is_kept = [&](const ServiceRule& one) {
+    return std::ranges::count(rules, one.name, &ServiceRule::name) > 0;
+  };
+  if (std::ranges::none_of(built_in.model().services, is_kept)) return rules;
+  for (const ServiceRule& one : built_in.model().services)
+    if (!is_kept(one)) rules.emplace_back(one).mode = Mode::off;
+  return rules;
+}
+
+}  // namespace
+
+std::optional<std::string> why_no_rule_selects(const Policy& policy, const Question& question) {
+  const kube::AdmissionRequest& request = question.request;
+  if (!request.is_core("Service") || !request.sub_resource.empty() ||
+      !is_recognized(policy, request.object) || is_left_out_by_presets(request.object) ||
+      policy.model().services.empty())
+    return std::nullopt;
+  const Review review{question, in_namespace(policy, question).model()};
+  if (is_exempt(review.model.exempt, request)) return "the policy exempts this namespace or user";
+  if (!WantedAnnotations(review, request.object).hits().empty()) return std::nullopt;
+
+  std::optional<std::string> nearest;
+  std::size_t fewest = 0;
+  Closeness closest = Closeness::other_component;
+  for (const ServiceRule& rule : with_removed_rules(review.model.services)) {
+    const auto missed = conditions_missed(rule, review);
+    const Closeness closeness = missed.front().closeness;
+    if (nearest && std::pair(missed.size(), closest) >= std::pair(fewest, closeness)) continue;
+    nearest = "rule " + in_quotes(rule.name) + ' ' + missed.front().words;
+    fewest = missed.size();
+    closest = closeness;
+  }
+  return nearest;
+}
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,241 @@
+// Decides which findings a write of a Service gets, and which of them refuse it.
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "policy/judge/review.hpp"
+#include "policy/lint/annotation_lint.hpp"
+#include "policy/model/service_rule.hpp"
+#include "policy/services/annotation_plan.hpp"
+#include "policy/services/service_findings.hpp"
+#include "policy/services/service_write.hpp"
+#include "policy/services/wanted_annotations.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/annotations.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
+#include "tempo_admission/policy/policy.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+constexpr std::string_view memberlist_port = "7946";
+constexpr std::int64_t memberlist_port_number = 7946;
+
+FindingCollector collector_of(const Review& review) {
+  return {review.model, review.now, review.request.namespace_name};
+}
+
+Finding as_error(Finding finding) {
+  finding.what.severity = Severity::error;
+  return finding;
+}
+
+// Only untyped clients can send malformed metadata, and no rule can judge it.
+void note_malformed(const Review& review, const ServiceRule& rule, std::string message,
+                    Decision& decision) {
+  Finding finding = annotation_finding(rule, code::service_malformed_metadata, {},
+                                       std::move(message), "nothing was changed");
+  finding.what.path = "metadata";
+  collector_of(review).add(std::move(finding), decision);
+}
+
+// Without labels, nobody knows which rules select the Service, so the strictest one reports it.
+bool note_unreadable_labels(const Review& review, Decision& decision) {
+  const kube::Object& service = review.request.object;
+  const bool has_bad_labels = service.labels().state() == kube::StringMap::State::malformed;
+  if (service.has_metadata() && !has_bad_labels) return false;
+  const auto rule = std::ranges::max_element(review.model.services, {}, &ServiceRule::mode);
+  if (rule != review.model.services.end() && rule->mode != Mode::off)
+    note_malformed(
+        review, *rule,
+        has_bad_labels ? "metadata.labels is not a map of strings" : "the Service has no metadata",
+        decision);
+  return true;
+}
+
+class ServiceJudge {
+ public:
+  ServiceJudge(ServiceWrite& write, const AnnotationPlan& plan, Decision& decision)
+      : write_(write),
+        plan_(plan),
+        decision_(decision),
+        faults_(lint_annotations(write.service(), write.stored())) {}
+
+  void judge() {
+    for (const Claim& claim : write_.wanted().claims())
+      if (claim.is_exact) refuse_other_value(claim);
+    for (const Claim& demand : write_.wanted().demands()) check_presence(demand);
+    for (const Deviation& deviation : plan_.deviations())
+      if (!is_settled(deviation.claim)) report(deviation);
+    if (const auto& overflow = plan_.overflow())
+      note(annotation_finding(*overflow->rule, code::service_annotations_too_large, {},
+                              "the annotations would take " + std::to_string(overflow->bytes) +
+                                  " bytes; Kubernetes allows 262144",
+                              "nothing was added"));
+    check_memberlist();
+    for (AnnotationFault& fault : faults_)
+      note(annotation_finding(rule_that_gives(fault.key), *fault.info, fault.key,
+                              std::move(fault.message), std::move(fault.hint)));
+    for (const Addition& addition : plan_.additions())
+      if (!is_settled(addition.claim)) report(addition);
+  }
+
+ private:
+  [[nodiscard]] bool is_validating() const {
+    return write_.review().phase == kube::Phase::validate;
+  }
+
+  // A rule that is not enforced is judged as if it had made its addition, as it would in enforce.
+  [[nodiscard]] std::optional<std::string_view> final_value(const Claim& claim) const {
+    const Addition* addition = plan_.addition_of(claim);
+    if (addition != nullptr && !(is_validating() && claim.is_enforced())) return addition->value;
+    return write_.service().annotations().find(claim.annotation->key);
+  }
+
+  void refuse_other_value(const Claim& claim) {
+    const auto value = final_value(claim);
+    const auto wanted = write_.wanted().value_of(claim);
+    if (!value || wanted == *value || write_.already_differed(claim, *value)) return;
+    note(as_error(different_value(write_, {claim, value, wanted}, Purpose::refusal)));
+    settled_.push_back(claim.annotation);
+  }
+
+  // Only the validating phase sees the final object: until then, another webhook may add the key.
+  // `exact` alone does not ask for the key, so it only warns.
+  void check_presence(const Claim& demand) {
+    if (write_.service().annotations().contains(demand.annotation->key) ||
+        write_.already_lacked(demand))
+      return;
+    const bool is_planned = std::ranges::any_of(plan_.additions(), [&](const Addition& one) {
+      return one.claim.annotation->key == demand.annotation->key &&
+             (one.claim.is_enforced() || !demand.is_enforced());
+    });
+    if (is_planned && !(demand.rule->required && is_validating())) return;
+    settled_.push_back(demand.annotation);
+    if (!is_validating()) return;
+    const auto wanted = write_.wanted().value_of(demand);
+    Finding finding = is_planned && wanted
+                          ? not_added(write_, {demand, *wanted}, code::service_missing_annotation)
+                          : lacking_annotation(write_, demand);
+    note(demand.rule->required ? as_error(std::move(finding)) : std::move(finding));
+  }
+
+  [[nodiscard]] bool is_settled(const Claim& claim) const {
+    return std::ranges::count(settled_, claim.annotation) > 0;
+  }
+
+  void report(const Deviation& deviation) {
+    const auto& [claim, value, wanted] = deviation;
+    if (!value) {
+      if (!claim.only_keeps)
+        note_with_ratchet(unresolved_template(write_, deviation), claim, value);
+    } else if (claim.is_exact || (wanted && is_worth_a_warning(deviation))) {
+      note_with_ratchet(different_value(write_, deviation, Purpose::advice), claim, value);
+    } else if (!wanted && write_.follows_service(claim, *value)) {
+      note(unresolved_template(write_, deviation));
+    }
+  }
+
+  void report(const Addition& addition) {
+    if (!is_validating() && addition.claim.is_enforced()) return;
+    const FindingInfo& info = !is_validating()    ? code::service_would_patch
+                              : addition.replaced ? code::service_different_value
+                                                  : code::service_missing_annotation;
+    note_with_ratchet(not_added(write_, addition, info), addition.claim, addition.replaced);
+  }
+
+  // What nobody can read is not also called another value.
+  [[nodiscard]] bool is_worth_a_warning(const Deviation& deviation) {
+    if (deviation.claim.only_keeps && !write_.is_live_load_balancer()) return false;
+    return std::ranges::count(faults_, deviation.claim.annotation->key, &AnnotationFault::key) ==
+               0 &&
+           !corrects_guessed_port(deviation);
+  }
+
+  // A Service may keep the port 3100 in front of pods that have moved to 3200. With a named
+  // targetPort, the template cannot see that.
+  [[nodiscard]] bool corrects_guessed_port(const Deviation& deviation) {
+    const auto is_guess = [](const kube::ServicePort& one) {
+      return one.port == 3100 && !one.target_name.empty();
+    };
+    return deviation.claim.annotation->key == scraped_port_key && deviation.wanted == "3100" &&
+           deviation.value == "3200" &&
+           write_.author_of(scraped_port_key) != kube::Author::webhook &&
+           !write_.is_from_template(deviation.claim, "3200") &&
+           std::ranges::any_of(write_.wanted().ports(), is_guess);
+  }
+
+  void check_memberlist() {
+    const auto port = plan_.value_after(scraped_port_key);
+    const auto scrape = plan_.value_after(kube::scrape_annotation);
+    if (scrape == "false") return;
+    const auto is_memberlist = [](const kube::ServicePort& one) {
+      return one.target_port.value_or(one.port) == memberlist_port_number;
+    };
+    const bool is_among_all = port.empty() && scrape == "true" &&
+                              std::ranges::any_of(write_.wanted().ports(), is_memberlist);
+    if (port != memberlist_port && !is_among_all) return;
+    note(annotation_finding(
+        rule_that_gives(scraped_port_key), code::service_scrapes_memberlist,
+        port.empty() ? kube::scrape_annotation : scraped_port_key,
+        "port 7946 speaks memberlist, not HTTP: each scrape logs an error in Tempo and the "
+        "target is down",
+        "set prometheus.io/scrape: \"false\"; the pods serve their metrics on the HTTP port"));
+  }
+
+  [[nodiscard]] const ServiceRule& rule_that_gives(std::string_view key) const {
+    for (const Claim& claim : write_.wanted().claims())
+      if (claim.annotation->key == key) return *claim.rule;
+    return *write_.wanted().hits().front();
+  }
+
+  void note(Finding finding, const Handling& handling = {}) {
+    collector_of(write_.review()).add(std::move(finding), decision_, handling);
+  }
+
+  // A raised severity refuses only what the stored Service did not have.
+  void note_with_ratchet(Finding finding, const Claim& claim,
+                         std::optional<std::string_view> value) {
+    const bool is_old =
+        value ? write_.already_differed(claim, *value) : write_.already_lacked(claim);
+    note(std::move(finding), {.only_warns = is_old});
+  }
+
+  ServiceWrite& write_;
+  const AnnotationPlan& plan_;
+  Decision& decision_;
+  std::vector<AnnotationFault> faults_;
+  std::vector<const AnnotationRule*> settled_;  // those that a demand has reported, or will
+};
+
+}  // namespace
+
+void judge_service(const Review& review, Decision& decision) {
+  const kube::AdmissionRequest& request = review.request;
+  const bool is_write =
+      request.operation == kube::Operation::create || request.operation == kube::Operation::update;
+  if (!is_write || !request.object.present() || note_unreadable_labels(review, decision)) return;
+  ServiceWrite write(review);
+  const std::vector<const ServiceRule*>& rules = write.wanted().hits();
+  if (rules.empty()) return;
+  for (const ServiceRule* rule : rules)
+    decision.rules.push_back({.rule = static_cast<std::size_t>(rule - review.model.services.data()),
+                              .mode = rule->mode});
+  if (request.object.annotations().state() == kube::StringMap::State::malformed)
+    return note_malformed(review, *rules.front(), "metadata.annotations is not a map of strings",
+                          decision);
+  AnnotationPlan plan(write);
+  ServiceJudge(write, plan, decision).judge();
+  if (review.phase == kube::Phase::mutate) std::move(plan).hand_out(decision);
+}
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,134 @@
+#include "policy/services/service_findings.hpp"
+
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+
+#include "policy/model/object_filter.hpp"
+#include "policy/model/service_rule.hpp"
+#include "policy/services/annotation_plan.hpp"
+#include "policy/services/service_write.hpp"
+#include "policy/services/wanted_annotations.hpp"
+#include "tempo_admission/base/shell.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/annotations.hpp"
+#include "tempo_admission/policy/decision.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+std::string for_shell(std::string_view word) {
+  return quoted_for_shell(word, "-_./=:,");
+}
+
+// One `helm upgrade` prints the warnings of many Services.
+std::string of_service(const ServiceWrite& write, const Claim& claim) {
+  const std::string_view name = write.review().request.name;
+  return "Service " + std::string(name.empty() ? write.service().generate_name() : name) + ": " +
+         claim.annotation->key;
+}
+
+std::string shown_value(const Claim& claim, std::string_view value) {
+  return in_quotes(redacted_value(claim, value), '"');
+}
+
+Finding claim_finding(const Claim& claim, const FindingInfo& info, std::string message,
+                      std::string hint = {}) {
+  return annotation_finding(*claim.rule, info, claim.annotation->key, std::move(message),
+                            std::move(hint));
+}
+
+// An enforced rule puts a removed annotation back in the same request, and it has no owner again.
+// Under any other rule it would stay removed, so the value itself is written.
+Finding with_repair(Finding finding, const ServiceWrite& write, const Claim& claim,
+                    const std::string& wanted) {
+  const kube::AdmissionRequest& request = write.review().request;
+  const auto& [key, source] = *claim.annotation;
+  std::string& hint = finding.what.hint;
+  if (write.is_live_load_balancer()) {
+    hint = "the webhook changes no value of a live load balancer; write it in the Service";
+    return finding;
+  }
+  const bool is_put_back =
+      claim.is_enforced() && covers(claim.rule->filter, kube::Operation::update);
+  hint = "fix it where the Service is written";
+  if (request.name.empty() || (!is_put_back && std::holds_alternative<InjectedValue>(source)))
+    return finding;
+  const bool is_in_no_manifest =
+      write.stored().present() && write.author_of(key) != kube::Author::client;
+  hint = is_in_no_manifest ? "" : hint + "; if it is not written there, ";
+  finding.step = Step{hint.size(), is_put_back};
+  hint += "run: " + write.review().terms.kubectl + " annotate service " + for_shell(request.name) +
+          " -n " + for_shell(request.namespace_name) + " " +
+          (is_put_back ? key + "-" : "--overwrite " + for_shell(key + "=" + wanted));
+  return finding;
+}
+
+}  // namespace
+
+Finding annotation_finding(const ServiceRule& rule, const FindingInfo& info, std::string_view key,
+                           std::string message, std::string hint) {
+  std::string path = "metadata.annotations";
+  if (!key.empty()) path.append("[").append(key).append("]");
+  return {.rule = rule.name,
+          .mode = rule.mode,
+          .key = {},
+          .what = diagnostic(info, {}, std::move(message), std::move(hint), std::move(path))};
+}
+
+Finding different_value(ServiceWrite& write, const Deviation& deviation, Purpose purpose) {
+  const auto& [claim, value, wanted] = deviation;
+  const std::string how = wanted
+                              ? " is not " + shown_value(claim, *wanted) + ", the value of the rule"
+                              : " cannot have the value of the rule: " + wanted.error().message;
+  Finding finding = claim_finding(claim, code::service_different_value,
+                                  of_service(write, claim) + how, claim.rule->reason);
+  if (purpose == Purpose::refusal || !wanted) return finding;
+  return with_repair(std::move(finding), write, claim, *wanted);
+}
+
+Finding unresolved_template(ServiceWrite& write, const Deviation& deviation) {
+  const Claim& claim = deviation.claim;
+  const std::string& why = deviation.wanted.error().message;
+  if (deviation.value)
+    return claim_finding(claim, code::service_unresolved_template,
+                         of_service(write, claim) + " may be stale: " + why, "it was kept");
+  return claim_finding(claim, code::service_unresolved_template,
+                       "annotation " + claim.annotation->key + " cannot be added: " + why,
+                       claim.annotation->key == scraped_port_key
+                           ? "without a port, Prometheus would scrape every port, so the rule "
+                             "adds no prometheus.io/ annotation"
+                           : "only this annotation is left out");
+}
+
+// The same message in both phases, so that the API server, which drops duplicates, shows it once.
+Finding not_added(ServiceWrite& write, const Addition& addition, const FindingInfo& info) {
+  const Claim& claim = addition.claim;
+  const std::string& key = claim.annotation->key;
+  const std::string shown = shown_value(claim, addition.value);
+  if (addition.replaced) {
+    const char* how =
+        claim.is_enforced() ? " is stale and must be " : " is stale and would become ";
+    return with_repair(claim_finding(claim, info, of_service(write, claim) + how + shown), write,
+                       claim, addition.value);
+  }
+  const char* how = claim.is_enforced() ? " is missing" : " is missing and would be added";
+  Finding finding =
+      claim_finding(claim, info, "annotation " + key + ": " + shown + how, claim.rule->reason);
+  finding.missing = key + "=" + redacted_value(claim, addition.value);
+  return finding;
+}
+
+Finding lacking_annotation(ServiceWrite& write, const Claim& demand) {
+  const auto wanted = write.wanted().value_of(demand);
+  const std::string how = wanted ? " is missing and is not added in this write; set it to " +
+                                       shown_value(demand, *wanted)
+                                 : " is missing and cannot be added: " + wanted.error().message;
+  return claim_finding(demand, code::service_missing_annotation, of_service(write, demand) + how,
+                       demand.rule->reason);
+}
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,78 @@
+#include "policy/services/service_write.hpp"
+
+#include <algorithm>
+#include <string_view>
+
+#include "policy/model/service_rule.hpp"
+#include "policy/services/added_annotations.hpp"
+#include "policy/services/wanted_annotations.hpp"
+#include "tempo_admission/kube/annotations.hpp"
+#include "tempo_admission/policy/service_annotations.hpp"
+
+namespace tempo_admission::policy {
+
+bool ServiceWrite::is_live_load_balancer() const {
+  return is_load_balancer(service()) &&
+         (review_.terms.is_stored || !becomes_load_balancer(review_.request));
+}
+
+// An update may have stripped the record with all other annotations.
+AddedAnnotations ServiceWrite::record() const {
+  const auto written = service().annotations().find(added_annotation);
+  return AddedAnnotations(
+      written.value_or(stored().annotations().find(added_annotation).value_or("")));
+}
+
+// Either object may show that a client wrote the value; only the new one can show that none did.
+kube::Author ServiceWrite::author_of(std::string_view key) const {
+  const auto of_stored = kube::author_of_annotation(stored(), key);
+  return of_stored == kube::Author::client ? of_stored : kube::author_of_annotation(service(), key);
+}
+
+bool ServiceWrite::is_from_template(const Claim& claim, std::string_view value) {
+  const auto& key = claim.annotation->key;
+  if (!claim.is_templated() || stored().annotations().find(key) != value) return false;
+  return std::ranges::any_of(wanted_of_stored().claims(), [&](const Claim& old) {
+    return old.annotation->key == key && old.is_templated() &&
+           wanted_of_stored().value_of(old) == value && (old.is_enforced() || !claim.is_enforced());
+  });
+}
+
+bool ServiceWrite::follows_service(const Claim& claim, std::string_view value) {
+  return !claim.only_keeps && is_from_template(claim, value) &&
+         author_of(claim.annotation->key) == kube::Author::webhook;
+}
+
+// Any other value without an owner may be another webhook's.
+bool ServiceWrite::follows_rule(const Claim& claim, std::string_view value) const {
+  const auto& key = claim.annotation->key;
+  if (keeps_stored_value(claim) || author_of(key) != kube::Author::webhook) return false;
+  const AddedAnnotations added = record();
+  if (!added.has(key)) return stored().present() && built_in_value(claim) == value;
+  const std::string_view rule = added.rule_of(key, value);
+  return std::ranges::count(review_.model.services, rule, &ServiceRule::name) > 0;
+}
+
+bool ServiceWrite::already_lacked(const Claim& claim) {
+  return !counts_as_new() && !stored().annotations().contains(claim.annotation->key) &&
+         std::ranges::count(wanted_of_stored().hits(), claim.rule) > 0;
+}
+
+// A value that stays can still break the rule anew, if the write changes what the template reads.
+bool ServiceWrite::already_differed(const Claim& claim, std::string_view value) {
+  if (counts_as_new() || stored().annotations().find(claim.annotation->key) != value) return false;
+  return std::ranges::count(wanted_of_stored().claims(), claim.annotation, &Claim::annotation) >
+             0 &&
+         wanted_of_stored().value_of(claim) != value;
+}
+
+WantedAnnotations& ServiceWrite::wanted_of_stored() {
+  if (!wanted_of_stored_) wanted_of_stored_.emplace(review_, stored());
+  return *wanted_of_stored_;
+}
+
+bool ServiceWrite::counts_as_new() const {
+  return !stored().present() || becomes_load_balancer(review_.request);
+}
+
+}  // namespace tempo_admission::policy

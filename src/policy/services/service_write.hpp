@@ -1,0 +1,56 @@
+// One write of a Service under the policy: what the new and the stored object have, and who wrote
+// it. Knows nothing of patches or findings.
+#pragma once
+
+#include <optional>
+#include <string_view>
+
+#include "policy/judge/review.hpp"
+#include "policy/services/added_annotations.hpp"
+#include "policy/services/wanted_annotations.hpp"
+#include "tempo_admission/kube/annotations.hpp"
+#include "tempo_admission/kube/object.hpp"
+
+namespace tempo_admission::policy {
+
+// Borrows the review.
+class ServiceWrite {
+ public:
+  explicit ServiceWrite(const Review& review)
+      : review_(review), wanted_(review, review.request.object) {}
+
+  [[nodiscard]] const Review& review() const { return review_; }
+  [[nodiscard]] const kube::Object& service() const { return review_.request.object; }
+  [[nodiscard]] const kube::Object& stored() const { return review_.request.old_object; }
+  [[nodiscard]] WantedAnnotations& wanted() { return wanted_; }
+
+  // A cloud may replace or expose a load balancer whose annotations change.
+  [[nodiscard]] bool is_live_load_balancer() const;
+  [[nodiscard]] bool keeps_stored_value(const Claim& claim) const {
+    return claim.only_keeps || is_live_load_balancer();
+  }
+
+  [[nodiscard]] AddedAnnotations record() const;
+  [[nodiscard]] kube::Author author_of(std::string_view key) const;
+  // True if a template gave this value to the stored Service.
+  [[nodiscard]] bool is_from_template(const Claim& claim, std::string_view value);
+  // True if no client wrote the value either, so that it may change with the Service.
+  [[nodiscard]] bool follows_service(const Claim& claim, std::string_view value);
+  // True if a rule of this policy has added the value, so that it may change with the rule.
+  [[nodiscard]] bool follows_rule(const Claim& claim, std::string_view value) const;
+
+  // These two are true if the stored Service broke the claim in the same way. To refuse it for that
+  // would also keep controllers from removing a finalizer.
+  [[nodiscard]] bool already_lacked(const Claim& claim);
+  [[nodiscard]] bool already_differed(const Claim& claim, std::string_view value);
+
+ private:
+  [[nodiscard]] WantedAnnotations& wanted_of_stored();
+  [[nodiscard]] bool counts_as_new() const;
+
+  const Review& review_;
+  WantedAnnotations wanted_;
+  std::optional<WantedAnnotations> wanted_of_stored_;
+};
+
+}  // namespace tempo_admission::policy
