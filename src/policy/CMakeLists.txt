@@ -25,6 +25,7 @@ add_room(policy
     finding_identity.cpp
     judge/both_files.cpp
     judge/change_record.cpp
+    judge/chart_upgrade.cpp
     judge/config.cpp
     judge/config_beside.cpp
     judge/config_map.cpp
@@ -44,6 +45,7 @@ add_room(policy
     judge/not_judged.cpp
     judge/overrides.cpp
     judge/readings.cpp
+    judge/removed_entries.cpp
     judge/retention.cpp
     judge/retention_limits.cpp
     judge/secret.cpp
@@ -62,6 +64,7 @@ add_room(policy
     load/filter.cpp
     load/findings.cpp
     load/glob_sets.cpp
+    load/limit_conflicts.cpp
     load/limits.cpp
     load/load_policy.cpp
     load/moved_limits.cpp
@@ -70,6 +73,7 @@ add_room(policy
     load/policy_reader.cpp
     load/policy_tree.cpp
     load/presets.cpp
+    load/refusals.cpp
     load/rollout_rules.cpp
     load/rule_conflicts.cpp
     load/service_rule.cpp
@@ -77,8 +81,9 @@ add_room(policy
     load/tenant_rule.cpp
     load/users.cpp
     load/weakened_preset.cpp
-    model/dated_limits.cpp
+    load/weakening.cpp
     model/finding_collector.cpp
+    model/limit_exceptions.cpp
     model/limit_value.cpp
     model/modes.cpp
     model/object_filter.cpp

@@ -108,7 +108,7 @@ class ConfigJudge {
     for (const auto& what : judgement.diagnostics)
       if (!is_operators_choice(what, config_map_.request.object)) note(what, is_old(what));
     // Without a path, a finding is old only while the text is.
-    const bool are_old = config_map_.rule.ratchet && is_same_text_ && config_map_.keeps_version();
+    const bool are_old = config_map_.has_ratchet() && is_same_text_ && config_map_.keeps_version();
     findings_.note_unlisted(text_->key, judgement, after_.effort(),
                             [&](const auto&) { return are_old; });
     if (accepts != false) check_limits();
@@ -116,7 +116,7 @@ class ConfigJudge {
   }
 
   void note(const Diagnostic& what, bool is_old) {
-    findings_.note_old_if(is_old && config_map_.rule.ratchet, text_->key, what);
+    findings_.note_old_if(is_old && config_map_.has_ratchet(), text_->key, what);
   }
 
   // What stops Tempo is old only while the text is; anything else while what it is about is.
@@ -158,7 +158,7 @@ class ConfigJudge {
     // Returns whether there is room for more.
     const auto report = [&](const Diagnostic& what, bool was_there) {
       if (mode < config_map_.rule.mode)
-        return findings_.note_in_mode(mode, was_there && config_map_.rule.ratchet, text_->key,
+        return findings_.note_in_mode(mode, was_there && config_map_.has_ratchet(), text_->key,
                                       what);
       note(what, was_there);
       return !findings_.is_full();

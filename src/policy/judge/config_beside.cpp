@@ -184,6 +184,12 @@ void mark_old(const Diagnostics& old, bool is_unchanged, std::vector<FindingBesi
 
 }  // namespace
 
+const ReadConfig* config_beside(const ConfigMapUnderRule& config_map) {
+  Readings& after = config_map.readings.after;
+  return loaded_config(configs_in(config_map, config_map.request.object, after), after,
+                       config_map.new_version);
+}
+
 std::vector<FindingBeside> check_beside_config(const ConfigMapUnderRule& config_map,
                                                const std::string& key,
                                                const std::vector<tempo::Tenant>& tenants) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "policy/judge/config_map_under_rule.hpp"
+#include "policy/judge/readings.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/tempo/tenant.hpp"
 
@@ -15,6 +16,9 @@ struct FindingBeside {
   Diagnostic what;
   bool was_there = false;  // the same tenants had it beside the stored tempo.yaml
 };
+
+// The tempo.yaml of the new object; null if it has none that Tempo may load.
+[[nodiscard]] const ReadConfig* config_beside(const ConfigMapUnderRule& config_map);
 
 // Of the new object: `tenants` are those in its file `key`.
 [[nodiscard]] std::vector<FindingBeside> check_beside_config(

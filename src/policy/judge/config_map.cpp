@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "policy/judge/change_record.hpp"
+#include "policy/judge/chart_upgrade.hpp"
 #include "policy/judge/config_map_text.hpp"
 #include "policy/judge/copies.hpp"
 #include "policy/judge/lost_traces.hpp"
@@ -166,7 +167,7 @@ void note_spent_effort(ConfigMapUnderRule& config_map) {
   TenantFindings& findings = config_map.findings;
   const Effort& effort = config_map.readings.after.effort();
   if (!effort.is_spent() || findings.covers_spent_effort()) return;
-  const bool is_old = config_map.rule.ratchet && keeps_its_files(config_map);
+  const bool is_old = config_map.has_ratchet() && keeps_its_files(config_map);
   findings.note_old_if(is_old, config_map.rule.keys.front(), yaml::too_costly(effort, {}));
 }
 
@@ -202,6 +203,22 @@ Decision& judge_under_rule(ConfigMapUnderRule unjudged, JudgedByRule& by_rule) {
   if (judges_deletion(rule) && gains_owner(config_map.request)) judge_new_owner(config_map);
   if (becomes_immutable(config_map.request)) judge_freeze(config_map);
   return part;
+}
+
+// In the upgrade of a chart, the rule for the new version takes the place of the one for the old.
+void judge_if_selected(const Review& review, const TextRule& rule, ReviewReadings& readings,
+                       JudgedByRule& by_rule) {
+  const bool was_selected = was_under(rule, review.request);
+  const bool is_selected = is_under(rule, review.request);
+  if (!was_selected && !is_selected) return;
+  ConfigMapUnderRule config_map{review, rule, review.request, readings, was_selected, is_selected};
+  for (const TextRule& other : review.rules) {
+    if (!is_selected && upgrade_moves(review, rule, other)) return;
+    if (config_map.was_selected || !upgrade_moves(review, other, rule)) continue;
+    config_map.was_selected = true;
+    config_map.earlier_rule = &other;
+  }
+  judge_under_rule(std::move(config_map), by_rule);
 }
 
 // A guess must not refuse anything, so these rules only warn, and get the budget that is left.
@@ -242,13 +259,9 @@ bool judge_reading(const Review& review, TextEffort& effort, Variables variables
   JudgedByRule by_rule;
   // Rules that deny are judged first: no other rule can use up what they need.
   for (const bool is_enforced : {true, false})
-    for (const auto& rule : review.rules) {
-      if ((rule.mode == Mode::enforce) != is_enforced || !judges(rule, review)) continue;
-      const bool was_selected = was_under(rule, request);
-      const bool is_selected = is_under(rule, request);
-      if (was_selected || is_selected)
-        judge_under_rule({review, rule, request, readings, was_selected, is_selected}, by_rule);
-    }
+    for (const auto& rule : review.rules)
+      if ((rule.mode == Mode::enforce) == is_enforced && judges(rule, review))
+        judge_if_selected(review, rule, readings, by_rule);
   if (request.operation != kube::Operation::remove) judge_unlabelled(review, readings, by_rule);
   const bool is_last = is_last_reading(review, readings);
   if (is_last) {

@@ -1,7 +1,8 @@
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/neighbour.hpp"
-#include "policy/model/dated_limits.hpp"
+#include "policy/model/limit_exceptions.hpp"
 #include "tempo_admission/policy/modes.hpp"
+#include "tempo_admission/tempo/version.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -10,24 +11,25 @@
 namespace tempo_admission::policy {
 
 // Tenants without a label are for the Tempo of their tempo.yaml. A doubt would quote its label.
-ChosenVersion ConfigMapUnderRule::version_of(const kube::Object& object) const {
+ChosenVersion ConfigMapUnderRule::version_of(const kube::Object& object,
+                                             const TextRule& under) const {
   const VersionFacts facts{.settings = model.tempo, .setup = review.setup, .terms = review.terms};
-  ChosenVersion own = choose_version(facts, rule, object);
+  ChosenVersion own = choose_version(facts, under, object);
   if (own.from != VersionSource::unknown || own.doubt || !has_config_elsewhere(review)) return own;
-  ChosenVersion beside = choose_version(facts, rule, review.neighbour->stored.object());
+  ChosenVersion beside = choose_version(facts, under, review.neighbour->stored.object());
   return beside.doubt ? own : beside;
 }
 
 void ConfigMapUnderRule::choose_versions() {
-  new_version = version_of(is_selected ? request.object : request.old_object);
+  new_version = version_of(is_selected ? request.object : request.old_object, rule);
   const bool has_stored = was_selected || (is_unlabelled && request.old_object.present());
-  stored_version = has_stored ? version_of(request.old_object) : new_version;
+  stored_version = has_stored ? version_of(request.old_object, stored_rule()) : new_version;
   decision.tempo_version = new_version.version;
   decision.tempo_version_from = new_version.from;
   if (new_version.is_foreign) findings.withhold_edits();
   const auto& doubt = new_version.doubt;
   if (!doubt || !is_selected) return;
-  const bool is_old = was_selected && rule.ratchet && stored_version.doubt &&
+  const bool is_old = was_selected && has_ratchet() && stored_version.doubt &&
                       stored_version.doubt->message == doubt->message;
   Diagnostic what = *doubt;
   what.is_old = is_old;
@@ -35,11 +37,14 @@ void ConfigMapUnderRule::choose_versions() {
                        std::move(what));
 }
 
-// A namespace that is only a guess excludes no limit, as it excludes no rule.
+// A namespace that is only a guess excludes no limit, as it excludes no rule. Nor does it lift a
+// bound for all tenants.
 std::vector<Limit> ConfigMapUnderRule::limits_here(std::vector<Limit> limits) const {
   std::erase_if(limits, [this](const Limit& one) {
-    return one.mode == Mode::off || (!one.namespaces.empty() && review.holder.has_namespace &&
-                                     !matches_any(one.namespaces, request.namespace_name));
+    if (one.mode == Mode::off) return true;
+    if (one.namespaces.empty()) return false;
+    if (!review.holder.has_namespace) return one.is_exception && one.tenants.empty();
+    return !matches_any(one.namespaces, request.namespace_name);
   });
   return limits_at(review.now, std::move(limits));
 }
@@ -51,6 +56,15 @@ std::vector<Limit> ConfigMapUnderRule::limits_in(Mode mode) const {
   if (std::ranges::all_of(rule.limits, is_in_other)) return {};
   std::vector<Limit> limits = limits_here(rule.limits);
   std::erase_if(limits, is_in_other);
+  return limits;
+}
+
+std::vector<Limit> ConfigMapUnderRule::tenant_limits_in(Mode mode) const {
+  std::vector<Limit> limits = limits_in(mode);
+  std::erase_if(limits, [this](const Limit& one) {
+    const auto has_field = [&](tempo::Version version) { return one.versions.contains(version); };
+    return !has_field(new_version.version) && std::ranges::none_of(new_version.others, has_field);
+  });
   return limits;
 }
 

@@ -49,6 +49,9 @@ struct ConfigMapUnderRule {
   bool was_selected = false;   // the stored object was under the rule, perhaps without a text
   bool is_selected = false;    // the new object is
   bool is_unlabelled = false;  // it is selected for its files, not for its labels
+  // The rule that had the stored object, if a new version of its chart moves it to this one. The
+  // files are then compared as in any update, but no error is old.
+  const TextRule* earlier_rule = nullptr;
   ChosenVersion new_version = {};
   ChosenVersion stored_version = {};  // the same if the rule did not select the stored object
   const Model& model = review.model;
@@ -57,6 +60,10 @@ struct ConfigMapUnderRule {
   TempoVerdict verdict = {};
   Decision decision = {};  // the rule's part of it
 
+  [[nodiscard]] const TextRule& stored_rule() const {
+    return earlier_rule != nullptr ? *earlier_rule : rule;
+  }
+  [[nodiscard]] bool has_ratchet() const { return rule.ratchet && earlier_rule == nullptr; }
   // The label, the key or the whole object was removed: in each case its tenants are lost.
   [[nodiscard]] bool is_removed() const { return was_selected && !is_selected; }
   // The update takes an existing object out of the rule. What it writes under the rule's keys is
@@ -100,10 +107,12 @@ struct ConfigMapUnderRule {
   [[nodiscard]] std::vector<Limit> limits_here(std::vector<Limit> limits) const;
   // Of the rule's limits, those that take effect in this mode.
   [[nodiscard]] std::vector<Limit> limits_in(Mode mode) const;
+  // The same without the limits on a field that the new object's Tempo lacks.
+  [[nodiscard]] std::vector<Limit> tenant_limits_in(Mode mode) const;
   // For the limits in a lower mode than the rule's, which must not use up what the others need.
   [[nodiscard]] Effort spare_effort() const { return Effort(readings.after.effort().left() / 4); }
 
-  [[nodiscard]] ChosenVersion version_of(const kube::Object& object) const;
+  [[nodiscard]] ChosenVersion version_of(const kube::Object& object, const TextRule& under) const;
   // Sets both versions, and notes what is wrong with the new object's label.
   void choose_versions();
   // For a request that changes a file of the rule: warns if it also lowers the label.

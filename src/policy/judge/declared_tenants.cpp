@@ -81,7 +81,7 @@ class DeclaredJudge {
   // Another backend has other errors. An object that gains the annotation keeps its backend.
   [[nodiscard]] bool may_errors_be_old() const {
     const auto before = config_map_.readings.before.backend();
-    return config_map_.was_selected && config_map_.rule.ratchet &&
+    return config_map_.was_selected && config_map_.has_ratchet() &&
            (before.empty() || before == config_map_.readings.after.backend());
   }
 
@@ -160,7 +160,7 @@ class DeclaredJudge {
 
   void look_for_secrets(const kube::StringMap& now, const kube::StringMap& before, bool is_base64) {
     std::map<std::string_view, std::string_view> stored;
-    if (config_map_.rule.ratchet && config_map_.was_selected)
+    if (config_map_.has_ratchet() && config_map_.was_selected)
       for (const auto& [key, value] : before.entries())
         stored.emplace(key, value.string_or_empty());
     for (const auto& [key, value] : now.entries()) {

@@ -10,6 +10,7 @@
 #include "policy/judge/config_beside.hpp"
 #include "policy/judge/kept_elsewhere.hpp"
 #include "policy/judge/legacy_setting.hpp"
+#include "policy/judge/removed_entries.hpp"
 #include "policy/judge/tenant_diff.hpp"
 #include "policy/tenants/change_control.hpp"
 #include "policy/tenants/comparison_cost.hpp"
@@ -40,15 +41,21 @@ bool is_near(std::size_t bytes, std::size_t limit) {
   return bytes > limit / 10 * 9;
 }
 
+std::size_t data_bytes(const kube::Object& object) {
+  return object.data().total_bytes() + object.binary_data().total_bytes() * 3 / 4;
+}
+
 void check_size(ConfigMapUnderRule& config_map) {
-  const auto& object = config_map.request.object;
-  const auto bytes = object.data().total_bytes() + object.binary_data().total_bytes() * 3 / 4;
+  const auto bytes = data_bytes(config_map.request.object);
+  const bool is_no_larger = config_map.has_ratchet() && config_map.was_selected &&
+                            bytes <= data_bytes(config_map.request.old_object);
   const auto& key = config_map.rule.keys.front();
   const auto note = [&](const FindingInfo& info, const std::string& limit, std::string hint) {
     auto what = tenant_fault(info, "the data takes " + std::to_string(bytes) + " bytes; " + limit,
                              {}, {}, std::move(hint));
     what.severity = Severity::warning;
-    config_map.findings.note(key, std::move(what));
+    const bool is_tolerated = is_no_larger && config_map.findings.collector().is_error(info);
+    config_map.findings.note_old_if(is_tolerated, key, std::move(what));
   };
   if (is_near(bytes, data_limit_bytes))
     note(code::overrides_configmap_limit, "a ConfigMap can hold 1048576",
@@ -73,7 +80,10 @@ class OverridesJudge {
       for (const auto& text : config_map_.new_texts(key))
         judge_text(text, read_as(text.key, config_map_.stored_texts(key)));
       TenantDiff& diff = diffs.emplace_back(diff_tenants(config_map_, key));
-      for (FileDiff& file : diff.files) config_map_.judge_diff(file);
+      for (FileDiff& file : diff.files) {
+        config_map_.judge_diff(file);
+        warn_of_removed_entries(config_map_, file);
+      }
       if (!diff.too_costly.empty())
         findings_.note(diff.too_costly, yaml::too_costly(after_.effort(), {}));
       if (auto way = find_leaving(key, diff); !leaving) leaving = std::move(way);
@@ -84,8 +94,8 @@ class OverridesJudge {
  private:
   void judge_keys_together(const std::vector<TenantDiff>& diffs,
                            const std::optional<WayOfLeaving>& leaving) {
-    if (diffs.size() > 1 && protects_fields(config_map_.rule))
-      for (FileDiff& file : moved_between(diffs)) config_map_.judge_diff(file);
+    if (protects_fields(config_map_.rule))
+      for (FileDiff& file : added_tenants(diffs)) config_map_.judge_diff(file);
     if (std::ranges::any_of(diffs, &TenantDiff::has_new_content)) config_map_.note_lowered();
     if (!leaving) return check_still_read(config_map_);
     std::optional<std::vector<std::string>> lost;
@@ -121,7 +131,7 @@ class OverridesJudge {
 
     // A stored file that was not read to the end leaves nothing to compare with.
     const bool is_comparable = is_same_text || !before || before->is_complete;
-    const Ratchet ratchet({.is_on = config_map_.rule.ratchet && old != nullptr && is_comparable,
+    const Ratchet ratchet({.is_on = config_map_.has_ratchet() && old != nullptr && is_comparable,
                            .is_same_text = is_same_text,
                            .is_same_version = is_same_version,
                            .before = before ? *before : judgement,
@@ -163,7 +173,7 @@ class OverridesJudge {
     const auto answer = text.fault->tempo_rejects ? std::optional(false) : std::nullopt;
     verdict_.add(answer, answer);
     verdict_.loaded_by = {};
-    findings_.note_old_if(is_same_text && config_map_.rule.ratchet, text.key, *text.fault);
+    findings_.note_old_if(is_same_text && config_map_.has_ratchet(), text.key, *text.fault);
   }
 
   // Under a rule that protects something, every new file pays for being compared, even the first
@@ -202,14 +212,14 @@ class OverridesJudge {
     for (const auto& what : judgement.diagnostics) note(what, judgement.tenant_of(what.tenant));
     note_unlisted(text, judgement, ratchet);
     if (!is_readable(judgement)) return;
-    const std::vector<Limit> limits = config_map_.limits_in(config_map_.rule.mode);
+    const std::vector<Limit> limits = config_map_.tenant_limits_in(config_map_.rule.mode);
     if (judgement.hides_tenants)
       for (const auto& what : check_hidden_tenants(config_map_.rule, limits)) note(what, nullptr);
     for (auto& [what, was_there] : check_beside_config(config_map_, text.key, judgement.tenants)) {
       // A field that seems lost may be misspelled, and its value must not give way to the default.
       if (judgement.tempo_accepts == false) what.edits.clear();
       what.is_old = was_there;
-      findings_.note_old_if(was_there && ratchet.is_old(what, nullptr), text.key, what);
+      findings_.note_old_if(was_there && ratchet.tolerates_again(what), text.key, what);
     }
     const auto names = names_of(judgement.tenants);
     if (!can_afford_checks(names, limits, judgement))
@@ -232,7 +242,7 @@ class OverridesJudge {
   void note_limits_in(Mode mode, const ConfigMapText& text,
                       const tempo::OverridesJudgement& judgement, const Ratchet& ratchet) {
     if (mode >= config_map_.rule.mode) return;
-    const std::vector<Limit> limits = config_map_.limits_in(mode);
+    const std::vector<Limit> limits = config_map_.tenant_limits_in(mode);
     if (limits.empty() || !is_readable(judgement)) return;
     Effort effort = config_map_.spare_effort();
     bool goes_on = effort.spend(steps_for_limits(limits, judgement.tenants), "checking the limits");

@@ -13,6 +13,7 @@
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/readings.hpp"
 #include "policy/judge/retention_limits.hpp"
+#include "policy/judge/tenant_diff.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
@@ -218,7 +219,7 @@ void note_retention_in(ConfigMapUnderRule& judged, const ConfigMapText& text,
   if (old != nullptr)
     kept = stored.emplace(judged, judged.readings.before, judged.stored_version, *old).retentions();
   const auto retentions = files.retentions();
-  for (const Limit& limit : judged.limits_here(judged.model.retention))
+  for (const Limit& limit : with_a_possible_default(judged.limits_here(judged.model.retention)))
     RetentionJudge(judged, limit, text.key)
         .judge(text, files, retentions, kept ? &*kept : nullptr,
                old != nullptr && old->is_same(text));
@@ -235,9 +236,8 @@ void note_retention(ConfigMapUnderRule& config_map) {
     return;
   for (const std::string& key : rule.keys)
     for (const ConfigMapText& text : config_map.new_texts(key)) {
-      const auto stored = config_map.stored_texts(key);
-      const auto old = std::ranges::find(stored, text.key, &ConfigMapText::key);
-      note_retention_in(config_map, text, rule.ratchet && old != stored.end() ? &*old : nullptr);
+      const ConfigMapText* old = read_as(text.key, config_map.stored_texts(key));
+      note_retention_in(config_map, text, config_map.has_ratchet() ? old : nullptr);
     }
 }
 

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 #include "policy/change/retention_and_storage.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
@@ -79,6 +80,35 @@ void add_advice(Diagnostic& what, const std::string& advice) {
   what.hint += (what.hint.empty() ? "" : "; ") + advice;
 }
 
+bool is_pattern(const std::string& glob) {
+  return glob.find_first_of("*?") != std::string::npos;
+}
+
+bool is_for_all(const Limit& limit) {
+  return limit.tenants.empty() || is_one_of(all_unlisted, limit.tenants);
+}
+
+// A tenant that is named in full does not count, because it can be given an entry.
+bool binds_default(const Limit& limit) {
+  return !matches_any(limit.except, all_unlisted) && !limit.is_for_listed_tenants &&
+         (limit.tenants.empty() || std::ranges::any_of(limit.tenants, is_pattern));
+}
+
+bool is_above(const Limit& one, const Limit& other) {
+  return one.min && other.max && nanoseconds_of(*one.min) > nanoseconds_of(*other.max);
+}
+
+// A limit that is only tried must not relax an enforced one.
+void give_way_to(const std::vector<Limit>& others, std::vector<Limit>& limits) {
+  for (Limit& limit : limits) {
+    const auto rules_it_out = [&](const Limit& other) {
+      return other.mode >= limit.mode && (is_above(limit, other) || is_above(other, limit));
+    };
+    if (!is_for_all(limit) && std::ranges::any_of(others, rules_it_out))
+      limit.is_for_listed_tenants = true;
+  }
+}
+
 class RetentionCheck {
  public:
   RetentionCheck(const Limit& limit, const tempo::Retentions& retentions,
@@ -134,7 +164,8 @@ class RetentionCheck {
   // Whether a tenant without a block of its own can be under the limit.
   [[nodiscard]] bool is_for_others() const {
     const auto may_lack_block = [&](const std::string& glob) {
-      return glob.find_first_of("*?") != std::string::npos || retentions_.block_of(glob) == nullptr;
+      return is_pattern(glob) ? !limit_.is_for_listed_tenants
+                              : retentions_.block_of(glob) == nullptr;
     };
     return !matches_any(limit_.except, all_unlisted) &&
            (limit_.tenants.empty() || std::ranges::any_of(limit_.tenants, may_lack_block));
@@ -147,7 +178,7 @@ class RetentionCheck {
   // For a retention that the block inherits.
   void place_at(const TenantBlock& block, Diagnostic& what) const {
     what.position = block.position;
-    const std::string whom = block.tenant == all_unlisted && !limit_.tenants.empty()
+    const std::string whom = block.tenant == all_unlisted && !binds_default(limit_)
                                  ? joined(limit_.tenants)
                                  : in_quotes(block.tenant);
     add_advice(what, "set " + std::string(retention_field) + " for " + whom);
@@ -189,6 +220,17 @@ bool is_under_limit(std::string_view tenant, const Limit& limit) {
   if (tenant.find('$') != std::string_view::npos) return true;
   return (limit.tenants.empty() || matches_any(limit.tenants, tenant)) &&
          !matches_any(limit.except, tenant);
+}
+
+// The globs give way first to the limits for all tenants, and those that remain to each other.
+std::vector<Limit> with_a_possible_default(std::vector<Limit> limits) {
+  for (const bool is_for_everybody : {true, false}) {
+    std::vector<Limit> others;
+    for (const Limit& limit : limits)
+      if (binds_default(limit) && is_for_all(limit) == is_for_everybody) others.push_back(limit);
+    give_way_to(others, limits);
+  }
+  return limits;
 }
 
 void check_retention(const Limit& limit, TextFormat file, const tempo::Retentions& retentions,

@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <string_view>
+#include <vector>
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/policy/text_format.hpp"
@@ -20,6 +21,11 @@ struct RetentionFinding {
 using RetentionReport = std::function<bool(RetentionFinding)>;
 
 [[nodiscard]] bool is_under_limit(std::string_view tenant, const Limit& limit);
+
+// A glob such as "archive-*" can match a tenant without an entry, so it binds the default
+// retention. Where no default could meet it together with the other limits, it gives way: this
+// sets its `is_for_listed_tenants`.
+[[nodiscard]] std::vector<Limit> with_a_possible_default(std::vector<Limit> limits);
 
 // Reports what belongs to `file`: to tempo.yaml the retention of tenants without a block, and to
 // the overrides all others. `stored` is null if nothing is old.

@@ -43,6 +43,17 @@ void add_moved(const std::vector<TenantPair>& pairs, const TenantsByName& elsewh
   }
 }
 
+// `part` has the tenants that the file got from another key.
+void add_first_entries(const FileDiff& file, FileDiff& part) {
+  std::set<const tempo::Tenant*> moved;
+  for (const TenantPair& pair : file.moved) moved.insert(pair.after);
+  for (const TenantPair& pair : part.moved) moved.insert(pair.after);
+  for (const auto& [before, after] : file.pairs) {
+    if (before && before->name == "*") part.stored_wildcard = before;
+    if (!before && !moved.contains(after)) part.first_entries.push_back(after);
+  }
+}
+
 class KeyComparison {
  public:
   KeyComparison(const ConfigMapUnderRule& config_map, const std::string& key)
@@ -225,18 +236,21 @@ TenantDiff diff_tenants(const ConfigMapUnderRule& config_map, const std::string&
   return KeyComparison(config_map, key).run();
 }
 
-std::vector<FileDiff> moved_between(const std::vector<TenantDiff>& diffs) {
+std::vector<FileDiff> added_tenants(const std::vector<TenantDiff>& diffs) {
   TenantsByName gone;
   for (const auto& diff : diffs)
     for (const auto& file : diff.files)
       for (const auto& [before, after] : file.pairs)
         if (!after) gone.emplace(before->name, before);
-  std::vector<FileDiff> moves;
+  std::vector<FileDiff> added;
   for (const auto& diff : diffs)
-    for (const auto& file : diff.files)
-      add_moved(file.pairs, gone, moves.emplace_back(FileDiff{.key = file.key}).moved);
-  std::ranges::stable_sort(moves, {}, &FileDiff::key);
-  return moves;
+    for (const auto& file : diff.files) {
+      FileDiff& part = added.emplace_back(FileDiff{.key = file.key});
+      if (diffs.size() > 1) add_moved(file.pairs, gone, part.moved);
+      add_first_entries(file, part);
+    }
+  std::ranges::stable_sort(added, {}, &FileDiff::key);
+  return added;
 }
 
 const ConfigMapText* read_as(const std::string& key, std::span<const ConfigMapText> forms) {

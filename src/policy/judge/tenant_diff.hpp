@@ -30,8 +30,9 @@ struct TenantDiff {
 // Charges the comparison to the effort of the readings.
 [[nodiscard]] TenantDiff diff_tenants(const ConfigMapUnderRule& config_map, const std::string& key);
 
-// The tenants that go from one of the rule's keys to another, by the key that they arrive in.
-[[nodiscard]] std::vector<FileDiff> moved_between(const std::vector<TenantDiff>& diffs);
+// For each file, where the tenants that it gains come from: another of the rule's keys, or the
+// entry "*".
+[[nodiscard]] std::vector<FileDiff> added_tenants(const std::vector<TenantDiff>& diffs);
 
 // The file that a Tempo gets that is configured to read `key`; null if there is none. The Tempo's
 // configuration is not known here, so a form that is there alone counts as both.

@@ -53,15 +53,30 @@ bool has_content(const PolicyTree* value) {
          (!is_left_empty(value->value) && !is_one_of(value->value.text(), {"", "false"}));
 }
 
-const yaml::Value* policy_value_in(const yaml::Value& root) {
+// The chart's values, if they have `policy`.
+const yaml::Value* values_in(const yaml::Value& root) {
   using Path = std::initializer_list<const char*>;
-  for (const Path& path : {Path{"policy"}, Path{"spec", "values", "policy"},
-                           Path{"spec", "source", "helm", "valuesObject", "policy"}}) {
+  for (const Path& path :
+       {Path{}, Path{"spec", "values"}, Path{"spec", "source", "helm", "valuesObject"}}) {
     const yaml::Value* at = &root;
     for (const char* key : path) at = at == nullptr ? nullptr : find_member(*at, key);
-    if (at != nullptr && at->kind == yaml::NodeKind::mapping) return at;
+    const yaml::Value* policy = at == nullptr ? nullptr : find_member(*at, "policy");
+    if (policy != nullptr && policy->kind == yaml::NodeKind::mapping) return at;
   }
   return nullptr;
+}
+
+// The chart has a value `mode` of its own.
+Diagnostics keys_beside_policy(const yaml::Value& values) {
+  Diagnostics warnings;
+  for (const yaml::Member& member : values.members) {
+    const std::string key(member.written.text());
+    if (key == "mode" || !is_one_of(key, policy_keys)) continue;
+    warnings.push_back(diagnostic(code::policy_no_effect, member.written.position(),
+                                  in_quotes(key) + " is ignored, because it is not below 'policy'",
+                                  "indent it below policy, or Helm refuses these values", key));
+  }
+  return warnings;
 }
 
 tl::unexpected<Diagnostic> bad_chart_value(const PolicyTree& value, const std::string& why) {
@@ -81,18 +96,25 @@ bool add_settings(const PolicyTree& settings, PolicyTree& policy) {
   return true;
 }
 
+Result<void, Diagnostic> add_value(const PolicyTree& value, PolicyTree& policy) {
+  if (value.name() == "existingConfigMap")
+    return bad_chart_value(value, "has the policy; give its policy.yaml instead");
+  if (value.name() == "extends")
+    return bad_chart_value(value, "is not a value of the chart; write policy.preset");
+  if (policy.find(value.name()) == nullptr)
+    policy.children.push_back(value);
+  else if (value.name() != "ownersConfirm" &&
+           sorted_text(value) != sorted_text(*policy.find(value.name())))
+    return bad_chart_value(value, "differs from that key in policy.inline; remove one of them");
+  return {};
+}
+
 Result<void, Diagnostic> add_values(const PolicyTree& values, PolicyTree& policy) {
   for (const PolicyTree& value : values.children) {
     if (!has_content(&value) ||
         is_one_of(value.name(), {"preset", "inline", "valuesSecret", "refuseLosses"}))
       continue;
-    if (value.name() == "existingConfigMap")
-      return bad_chart_value(value, "has the policy; give its policy.yaml instead");
-    if (policy.find(value.name()) == nullptr)
-      policy.children.push_back(value);
-    else if (value.name() != "ownersConfirm" &&
-             sorted_text(value) != sorted_text(*policy.find(value.name())))
-      return bad_chart_value(value, "differs from that key in policy.inline; remove one of them");
+    if (auto added = add_value(value, policy); !added) return added;
   }
   if (const PolicyTree* value = values.find("refuseLosses");
       has_content(value) && !add_settings(of_chart("refuseLosses"), policy))
@@ -135,12 +157,16 @@ Result<PolicyOfValues, Diagnostic> with_file(const PolicyTree& values, const yam
 std::optional<Result<PolicyOfValues, Diagnostic>> policy_of_values(const yaml::Node& root,
                                                                    const yaml::Limits& limits) {
   const auto all = yaml::to_value(root);
-  const yaml::Value* policy = all ? policy_value_in(*all) : nullptr;
-  if (policy == nullptr) return std::nullopt;
-  const PolicyTree values = as_helm_reads(*policy, {}, PolicyTree::From::file);
-  if (!has_content(values.find("inline"))) return without_file(values, limits);
-  // Positions are then those of the inline file, so the other values must bring none.
-  return with_file(as_helm_reads(*policy, {}, PolicyTree::From::preset), limits);
+  const yaml::Value* values = all ? values_in(*all) : nullptr;
+  if (values == nullptr) return std::nullopt;
+  const yaml::Value& policy = *find_member(*values, "policy");
+  const PolicyTree tree = as_helm_reads(policy, {}, PolicyTree::From::file);
+  // With an inline file, positions are those in it, so the other values must bring none.
+  auto made = has_content(tree.find("inline"))
+                  ? with_file(as_helm_reads(policy, {}, PolicyTree::From::preset), limits)
+                  : without_file(tree, limits);
+  if (made) made->warnings = keys_beside_policy(*values);
+  return made;
 }
 
 }  // namespace tempo_admission::policy

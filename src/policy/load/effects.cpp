@@ -14,6 +14,8 @@
 #include <vector>
 
 #include "policy/load/glob_sets.hpp"
+#include "policy/load/refusals.hpp"
+#include "policy/load/weakening.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/service_rule.hpp"
@@ -38,26 +40,27 @@ constexpr Verbs refusing{"ignores", "records", "warns of", "refuses"};
 constexpr Verbs adding{"does not add", "records that it would add", "warns that it would add",
                        "adds"};
 
-constexpr std::size_t shown_names = 3;
+const std::vector<kube::Operation> writes{kube::Operation::create, kube::Operation::update};
 
 std::string scope_of(const Limit& limit) {
   std::string text;
   if (!limit.tenants.empty()) text += ", for " + first_few(limit.tenants, shown_names);
   if (!limit.except.empty()) text += ", except for " + first_few(limit.except, shown_names);
-  return limit.until ? text + ", until " + text_of_day(*limit.until) : text;
+  if (limit.until) return text + ", until " + text_of_day(*limit.until);
+  return limit.is_exception ? text + ", as an exception" : text;
 }
 
-// "ingestion.rate_limit_bytes above 50MB, for shop, until 2027-01-15"
-std::string breach_of(const Limit& limit) {
-  std::vector<std::string> ways;
-  if (limit.min) ways.push_back("below " + limit.min->text);
-  if (limit.max) ways.push_back("above " + limit.max->text);
-  if (!limit.allowed.empty() || limit.pattern)
-    ways.emplace_back("with a value that is not allowed");
-  if (limit.required || limit.forbidden)
-    ways.emplace_back(limit.required ? "if it is missing" : "if it is set");
-  return limit.path + ' ' + joined(ways, " or ") + scope_of(limit);
+// "ingestion.rate_limit_bytes max 50MB, for shop"
+std::string bounds_of(const Limit& limit) {
+  return limit.path + (limit.min ? " min " + limit.min->text : "") +
+         (limit.max ? " max " + limit.max->text : "") + scope_of(limit);
 }
+
+// Refusals that the policy treats alike, and that so share a row.
+struct RefusalGroup {
+  Weakening weakening;
+  std::vector<std::string> ways;
+};
 
 // Where a file is checked.
 struct Reach {
@@ -119,7 +122,7 @@ class EffectList {
       add_text_rule(model_.texts[i], model_.rule_names[model_.services.size() + i].section);
     const std::vector<Reach> reaches = reaches_of_files();
     for (const Limit& limit : model_.retention)
-      for (const Reach& reach : reaches) add_limit("retention", Mode::enforce, reach, limit);
+      for (const Reach& reach : reaches) add_limit("retention", nullptr, reach, limit);
     for (const Reach& reach : reaches) add_losses(model_.loss_mode, reach);
     if (reaches.empty()) add_losses(Mode::off, {});
     add_rollouts("workloads", "a workload that would not start, given --read-configmaps");
@@ -131,44 +134,79 @@ class EffectList {
   using NamespacesByMode = std::map<Mode, Globs, std::greater<>>;
 
   void add_service_rule(const ServiceRule& rule) {
-    const auto add_row = [&](const Verbs& verbs, const std::string& what) {
-      add("services/" + rule.name, rule.mode, rule.filter.namespaces, verbs, what);
-    };
-    if (const std::size_t count = rule.annotations.size() + model_.common_annotations.size();
-        count > 0)
-      add_row(adding, counted(count, "annotation"));
-    else
-      add_row({"ignores", "checks", "checks", "checks"}, "well-known annotations");
-    if (rule.is_exact || is_error(code::service_different_value))
-      add_row(refusing, "another value of one");
-    if (rule.required || is_error(code::service_missing_annotation))
-      add_row(refusing, "a Service that ends up without one");
+    const std::string name = "services/" + rule.name;
+    const Globs& namespaces = rule.filter.namespaces;
+    const std::size_t count = rule.annotations.size() + model_.common_annotations.size();
+    const std::string when = by_operations(writes, rule.filter).words;
+    if (count == 0)
+      return add(name, rule.mode, namespaces, {"ignores", "checks", "checks", "checks"},
+                 "well-known annotations" + when);
+    add(name, rule.mode, namespaces, adding, counted(count, "annotation") + when);
+    std::vector<Refusal> refusals = refusals_of(rule);
+    if (!rule.is_exact && is_error(code::service_different_value))
+      refusals.push_back({&code::service_different_value, "a Service with another value", writes});
+    if (!rule.required && is_error(code::service_missing_annotation))
+      refusals.push_back(
+          {&code::service_missing_annotation, "a Service that was not patched", writes});
+    add_refusals(name, rule, refusals);
   }
 
   void add_text_rule(const TextRule& rule, std::string_view section) {
     const std::string name = std::string(section) + '/' + rule.name;
     const Globs& namespaces = rule.filter.namespaces;
-    add(name, rule.mode, namespaces, refusing,
+    const auto [ceiling, when] = by_operations(writes, rule.filter);
+    add(name, under_ceiling(rule.mode, ceiling), namespaces, refusing,
         "a bad " + first_few(rule.keys, shown_names) +
-            (rule.filter.names.empty() ? "" : " in " + first_few(rule.filter.names, shown_names)));
-    for (const Limit& limit : rule.limits) add_limit(name, rule.mode, {namespaces}, limit);
-    if (protects_tenants(rule))
-      add(name, rule.mode, namespaces, refusing, "a change or a deletion that it does not allow");
+            (rule.filter.names.empty() ? "" : " in " + first_few(rule.filter.names, shown_names)) +
+            when);
+    for (const Limit& limit : rule.limits) add_limit(name, &rule, {namespaces}, limit);
+    add_refusals(name, rule, refusals_of_names(rule));
+    add_refusals(name, rule, refusals_of_changes(rule));
   }
 
-  // `reach` is where the files of the limit are checked.
-  void add_limit(const std::string& name, Mode ceiling, const Reach& reach, const Limit& limit) {
+  void add_refusals(const std::string& name, const Rule& rule, const std::vector<Refusal>& all) {
+    const RefusalScope scope{.filter = &rule.filter, .namespaces = rule.filter.namespaces};
+    for (const Refusal& refusal : all) {
+      const auto [ceiling, words] = weakening_of(refusal, scope, model_, now_);
+      add(name, under_ceiling(rule.mode, ceiling), scope.namespaces, refusing,
+          refusal.what + words);
+    }
+  }
+
+  [[nodiscard]] std::vector<RefusalGroup> grouped(const std::vector<Refusal>& all,
+                                                  const RefusalScope& scope) const {
+    std::vector<RefusalGroup> groups;
+    Weakening previous;
+    for (const Refusal& refusal : all) {
+      const Weakening own = weakening_of(refusal, scope, model_, now_);
+      if (std::exchange(previous, own) == own && refusal.is_implied) continue;
+      auto group = std::ranges::find(groups, own, &RefusalGroup::weakening);
+      if (group == groups.end()) group = groups.insert(group, {own, {}});
+      group->ways.push_back(refusal.what);
+    }
+    return groups;
+  }
+
+  // `reach` is where the files of the limit are checked. A limit under `retention` has no rule.
+  void add_limit(const std::string& name, const Rule* rule, const Reach& reach,
+                 const Limit& limit) {
     const auto namespaces = common_globs(reach.namespaces, limit.namespaces);
     const bool has_ended = is_past(limit.until, now_);
+    const Mode mode = !namespaces || has_ended ? Mode::off
+                      : rule != nullptr        ? under_ceiling(limit.mode, rule->mode)
+                                               : limit.mode;
+    const RefusalScope scope{.filter = rule != nullptr ? &rule->filter : nullptr,
+                             .namespaces = namespaces.value_or(limit.namespaces),
+                             .tenants = limit.tenants,
+                             .path = limit.path};
     const std::size_t first = effects_.size();
-    add(name, namespaces && !has_ended ? under_ceiling(limit.mode, ceiling) : Mode::off,
-        namespaces.value_or(limit.namespaces),
-        has_ended ? Verbs{"has ended: the exception for"} : refusing,
-        breach_of(limit) + reach.words);
+    for (const auto& [weakening, ways] : grouped(refusals_of(limit), scope))
+      add(name, under_ceiling(mode, weakening.ceiling), scope.namespaces,
+          has_ended ? Verbs{"has ended: the exception for"} : refusing,
+          limit.path + ' ' + joined(ways, " or ") + scope_of(limit) + reach.words +
+              weakening.words);
     for (PolicyEffect& row : std::span(effects_).subspan(first))
-      if (row.mode != Mode::off)
-        row.limit = limit.path + (limit.min ? " min " + limit.min->text : "") +
-                    (limit.max ? " max " + limit.max->text : "") + scope_of(limit);
+      if (row.mode != Mode::off) row.limit = bounds_of(limit);
   }
 
   // Retentions and losses are looked for only in the files that a rule selects. Those of Tempo's
@@ -184,13 +222,19 @@ class EffectList {
   }
 
   void add_losses(Mode mode, const Reach& reach) {
-    add("losses", is_error(code::change_loses_traces) ? mode : under_ceiling(mode, Mode::warn),
-        reach.namespaces, refusing,
+    const auto suppressed = [&](const FindingInfo& info) {
+      return by_suppressions(info, {.namespaces = reach.namespaces}, model_, now_);
+    };
+    const Weakening of_loss = suppressed(code::change_loses_traces);
+    const Mode ceiling = is_error(code::change_loses_traces) ? Mode::enforce : Mode::warn;
+    add("losses", std::min({mode, ceiling, of_loss.ceiling}), reach.namespaces, refusing,
         std::string("an update that loses traces") +
-            (model_.has_strict_updates ? ", or cannot be shown to be harmless" : "") + reach.words);
-    if (is_error(code::change_not_known))
-      add("losses", mode, reach.namespaces, refusing,
-          "an update whose effect is not known" + reach.words);
+            (model_.has_strict_updates ? ", or cannot be shown to be harmless" : "") + reach.words +
+            of_loss.words);
+    if (!is_error(code::change_not_known)) return;
+    const Weakening of_unknown = suppressed(code::change_not_known);
+    add("losses", under_ceiling(mode, of_unknown.ceiling), reach.namespaces, refusing,
+        "an update whose effect is not known" + reach.words + of_unknown.words);
   }
 
   void add_rollouts(const std::string& name, const std::string& what) {

@@ -153,7 +153,8 @@ Section read_rule(const Location& location, const Words& own_keys, const Inherit
   section.read("mode", rule.mode, read_mode);
   rule.mode = under_ceiling(rule.mode, inherited.ceiling);
   ObjectFilter& filter = rule.filter;
-  section.read("names", filter.names, read_name_globs, NameOf::object);
+  section.read_restriction("names", "selects every name", filter.names, read_name_globs,
+                           NameOf::object);
   filter.is_by_name =
       is_one_of("key", own_keys) && !filter.names.empty() && !section.find("selector");
   if (filter.is_by_name && rule.name.find_first_of("_.") != std::string::npos)
@@ -162,7 +163,8 @@ Section read_rule(const Location& location, const Words& own_keys, const Inherit
   if (const auto* selector = filter.is_by_name ? nullptr : section.require("selector"))
     filter.selector = read_selector(*selector);
   ask_for_tempo_last(filter);
-  section.read("namespaces", filter.namespaces, read_name_globs, NameOf::namespace_name);
+  section.read_restriction("namespaces", "selects every namespace", filter.namespaces,
+                           read_name_globs, NameOf::namespace_name);
   section.read("chart", filter.chart, read_chart);
   section.read("skipWhenLabel", filter.skip_when_label, read_value_globs, &kube::check_label_key);
   for (const auto operation : {kube::Operation::create, kube::Operation::update})

@@ -82,9 +82,10 @@ Suppression read_suppression(const Location& location) {
                                    "configMap", "reason", "until"});
   Suppression one;
   if (const auto p = section.require("code")) one.code = read_suppressed_code(*p);
-  section.read("tenants", one.tenants, read_name_globs, NameOf::any);
-  section.read("namespaces", one.namespaces, read_name_globs, NameOf::namespace_name);
-  for (const char* key : {"tenants", "namespaces"}) warn_of_empty_scope(section, key);
+  section.read_restriction("tenants", "makes this an exception for all tenants", one.tenants,
+                           read_name_globs, NameOf::any);
+  section.read_restriction("namespaces", "makes this an exception for all namespaces",
+                           one.namespaces, read_name_globs, NameOf::namespace_name);
   section.read("path", one.paths, read_suppressed_paths);
   read_confirmed_change(section, one);
   if (const auto p = section.require("reason")) {

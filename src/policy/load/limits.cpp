@@ -1,8 +1,9 @@
 #include "policy/load/rule_readers.hpp"
 
+#include <charconv>
+
 #include "policy/load/glob_sets.hpp"
 #include "policy/load/name_globs.hpp"
-#include "policy/model/dated_limits.hpp"
 #include "policy/model/limit_value.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -28,6 +29,28 @@ std::string as_yaml(const yaml::Node& scalar) {
   return quoted + "'";
 }
 
+// For a retention, which nobody sets to a few minutes.
+void warn_if_months(const Location& location) {
+  constexpr int most_months = 36;
+  const std::string_view text = location.node.text();
+  int count = 0;
+  const auto [unit, error] = std::from_chars(text.begin(), text.end(), count);
+  if (std::string_view(unit, text.end()) != "m" || count < 1 || count > most_months) return;
+  location.warning(code::policy_no_effect,
+                   in_quotes(text) + " is " + counted(static_cast<std::size_t>(count), "minute") +
+                       ": a duration has no unit for months",
+                   "write " + std::to_string(count * 30) + "d, or " + std::to_string(count * 60) +
+                       "s if you mean it");
+}
+
+void warn_if_octal(const Location& location, const tempo::FieldValue& value) {
+  const std::string_view text = location.node.text();
+  if (text.size() > 2 && text.starts_with('0') && std::ranges::all_of(text, is_digit) &&
+      number_in(value) > 0)
+    location.warning(code::policy_no_effect, "a number with a leading 0 is octal",
+                     "remove the leading 0");
+}
+
 std::optional<tempo::FieldValue> read_bound(const Location& location, const std::string& path,
                                             const LimitedFields& fields) {
   if (!location.is(yaml::NodeKind::scalar))
@@ -40,6 +63,9 @@ std::optional<tempo::FieldValue> read_bound(const Location& location, const std:
       number_in(*value) != 0)
     location.warning(code::policy_no_effect, "a duration without a unit counts nanoseconds",
                      "write, for example, 30s, 36h or 30d");
+  if (path.ends_with("block_retention") && !path.ends_with("compacted_block_retention"))
+    warn_if_months(location);
+  warn_if_octal(location, *value);
   return std::move(*value);
 }
 
@@ -68,6 +94,14 @@ void check_bounds(const Limit& limit, const Section& section) {
     section.find("forbidden")->bad_value("a field cannot be both required and forbidden");
 }
 
+std::vector<tempo::FieldValue> read_allowed(const Location& location, const std::string& path,
+                                            const LimitedFields& fields) {
+  std::vector<tempo::FieldValue> values;
+  for (const auto& item : read_list(location))
+    if (auto value = read_bound(item, path, fields)) values.push_back(std::move(*value));
+  return values;
+}
+
 void read_bounds(const Section& section, const LimitedFields& fields, Limit& limit) {
   const auto word = fields.read(limit.path, "word");
   limit.is_text = word && std::holds_alternative<std::string>(word->value);
@@ -75,38 +109,54 @@ void read_bounds(const Section& section, const LimitedFields& fields, Limit& lim
     limit.min = read_bound(*location, limit.path, fields);
   if (const auto location = section.find("max"))
     limit.max = read_bound(*location, limit.path, fields);
-  if (const auto location = section.find("allowed"))
-    for (const auto& item : read_list(*location))
-      if (auto value = read_bound(item, limit.path, fields))
-        limit.allowed.push_back(std::move(*value));
+  section.read_restriction("allowed", "allows every value", limit.allowed, read_allowed, limit.path,
+                           fields);
+  for (const auto& [key, bound] : {std::pair("min", &limit.min), std::pair("max", &limit.max)}) {
+    if (!*bound || !std::holds_alternative<std::vector<std::string>>((*bound)->value)) continue;
+    section.find(key)->warning(code::policy_no_effect,
+                               std::string(key) + " does not apply to a list, and counts no items",
+                               "restrict the items with allowed or pattern");
+    bound->reset();
+  }
+}
+
+void read_exception(const Section& section, Limit& limit) {
+  section.read("exception", limit.is_exception, read_bool);
+  section.read("until", limit.until, read_date);
+  limit.is_exception = limit.is_exception || limit.until;
+  const bool is_narrow =
+      !(limit.tenants.empty() && limit.namespaces.empty()) && limit.except.empty();
+  if (limit.is_exception && !(is_narrow && (section.find("min") || section.find("max"))))
+    section.find(limit.until ? "until" : "exception")
+        ->bad_value(
+            "an exception needs tenants or namespaces, and min or max, and takes no except");
 }
 
 // Reads to whom a limit applies, and why.
 void read_scope(const Section& section, Limit& limit) {
-  section.read("tenants", limit.tenants, read_name_globs, NameOf::tenant);
+  const bool is_exception = section.find("until") || section.find("exception");
+  const std::string widens =
+      is_exception ? "makes this an exception for all " : "applies this to all ";
+  section.read_restriction("tenants", widens + "tenants", limit.tenants, read_name_globs,
+                           NameOf::tenant);
   section.read("except", limit.except, read_name_globs, NameOf::tenant);
   section.read("placeholders", limit.placeholders_allowed, read_choice,
                Words{"refused", "allowed"});
-  section.read("namespaces", limit.namespaces, read_name_globs, NameOf::namespace_name);
+  section.read_restriction("namespaces", widens + "namespaces", limit.namespaces, read_name_globs,
+                           NameOf::namespace_name);
   section.read("mode", limit.mode, read_mode);
   section.read("reason", limit.reason, read_string);
   if (!limit.except.empty() && includes(limit.except, limit.tenants))
     section.find("except")->warning(
         code::policy_no_effect, "except exempts every tenant of this limit",
         "as a glob, \"*\" matches all tenants, and not only the entry of that name");
-  section.read("until", limit.until, read_date);
-  if (limit.until) warn_of_empty_scope(section, "namespaces");
-  const bool is_exception = !limit.tenants.empty() && limit.except.empty() &&
-                            (section.find("min") || section.find("max"));
-  if (limit.until && !is_exception)
-    section.find("until")->bad_value(
-        "a limit with until is an exception: it needs tenants and min or max, and takes no except");
+  read_exception(section, limit);
 }
 
 Limit read_limit(const Location& location, const LimitedFields& fields) {
   const Section section(
       location, {"path", "min", "max", "allowed", "required", "forbidden", "pattern", "tenants",
-                 "except", "namespaces", "mode", "placeholders", "reason", "until"});
+                 "except", "namespaces", "mode", "placeholders", "reason", "exception", "until"});
   Limit limit;
   if (const auto path = section.require("path"))
     limit.path = read_path(*path, fields, PathOf::field_or_section);
@@ -129,6 +179,7 @@ Limit read_limit(const Location& location, const LimitedFields& fields) {
 
 std::optional<tempo::FieldValue> read_retention_bound(const Location& location) {
   auto value = read_duration(as_yaml(location.node));
+  warn_if_months(location);
   if (location.is(yaml::NodeKind::scalar) && value && number_in(*value) > 0)
     return *std::move(value);
   return location.bad_value("must be a duration above 0", "write, for example, 30d or 36h");
@@ -136,7 +187,7 @@ std::optional<tempo::FieldValue> read_retention_bound(const Location& location) 
 
 Limit read_retention_limit(const Location& location, const InheritedMode& inherited) {
   const Section section(location, {"min", "max", "tenants", "except", "namespaces", "mode",
-                                   "placeholders", "reason", "until"});
+                                   "placeholders", "reason", "exception", "until"});
   Limit one;
   one.mode = inherited.mode;
   one.path = retention_path;
@@ -150,23 +201,18 @@ Limit read_retention_limit(const Location& location, const InheritedMode& inheri
   return one;
 }
 
-void warn_of_lone_exceptions(const std::vector<Location>& items,
-                             const std::vector<Limit>& entries) {
-  for (std::size_t i = 0; i < items.size(); ++i) {
-    const Limit& exception = entries[i];
-    const auto is_replaced = [&](const Limit& general) {
-      const bool has_same_bound = (general.max && exception.max) || (general.min && exception.min);
-      const bool leaves_them_out =
-          !general.except.empty() && includes(general.except, exception.tenants);
-      return may_replace(exception, general) &&
-             may_overlap(general.namespaces, exception.namespaces) && has_same_bound &&
-             !leaves_them_out && may_overlap(general.tenants, exception.tenants);
-    };
-    if (exception.until && std::ranges::none_of(entries, is_replaced))
-      items[i].warning(code::policy_no_effect, "this exception replaces no limit in this list",
-                       "add the general limit beside it, in the same mode and without an except "
-                       "for these tenants");
-  }
+void warn_of_idle_names(const Section& section, const TenantNameRules& names) {
+  const auto warn = [&](std::string_view key, const std::string& why, const char* hint) {
+    section.find(key)->warning(code::policy_no_effect, why, hint);
+  };
+  if (names.pattern && names.pattern->pattern().empty())
+    warn("pattern", "an empty pattern refuses every name", "write a pattern, or remove the key");
+  for (const std::string& name : names.reserved)
+    if (name.find_first_of("*?") != std::string::npos)
+      warn("reserved", in_quotes(name) + " is read as one name, not as a glob",
+           "move it to deny, which takes globs");
+  if (!names.deny.empty() && includes(names.deny, names.allow))
+    warn("deny", "deny refuses every name that is allowed", "deny wins over allow, so narrow it");
 }
 
 }  // namespace
@@ -176,14 +222,6 @@ const LimitedFields tenant_fields{.is_field = tempo::is_known_field,
                                   .paths = [] { return Words(tempo::known_fields()); },
                                   .read = tempo::read_field_text,
                                   .example = "ingestion.rate_limit_bytes"};
-
-void warn_of_empty_scope(const Section& exception, std::string_view key) {
-  const Location* list = exception.find(key);
-  if (list != nullptr && (list->is_empty_list() || is_left_empty(list->node)))
-    list->warning(code::policy_bad_value,
-                  "an empty list makes this an exception for all " + std::string(key),
-                  "remove the exception; if you mean all, remove the key");
-}
 
 std::string read_path(const Location& location, const LimitedFields& fields, PathOf what) {
   auto path = read_string(location);
@@ -202,7 +240,6 @@ std::vector<Limit> read_limits(const Location& location, const LimitedFields& fi
   const auto items = read_list(location);
   limits.reserve(items.size());
   for (const auto& item : items) limits.push_back(read_limit(item, fields));
-  warn_of_lone_exceptions(items, limits);
   return limits;
 }
 
@@ -211,7 +248,6 @@ std::vector<Limit> read_retention(const Location& location, const InheritedMode&
   const auto items = read_list(location);
   limits.reserve(items.size());
   for (const auto& item : items) limits.push_back(read_retention_limit(item, inherited));
-  warn_of_lone_exceptions(items, limits);
   return limits;
 }
 
@@ -227,9 +263,11 @@ TenantNameRules read_tenant_id_rules(const Location& location) {
     section.find("maxLength")->bad_value("maxLength must not be below minLength");
   section.read("pattern", names.pattern, read_pattern);
   section.read("reserved", names.reserved, read_strings);
-  section.read("allow", names.allow, read_name_globs, NameOf::tenant);
+  section.read_restriction("allow", "allows every name", names.allow, read_name_globs,
+                           NameOf::tenant);
   section.read("deny", names.deny, read_name_globs, NameOf::tenant);
   section.read("wildcard", names.wildcard, read_choice, Words{"allowed", "required", "forbidden"});
+  warn_of_idle_names(section, names);
   return names;
 }
 

@@ -5,6 +5,7 @@
 
 #include "policy/load/chart_values.hpp"
 #include "policy/load/extends.hpp"
+#include "policy/load/limit_conflicts.hpp"
 #include "policy/load/moved_limits.hpp"
 #include "policy/load/name_globs.hpp"
 #include "policy/load/rollout_rules.hpp"
@@ -166,13 +167,7 @@ class Loader {
  public:
   Loader(const yaml::Node& root, const LoadOptions& options)
       : options_(options),
-        file_({root, "", &report_}, {"apiVersion",    "kind",           "extends",
-                                     "mode",          "namespaceModes", "tempo",
-                                     "recognize",     "exempt",         "textLimits",
-                                     "severity",      "suppressions",   "retention",
-                                     "lossMode",      "workloadMode",   "operatorMode",
-                                     "strictUpdates", "ownersConfirm",  "commonAnnotations",
-                                     "services",      "tenants",        "configs"}) {}
+        file_({root, "", &report_}, Words(policy_keys.begin(), policy_keys.end())) {}
 
   Result<LoadedPolicy, Diagnostics> load() {
     expect(file_, "apiVersion", api_version);
@@ -189,14 +184,15 @@ class Loader {
     read_what_keeps_traces();
     if (const auto p = file_.find("recognize")) read_recognize(*p, *model_);
     read_rollout_rules(file_, inherited_, *model_);
-    if (options_.judges_all_config_maps)  // whatever their labels, names and namespaces are
-      for (auto& rule : model_->texts) rule.filter = {.operations = rule.filter.operations};
     std::vector<NamespaceMode> entries;
     file_.read("namespaceModes", entries, read_namespace_modes, strictest_mode(Policy(model_)),
                model_->exempt.namespaces);
     if (!report_.errors.empty()) return tl::unexpected(in_file_order(report_.errors));
+    warn_of_what_cannot_apply();
     for (std::size_t i = 0; i < model_->texts.size(); ++i)
       follow_moved_fields(model_->tempo, text_locations_[i], model_->texts[i]);
+    if (options_.judges_all_config_maps)  // whatever their labels, names and namespaces are
+      for (auto& rule : model_->texts) rule.filter = {.operations = rule.filter.operations};
     warn_of_unread_retention(file_, *model_);
     warn_of_conflicts(*model_, service_locations_);
     warn_of_exempt_garbage_collector(file_, *model_);
@@ -207,6 +203,16 @@ class Loader {
   }
 
  private:
+  void warn_of_what_cannot_apply() {
+    for (std::size_t i = 0; i < model_->services.size(); ++i)
+      warn_if_idle(*model_, model_->services[i], service_locations_[i]);
+    for (std::size_t i = 0; i < model_->texts.size(); ++i)
+      warn_if_idle(*model_, model_->texts[i], text_locations_[i]);
+    const Location* retention = file_.find("retention");
+    warn_of_limit_conflicts(*model_, text_locations_,
+                            retention ? read_list(*retention) : std::vector<Location>());
+  }
+
   void read_settings() {
     file_.read("tempo", model_->tempo, read_tempo);
     model_->tempo.from_flag = options_.tempo_version;
@@ -346,7 +352,9 @@ Result<LoadedPolicy, Diagnostics> load_values(const PolicyOfValues& values,
     what.position = values.flat.in_file(what.position);
     what.position.line += values.lines_before;
   }
-  if (loaded && loaded->merged.empty()) loaded->merged = values.flat.text();
+  if (!loaded) return loaded;
+  loaded->warnings = in_file_order(values.warnings, loaded->warnings);
+  if (loaded->merged.empty()) loaded->merged = values.flat.text();
   return loaded;
 }
 

@@ -69,29 +69,23 @@ VersionSet warn_of_earlier_places(const Location& location, const Limit& limit,
   return earlier;
 }
 
-std::vector<Location> locations_of_limits(const Location& rule) {
-  for (const MapEntry& entry : read_map(rule, {"limits"}))
-    if (entry.key == "limits") return read_list(entry.value);
-  return {};
-}
-
 }  // namespace
 
 void follow_moved_fields(const TempoSettings& settings, const Location& location, TextRule& rule) {
   const bool is_config = rule.format == TextFormat::config;
   const VersionSet named = named_versions(settings, rule);
-  const std::vector<Location> locations = locations_of_limits(location);
+  const std::vector<Location> locations = items_under(location, "limits");
   for (std::size_t i = 0; i < locations.size(); ++i) {
     const Limit limit = rule.limits[i];
     // A tenant is the same Go struct as the defaults of tempo.yaml.
     const VersionSet with_field =
         tempo::versions_with((is_config ? "" : "overrides.defaults.") + limit.path);
     if (with_field.empty()) continue;  // the key of a map
+    rule.limits[i].versions = with_field;
     VersionSet holding = with_field;
     if (is_config) {
       for (Limit& follower : followers_of(limit, with_field)) {
         holding = holding | follower.versions;
-        rule.limits[i].versions = rule.limits[i].versions & ~follower.versions;
         rule.limits.push_back(std::move(follower));
       }
       holding = holding | warn_of_earlier_places(locations[i], limit, rule,

@@ -63,6 +63,10 @@ void warn_if_unmatchable(const Location& glob, NameOf what) {
     return glob.warning(code::policy_no_effect,
                         in_quotes(text) + " is not read as a regular expression", hint);
   if (what == NameOf::any) return;
+  if (what == NameOf::port && !text.empty() && std::ranges::all_of(text, is_digit))
+    return glob.warning(code::policy_no_effect,
+                        in_quotes(text) + " is read as the name of a port, not as its number",
+                        "write the port's name, such as http-metrics");
   const NameGrammar& grammar = name_grammars.at(static_cast<std::size_t>(what) - 1);
   if (!can_match(text, grammar))
     glob.warning(

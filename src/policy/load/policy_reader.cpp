@@ -77,6 +77,12 @@ const Location* Section::require(std::string_view key) const {
   return location;
 }
 
+void Section::warn_if_empty(std::string_view key, std::string_view consequence) const {
+  if (const Location* list = find(key); list != nullptr && list->is_empty_list())
+    list->warning(code::policy_bad_value, "an empty list " + std::string(consequence),
+                  "list what you mean; if you do mean all, remove the key");
+}
+
 std::optional<std::string> read_string(const Location& location) {
   const auto value = scalar_of(location, "a string");
   if (!value) return std::nullopt;
@@ -162,6 +168,15 @@ std::vector<MapEntry> read_map(const Location& location, const Words& settings) 
                "add a value, or remove the key");
   }
   return entries;
+}
+
+std::vector<Location> items_under(const Location& mapping, std::string_view key) {
+  for (std::size_t i = 0; i < mapping.node.size(); ++i) {
+    const auto [name, value] = mapping.node.entry(i);
+    if (name.text() == key && value.kind() == yaml::NodeKind::sequence)
+      return read_list({value, mapping.path + '.' + std::string(key), mapping.report});
+  }
+  return {};
 }
 
 std::vector<std::string> read_strings(const Location& location) {

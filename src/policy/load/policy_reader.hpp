@@ -72,7 +72,18 @@ class Section {
         setting = static_cast<Setting>(*std::move(value));  // NOLINT(*-optional-value-conversion)
   }
 
+  // As read(), for a list that restricts nothing if it is empty. Whoever removes its last item
+  // hardly means that, so it gets a warning: "an empty list " and the `consequence`.
+  template <class Setting, class Reader, class... Arguments>
+  void read_restriction(std::string_view key, std::string_view consequence, Setting& setting,
+                        Reader reader, const Arguments&... more) const {
+    warn_if_empty(key, consequence);
+    read(key, setting, reader, more...);
+  }
+
  private:
+  void warn_if_empty(std::string_view key, std::string_view consequence) const;
+
   Location location_;
   std::vector<MapEntry> entries_;
 };
@@ -90,6 +101,8 @@ class Section {
 // Reads a mapping with arbitrary string keys. Of the `settings`, a list that was left empty counts
 // as absent where that can only mean "none".
 [[nodiscard]] std::vector<MapEntry> read_map(const Location& location, const Words& settings = {});
+// The items of the list under this key of a mapping that has been read without error.
+[[nodiscard]] std::vector<Location> items_under(const Location& mapping, std::string_view key);
 [[nodiscard]] bool is_left_empty(const yaml::Node& node);
 
 // Read a list of non-empty strings; `fault_of` returns what is wrong with one, or "".

@@ -2,6 +2,7 @@
 // nothing of rules.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -14,6 +15,16 @@
 #include "tempo_admission/yaml/kinds.hpp"
 
 namespace tempo_admission::policy {
+
+// At the top of a policy file.
+inline constexpr auto policy_keys =
+    std::to_array<std::string_view>({"apiVersion",    "kind",           "extends",
+                                     "mode",          "namespaceModes", "tempo",
+                                     "recognize",     "exempt",         "textLimits",
+                                     "severity",      "suppressions",   "retention",
+                                     "lossMode",      "workloadMode",   "operatorMode",
+                                     "strictUpdates", "ownersConfirm",  "commonAnnotations",
+                                     "services",      "tenants",        "configs"});
 
 // Valid while the documents of its nodes live.
 struct PolicyTree {

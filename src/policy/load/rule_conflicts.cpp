@@ -34,52 +34,99 @@ bool excludes(const ServiceRule& outer, const ServiceRule& inner) {
 
 bool can_meet(const ObjectFilter& a, const ObjectFilter& b) {
   const bool is_for_other_chart = a.chart && b.chart && a.chart->chart != b.chart->chart;
-  return (a.operations & b.operations).any() && may_overlap(a.namespaces, b.namespaces) &&
-         may_overlap(a.names, b.names) && !is_for_other_chart &&
-         kube::can_both_match(a.selector, b.selector);
+  return may_overlap(a.namespaces, b.namespaces) && may_overlap(a.names, b.names) &&
+         !is_for_other_chart && kube::can_both_match(a.selector, b.selector);
 }
 
 bool can_meet(const ServiceRule& a, const ServiceRule& b) {
-  return can_meet(a.filter, b.filter) && may_overlap(a.types, b.types) && !excludes(a, b) &&
-         !excludes(b, a);
+  const bool share_a_write = a.is_exact || (a.filter.operations & b.filter.operations).any();
+  return share_a_write && can_meet(a.filter, b.filter) && may_overlap(a.types, b.types) &&
+         !excludes(a, b) && !excludes(b, a);
 }
 
-std::optional<std::string_view> literal_of(const AnnotationRule& annotation) {
+std::string source_of(const AnnotationRule& annotation) {
   const auto* value = std::get_if<ValueTemplate>(&annotation.value);
-  return value ? value->literal() : std::nullopt;
+  if (value == nullptr) return "the file " + std::get<InjectedValue>(annotation.value).file;
+  const auto literal = value->literal();
+  return literal ? in_quotes(*literal, '"') : "a template";
 }
 
 struct GivenValue {
   const ServiceRule* rule;
-  std::string_view value;
+  const AnnotationRule* annotation;
 };
 
+// Templates and files may give equal values, so they count only where the loser insists on its own.
+bool loses_to(const GivenValue& own, const GivenValue& earlier) {
+  if (own.rule->is_exact && !earlier.rule->is_exact) return false;
+  const auto* a = std::get_if<ValueTemplate>(&own.annotation->value);
+  const auto* b = std::get_if<ValueTemplate>(&earlier.annotation->value);
+  const bool are_literal = a != nullptr && b != nullptr && a->literal() && b->literal();
+  const bool differ = a != nullptr && b != nullptr
+                          ? a->pieces != b->pieces
+                          : source_of(*own.annotation) != source_of(*earlier.annotation);
+  return differ && (are_literal || own.rule->is_exact) && can_meet(*earlier.rule, *own.rule);
+}
+
 // Only the first conflict of an annotation is reported, so the warnings grow as the policy does.
-void warn_of_first_conflict(const std::string& key, const GivenValue& own,
-                            const std::vector<GivenValue>& earlier, const Location& location) {
-  const auto winner = std::ranges::find_if(earlier, [&](const GivenValue& other) {
-    const bool gives_way = own.rule->is_exact && !other.rule->is_exact;
-    return other.value != own.value && !gives_way && can_meet(*other.rule, *own.rule);
-  });
+void warn_of_first_conflict(const GivenValue& own, const std::vector<GivenValue>& earlier,
+                            const Location& location) {
+  const auto winner =
+      std::ranges::find_if(earlier, [&](const GivenValue& other) { return loses_to(own, other); });
   if (winner == earlier.end()) return;
   location.warning(code::policy_conflict,
                    "rules '" + winner->rule->name + "' and '" + own.rule->name +
-                       "' can both match and set " + key + " to " + in_quotes(winner->value, '"') +
-                       " and " + in_quotes(own.value, '"') + "; the first one wins",
+                       "' can both match and set " + own.annotation->key + " to " +
+                       source_of(*winner->annotation) + " and " + source_of(*own.annotation) +
+                       "; the first one wins",
                    "narrow one of the selectors");
 }
 
+// Empty if the filter can select something.
+std::string why_idle(const Model& model, const ObjectFilter& filter) {
+  if (!kube::can_both_match(filter.selector, filter.selector))
+    return "the requirements of its selector rule each other out";
+  const Globs& exempt = model.exempt.namespaces;
+  if (!filter.namespaces.empty() && !exempt.empty() && includes(exempt, filter.namespaces))
+    return "its namespaces are exempt";
+  if (!covers(filter, kube::Operation::create) && !covers(filter, kube::Operation::update))
+    return "its operations have neither CREATE nor UPDATE";
+  return {};
+}
+
+void warn_of_idle_rule(const Rule& rule, const std::string& why, const Location& location) {
+  if (why.empty() || rule.mode == Mode::off) return;
+  location.warning(code::policy_no_effect,
+                   "rule '" + rule.name + "' checks nothing, because " + why,
+                   "correct that, or remove the rule");
+}
+
 }  // namespace
+
+void warn_if_idle(const Model& model, const ServiceRule& rule, const Location& location) {
+  warn_of_idle_rule(rule,
+                    excludes(rule, rule)
+                        ? "withoutPorts, skipWhenLabel or headless leaves out all that it selects"
+                        : why_idle(model, rule.filter),
+                    location);
+}
+
+// A rule that only guards deletions needs no other operation.
+void warn_if_idle(const Model& model, const TextRule& rule, const Location& location) {
+  ObjectFilter filter = rule.filter;
+  if (judges_deletion(rule) && rule.limits.empty())
+    filter.operations.set(static_cast<std::size_t>(kube::Operation::update));
+  warn_of_idle_rule(rule, why_idle(model, filter), location);
+}
 
 void warn_of_conflicts(const Model& model, const std::vector<Location>& locations) {
   std::map<std::string_view, std::vector<GivenValue>> given;  // by key
   for (std::size_t i = 0; i < model.services.size(); ++i) {
     const ServiceRule& rule = model.services[i];
     for (const AnnotationRule& annotation : rule.annotations) {
-      const auto value = literal_of(annotation);
-      if (!value || rule.mode == Mode::off) continue;
-      warn_of_first_conflict(annotation.key, {&rule, *value}, given[annotation.key], locations[i]);
-      given[annotation.key].push_back({&rule, *value});
+      if (rule.mode == Mode::off) continue;
+      warn_of_first_conflict({&rule, &annotation}, given[annotation.key], locations[i]);
+      given[annotation.key].push_back({&rule, &annotation});
     }
   }
 }

@@ -86,7 +86,8 @@ void warn_of_idle_keys(const Section& section, const Suppression& one);
 // `locations[i]` is the position of services[i]. Reports a warning for each annotation that loses.
 void warn_of_conflicts(const Model& model, const std::vector<Location>& locations);
 
-// Removing the last name of `tenants` or `namespaces` widens an exception.
-void warn_of_empty_scope(const Section& exception, std::string_view key);
+// Finds the rules whose keys rule each other out, so that they select nothing.
+void warn_if_idle(const Model& model, const ServiceRule& rule, const Location& location);
+void warn_if_idle(const Model& model, const TextRule& rule, const Location& location);
 
 }  // namespace tempo_admission::policy

@@ -78,7 +78,8 @@ ServiceRule read_service_rule(const Location& location, const InheritedMode& inh
   if (covers(rule.filter, kube::Operation::remove))
     section.find("operations")
         ->bad_value("must be CREATE or UPDATE: annotations cannot be added to a deleted Service");
-  section.read("ports", rule.ports, read_name_globs, NameOf::port);
+  section.read_restriction("ports", "selects a Service with any ports", rule.ports, read_name_globs,
+                           NameOf::port);
   section.read("withoutPorts", rule.without_ports, read_name_globs, NameOf::port);
   section.read("types", rule.types, read_service_types);
   section.read("headless", rule.is_headless, read_bool);
@@ -87,6 +88,11 @@ ServiceRule read_service_rule(const Location& location, const InheritedMode& inh
   if (const auto skip = section.find("skipWhenAnnotation"))
     rule.skip_when_annotation = read_skip(*skip, rule.required || rule.is_exact);
   section.read("annotations", rule.annotations, read_annotations, options);
+  if (rule.makes_demands() && rule.annotations.empty())
+    section.find(rule.required ? "required" : "exact")
+        ->warning(code::policy_no_effect,
+                  "required and exact apply only to a rule's own annotations, and it has none",
+                  "write the annotations in this rule; commonAnnotations are only added");
   return rule;
 }
 

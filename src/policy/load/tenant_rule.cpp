@@ -30,7 +30,8 @@ MaximumChange read_maximum_change(const Location& location) {
     change.path = read_path(*p, tenant_fields, PathOf::field);
   if (const auto p = section.require("percent"))
     change.percent = read_integer(*p, 0, max_percent).value_or(0);
-  section.read("tenants", change.tenants, read_name_globs, NameOf::tenant);
+  section.read_restriction("tenants", "applies this to every tenant", change.tenants,
+                           read_name_globs, NameOf::tenant);
   return change;
 }
 
@@ -67,7 +68,8 @@ tempo::DeclaredTenantsSettings read_declared(const Location& location) {
   tempo::DeclaredTenantsSettings settings;
   section.read("adminPolicies", settings.allowed_admin_policies, read_strings);
   section.read("wildcardPolicies", settings.allowed_wildcard_policies, read_strings);
-  section.read("secretNamespaces", settings.secret_namespaces, read_strings);
+  section.read_restriction("secretNamespaces", "allows every namespace", settings.secret_namespaces,
+                           read_strings);
   section.read("requireExpiration", settings.require_expiration, read_bool);
   if (const auto p = section.find("maxLifetimeDays"))
     if (const auto days = read_days(*p)) settings.max_lifetime = std::chrono::hours(24 * *days);
@@ -106,8 +108,26 @@ bool is_default_reason(std::string_view reason) {
   });
 }
 
+void warn_of_unjudged_operations(const Section& section, const TextRule& rule) {
+  const auto needs = [&](bool is_set, const std::string& key, kube::Operation operation) {
+    if (!is_set || covers(rule.filter, operation)) return;
+    const std::string name(to_string(operation));
+    section.find("operations")
+        ->warning(code::policy_no_effect,
+                  key + " does not apply to " + name + ", which is not listed",
+                  "add " + name + ", or remove operations");
+  };
+  needs(rule.delete_protection, "deleteProtection", kube::Operation::remove);
+  needs(protects_fields(rule) || !rule.changes.removal_annotation.empty(), "changes",
+        kube::Operation::update);
+  for (const auto operation :
+       {kube::Operation::create, kube::Operation::update, kube::Operation::remove})
+    needs(!rule.allowed_changers.empty(), "allowedChangers", operation);
+}
+
 void read_change_control(const Section& section, TextRule& rule) {
-  section.read("allowedChangers", rule.allowed_changers, read_users);
+  section.read_restriction("allowedChangers", "lets everybody change the tenants",
+                           rule.allowed_changers, read_users);
   section.read("changes", rule.changes, read_changes);
   section.read("deleteProtection", rule.delete_protection, read_bool);
   if (const auto p = section.find("changes");
@@ -116,6 +136,7 @@ void read_change_control(const Section& section, TextRule& rule) {
                "changes does not apply to deletions: the ConfigMap can be deleted and created "
                "again with any values",
                "set deleteProtection: true");
+  warn_of_unjudged_operations(section, rule);
   section.read("ratchet", rule.ratchet, read_bool);
   if (judges_deletion(rule) && is_default_reason(rule.reason)) rule.reason.clear();
 }

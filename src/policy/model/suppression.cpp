@@ -74,8 +74,9 @@ std::vector<std::string> expired_suppressions(const Policy& policy, std::chrono:
   const auto add_ended = [&](const std::vector<Limit>& limits) {
     for (const Limit& one : limits)
       if (is_past(one.until, now))
-        lines.push_back("the exception of " + first_few(one.tenants, 3) + " for " + one.path +
-                        " expired after " + text_of_day(*one.until));
+        lines.push_back("the exception of " +
+                        first_few(one.tenants.empty() ? one.namespaces : one.tenants, 3) + " for " +
+                        one.path + " expired after " + text_of_day(*one.until));
   };
   for (const TextRule& rule : policy.model().texts) add_ended(rule.limits);
   add_ended(policy.model().retention);

@@ -32,8 +32,9 @@ struct Limit {
   bool is_text = false;     // the field is a string
   Globs tenants;            // empty: every tenant, the wildcard too
   Globs except;
-  Globs namespaces = {};      // empty: every namespace
-  Mode mode = Mode::enforce;  // that of its rule is a ceiling
+  bool is_for_listed_tenants = false;  // of a retention: its globs match only tenants with an entry
+  Globs namespaces = {};               // empty: every namespace
+  Mode mode = Mode::enforce;           // that of its rule is a ceiling
   // Values that Tempo expands from the environment pass unchecked.
   bool placeholders_allowed = false;
   std::optional<tempo::FieldValue> min;
@@ -44,8 +45,10 @@ struct Limit {
   bool required = false;
   bool forbidden = false;
   std::string reason;
+  bool is_exception = false;                        // its min and max replace those of others
   std::optional<std::chrono::sys_days> until = {};  // the last day of an exception, in UTC
-  // A limit on a setting that has moved is one of these for each of its places.
+  // Those that have the field. A limit on a setting that has moved is one of these for each of its
+  // places.
   tempo::VersionSet versions = tempo::VersionSet::all();
 
   [[nodiscard]] bool demands_something() const {

@@ -62,13 +62,11 @@ class ChangeFindings {
   bool is_over_budget_ = false;
 };
 
-// The fields of a tenant before and after.
+// The fields that a tenant gets before and after.
 struct FieldsPair {
-  explicit FieldsPair(const TenantPair& pair)
-      : tenant(*pair.after), before(*pair.before), after(*pair.after) {}
   const tempo::Tenant& tenant;
-  TenantFields before;
-  TenantFields after;
+  const TenantFields& before;
+  const TenantFields& after;
 };
 
 using Fields = std::vector<const tempo::Field*>;
@@ -136,6 +134,11 @@ bool changes_too_much(const MaximumChange& most, const FieldsPair& pair) {
   return !is_unchanged && !(std::abs(*after - *before) * 100 <= allowed);
 }
 
+Diagnostic too_large_change(const MaximumChange& most, const FieldsPair& pair) {
+  return change_fault(code::tenants_change_too_large, pair, most.path,
+                      "may change by at most " + std::to_string(most.percent) + " % at a time");
+}
+
 bool is_meant(const MaximumChange& most, const tempo::Tenant& tenant) {
   return most.tenants.empty() || matches_any(most.tenants, tenant.name);
 }
@@ -178,7 +181,9 @@ void check_field_changes(const TextRule& rule, const std::vector<TenantPair>& pa
   if (!protects_fields(rule)) return;
   for (const auto& tenants : pairs) {
     if (!tenants.before || !tenants.after) continue;
-    const FieldsPair pair(tenants);
+    const TenantFields before(*tenants.before);
+    const TenantFields after(*tenants.after);
+    const FieldsPair pair{*tenants.after, before, after};
     for (const auto& path : rule.changes.immutable)
       if (differ(pair, path) && found.wants(code::tenants_immutable_field))
         found.note(pair.tenant.name,
@@ -186,10 +191,25 @@ void check_field_changes(const TextRule& rule, const std::vector<TenantPair>& pa
     for (const auto& most : rule.changes.maximum)
       if (is_meant(most, pair.tenant) && changes_too_much(most, pair) &&
           found.wants(code::tenants_change_too_large))
-        found.note(
-            pair.tenant.name,
-            change_fault(code::tenants_change_too_large, pair, most.path,
-                         "may change by at most " + std::to_string(most.percent) + " % at a time"));
+        found.note(pair.tenant.name, too_large_change(most, pair));
+  }
+}
+
+// An entry inherits nothing, so it need not repeat the fields of the wildcard's.
+void check_first_entries(const ChangeRules& rules, const FileDiff& diff, ChangeFindings& found) {
+  if (rules.maximum.empty() || diff.stored_wildcard == nullptr) return;
+  const TenantFields before(*diff.stored_wildcard);
+  for (const tempo::Tenant* tenant : diff.first_entries) {
+    const TenantFields after(*tenant);
+    const FieldsPair pair{*tenant, before, after};
+    for (const auto& most : rules.maximum) {
+      if (!is_meant(most, *tenant) || all_of(after, most.path).empty() ||
+          !changes_too_much(most, pair) || !found.wants(code::tenants_change_too_large))
+        continue;
+      Diagnostic what = too_large_change(most, pair);
+      what.hint = "the tenant has had the value of the entry \"*\" so far; start near that value";
+      found.note(tenant->name, std::move(what));
+    }
   }
 }
 
@@ -297,6 +317,7 @@ void check_changes(const TextRule& rule, const FileDiff& diff,
   check_field_changes(rule, diff.pairs, of_tenants);
   if (diff.hides_tenants) check_hidden_changes(rule.changes, diff.pairs, of_tenants);
   check_field_changes(rule, diff.moved, of_tenants);
+  check_first_entries(rule.changes, diff, of_tenants);
   if (diff.removed.empty()) return;
   if (diff.removes_all) note(check_deletion(rule, diff.removed, request, announced));
   if (request.operation == kube::Operation::update)

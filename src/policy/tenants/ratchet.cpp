@@ -1,5 +1,7 @@
 #include "policy/tenants/ratchet.hpp"
 
+#include <algorithm>
+
 #include "policy/tenants/tenant_names.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
@@ -22,8 +24,22 @@ bool Ratchet::is_old(const Diagnostic& fault, const tempo::Tenant* tenant) const
   if (view_.is_same_text) return true;
   if (fault.code == code::tenants_too_many.code)
     return view_.after.tenants.size() <= view_.before.tenants.size();
-  return !fault.stops_tempo() &&
-         sameness_of(tenant) >= (fault.from_policy ? same_fields : same_text);
+  if (fault.stops_tempo()) return false;
+  if (tenant == nullptr) return was_in_stored_file(fault);
+  return sameness_of(tenant) >= (fault.from_policy ? same_fields : same_text);
+}
+
+// Tenants that depend on the environment are never old: a default in the reference can bring any.
+bool Ratchet::was_in_stored_file(const Diagnostic& fault) const {
+  if (fault.code == code::tenants_wildcard_required.code)
+    return view_.before.tempo_accepts != false && !before_.contains("*");
+  return std::ranges::any_of(view_.before.diagnostics, [&](const Diagnostic& old) {
+    return old.code == fault.code && old.path == fault.path && old.tenant == no_tenant;
+  });
+}
+
+bool Ratchet::tolerates_again(const Diagnostic& fault) const {
+  return fault.stops_tempo() ? is_old(fault, nullptr) : view_.is_on;
 }
 
 bool Ratchet::is_old(const tempo::UnlistedFinding& finding) const {

@@ -23,7 +23,8 @@ struct RatchetView {
 
 // A finding that makes Tempo reject the file or crash is old only if the key's value is unchanged;
 // any other, if its tenant is unchanged: what a rule finds, if the tenant's fields are, however
-// they are written. Too many tenants are old if they do not get more. If the Tempo version changed,
+// they are written. Too many tenants are old if they do not get more, and any other finding about
+// the whole file if the stored one has it. If the Tempo version changed,
 // it must also have been a finding before. The judgements in the view must outlive this.
 class Ratchet {
  public:
@@ -32,12 +33,15 @@ class Ratchet {
   // whole file. It is never derived from the path, because a tenant's name can imitate another
   // tenant's path.
   [[nodiscard]] bool is_old(const Diagnostic& fault, const tempo::Tenant* tenant) const;
+  // The same for a finding that the stored object is known to have had.
+  [[nodiscard]] bool tolerates_again(const Diagnostic& fault) const;
   // The same for a finding without a description; it has no path, so it counts as new if the
   // version changed.
   [[nodiscard]] bool is_old(const tempo::UnlistedFinding& finding) const;
 
  private:
   enum Sameness : unsigned char { different, same_fields, same_text };
+  [[nodiscard]] bool was_in_stored_file(const Diagnostic& fault) const;
   [[nodiscard]] Sameness sameness_of(const tempo::Tenant* after) const;
 
   RatchetView view_;

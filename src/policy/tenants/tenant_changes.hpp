@@ -26,9 +26,12 @@ struct FileDiff {
   std::string key;
   bool needs_changer = false;  // the request writes or removes a file that may hold tenants
   Unread unread = Unread::none;
-  std::vector<TenantPair> pairs = {};     // added, kept and removed tenants
-  bool hides_tenants = false;             // ${NAME} may provide those that seem to be removed
-  std::vector<TenantPair> moved = {};     // `before` is in another file of the rule
+  std::vector<TenantPair> pairs = {};  // added, kept and removed tenants
+  bool hides_tenants = false;          // ${NAME} may provide those that seem to be removed
+  std::vector<TenantPair> moved = {};  // `before` is in another file of the rule
+  const tempo::Tenant* stored_wildcard = nullptr;
+  // Tenants that had no entry in any file of the rule, and so got that of the wildcard.
+  std::vector<const tempo::Tenant*> first_entries = {};
   std::vector<std::string> removed = {};  // names
   bool removes_all = false;               // none of the stored tenants remains
   // For the audit record; empty if another rule has compared the same files.

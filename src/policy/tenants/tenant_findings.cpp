@@ -59,15 +59,25 @@ void TenantFindings::note_always(const std::string& key, Diagnostics faults) {
 }
 
 bool TenantFindings::note_in_mode(Mode mode, bool is_old, const std::string& key, Diagnostic what) {
-  std::size_t& count = in_lower_mode_.at(is_old ? 1 : 0);
-  if (is_old) mark_as_old(what);
-  if (count < cap_ &&
-      collector_.add({rule_.name, mode, key, std::move(what)}, noted_, {.only_warns = is_old})) {
-    always_.push_back(std::move(noted_.findings.back()));
-    noted_.findings.pop_back();
-    ++count;
+  if (is_old) {
+    mark_as_old(what);
+    warn_in_mode(mode, key, std::move(what));
+  } else {
+    keep_apart({rule_.name, mode, key, std::move(what)}, {}, errors_apart_);
   }
-  return in_lower_mode_.front() < cap_;
+  return errors_apart_ < cap_;
+}
+
+bool TenantFindings::warn_in_mode(Mode mode, const std::string& key, Diagnostic what) {
+  keep_apart({rule_.name, mode, key, std::move(what)}, {.only_warns = true}, warnings_apart_);
+  return warnings_apart_ < cap_;
+}
+
+void TenantFindings::keep_apart(Finding finding, const Handling& handling, std::size_t& count) {
+  if (count >= cap_ || !collector_.add(std::move(finding), noted_, handling)) return;
+  always_.push_back(std::move(noted_.findings.back()));
+  noted_.findings.pop_back();
+  ++count;
 }
 
 void TenantFindings::note_old(const std::string& key, Diagnostic what) {

@@ -50,6 +50,8 @@ class TenantFindings {
   // For a limit in a lower mode than the rule's. Such findings have a cap of their own, so that
   // they crowd out no other. Returns whether there is room for more.
   bool note_in_mode(Mode mode, bool is_old, const std::string& key, Diagnostic what);
+  // The same for what only warns, in any mode. It shares the cap of the old findings.
+  bool warn_in_mode(Mode mode, const std::string& key, Diagnostic what);
   // note_old() if the finding is old, else note().
   void note_old_if(bool is_old, const std::string& key, Diagnostic what) {
     if (is_old) return note_old(key, std::move(what));
@@ -98,6 +100,7 @@ class TenantFindings {
     return kept_[of_old] > 0 && kept_[of_warning] < cap_;
   }
   void end_list();
+  void keep_apart(Finding finding, const Handling& handling, std::size_t& count);
   void keep(const std::string& key, Diagnostic&& what, const Handling& handling);
 
   const TextRule& rule_;
@@ -109,8 +112,9 @@ class TenantFindings {
     std::vector<SuppressedFinding> suppressed;
     std::size_t suppressed_count = 0;
   } noted_;
-  std::array<std::size_t, heaviest> kept_{};    // by weight
-  std::array<std::size_t, 2> in_lower_mode_{};  // new ones, and old ones
+  std::array<std::size_t, heaviest> kept_{};  // by weight
+  std::size_t errors_apart_ = 0;
+  std::size_t warnings_apart_ = 0;
   std::size_t more_ = 0;
   std::size_t more_errors_ = 0;  // of more_
   bool withholds_edits_ = false;

@@ -92,7 +92,11 @@ void check_names(const TextRule& rule, const std::vector<TenantName>& tenants,
     return goes_on;
   };
   if (rule.format == TextFormat::overrides) check_wildcard(rule, tenants, found);
-  if (!pass(no_tenant)) return;
+  const auto entry =
+      found.empty() ? tenants.end() : std::ranges::find(tenants, wildcard, &TenantName::name);
+  if (!pass(entry == tenants.end() ? no_tenant
+                                   : static_cast<std::uint32_t>(entry - tenants.begin())))
+    return;
   for (std::size_t i = 0; i < tenants.size(); ++i) {
     if (tenants[i].name != wildcard) check_name(rule.names, tenants[i], found);
     if (!pass(static_cast<std::uint32_t>(i))) return;

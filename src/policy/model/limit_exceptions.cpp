@@ -1,7 +1,8 @@
-#include "policy/model/dated_limits.hpp"
+#include "policy/model/limit_exceptions.hpp"
 
 #include <algorithm>
 #include <chrono>
+#include <cstdint>
 #include <iterator>
 #include <optional>
 #include <utility>
@@ -14,6 +15,14 @@
 
 namespace tempo_admission::policy {
 namespace {
+
+enum class Precedence : std::uint8_t { plain, for_namespaces, for_tenants, dated };
+
+Precedence precedence_of(const Limit& limit) {
+  if (limit.until) return Precedence::dated;
+  if (!limit.is_exception) return Precedence::plain;
+  return limit.tenants.empty() ? Precedence::for_namespaces : Precedence::for_tenants;
+}
 
 using Bound = std::optional<tempo::FieldValue> Limit::*;
 
@@ -32,15 +41,21 @@ Limit split_off(Bound bound, Limit& general, const Globs& excepted) {
 void apply_exceptions(Bound bound, std::vector<Limit>& limits) {
   std::vector<const Limit*> exceptions;
   for (const Limit& limit : limits)
-    if (limit.until && limit.*bound) exceptions.push_back(&limit);
+    if (limit.is_exception && limit.*bound) exceptions.push_back(&limit);
   std::vector<Limit> parts;
   for (Limit& general : limits) {
     if (!(general.*bound)) continue;
     Globs excepted;
-    for (const Limit* exception : exceptions)
-      if (may_replace(*exception, general))
-        std::ranges::copy(exception->tenants, std::back_inserter(excepted));
-    if (!excepted.empty()) parts.push_back(split_off(bound, general, excepted));
+    bool is_replaced_for_all = false;
+    for (const Limit* exception : exceptions) {
+      if (!may_replace(*exception, general)) continue;
+      is_replaced_for_all |= exception->tenants.empty();
+      std::ranges::copy(exception->tenants, std::back_inserter(excepted));
+    }
+    if (is_replaced_for_all)
+      general.*bound = std::nullopt;
+    else if (!excepted.empty())
+      parts.push_back(split_off(bound, general, excepted));
   }
   limits.insert(limits.end(), parts.begin(), parts.end());
 }
@@ -48,7 +63,8 @@ void apply_exceptions(Bound bound, std::vector<Limit>& limits) {
 }  // namespace
 
 bool may_replace(const Limit& exception, const Limit& general) {
-  return !general.until && general.path == exception.path && exception.mode >= general.mode;
+  return precedence_of(exception) > precedence_of(general) && general.path == exception.path &&
+         exception.mode >= general.mode;
 }
 
 std::vector<Limit> limits_at(std::optional<std::chrono::sys_seconds> now,

@@ -1,0 +1,23 @@
+// Limits with `exception` or `until`, which take the place of other bounds for some tenants or
+// namespaces.
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <vector>
+
+#include "policy/model/text_rule.hpp"
+
+namespace tempo_admission::policy {
+
+// A dated exception replaces any other limit, one for tenants replaces one for a whole namespace,
+// and each replaces a plain limit. An exception in a weaker mode replaces nothing, because its
+// tenants would be left without a bound.
+[[nodiscard]] bool may_replace(const Limit& exception, const Limit& general);
+
+// Takes the limits of one namespace, and returns those of which a tenant must meet all that apply.
+// Without a time, every dated exception has ended.
+[[nodiscard]] std::vector<Limit> limits_at(std::optional<std::chrono::sys_seconds> now,
+                                           std::vector<Limit> limits);
+
+}  // namespace tempo_admission::policy
