@@ -4,6 +4,7 @@ add_room(app
   SOURCES
     check_command.cpp
     child_process.cpp
+    chosen_policy.cpp
     cluster_access.cpp
     command_line.cpp
     explain/explain_command.cpp
@@ -22,6 +23,7 @@ add_room(app
     flag_values.cpp
     health_command.cpp
     input_file.cpp
+    installed_webhook.cpp
     manual/completion.cpp
     manual/help.cpp
     manual/man_page.cpp
@@ -49,7 +51,6 @@ add_room(app
     scan/cluster_scan.cpp
     scan/cluster_writer.cpp
     scan/finding_events.cpp
-    scan/installed_webhook.cpp
     scan/policy_report.cpp
     scan/report_sync.cpp
     scan/scan_command.cpp

@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/chosen_policy.hpp"
 #include "app/files/base_tree.hpp"
 #include "app/files/checked_inputs.hpp"
 #include "app/files/input_groups.hpp"
@@ -83,6 +84,7 @@ void note_unchecked_files(const check::Group& group, CheckRun& run) {
   std::set<std::string> reported;
   for (const CheckResult& result : run.report.results) reported.insert(result.file);
   for (const NotJudgedObject& object : run.report.not_judged) reported.insert(object.file);
+  for (const check::UnselectedService& one : run.report.unselected) reported.insert(one.file);
   for (const std::string& file : group.files)
     if (!reported.contains(file))
       run.notes.push_back(

@@ -20,6 +20,7 @@
 #include "app/signals.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/shell.hpp"
+#include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/client/api_server.hpp"
 #include "tempo_admission/client/http_client.hpp"
 
@@ -76,6 +77,13 @@ Result<void> keep_piped_token(std::string& file) {
     return failure(file + ": cannot keep the token in memory");
   file = "/proc/self/fd/" + std::to_string(copy);
   return {};
+}
+
+std::string collection_path(const check::StoredKind& kind, const std::string& namespace_name) {
+  std::string path = (kind.group.empty() ? "/api/" : "/apis/") + kind.api_version() + '/';
+  if (!namespace_name.empty())
+    path += "namespaces/" + client::percent_encoded(namespace_name) + '/';
+  return path + std::string(kind.resource);
 }
 
 std::string kubectl_for(const client::ClusterAccess& access) {

@@ -7,13 +7,14 @@
 
 #include "app/child_process.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/client/api_server.hpp"
 
 namespace tempo_admission::app {
 
 enum class CurrentContext : bool { used, refused };
 
-// Changes `access` so that ApiServer can open it any number of times; call it once in a process.
+// Changes `access` so that ApiServer can open it any number of times.
 // For a context, it prints the name and returns the kubectl that must outlive the requests.
 [[nodiscard]] Result<std::unique_ptr<ChildProcess>> prepare_access(client::ClusterAccess& access,
                                                                    CurrentContext current,
@@ -21,6 +22,10 @@ enum class CurrentContext : bool { used, refused };
 
 // A pipe can be read only once, so this moves its token to a file in memory, and changes `file`.
 [[nodiscard]] Result<void> keep_piped_token(std::string& file);
+
+// The path that lists a kind. The empty name stands for all namespaces.
+[[nodiscard]] std::string collection_path(const check::StoredKind& kind,
+                                          const std::string& namespace_name);
 
 // How a user calls kubectl for the cluster of a prepared access: "kubectl --context=staging". It is
 // plain "kubectl" if the cluster was not reached through a context.

@@ -271,9 +271,9 @@ CLI::Option* add_fail_on(CLI::App& app, FailOn& fail_on) {
 
 void add_policy_flags(CLI::App& app, PolicyChoice& choice) {
   add_text(app, "--policy", choice.source,
-           app.get_name() == "scan"
-               ? "Policy file, chart values, preset:NAME, or installed for the webhook's"
-               : "Policy file, chart values, or preset:NAME")
+           app.get_name() == "serve"
+               ? "Policy file, chart values, or preset:NAME"
+               : "Policy file, chart values, preset:NAME, or installed for the webhook's")
       ->capture_default_str()
       ->type_name("FILE|preset:NAME");
   add_choice<policy::Mode>(

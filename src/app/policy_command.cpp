@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "app/chosen_policy.hpp"
 #include "app/input_file.hpp"
 #include "app/output.hpp"
 #include "app/policy_source.hpp"
@@ -73,9 +74,9 @@ void print_namespace_modes(const policy::Policy& policy) {
 }  // namespace
 
 int run(const PolicyValidateCommand& command) {
-  const auto text = read_policy_text(command.policy.source);
-  if (!text) return report_failure(text.error());
-  PolicyChoice choice = command.policy;
+  auto chosen = read_chosen_policy(command.policy);
+  if (!chosen) return report_failure(chosen.error());
+  auto& [text, choice] = *chosen;
   RegisteredConfigurations registered;
   if (!command.webhooks.empty()) {
     auto read = read_registered_webhooks(command.webhooks);
@@ -83,7 +84,7 @@ int run(const PolicyValidateCommand& command) {
     registered = *std::move(read);
     choice.own_namespace = registered.own_namespace;
   }
-  const auto compiled = compile_policy(*text, choice);
+  const auto compiled = compile_policy(text, choice);
   if (command.prints) return print_merged(compiled);
   if (!compiled) {
     for (const std::string& line : compiled.error()) print_line(line);
@@ -93,7 +94,7 @@ int run(const PolicyValidateCommand& command) {
   for (const std::string& line : policy::expired_suppressions(compiled->policy, now_in_seconds()))
     print_line("warning: " + line);
   for (const std::string& note : compiled->notes) print_line("note: " + note);
-  print_line(text->name + ": valid, " + counted(compiled->policy.rules().size(), "rule"));
+  print_line(text.name + ": valid, " + counted(compiled->policy.rules().size(), "rule"));
   print_effects(*compiled);
   print_namespace_modes(compiled->policy);
   if (command.webhooks.empty()) return exit_ok;

@@ -112,10 +112,4 @@ Result<ReadyPolicy, Lines> compile_policy(const PolicyText& text, const PolicyCh
                      std::move(notes)};
 }
 
-Result<ReadyPolicy, Lines> load_chosen_policy(const PolicyChoice& choice) {
-  const auto text = read_policy_text(choice.source);
-  if (!text) return tl::unexpected(Lines{text.error().message});
-  return compile_policy(*text, choice);
-}
-
 }  // namespace tempo_admission::app

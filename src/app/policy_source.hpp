@@ -1,4 +1,4 @@
-// Loads the policy that --policy names. The only place where policies are read from files.
+// Loads a policy from a file or a preset. The only place where policies are read from files.
 #pragma once
 
 #include <cstddef>
@@ -45,6 +45,5 @@ using Lines = std::vector<std::string>;
 // Error: all diagnostics, a line each, with its position. Reads the values of fromFile entries.
 [[nodiscard]] Result<ReadyPolicy, Lines> compile_policy(const PolicyText& text,
                                                         const PolicyChoice& choice);
-[[nodiscard]] Result<ReadyPolicy, Lines> load_chosen_policy(const PolicyChoice& choice);
 
 }  // namespace tempo_admission::app

@@ -4,6 +4,7 @@
 #include <string>
 #include <variant>
 
+#include "app/chosen_policy.hpp"
 #include "app/command.hpp"
 #include "app/input_file.hpp"
 #include "app/output.hpp"

@@ -74,7 +74,11 @@ bool has_nothing_to_fix(const NamespaceReadiness& row) {
 void withhold_patch_command(const std::string& why, CheckResult& result) {
   for (ReportedFinding& found : result.findings) {
     if (!is_about_missing_annotation(found.finding)) continue;
-    found.finding.what.hint = "leave it as it is, because " + why;
+    const bool is_required = found.finding.what.severity == Severity::error;
+    found.finding.what.hint =
+        (is_required ? "write them in the Service; the scan does not have them added, because "
+                     : "leave it as it is, because ") +
+        why;
     found.finding.step.reset();
   }
 }

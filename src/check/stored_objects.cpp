@@ -370,6 +370,10 @@ void StoredObjects::take(CheckRun run, Namespace& objects) {
     object.file = stored_file(object.namespace_name, object.kind, object.name);
     not_judged_[object.file + '/' + object.key] = object;
   }
+  for (UnselectedService& service : run.report.unselected) {
+    service.file = stored_file(service.namespace_name, "Service", service.name);
+    stored_.report.unselected.push_back(std::move(service));
+  }
   for (CheckResult& result : run.report.results) {
     place_in_object(result);
     const Kept& kept = objects[result.file];

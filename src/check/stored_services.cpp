@@ -18,8 +18,7 @@
 namespace tempo_admission::check {
 
 bool is_about_missing_annotation(const policy::Finding& finding) {
-  return finding.what.code == code::service_missing_annotation.code ||
-         finding.what.code == code::service_would_patch.code;
+  return !finding.missing.empty() || finding.what.code == code::service_would_patch.code;
 }
 
 // An empty patch is a write that changes nothing else; with `kubectl annotate`, a value would stop
@@ -29,16 +28,18 @@ std::optional<policy::Finding> missing_annotations(std::vector<policy::Finding> 
                                                    const std::string& kubectl) {
   std::erase_if(findings, std::not_fn(is_about_missing_annotation));
   if (findings.empty()) return std::nullopt;
-  std::vector<std::string> keys;
+  std::vector<std::string> annotations;
   for (const policy::Finding& finding : findings) {
     const std::string& path = finding.what.path;  // "metadata.annotations[KEY]"
-    keys.push_back(path.substr(path.find('[') + 1, path.rfind(']') - path.find('[') - 1));
+    const auto key = path.substr(path.find('[') + 1, path.rfind(']') - path.find('[') - 1);
+    annotations.push_back(finding.missing.empty() ? key : finding.missing);
   }
   policy::Finding all = std::ranges::max(findings, {}, [](const policy::Finding& finding) {
     return finding.what.severity == Severity::error;
   });
   all.what.path = "metadata.annotations";
-  all.what.message = "missing annotations: " + joined(keys, ", ");
+  all.missing = joined(annotations, ", ");
+  all.what.message = "missing annotations: " + all.missing;
   all.what.hint = "have them added with:\n" + kubectl + " -n " +
                   std::string(service.namespace_name) + " patch service " +
                   std::string(service.name) + " --type=json --patch='[]'";

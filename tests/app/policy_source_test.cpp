@@ -1,4 +1,5 @@
 #include "app/policy_source.hpp"
+#include "app/chosen_policy.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -174,6 +174,15 @@ struct NotJudgedObject {
   std::string installation = {};  // the place of the one that it makes partial; may be empty
 };
 
+// A Service with Tempo's labels that no rule selects. That is no finding, and no gap.
+struct UnselectedService {
+  std::string file;
+  std::uint32_t line = 1;  // where the object starts
+  std::string namespace_name;
+  std::string name;  // or generateName
+  std::string reason;
+};
+
 // What a search in directories left out.
 struct SkippedFiles {
   std::size_t hidden = 0;                          // and directories
@@ -205,6 +214,7 @@ struct CheckReport {
   SkippedFiles skipped = {};
   std::vector<ListedInstallation> installations = {};
   std::optional<std::size_t> old = {};  // findings that --base has left out; of the last part
+  std::vector<UnselectedService> unselected = {};
 };
 
 // The Services of a release are known only when its chart has been applied.

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/chosen_policy.hpp"
 #include "app/cluster_access.hpp"
 #include "app/command.hpp"
 #include "app/commands.hpp"
@@ -156,7 +157,8 @@ int run_with(const ProvisionCommand& command, const policy::Policy& policy,
 
 }  // namespace
 
-int run(const ProvisionCommand& command) {
+int run(const ProvisionCommand& given) {
+  ProvisionCommand command = given;
   if (command.declaration && command.applies)
     return report_failure(
         Error{"--declaration cannot be used with --apply: that would bypass the webhook"});
@@ -164,7 +166,9 @@ int run(const ProvisionCommand& command) {
                                             : provision::Proposal();
   if (!proposal) return report_failure(proposal.error());
   print_warnings(command.adjusted_flags);
-  const auto loaded = load_chosen_policy(command.policy);
+  if (const auto kept = keep_piped_token(command.cluster.token_file); !kept)
+    return report_failure(kept.error());
+  const auto loaded = load_chosen_policy(command.policy, command.cluster);
   if (loaded) {
     print_warnings(loaded->warnings);
     return run_with(command, loaded->policy, command.declaration ? &*proposal : nullptr);

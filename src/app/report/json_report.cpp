@@ -133,6 +133,12 @@ class JsonReportWriter : public ReportWriter {
   std::string add(CheckReport part) override {
     summary_ += part;
     for (const NotJudgedObject& object : part.not_judged) not_judged_.push_back(to_json(object));
+    for (const auto& [file, line, namespace_name, name, reason] : part.unselected)
+      unselected_.push_back(OrderedJson{{"file", file},
+                                        {"line", line},
+                                        {"namespace", namespace_name},
+                                        {"name", name},
+                                        {"reason", reason}});
     for (const auto& installation : part.installations)
       installations_.push_back(to_json(installation));
     std::string text;
@@ -144,6 +150,7 @@ class JsonReportWriter : public ReportWriter {
     OrderedJson summary = to_json(summary_);
     if (summary_.old) summary["old"] = *summary_.old;
     return results_.end() + ",\n  \"notJudged\": " + json_part(not_judged_, 1) +
+           ",\n  \"unselectedServices\": " + json_part(unselected_, 1) +
            ",\n  \"installations\": " + json_part(installations_, 1) +
            ",\n  \"failures\": " + json_part(failures_as_json(failures()), 1) +
            ",\n  \"summary\": " + json_part(summary, 1) + "\n}\n";
@@ -152,6 +159,7 @@ class JsonReportWriter : public ReportWriter {
  private:
   JsonList results_{"{\n  \"results\": ", 1};
   OrderedJson not_judged_ = OrderedJson::array();
+  OrderedJson unselected_ = OrderedJson::array();
   OrderedJson installations_ = OrderedJson::array();
   Summary summary_;
 };

@@ -135,6 +135,7 @@ void OldFindings::leave_out(CheckReport& report) {
   }
   if (summarize(report).errors == 0)
     for (CheckResult& result : report.results) result.shares_denial = false;
+  report.unselected.clear();  // a review of a change is about what it breaks
   if (gaps_ == Gaps::kept) return;
   count_ += std::erase_if(report.not_judged, [this](const NotJudgedObject& gap) {
     return take(name_of(gap.file, Side::today, {identity_of_gap(gap, tree_.prefix())}), "");

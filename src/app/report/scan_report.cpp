@@ -6,11 +6,13 @@
 #include <map>
 #include <string>
 #include <utility>
+#include <vector>
 #include "app/cluster_access.hpp"
 #include "app/report/newer_notices.hpp"
 #include "app/report/readiness_report.hpp"
 #include "tempo_admission/base/clean_text.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
 #include "tempo_admission/tempo/secret.hpp"
@@ -24,18 +26,38 @@ bool is_told_by_release(const ReportedFinding& found) {
          found.finding.step;
 }
 
+namespace {
+
+// The Services of one release that lack annotations.
+struct Unannotated {
+  std::string names;
+  std::map<std::string, std::vector<std::string>> by_annotations;
+};
+
+std::string text_of_release(const std::string& start, const Unannotated& services) {
+  std::string text = one_terminal_line(start + services.names + " --type=json --patch='[]'") + '\n';
+  for (const auto& [annotations, names] : services.by_annotations)
+    text += one_terminal_line("  + " + annotations + " on " + joined(names)) + '\n';
+  return text + '\n';
+}
+
+}  // namespace
+
 std::string write_scan(check::StoredReport scan, const ScanCommand& command) {
-  std::map<std::string, std::string> services;  // by the start of their line
+  std::map<std::string, Unannotated> services;  // by the start of their line
   for (CheckResult& result : scan.report.results) {
     if (command.format != ReportFormat::json) result.patch.clear();  // what the webhook would add
     const auto found = std::ranges::find_if(result.findings, is_told_by_release);
     if (found == result.findings.end()) continue;
     const Diagnostic& what = found->finding.what;
     const std::string& release = scan.references.at(result.file).release;
-    services[result.namespace_name + (release.empty() ? "" : '/' + release) +
-             ": warning: missing annotations [" + what.code + "]; " +
-             what.hint.substr(0, what.hint.find('\n')) + ' ' + kubectl_for(command.cluster) +
-             " -n " + result.namespace_name + " patch service"] += ' ' + result.name;
+    Unannotated& of_release =
+        services[result.namespace_name + (release.empty() ? "" : '/' + release) +
+                 ": warning: missing annotations [" + what.code + "]; " +
+                 what.hint.substr(0, what.hint.find('\n')) + ' ' + kubectl_for(command.cluster) +
+                 " -n " + result.namespace_name + " patch service"];
+    of_release.names += ' ' + result.name;
+    of_release.by_annotations[found->finding.missing].push_back(result.name);
   }
   NewerNotices().drop_repeats(scan.report);
   const auto writer = writer_of(command, Listed::of_cluster);
@@ -45,8 +67,7 @@ std::string write_scan(check::StoredReport scan, const ScanCommand& command) {
   }
   std::string text = writer->add(std::move(scan.report));
   if (command.format == ReportFormat::text && !command.plans_upgrade)
-    for (const auto& [start, names] : services)
-      text += one_terminal_line(start + names + " --type=json --patch='[]'") + "\n\n";
+    for (const auto& [start, of_release] : services) text += text_of_release(start, of_release);
   text += writer->end();
   if (!command.plans_upgrade) add_readiness(scan, command, text);
   return text;

@@ -148,6 +148,22 @@ void put_not_judged(TerminalText& text, std::span<const NotJudgedObject> objects
   text.end_line();
 }
 
+void put_unselected(TerminalText& text, std::span<const check::UnselectedService> services) {
+  constexpr std::size_t shown = 20;
+  if (services.empty()) return;
+  text.put("No rule selects these Services, so they get no annotations:", Style::bold).end_line();
+  for (const auto& one : services.first(std::min(shown, services.size())))
+    text.put("  ")
+        .put(one.namespace_name + (one.namespace_name.empty() ? "" : "/") + one.name + ": ",
+             Style::bold)
+        .put(one.reason)
+        .end_line();
+  if (services.size() > shown)
+    text.put("  and " + std::to_string(services.size() - shown) + " more, in --format json")
+        .end_line();
+  text.end_line();
+}
+
 // "Tempo 2.9.0 at apps/tempo.yaml:7 (Argo CD, chart tempo 1.24.4)"
 std::string heading_of(const check::ListedInstallation& installation) {
   const auto& [name, version, repository] = installation.chart;
@@ -277,6 +293,8 @@ class TextWriter : public ReportWriter {
   std::string add(CheckReport part) override {
     summary_ += part;
     std::ranges::move(part.not_judged, std::back_inserter(not_judged_));
+    if (listed_ != Listed::quiet)
+      std::ranges::move(part.unselected, std::back_inserter(unselected_));
     TerminalText text(colour_);
     for (CheckResult& result : part.results) {
       has_objects_ = has_objects_ || result.written == Written::object;
@@ -291,6 +309,7 @@ class TextWriter : public ReportWriter {
 
   std::string end() override {
     TerminalText text(colour_);
+    put_unselected(text, unselected_);
     put_not_judged(text, not_judged_);
     const bool has_answers = has_objects_ || listed_ == Listed::of_cluster;
     if (listed_ != Listed::quiet)
@@ -305,6 +324,7 @@ class TextWriter : public ReportWriter {
   Summary summary_;
   bool has_objects_ = false;
   std::vector<NotJudgedObject> not_judged_;
+  std::vector<check::UnselectedService> unselected_;
 };
 
 // What is said of one installation.
@@ -343,6 +363,7 @@ class SearchWriter : public ReportWriter {
   std::string add(CheckReport part) override {
     summary_ += part;
     std::ranges::move(part.installations, std::back_inserter(installations_));
+    std::ranges::move(part.unselected, std::back_inserter(unselected_));
     for (const CheckResult& result : part.results) add_result(result);
     for (NotJudgedObject& object : part.not_judged) {
       TerminalText text(colour_);
@@ -366,6 +387,7 @@ class SearchWriter : public ReportWriter {
     TerminalText text(colour_);
     if (!others.empty())
       report += text.put("Other files:", Style::bold).end_line().take() + others + '\n';
+    put_unselected(text, unselected_);
     put_not_judged(text, not_judged_);
     put_counts(text, subject_of_counts(installations_.size(), summary_), summary_);
     return report + text.take() + failures_as_text(failures());
@@ -422,6 +444,7 @@ class SearchWriter : public ReportWriter {
   std::vector<check::ListedInstallation> installations_;
   std::map<std::string, Section> sections_;  // by the installation's place; "": of none
   std::vector<NotJudgedObject> not_judged_;  // of no installation
+  std::vector<check::UnselectedService> unselected_;
 };
 
 }  // namespace

@@ -90,13 +90,6 @@ Lines list_all(client::ApiServer& api, const ScanCommand& command, check::Stored
 
 }  // namespace
 
-std::string collection_path(const check::StoredKind& kind, const std::string& namespace_name) {
-  std::string path = (kind.group.empty() ? "/api/" : "/apis/") + kind.api_version() + '/';
-  if (!namespace_name.empty())
-    path += "namespaces/" + client::percent_encoded(namespace_name) + '/';
-  return path + std::string(kind.resource);
-}
-
 std::set<std::string> scanned_namespaces(const ScanCommand& command) {
   std::set<std::string> namespaces(command.namespaces.begin(), command.namespaces.end());
   if (namespaces.empty() || namespaces.contains("")) return {""};

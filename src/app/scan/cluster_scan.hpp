@@ -12,10 +12,8 @@
 
 namespace tempo_admission::app {
 
-// In both, the empty name stands for all namespaces.
+// The empty name stands for all namespaces.
 [[nodiscard]] std::set<std::string> scanned_namespaces(const ScanCommand& command);
-[[nodiscard]] std::string collection_path(const check::StoredKind& kind,
-                                          const std::string& namespace_name);
 
 // Whether the cluster has this custom resource; nullopt if its discovery does not answer.
 [[nodiscard]] std::optional<bool> serves(client::ApiServer& api, const check::StoredKind& kind,

@@ -10,6 +10,7 @@
 #include <tl/expected.hpp>
 #include <utility>
 
+#include "app/cluster_access.hpp"
 #include "app/scan/cluster_scan.hpp"
 #include "app/scan/cluster_writer.hpp"
 #include "app/scan/policy_report.hpp"

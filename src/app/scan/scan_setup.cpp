@@ -1,17 +1,14 @@
 #include "app/scan/scan_setup.hpp"
 
 #include <algorithm>
-#include <filesystem>
-#include <optional>
 #include <string>
-#include <string_view>
-#include <system_error>
 #include <utility>
 
+#include "app/chosen_policy.hpp"
 #include "app/command.hpp"
 #include "app/input_file.hpp"
+#include "app/installed_webhook.hpp"
 #include "app/policy_source.hpp"
-#include "app/scan/installed_webhook.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
@@ -23,24 +20,12 @@
 namespace tempo_admission::app {
 namespace {
 
-// The NAME of "installed:NAME"; empty for "installed". A file of such a name wins.
-std::optional<std::string> wanted_registration(const std::string& source) {
-  constexpr std::string_view prefix = "installed:";
-  std::error_code ignored;
-  if (!(source + ':').starts_with(prefix) || std::filesystem::is_regular_file(source, ignored))
-    return std::nullopt;
-  return source.substr(std::min(source.size(), prefix.size()));
-}
-
 Result<ScanSetup, Lines> as_installed(ScanCommand command, const std::string& name,
                                       client::ApiServer api) {
-  auto found = find_installed_policy(api, name, command.policy,
-                                     client::Deadline::clock::now() + command.timeout);
-  if (!found || !*found)
-    return tl::unexpected(Lines{(found ? "no such webhook is registered" : found.error().message) +
-                                "; give --policy your policy file, your Helm values, or "
-                                "installed:NAME of a webhook configuration"});
-  InstalledPolicy& installed = **found;
+  auto found = require_installed_policy(api, name, command.policy,
+                                        client::Deadline::clock::now() + command.timeout);
+  if (!found) return tl::unexpected(Lines{found.error().message});
+  InstalledPolicy& installed = *found;
   installed.webhook.annotates = command.webhook.annotates;
   if (command.webhook.mode) installed.webhook.mode = command.webhook.mode;
   command.webhook = std::move(installed.webhook);
@@ -83,7 +68,7 @@ void compare_with_installed(ScanSetup& setup, check::StoredReport& scan) {
 Result<ScanSetup, Lines> set_up_scan(ScanCommand command) {
   auto api = client::ApiServer::open(command.cluster);
   if (!api) return tl::unexpected(Lines{api.error().message});
-  if (const auto name = wanted_registration(command.policy.source))
+  if (const auto name = registration_named_by(command.policy.source))
     return as_installed(std::move(command), *name, *std::move(api));
   auto policy = load_chosen_policy(command.policy);
   if (!policy) return tl::unexpected(policy.error());

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/cluster_access.hpp"
 #include "app/scan/cluster_scan.hpp"
 #include "app/scan/cluster_writer.hpp"
 #include "app/serve/api_writes.hpp"

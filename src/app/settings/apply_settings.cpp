@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/chosen_policy.hpp"
 #include "app/command.hpp"
 #include "app/files/base_tree.hpp"
 #include "app/output.hpp"

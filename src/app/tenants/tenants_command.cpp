@@ -5,6 +5,7 @@
 #include <system_error>
 #include <utility>
 #include <vector>
+#include "app/chosen_policy.hpp"
 #include "app/cluster_access.hpp"
 #include "app/command.hpp"
 #include "app/commands.hpp"
@@ -118,7 +119,9 @@ int compare_with_base(TenantsCommand command, const policy::Policy& policy) {
 int run(TenantsCommand command) {
   if (const auto applied = apply_settings_to_tenants(command); !applied)
     return report_failure(applied.error());
-  const auto loaded = load_chosen_policy(command.policy);
+  if (const auto kept = keep_piped_token(command.scan.cluster.token_file); !kept)
+    return report_failure(kept.error());
+  const auto loaded = load_chosen_policy(command.policy, command.scan.cluster);
   if (!loaded) return report_failure(loaded.error());
   command.options.tempo.version = command.policy.tempo_version;
   command.options.now = command.now.value_or(now_in_seconds());

@@ -1,3 +1,4 @@
+#include "app/chosen_policy.hpp"
 #include "app/commands.hpp"
 
 #include "app/input_file.hpp"

@@ -190,6 +190,7 @@ void trace(const Rendered& texts, const discovery::ReadFile& read, CheckRun& run
     if (is_whole_output(result)) result.name = result.file.substr(result.file.rfind('/') + 1);
   }
   std::ranges::for_each(run.report.not_judged, move_to_declaration);
+  std::ranges::for_each(run.report.unselected, move_to_declaration);
 }
 
 }  // namespace tempo_admission::check

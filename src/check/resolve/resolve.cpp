@@ -78,6 +78,11 @@ class Resolver {
       part.line = place.line;
       known_.report.not_judged.push_back(std::move(part));
     }
+    if (!found.unselected) return;
+    const Place place = source.place_of(found.unselected->line);
+    found.unselected->file = place.file;
+    found.unselected->line = place.line;
+    known_.report.unselected.push_back(*std::move(found.unselected));
   }
 
   const SourceText& keep(NamedText text) {

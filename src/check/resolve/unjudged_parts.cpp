@@ -18,6 +18,7 @@
 #include "tempo_admission/policy/not_judged.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/service_annotations.hpp"
 
 namespace tempo_admission::check {
 namespace {
@@ -67,7 +68,7 @@ std::vector<NotJudgedObject> encrypted_parts_of(const policy::Policy& policy,
 // Most objects need not be parsed.
 bool may_have_unjudged_parts(const Subject& subject) {
   const auto* creation = std::get_if<Creation>(&subject.asked);
-  return creation == nullptr || is_one_of(creation->kind, {"ConfigMap", "Secret"}) ||
+  return creation == nullptr || is_one_of(creation->kind, {"ConfigMap", "Secret", "Service"}) ||
          is_encrypted(creation->object);
 }
 
@@ -90,6 +91,12 @@ UnjudgedParts unjudged_parts(const policy::Policy& policy, const CheckInput& inp
   UnjudgedParts found;
   for (const policy::NotJudged& part : policy::not_judged(policy, question))
     found.parts.push_back(part_of(*request, subject.line, part.key, part.reason));
+  if (auto why = policy::why_no_rule_selects(policy, question))
+    found.unselected = {.file = {},
+                        .line = subject.line,
+                        .namespace_name = std::string(request->namespace_name),
+                        .name = std::string(name_of(*request)),
+                        .reason = *std::move(why)};
   return found;
 }
 

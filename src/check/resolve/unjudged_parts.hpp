@@ -1,6 +1,7 @@
 // What looks like Tempo's in an object, and will not be judged.
 #pragma once
 
+#include <optional>
 #include <vector>
 #include "check/input/request_reader.hpp"
 #include "check/resolve/resolved.hpp"
@@ -16,6 +17,7 @@ namespace tempo_admission::check {
 struct UnjudgedParts {
   std::vector<NotJudgedObject> parts;  // without their file
   bool is_encrypted = false;           // where rules would read it, so none of them is asked
+  std::optional<UnselectedService> unselected = {};  // without its file
 };
 
 // The input's subject must be a creation or a review.

@@ -55,7 +55,7 @@ def manifest(tmp_path):
 def test_the_json_report_has_the_contracts_shape(manifest):
     code, report = check_json(manifest)
     assert code == 1
-    assert list(report) == ["results", "notJudged", "installations", "failures", "summary"]
+    assert list(report) == ["results", "notJudged", "unselectedServices", "installations", "failures", "summary"]
     for result in report["results"]:
         assert list(result) == ["file", "line", "kind", "namespace", "name", "allowed", "patch", "tempoAccepts",
                                 "tempoRuns", "tempoVersion", "tempoVersionFrom", "tempoLoadedBy", "findings"]

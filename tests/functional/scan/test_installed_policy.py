@@ -63,3 +63,12 @@ def test_a_value_from_the_webhooks_secret_is_not_called_different(api):
     service["metadata"]["annotations"] = {"contact": "unseen"}
     api.store(service, *webhook("system", "commonAnnotations: {contact: {fromFile: contact}}"))
     assert "service/different-value" not in codes(report_of(api, "--policy", "installed"))
+
+
+def test_a_scan_shows_what_it_would_add_and_why_it_leaves_a_service_alone(api):
+    odd = querier("odd")
+    odd["spec"]["ports"][0]["name"] = "web"
+    api.store(querier(), odd, *webhook("system", "commonAnnotations: {team: tracing, token: {fromFile: token}}"))
+    said = api.scan("--policy", "installed").stdout.decode()
+    assert "team=tracing, token=<from file token> on querier" in said
+    assert "/odd: rule 'component-metrics' needs a TCP port named http-metrics" in said

@@ -1,18 +1,20 @@
-#include "app/scan/installed_webhook.hpp"
+#include "app/installed_webhook.hpp"
 
 #include <algorithm>
 #include <deque>
+#include <filesystem>
 #include <functional>
 #include <map>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <system_error>
 #include <utility>
 #include <vector>
 
+#include "app/cluster_access.hpp"
 #include "app/command.hpp"
 #include "app/policy_source.hpp"
-#include "app/scan/cluster_scan.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
@@ -229,8 +231,27 @@ Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& 
                                   .mode = mode_of_webhook(container)};
   drop_exempt_namespaces(ready->exempt_namespaces, webhook.namespaces);
   return InstalledPolicy{
-      std::string(deployment->namespace_name()) + '/' + std::string(deployment->name()),
+      std::string(deployment->namespace_name()) + '/' + std::string(deployment->name()), *text,
       *std::move(ready), std::move(choice), std::move(webhook)};
+}
+
+// A file of such a name wins.
+std::optional<std::string> registration_named_by(const std::string& source) {
+  constexpr std::string_view prefix = "installed:";
+  std::error_code ignored;
+  if (!(source + ':').starts_with(prefix) || std::filesystem::is_regular_file(source, ignored))
+    return std::nullopt;
+  return source.substr(std::min(source.size(), prefix.size()));
+}
+
+Result<InstalledPolicy> require_installed_policy(client::ApiServer& api, std::string_view name,
+                                                 const PolicyChoice& given,
+                                                 client::Deadline deadline) {
+  auto found = find_installed_policy(api, name, given, deadline);
+  if (found && *found) return **std::move(found);
+  return failure((found ? "no such webhook is registered" : found.error().message) +
+                 "; give --policy your policy file, your Helm values, or "
+                 "installed:NAME of a webhook configuration");
 }
 
 }  // namespace tempo_admission::app

@@ -18,7 +18,8 @@ namespace tempo_admission::app {
 
 struct InstalledPolicy {
   std::string deployment;  // "NAMESPACE/NAME"
-  ReadyPolicy ready;       // without the webhook's --mode, as it will be enforced
+  PolicyText text;
+  ReadyPolicy ready;  // without the webhook's --mode, as it will be enforced
   PolicyChoice choice;
   check::InstalledWebhook webhook;
 };
@@ -29,5 +30,14 @@ struct InstalledPolicy {
 [[nodiscard]] Result<std::optional<InstalledPolicy>> find_installed_policy(
     client::ApiServer& api, std::string_view name, const PolicyChoice& given,
     client::Deadline deadline);
+
+// The NAME of "installed:NAME", and "" for "installed"; nullopt for any other value of --policy.
+[[nodiscard]] std::optional<std::string> registration_named_by(const std::string& source);
+
+// As find_installed_policy(), but it is an error that none is registered.
+[[nodiscard]] Result<InstalledPolicy> require_installed_policy(client::ApiServer& api,
+                                                               std::string_view name,
+                                                               const PolicyChoice& given,
+                                                               client::Deadline deadline);
 
 }  // namespace tempo_admission::app

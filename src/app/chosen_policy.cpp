@@ -1,0 +1,55 @@
+#include "app/chosen_policy.hpp"
+
+#include <chrono>
+#include <string>
+#include <utility>
+
+#include "app/cluster_access.hpp"
+#include "app/command.hpp"
+#include "app/installed_webhook.hpp"
+#include "app/output.hpp"
+#include "app/policy_source.hpp"
+#include "tempo_admission/base/result.hpp"
+#include "tempo_admission/client/api_server.hpp"
+#include "tempo_admission/client/http_client.hpp"
+#include "tempo_admission/policy/policy.hpp"
+
+namespace tempo_admission::app {
+namespace {
+
+constexpr std::chrono::seconds time_for_installed_policy{30};
+
+// The webhook's mode is no ceiling here, because an audit must not weaken `check` or `provision`.
+Result<ChosenPolicy> read_installed(const std::string& registration, const PolicyChoice& choice,
+                                    client::ClusterAccess cluster) {
+  const auto kubectl = prepare_access(cluster, CurrentContext::used, time_for_installed_policy);
+  if (!kubectl) return failure("--policy installed needs a cluster: " + kubectl.error().message);
+  auto api = client::ApiServer::open(cluster);
+  if (!api) return tl::unexpected(api.error());
+  auto installed = require_installed_policy(
+      *api, registration, choice, client::Deadline::clock::now() + time_for_installed_policy);
+  if (!installed) return tl::unexpected(installed.error());
+  if (const auto mode = installed->webhook.mode; mode && mode != policy::Mode::enforce)
+    print_notes({"the webhook " + installed->deployment + " runs in the mode " +
+                 std::string(to_string(*mode)) + ", so it patches and refuses nothing yet"});
+  return ChosenPolicy{std::move(installed->text), std::move(installed->choice)};
+}
+
+}  // namespace
+
+Result<ChosenPolicy> read_chosen_policy(const PolicyChoice& choice, client::ClusterAccess cluster) {
+  if (const auto registration = registration_named_by(choice.source))
+    return read_installed(*registration, choice, std::move(cluster));
+  return read_policy_text(choice.source).map([&](PolicyText text) {
+    return ChosenPolicy{std::move(text), choice};
+  });
+}
+
+Result<ReadyPolicy, Lines> load_chosen_policy(const PolicyChoice& choice,
+                                              client::ClusterAccess cluster) {
+  const auto chosen = read_chosen_policy(choice, std::move(cluster));
+  if (!chosen) return tl::unexpected(Lines{chosen.error().message});
+  return compile_policy(chosen->text, chosen->choice);
+}
+
+}  // namespace tempo_admission::app
