@@ -1,0 +1,97 @@
+"""What test_promise.py does not draw: the words of a refusal, both of Tempo's files, and why a Service is left alone."""
+
+import json
+
+import pytest
+import yaml
+
+from support.objects import in_namespace, modified, service, with_annotations, with_labels, with_spec
+from support.program import check_json, run
+from support.recordings import CHARTS, lines
+from support.writes import Policy, rate, tenants
+
+TEMPO = "selector: {matchLabels: {app.kubernetes.io/name: tempo}}"
+RATE = "path: ingestion.rate_limit_bytes"
+OWNER = f"services: [{{name: owner, {TEMPO}, required: true, annotations: {{owner: '{{{{ label \"team\" }}}}'}}}}]"
+
+
+def messages(result):
+    return [finding["message"] for finding in result["findings"]]
+
+
+def with_config(text):
+    return lambda one: one["data"].update({"tempo.yaml": "storage: {trace: {backend: local, local: {path: /var/tempo}}}\n" + text})
+
+
+def test_a_required_value_that_cannot_be_filled_in_is_one_error_with_its_cause(tmp_path):
+    result = Policy(tmp_path, OWNER).result(service())
+    (message,) = messages(result)
+    assert not result["allowed"] and "owner is missing and cannot be added" in message and "team" in message
+
+
+def test_large_annotations_do_not_get_around_required(tmp_path):
+    padded = service(with_labels({"team": "a"}), with_annotations({"notes": "x" * 262130}))
+    assert Policy(tmp_path, OWNER).refusals(padded) == {"service/missing-annotation"}
+
+
+def test_a_raised_severity_leaves_a_stored_service_writable(tmp_path):
+    policy, wrong = Policy(tmp_path, "severity: {service/different-value: error}"), service(with_annotations({"prometheus.io/path": "/x"}))
+    assert (policy.refusals(wrong), policy.refusals(modified(wrong, with_labels({"a": "b"})), wrong)) == ({"service/different-value"}, set())
+
+
+def test_a_removed_tenant_is_held_against_the_defaults_beside_it(tmp_path):
+    policy = Policy(tmp_path, f"tenants: [{{name: overrides, limits: [{{{RATE}, max: 5MB, tenants: [dev]}}]}}]")
+
+    def warnings_with(config):
+        stored, written = (tenants(entries, with_config(config)) for entries in ({"dev": 5, "shop": 9}, {"shop": 9}))
+        assert policy.refusals(written, stored) == set()
+        return [message for message in messages(policy.result(written, stored)) if "without its entry" in message]
+
+    assert "tenant 'dev' gets the defaults of tempo.yaml" in warnings_with("")[0]
+    assert warnings_with("overrides: {defaults: {ingestion: {rate_limit_bytes: 4000000}}}") == []
+
+
+def test_a_glob_binds_the_default_retention_unless_no_default_could_meet_it(tmp_path):
+    def refusals(least, days):
+        policy = Policy(tmp_path, f"retention: [{{max: 30d, except: ['audit-*']}}, {{min: {least}d, tenants: ['audit-*']}}]")
+        config = f"multitenancy_enabled: true\ncompactor: {{compaction: {{block_retention: {days * 24}h}}}}\noverrides: {{per_tenant_override_config: /conf/overrides.yaml}}"
+        return policy.refusals(tenants({"audit-a": rate(5, compaction={"block_retention": "400d"})}, with_config(config)))
+
+    assert [refusals(21, 14), refusals(21, 21), refusals(365, 14), refusals(365, 31)] == [{"tenants/below-minimum"}, set(), set(), {"tenants/above-maximum"}]
+
+
+@pytest.mark.parametrize(("labels", "codes"), [
+    ({"helm.sh/chart": "tempo-distributed-3.0.0"}, set()), ({"helm.sh/chart": "tempo-3.0.0"}, {"configmap/leaves-rule"}),
+    ({"helm.sh/chart": "tempo-distributed-3.0.0", "tier": "b"}, {"configmap/leaves-rule"})])
+def test_only_the_version_of_its_chart_moves_a_config_map_to_another_rule(labels, codes, tmp_path):
+    policy = Policy(tmp_path, "tenants: [{name: old, chart: tempo-distributed <3, selector: {matchLabels: {tier: a}}, key: overrides.yaml, format: overrides}]")
+    stored = tenants({"shop": 5}, with_labels({"helm.sh/chart": "tempo-distributed-2.26.2", "tier": "a"}))
+    assert policy.refusals(modified(stored, with_labels(labels)), stored) == codes
+
+
+def test_an_exception_for_a_namespace_also_lifts_a_limit_on_tempo_yaml(tmp_path):
+    limit = "path: overrides.defaults.ingestion.rate_limit_bytes"
+    policy = Policy(tmp_path, f"configs: [{{name: config, limits: [{{{limit}, max: 10MB}}, {{{limit}, max: 20MB, namespaces: [prod], exception: true}}]}}]")
+    assert [policy.refusals(tenants({}, with_config(""), in_namespace(name))) for name in ("prod", "test")] == [set(), {"tenants/above-maximum"}]
+
+
+@pytest.mark.parametrize(("text", "written", "reason"), [
+    ("", service(with_spec(ports=[{"name": "web", "port": 3200}])), "rule 'component-metrics' needs a TCP port named http-metrics"),
+    ("", service(in_namespace("kube-system")), "the policy exempts this namespace or user"),
+    ("services: [{name: component-metrics, mode: 'off'}]", service(), "rule 'component-metrics' is off"),
+    ("services: [{name: component-metrics, namespaces: [prod]}]", service(), "rule 'component-metrics' is for other namespaces"),
+    ("services: [{name: component-metrics, types: [LoadBalancer]}]", service(), "rule 'component-metrics' is only for Services that are of the type LoadBalancer"),
+    ("services: [{name: component-metrics, skipWhenLabel: {app.kubernetes.io/component: querier}}]", service(),
+     "rule 'component-metrics' skips it because of one of its labels (skipWhenLabel)")])
+def test_check_names_the_condition_that_the_nearest_rule_missed(text, written, reason, tmp_path):
+    flags = ("--policy", Policy(tmp_path, text).file, "--fail-on", "warning,not-judged", "-")
+    code, report = check_json(*flags, stdin=json.dumps(written))
+    assert (code, [one["reason"] for one in report["unselectedServices"]]) == (0, [reason])
+    done = run("check", *flags, stdin=json.dumps(written))
+    assert reason in done.stdout.decode() and done.stderr == b""
+
+
+def test_no_service_of_a_chart_needs_an_explanation():
+    services = [one for chart in lines(CHARTS) for one in yaml.load_all(chart["yaml"], yaml.CSafeLoader) if one and one["kind"] == "Service"]
+    _, report = check_json("-", stdin="\n---\n".join(map(json.dumps, services)))
+    assert len(services) > report["summary"]["selected"] > 0 and report["unselectedServices"] == []

@@ -1,0 +1,182 @@
+"""What a policy promises, as the manual says it. This knows no code of the program.
+
+A policy is the parsed file, and an object is its JSON, and so is a file of tenants. The model judges only the keys that test_promise.py draws.
+"""
+
+import json
+import re
+from fnmatch import fnmatchcase
+
+WILDCARD = "*"
+LATER_FIELDS = {"metrics_generator.max_cardinality_per_label": "3.0"}  # and the first Tempo that has them
+UNLIMITED_IF_ABSENT = set(LATER_FIELDS)
+RETENTION = "compaction.block_retention"
+
+
+def matches(globs, name):
+    return any(fnmatchcase(name, glob) for glob in globs)
+
+
+def annotations_of(service):
+    return service["metadata"].get("annotations", {})
+
+
+def is_load_balancer(service):
+    return service is not None and service["spec"]["type"] == "LoadBalancer"
+
+
+def counts_as_new(stored, service):
+    return stored is None or (is_load_balancer(service) and not is_load_balancer(stored))
+
+
+def rules_of(policy, service):
+    """Those that select the Service, in the order in which they provide a key."""
+    kind, labels = service["spec"]["type"], service["metadata"]["labels"]
+    selecting = [rule for rule in policy["services"]
+                 if rule["selector"]["matchLabels"].items() <= labels.items() and kind in rule.get("types", [kind])]
+    return sorted(selecting, key=lambda rule: not rule.get("exact"))
+
+
+def value_for(rule, key, service):
+    """None if the template cannot be filled in."""
+    label = re.fullmatch(r'\{\{ label "(.*)" }}', rule["annotations"][key])
+    return service["metadata"]["labels"].get(label[1]) if label else rule["annotations"][key]
+
+
+def adds(rule, stored, service):
+    operations = rule.get("operations", ["CREATE", "UPDATE"])
+    return (stored is not None and "UPDATE" in operations) or (counts_as_new(stored, service) and "CREATE" in operations)
+
+
+def service_breaches(policy, service):
+    """(rule, key, value) for each demand that the Service breaks; the value is None if it lacks the key."""
+    found, decided = set(), set()
+    for rule in rules_of(policy, service):
+        for key in rule["annotations"]:
+            value = annotations_of(service).get(key)
+            if value is None and rule.get("required"):
+                found.add((rule["name"], key, None))
+            if value is not None and rule.get("exact") and key not in decided and value != value_for(rule, key, service):
+                found.add((rule["name"], key, value))
+            decided.add(key)
+    return found
+
+
+def new_service_breaches(policy, stored, service):
+    return service_breaches(policy, service) - (set() if counts_as_new(stored, service) else service_breaches(policy, stored))
+
+
+def tenants_of(config_map):
+    """{tenant: {path: value}}"""
+    if config_map is None:
+        return {}
+    entries = json.loads(config_map["data"]["overrides.yaml"])["overrides"]
+    return {name: {f"{section}.{field}": value for section, fields in entry.items() for field, value in fields.items()}
+            for name, entry in entries.items()}
+
+
+def rule_for(policy, config_map):
+    major = int(config_map["metadata"]["labels"]["helm.sh/chart"].rsplit("-", 1)[1].split(".")[0])
+    takes = {None: True, "tempo-distributed <3": major < 3, "tempo-distributed >=3": major >= 3}
+    return next(rule for rule in policy["tenants"] if takes[rule.get("chart")])
+
+
+def is_for(limit, tenant, namespace):
+    return (matches(limit.get("tenants", ["*"]), tenant) and not matches(limit.get("except", []), tenant)
+            and matches(limit.get("namespaces", ["*"]), namespace))
+
+
+def bounds_for(limits, path, tenant, namespace):
+    """[(min or max, bound)]. Of each of the two, only the most specific limits count."""
+    def rank(limit):
+        return 0 if not limit.get("exception") else 2 if "tenants" in limit else 1
+
+    found = []
+    for side in ("min", "max"):
+        applying = [one for one in limits if one["path"] == path and side in one and is_for(one, tenant, namespace)]
+        found += [(side, one[side]) for one in applying if rank(one) == max(map(rank, applying))]
+    return found
+
+
+def is_beyond(value, side, bound):
+    return value < bound if side == "min" else value > bound
+
+
+def limit_breaches(rule, tenant, entry, config_map):
+    metadata, limits, found = config_map["metadata"], rule.get("limits", []), set()
+    for path in {limit["path"] for limit in limits}:
+        if metadata["labels"]["app.kubernetes.io/version"] < LATER_FIELDS.get(path, ""):
+            continue
+        value = entry.get(path, float("inf") if path in UNLIMITED_IF_ABSENT else None)
+        found |= {(tenant, path, side, value) for side, bound in bounds_for(limits, path, tenant, metadata["namespace"])
+                  if value is not None and is_beyond(value, side, bound)}
+    return found
+
+
+def days(duration):
+    return int(duration.removesuffix("d"))
+
+
+def retention_breaches(policy, tenant, entry):
+    limits = policy.get("retention", [])
+    general = [one for one in limits if "tenants" not in one]
+
+    def can_be_met(limit):
+        together = [limit, *general]
+        return max(days(one.get("min", "0d")) for one in together) <= min(days(one.get("max", "99999d")) for one in together)
+
+    def binds(limit):
+        if tenant == WILDCARD:
+            return "tenants" not in limit or can_be_met(limit)
+        return is_for(limit, tenant, "any")
+
+    return {(tenant, "retention", side, entry[RETENTION]) for limit in limits for side in ("min", "max")
+            if RETENTION in entry and side in limit and binds(limit) and is_beyond(days(entry[RETENTION]), side, days(limit[side]))}
+
+
+def state_breaches(policy, config_map):
+    """(tenant, what, ...) for all that the ConfigMap breaks; the tenant is None for the whole file."""
+    rule, tenants = rule_for(policy, config_map), tenants_of(config_map)
+    found = set()
+    for tenant, entry in tenants.items():
+        found |= limit_breaches(rule, tenant, entry, config_map) | retention_breaches(policy, tenant, entry)
+    wildcard = rule.get("tenantIds", {}).get("wildcard")
+    if wildcard == "forbidden" and WILDCARD in tenants:
+        found.add((WILDCARD, "wildcard"))
+    if wildcard == "required" and WILDCARD not in tenants:
+        found.add((None, "wildcard"))
+    return found
+
+
+def change_breaches(policy, stored, config_map):
+    changes, before, found = rule_for(policy, config_map).get("changes", {}), tenants_of(stored), set()
+    for tenant, entry in tenants_of(config_map).items():
+        old = before.get(tenant, before.get(WILDCARD, {}))
+        if tenant in before:
+            found |= {(tenant, "immutable") for path in changes.get("immutable", []) if old.get(path) != entry.get(path)}
+        for most in changes.get("maxChange", []):
+            path = most["path"]
+            if path in old and path in entry and abs(entry[path] - old[path]) * 100 > old[path] * most["percent"]:
+                found.add((tenant, "maxChange" if tenant in before else "maxChange of a first entry"))
+    return found
+
+
+def old_breaches(policy, stored, config_map):
+    """Those that the ratchet knows: none if the write brings the ConfigMap under another rule."""
+    is_same_rule = stored is not None and rule_for(policy, stored) is rule_for(policy, config_map)
+    return state_breaches(policy, stored) if is_same_rule else set()
+
+
+def new_tenant_breaches(policy, stored, config_map):
+    return (state_breaches(policy, config_map) - old_breaches(policy, stored, config_map)) | change_breaches(policy, stored, config_map)
+
+
+def edits_tenant_with_an_error(policy, stored, config_map):
+    before, after = tenants_of(stored), tenants_of(config_map)
+    return any(before.get(tenant) != after.get(tenant) for tenant, *_ in state_breaches(policy, config_map))
+
+
+def removed_beyond_their_limits(policy, stored, config_map):
+    after, rule = tenants_of(config_map), rule_for(policy, config_map)
+    return {tenant for tenant in tenants_of(stored).keys() - after.keys()
+            if WILDCARD in after and limit_breaches(rule, tenant, after[WILDCARD], config_map)}
