@@ -16,7 +16,7 @@ help: ## This list
 	@awk -F ':.*## ' '/^[a-z0-9]+:.*## /{printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 run: ## Set up, build, serve on https://127.0.0.1:8443 and show three decisions; Ctrl-C stops it (DEMO=--once: ends by itself)
-	@test -x $(BUILD)/tempo-admission || echo "The first build takes about 15 minutes on two cores; later runs compile only what has changed."
+	@test -x $(BUILD)/tempo-admission || echo "The first build takes about six minutes on two cores; later runs compile only what has changed."
 	@scripts/setup.sh build run
 	@$(MAKE) --no-print-directory build TARGETS=tempo-admission
 	@scripts/run-demo.sh $(BUILD)/tempo-admission $(DEMO)
@@ -76,7 +76,7 @@ bench: ## Measure the pure path, and load over TLS next to the limit server (BEN
 	@bench/scan.py build/bench/tempo-admission
 	@bench/provision.py build/bench/tempo-admission
 
-docs: ## Write what is generated from the sources: pages about findings, the chart's webhooks and README
+docs: ## Write what is generated from the sources: pages about findings, the manifests' webhooks, the chart's schema and README
 	@scripts/setup.sh build chart
 	@$(MAKE) --no-print-directory build TARGETS=tempo-admission
 	@scripts/docs.py $(BUILD)/tempo-admission

@@ -1,4 +1,4 @@
-"""What is generated for the Helm chart and the manifests: the presets' webhooks, the schema of the values that change
+"""What is generated for the Helm chart and the manifests: the manifests' webhooks, the schema of the values that change
 the policy, and the chart's copies of other files."""
 
 import json
@@ -8,21 +8,13 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[1]
 CHART = ROOT / "charts" / "tempo-admission"
 POLICY = ROOT / "src" / "policy"
-PRESETS = sorted(path.stem for path in (POLICY / "presets").glob("*.yaml"))
-# templates/_webhooks.tpl puts the release's own names in their place.
-STAND_INS = ["--service", "service-of-the-release", "--namespace", "namespace-of-the-release"]
 # In values.schema.json, what comes before this line is written by hand.
 GENERATED = '    "policy.generated": {'
 
 
 def generated(program):
     """{path: text} of every generated file."""
-    for_helm = {webhooks(program, "--policy", f"preset:{preset}", "--fail-closed", "--output", "helm", *STAND_INS)
-                for preset in PRESETS if preset != "recommended"}  # _webhooks.tpl adds what strictUpdates changes
-    if len(for_helm) > 1:
-        raise SystemExit("the presets need different webhooks, and the chart has one file for all")
-    texts = {CHART / "files" / "webhooks.yaml": for_helm.pop(),
-             CHART / "files" / "policy.yaml": (POLICY / "presets" / "default.yaml").read_text(encoding="utf-8"),
+    texts = {CHART / "files" / "policy.yaml": (POLICY / "presets" / "default.yaml").read_text(encoding="utf-8"),
              CHART / "files" / "recommended.yaml": (POLICY / "presets" / "recommended.yaml").read_text(encoding="utf-8"),
              CHART / "values.schema.json": values_schema()}
     for name in ("dashboard.json", "prometheus-rules.yaml"):

@@ -9,7 +9,7 @@ failurePolicy: Ignore
 # -- With `failurePolicy: Fail`, also refuse a new workload of Tempo or a new checksum of its `tempo.yaml` while no pod answers, so that
 # [an outage does not split a release](../../docs/enforcing.md#while-the-webhook-is-down). Scaling, restarts and deletions still pass
 rolloutsFailClosed: false
-# -- Seconds that the API server waits for an answer. This and the CPU request [cover a burst of rollouts on a full node](../../docs/performance.md#a-burst-of-rollouts)
+# -- Seconds that the API server waits for a validation; for a mutation it waits at most 3. This and the CPU request [cover a burst of rollouts on a full node](../../docs/performance.md#a-burst-of-rollouts)
 timeoutSeconds: 10
 readConfigMaps:
   # -- [Let the webhook read](../../docs/install.md#let-it-read-configmaps) the ConfigMaps that a workload mounts, so that it can
@@ -33,13 +33,19 @@ policy:
   # -- [A lower mode for some namespaces](../../docs/install.md#in-some-namespaces-only), such as
   # `[{namespaces: [staging], mode: enforce}, {namespaces: ["*"], mode: audit}]`. The first match decides
   namespaceModes: []
-  # -- Changes to the preset's rules for Services, by `name`, and new rules. This value and the next twelve are
+  # -- Changes to the preset's rules for Services, by `name`, and new rules. This value and those up to `commonAnnotations` are
   # [keys of the policy file](../../docs/policy.md)
   services: []
   # -- The same for tenants, such as `[{name: overrides, limits: [{path: ingestion.rate_limit_bytes, max: 50000000}]}]`
   tenants: []
   # -- The same for `tempo.yaml`, such as `[{name: config, tempoVersion: "3.0"}]`
   configs: []
+  # -- The mode of the rules that name none, and the highest of the preset's rules; empty: `enforce`. The chart's `mode` caps every rule
+  mode: ""
+  # -- The mode for updates that lose traces; empty: the strictest of `policy.mode` and the rules for ConfigMaps
+  lossMode: ""
+  # -- Whether an update must be [shown to be harmless](../../docs/policy.md#presets); empty: only with the preset `recommended`
+  strictUpdates: null
   # -- The mode for Tempo's workloads; empty: `enforce`, which refuses only with `readConfigMaps.enabled`
   workloadMode: ""
   # -- The mode for TempoStack and TempoMonolithic; empty: `enforce` with the preset `recommended`, else `warn`
@@ -60,7 +66,7 @@ policy:
   retention: []
   # -- Annotations of every rule for Services
   commonAnnotations: {}
-  # -- A whole policy file, to which the values above add the keys that it lacks (`--set-file policy.inline=policy.yaml`); without `extends` it needs `webhooks`
+  # -- A whole policy file, to which the values above add the keys that it lacks (`--set-file policy.inline=policy.yaml`)
   inline: ""
   # -- Name of a ConfigMap with a whole policy file in the key `policy.yaml`; needs `webhooks`
   existingConfigMap: ""
@@ -71,7 +77,7 @@ policyCheck:
   # it is bad. `false` turns off the chart's only hook
   enabled: true
 
-# -- For a policy that checks more objects than the preset: the block that `tempo-admission policy webhooks` prints for Helm
+# -- For `policy.existingConfigMap`, which the chart cannot read: the block that `tempo-admission policy webhooks` prints for Helm. Empty: the chart derives the webhooks from the policy
 webhooks:
   mutating: []
   validating: []

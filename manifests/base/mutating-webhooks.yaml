@@ -19,7 +19,7 @@ webhooks:
   matchPolicy: Equivalent
   reinvocationPolicy: IfNeeded
   sideEffects: None
-  timeoutSeconds: 10
+  timeoutSeconds: 3
   rules:
   - apiGroups: [""]
     apiVersions: [v1]
@@ -46,7 +46,7 @@ webhooks:
   matchPolicy: Equivalent
   reinvocationPolicy: IfNeeded
   sideEffects: None
-  timeoutSeconds: 10
+  timeoutSeconds: 3
   rules:
   - apiGroups: [""]
     apiVersions: [v1]
@@ -86,7 +86,7 @@ webhooks:
   matchPolicy: Equivalent
   reinvocationPolicy: IfNeeded
   sideEffects: None
-  timeoutSeconds: 10
+  timeoutSeconds: 3
   rules:
   - apiGroups: [""]
     apiVersions: [v1]
@@ -126,7 +126,7 @@ webhooks:
   matchPolicy: Equivalent
   reinvocationPolicy: IfNeeded
   sideEffects: None
-  timeoutSeconds: 10
+  timeoutSeconds: 3
   rules:
   - apiGroups: [""]
     apiVersions: [v1]
@@ -166,7 +166,7 @@ webhooks:
   matchPolicy: Equivalent
   reinvocationPolicy: IfNeeded
   sideEffects: None
-  timeoutSeconds: 10
+  timeoutSeconds: 3
   rules:
   - apiGroups: [""]
     apiVersions: [v1]
@@ -204,7 +204,7 @@ webhooks:
   matchPolicy: Equivalent
   reinvocationPolicy: IfNeeded
   sideEffects: None
-  timeoutSeconds: 10
+  timeoutSeconds: 3
   rules:
   - apiGroups: [""]
     apiVersions: [v1]
@@ -254,7 +254,7 @@ webhooks:
   matchPolicy: Equivalent
   reinvocationPolicy: IfNeeded
   sideEffects: None
-  timeoutSeconds: 10
+  timeoutSeconds: 3
   rules:
   - apiGroups: [""]
     apiVersions: [v1]

@@ -57,14 +57,13 @@ def test_webhooks_of_a_preset_are_for_the_releases_own_names(preset):
     assert webhooks(objects, "a-tempo-admission") == expected
 
 
-def test_a_policy_of_ones_own_is_refused_with_the_command_that_it_needs(own_policy):
-    policy = ["--set-file", f"policy.inline={own_policy}"]
+def test_a_policy_that_the_chart_cannot_read_is_refused_with_the_command_that_it_needs(own_policy):
+    policy = ["--set", "policy.existingConfigMap=mine"]
     command, = re.findall("`(tempo-admission .*?)`", refusal(*GIVEN, *policy))
     subprocess.run(["bash", "-c", command.replace(NAME, shlex.quote(binary()), 1)], cwd=own_policy.parent, check=True)
     objects = rendered(*GIVEN, *policy, "--values", own_policy.parent / "webhooks.yaml")
     assert webhooks(objects) == printed("--policy", own_policy)
     files = objects["ConfigMap", NAME]["data"]
-    assert files["policy.yaml"] == OWN_POLICY
     registered = own_policy.parent / "registered.yaml"
     registered.write_text(files["webhooks.yaml"])
     done = subprocess.run([binary(), "policy", "validate", own_policy, "--webhooks", registered], capture_output=True)

@@ -46,14 +46,10 @@ def validate(folder, policy, registered):
 
 
 @pytest.mark.parametrize("name", CHANGES)
-def test_webhooks_are_asked_for_only_if_the_presets_do_not_send_enough(tmp_path, name):
+def test_the_webhooks_send_what_the_values_select_and_the_notes_name_its_rules(tmp_path, name):
     policy = yaml.safe_dump({**HEAD, "extends": "default", **CHANGES[name]})
-    of_preset = subprocess.run([binary(), "policy", "webhooks"], check=True, text=True, capture_output=True).stdout
     done = template(*GIVEN, *values(CHANGES[name]))
-    assert done.returncode == validate(tmp_path, policy, of_preset).returncode, done.stderr
-    if done.returncode:
-        assert "`tempo-admission policy webhooks" in done.stderr and "\nextends: default\n" in done.stderr
-        return
+    assert done.returncode == 0, done.stderr
     files, = (o["data"] for o in yaml.safe_load_all(done.stdout) if o and (o["kind"], o["metadata"]["name"]) == ("ConfigMap", NAME))
     assert yaml.safe_load(files["policy.yaml"]) == yaml.safe_load(policy)
     checked = validate(tmp_path, files["policy.yaml"], done.stdout)
@@ -94,11 +90,10 @@ def test_a_file_that_extends_needs_no_webhooks_either():
     assert "It changes and refuses nothing." in said and "configs in audit: config" in said
 
 
-def test_the_notes_say_what_a_file_that_stands_alone_leaves_out(tmp_path):
+def test_the_notes_say_what_a_file_that_stands_alone_leaves_out():
     rule = {"name": "mine", "selector": TEMPO, "key": "overrides.yaml", "format": "overrides"}
     text = yaml.safe_dump({**HEAD, "exempt": {"namespaces": ["a"]}, "tenants": [rule]})
-    (tmp_path / "webhooks.yaml").write_bytes(subprocess.check_output([binary(), "policy", "webhooks", "--output", "helm"]))
-    said = notes(*values({"inline": text}), "--set", "mode=enforce", "--values", tmp_path / "webhooks.yaml")
+    said = notes(*values({"inline": text}), "--set", "mode=enforce")
     for words in ("It changes and refuses nothing.", "has no `extends`", "services: no rule", "tenants in audit: mine",
                   "exempt namespaces: a, tempo-admission\n", "charts that count as Tempo: none\n"):
         assert words in said
@@ -152,7 +147,8 @@ def test_the_notes_say_whether_losses_are_refused(mode, said):
     json.dumps({"inline": OWN + "ownersConfirm: false", "ownersConfirm": True}),
     json.dumps({"inline": OWN, "preset": "recommended"}), json.dumps({"inline": OWN, "services": [{"name": "gateway"}]}),
     json.dumps({"inline": OWN + "lossMode: warn", "refuseLosses": True}),
-    json.dumps({"inline": OWN, "services": [{"mode": "off", "name": "gateway"}]})], ids=range(10))
+    json.dumps({"inline": OWN, "services": [{"mode": "off", "name": "gateway"}]}),
+    "{preset: recommended, mode: audit, lossMode: off, strictUpdates: false}"], ids=range(11))
 def test_the_program_makes_of_values_what_the_chart_renders(tmp_path, policy):
     def merged(text):
         done = subprocess.run([binary(), "policy", "validate", "--print", "-"], input=text, text=True, capture_output=True, check=False)
@@ -166,10 +162,6 @@ def test_the_program_makes_of_values_what_the_chart_renders(tmp_path, policy):
 
 
 @pytest.mark.parametrize("file", sorted((DOCUMENTS / "policies").glob("*.yaml")), ids=lambda file: file.stem)
-def test_each_example_renders_on_the_documented_installation(tmp_path, file):
+def test_each_example_renders_on_the_documented_installation(file):
     flags = [*GIVEN, *OWNERS_CONFIRM, "--set-file", f"policy.inline={file}"]
-    if "policy webhooks" in template(*flags).stderr:
-        command = [binary(), "policy", "webhooks", "--policy", file, "--fail-closed", "--output", "helm"]
-        (tmp_path / "webhooks.yaml").write_bytes(subprocess.check_output(command))
-        flags += ["--values", tmp_path / "webhooks.yaml"]
     assert "extends: recommended" in rendered(*flags)["ConfigMap", NAME]["data"]["policy.yaml"]

@@ -133,8 +133,8 @@ def test_the_writes_are_of_every_kind(reach):
 def test_what_is_judged_is_sent(reach, policies, folder, name, phase):
     wanted = judged(policies[name], reach.everything[phase], folder)
     assert len(wanted) > 50
-    if phase == "mutate":  # unlabelled ConfigMaps are only sent to be validated
-        wanted = {one for one in wanted if not is_unlabelled(policies[name], reach.everything[phase][one])}
+    if phase == "mutate":  # unlabelled ConfigMaps and deletions are only sent to be validated
+        wanted = {one for one in wanted if one[0] != "DELETE" and not is_unlabelled(policies[name], reach.everything[phase][one])}
     missing = wanted - reach.sent(name, phase).keys()
     assert not missing, [reach.everything[phase][one] for one in list(missing)[:3]]
 

@@ -4,6 +4,8 @@ have it already. Otherwise:
   skipped     why nothing can be checked
   isHook      Helm sees the cluster, and so knows that the policy has changed
   withValues  the files that fromFile names are those that the pods will get
+  withWebhooks  it also fails if the value `webhooks` omits what a rule selects. Only a hook does, so that a sync of an
+              unchanged installation still passes
 */}}
 {{- define "tempo-admission.policyCheck" -}}
 {{- $policy := .Values.policy }}
@@ -21,6 +23,7 @@ have it already. Otherwise:
 {{- else }}
 {{- $_ := set $check "withValues" (empty .Values.extraVolumeMounts) }}{{/* One of them may hold the values. */}}
 {{- end }}
+{{- $_ := set $check "withWebhooks" (and $check.isHook $check.withValues (include "tempo-admission.hasOwnWebhooks" .)) }}
 {{- if and $policy.existingConfigMap (not (include "tempo-admission.isSettled" (list . "ConfigMap" $policy.existingConfigMap))) }}
 {{- $check = dict "skipped" (printf "the ConfigMap %s does not exist yet, or this release writes it" $policy.existingConfigMap) }}
 {{- end }}
@@ -57,7 +60,7 @@ settled
 {{- end }}
 {{- end }}
 
-{{/* The pod that loads the policy. Takes {root, withValues, configMap}. It depends on neither `mode` nor `failurePolicy`. */}}
+{{/* The pod that loads the policy. Takes {root, withValues, withWebhooks, configMap}. It depends on neither `mode` nor `failurePolicy`. */}}
 {{- define "tempo-admission.policyCheckPod" -}}
 {{- $values := .root.Values }}
 {{- $secret := and .withValues $values.policy.valuesSecret }}
@@ -83,7 +86,7 @@ spec:
       image: {{ include "tempo-admission.image" .root | quote }}
       imagePullPolicy: {{ $values.image.pullPolicy }}
       {{- if .withValues }}
-      args: [policy, validate, /etc/tempo-admission/policy/policy.yaml{{ if $secret }}, --values-dir=/etc/tempo-admission/values{{ end }}]
+      args: [policy, validate, /etc/tempo-admission/policy/policy.yaml{{ if $secret }}, --values-dir=/etc/tempo-admission/values{{ end }}{{ if .withWebhooks }}, --webhooks=/etc/tempo-admission/registered/webhooks.yaml{{ end }}]
       {{- else }}
       # This command loads a policy without the files that fromFile names.
       args: [policy, webhooks, --policy=/etc/tempo-admission/policy/policy.yaml]
@@ -97,11 +100,17 @@ spec:
         {{- include "tempo-admission.securityContext" .root | nindent 8 }}
       volumeMounts:
         - {name: policy, mountPath: /etc/tempo-admission/policy, readOnly: true}
+        {{- if .withWebhooks }}
+        - {name: registered, mountPath: /etc/tempo-admission/registered, readOnly: true}
+        {{- end }}
         {{- if $secret }}
         - {name: values, mountPath: /etc/tempo-admission/values, readOnly: true}
         {{- end }}
   volumes:
     - {name: policy, configMap: {name: {{ $values.policy.existingConfigMap | default .configMap | quote }}}}
+    {{- if .withWebhooks }}
+    - {name: registered, configMap: {name: {{ quote .configMap }}}}
+    {{- end }}
     {{- with $secret }}
     - {name: values, secret: {secretName: {{ quote . }}, defaultMode: 0440}}
     {{- end }}

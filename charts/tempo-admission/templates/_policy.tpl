@@ -2,12 +2,14 @@
 {{- define "tempo-admission.policyChanges" -}}
 {{- $changes := dict }}
 {{- range $key, $value := omit .Values.policy "preset" "inline" "existingConfigMap" "valuesSecret" "refuseLosses" "ownersConfirm" | deepCopy }}
-{{- if $value }}
+{{- if and (kindIs "bool" $value) (hasSuffix "mode" (lower $key)) }}{{/* Helm reads an unquoted off as false. */}}
+{{- $_ := set $changes $key "off" }}
+{{- else if or $value (kindIs "bool" $value) }}
 {{- $_ := set $changes $key $value }}
 {{- end }}
 {{- end }}
 {{- range concat ($changes.services | default list) ($changes.tenants | default list) ($changes.configs | default list) ($changes.retention | default list) ($changes.namespaceModes | default list) }}
-{{- if kindIs "bool" .mode }}{{/* Helm reads an unquoted off as false. */}}
+{{- if kindIs "bool" .mode }}
 {{- $_ := set . "mode" "off" }}
 {{- end }}
 {{- range .limits }}
@@ -115,7 +117,8 @@ write `severity: {change/loses-traces: error}` and `lossMode: enforce` in that f
 {{- end }}
 
 {{/*
-The policy as far as the chart needs it, as JSON: {extends, recognize, exempt, rules, rollouts, namespaceModes, strictUpdates, refusesLosses}.
+The policy as far as the chart needs it, as JSON: {extends, recognize, exempt, rules, rollouts, namespaceModes, strictUpdates, refusesLosses,
+hasRuleForTemposFiles}.
 The rules are merged as the program merges them, without those that are off, and have a `section` and a `mode`.
 The chart cannot read policy.existingConfigMap.
 */}}
@@ -134,7 +137,11 @@ The chart cannot read policy.existingConfigMap.
 {{- if and $own.extends (not (hasKey $merged $name)) (not (hasKey . "selector")) (not (and .names (or .key (get . "keys")))) }}
 {{- fail (printf "the policy inherits no rule '%s' in %s: write one of %s, or give a new rule a selector" $name $section (keys $merged | sortAlpha | join ", ")) }}
 {{- end }}
-{{- $_ := set $merged $name (mergeOverwrite (get $merged $name | default dict) .) }}
+{{- $inherited := get $merged $name | default dict }}
+{{- if or (hasKey . "key") (hasKey . "keys") }}{{/* They are two spellings of one setting. */}}
+{{- $inherited = omit $inherited "key" "keys" }}
+{{- end }}
+{{- $_ := set $merged $name (mergeOverwrite $inherited .) }}
 {{- $_ := set (get $merged $name) "mode" (dig "mode" (dig $name "mode" $mode $merged) . | toString | replace "false" "off") }}
 {{- end }}
 {{- range $merged }}
@@ -143,16 +150,18 @@ The chart cannot read policy.existingConfigMap.
 {{- end }}
 {{- end }}
 {{- end }}
-{{- $exempt := dig "exempt" "namespaces" (list "kube-system") $own | default list | concat (dig "exempt" "namespaces" list $preset) | uniq }}
+{{- $exempt := ternary ($own.exempt).namespaces (list "kube-system") (kindIs "slice" ($own.exempt).namespaces) | concat (dig "exempt" "namespaces" list $preset) | uniq }}
 {{- $recognize := $preset.recognize | default dict }}
 {{- range $key, $value := ternary $own.recognize dict (kindIs "map" $own.recognize) }}
 {{- $_ := set $recognize $key $value }}
 {{- end }}
 {{- /* The modes of the rules for workloads and for tempo-operator follow the policy's if it judges tempo.yaml. */}}
 {{- $inherited := "off" }}
+{{- $hasRuleForTemposFiles := false }}
 {{- range $rules }}
-{{- if and (eq .section "configs") (eq (dig "selector" "matchLabels" "app.kubernetes.io/name" "" .) "tempo") }}
-{{- $inherited = $mode }}
+{{- if and (ne .section "services") (include "tempo-admission.requirementsOfRule" . | fromJson).nameLabel }}
+{{- $hasRuleForTemposFiles = true }}
+{{- $inherited = ternary $mode $inherited (eq .section "configs") }}
 {{- end }}
 {{- end }}
 {{- $operator := ternary (list $mode $preset.operatorMode) (list $inherited "warn") (hasKey $preset "operatorMode") }}
@@ -161,7 +170,7 @@ The chart cannot read policy.existingConfigMap.
 {{- $severity := merge (ternary $own.severity dict (kindIs "map" $own.severity)) ($preset.severity | default dict) }}
 {{- $refusesLosses := and (eq (get $severity "change/loses-traces" | toString) "error") (eq (dig "lossMode" $mode $own | toString) "enforce") }}
 {{- toJson (dict "strictUpdates" (dig "strictUpdates" $preset.strictUpdates $own) "refusesLosses" $refusesLosses
-      "extends" $own.extends "recognize" $recognize "exempt" $exempt "rules" $rules "rollouts" $rollouts
+      "hasRuleForTemposFiles" $hasRuleForTemposFiles "extends" $own.extends "recognize" $recognize "exempt" $exempt "rules" $rules "rollouts" $rollouts
       "namespaceModes" (ternary $own.namespaceModes list (kindIs "slice" $own.namespaceModes))) }}
 {{- end }}
 

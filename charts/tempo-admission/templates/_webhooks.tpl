@@ -1,7 +1,7 @@
 {{/* The webhooks that send what the policy judges: {mutating, validating}, as `policy webhooks --output helm` prints them. */}}
 {{- define "tempo-admission.webhooks" -}}
-{{- if not (or .Values.webhooks.mutating .Values.webhooks.validating) }}
-{{- include "tempo-admission.webhooksOfPreset" . }}
+{{- if not (include "tempo-admission.hasOwnWebhooks" .) }}
+{{- include "tempo-admission.derivedWebhooks" . }}
 {{- else if include "tempo-admission.ownPolicy" . }}
 {{- include "tempo-admission.checkOwnWebhooks" . }}
 {{- toYaml .Values.webhooks }}
@@ -10,168 +10,118 @@
 {{- end }}
 {{- end }}
 
+{{/* Not empty if the value `webhooks` is set. */}}
+{{- define "tempo-admission.hasOwnWebhooks" -}}
+{{- if or (.Values.webhooks).mutating (.Values.webhooks).validating }}set{{ end }}
+{{- end }}
+
 {{/*
-The presets' webhooks with the policy's charts and exempt namespaces, and without those that no rule needs. `make docs` printed
-them into files/webhooks.yaml, with stand-ins for the Service's name and namespace. Fails if the policy needs more.
+The API server calls mutating webhooks one after the other. So that the waits for a hanging server do not add up with each rule, one
+takes the place of all for a resource as soon as a rule has a webhook of its own. Only such a webhook has a dot in its name.
 */}}
-{{- define "tempo-admission.webhooksOfPreset" -}}
+{{- define "tempo-admission.derivedWebhooks" -}}
+{{- if .Values.policy.existingConfigMap }}
+{{- fail (printf "the chart cannot read policy.existingConfigMap, so it needs the value 'webhooks', which tells the API server what to send: %s" (include "tempo-admission.printWebhooks" .)) }}
+{{- end }}
 {{- $policy := include "tempo-admission.policy" . | fromJson }}
-{{- if or .Values.policy.existingConfigMap (not $policy.extends) }}
-{{- fail (printf "a policy of your own needs the value 'webhooks', which tells the API server what to send: %s" (include "tempo-admission.printWebhooks" .)) }}
-{{- end }}
-{{- $ofPreset := (.Files.Get "files/policy.yaml" | fromYaml).recognize.charts }}
-{{- $charts := $policy.recognize.charts }}
-{{- $printed := (.Files.Get "files/webhooks.yaml"
-      | replace (sortAlpha $ofPreset | join "|") (uniq $charts | sortAlpha | join "|")
-      | replace "service-of-the-release" (include "tempo-admission.fullname" . | quote)
-      | replace "namespace-of-the-release" (include "tempo-admission.namespace" . | quote) | fromYaml).webhooks }}
-{{- $needed := list }}
-{{- range $policy.rules }}
-{{- $name := get (dict "services" "services" "tenants" .format "configs" "config") .section }}
-{{- with include "tempo-admission.notSent" (dict "rule" . "name" $name "webhooks" $printed.validating) }}
-{{- fail (printf "%s, which the preset's webhooks do not send: %s" . (include "tempo-admission.printWebhooks" $)) }}
-{{- end }}
-{{- if not (hasKey . "selector") }}
-{{- $rule := . }}
-{{- range $phase, $webhooks := $printed }}
-{{- $own := include "tempo-admission.webhookByName" (dict "rule" $rule "like" $name "webhooks" $webhooks) | fromYaml }}
-{{- $_ := set $printed $phase (append $webhooks $own) }}
-{{- $needed = append $needed (trimSuffix ".tempo-admission.io" $own.name) }}
-{{- end }}
-{{- else }}
-{{- $needed = append $needed $name }}
-{{- if $charts }}
-{{- $needed = append $needed (printf "%s-by-chart" $name) }}
-{{- end }}
-{{- if and (has $name (list "overrides" "config")) (dig "unlabelled" true $policy.recognize) }}
-{{- $needed = append $needed "unlabelled" }}
+{{- $_ := set $policy "exempt" (append $policy.exempt (include "tempo-admission.namespace" .)) }}
+{{- $validating := include "tempo-admission.webhooksOfRules" $policy | fromJson }}
+{{- $mutating := dict }}
+{{- range $resource := list "services" "configmaps" }}
+{{- $plain := dict }}
+{{- $alternatives := list }}
+{{- range $name, $webhook := omit $validating "unlabelled" }}
+{{- if eq .resource $resource }}
+{{- $_ := set $plain $name $webhook }}
+{{- $alternatives = append $alternatives (include "tempo-admission.asExpression" $webhook) }}
 {{- end }}
 {{- end }}
+{{- if keys $plain | join "" | contains "." }}
+{{- $expression := uniq $alternatives | sortAlpha | join " ||\n" }}
+{{- $plain = dict $resource (dict "name" $resource "resource" $resource "operations" (list "CREATE" "UPDATE")
+      "conditions" (ternary list (list (dict "name" "is-selected" "expression" $expression)) (gt (len $expression) 65536))) }}
 {{- end }}
-{{- range $name, $mode := $policy.rollouts }}
-{{- if ne $mode "off" }}
-{{- $needed = concat $needed (list $name) (ternary list (list (printf "%s-by-chart" $name)) (empty $charts)) }}
+{{- $mutating = merge $mutating $plain }}
 {{- end }}
-{{- end }}
-{{- range $phase, $webhooks := $printed }}
-{{- $kept := list }}
-{{- range $webhooks }}
-{{- $leftOut := first .namespaceSelector.matchExpressions }}
-{{- range $policy.exempt }}
-{{- if and (eq $leftOut.operator "NotIn") (regexMatch "^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$" .) }}
-{{- $_ := set $leftOut "values" (append $leftOut.values . | uniq) }}
-{{- end }}
-{{- end }}
-{{- if and (eq .name "unlabelled.tempo-admission.io") (not $charts) }}
-{{- $_ := set . "matchConditions" (list (first .matchConditions) (last .matchConditions)) }}{{/* The middle one excludes the charts. */}}
-{{- end }}
-{{- if and $policy.strictUpdates (eq $phase "validating") (eq (get (last (.matchConditions | default (list dict))) "name") "has-config") }}
-{{- $_ := set . "failurePolicy" "Fail" }}
-{{- end }}
-{{- if and $policy.strictUpdates (hasPrefix "workloads" .name) }}
-{{- $changesPods := last .matchConditions }}
-{{- $_ := set $changesPods "expression" (include "tempo-admission.startsPods" $) }}
-{{- end }}
-{{- if has (trimSuffix ".tempo-admission.io" .name) $needed }}
-{{- $kept = append $kept . }}
+{{- $validating = merge $validating (include "tempo-admission.webhooksOfRollouts" $policy | fromJson) }}
+
+{{- $ofPresets := list "services" "overrides" "tenants" "config" "config-secrets" "services-by-chart" "overrides-by-chart" "config-by-chart"
+      "config-secrets-by-chart" "unlabelled" "workloads" "workloads-by-chart" "operator" }}
+{{- $printed := dict }}
+{{- range $phase, $webhooks := dict "mutating" $mutating "validating" $validating }}
+{{- $list := list }}
+{{- range concat $ofPresets (keys $webhooks | sortAlpha) | uniq }}
+{{- with get $webhooks . }}
+{{- $list = append $list (include "tempo-admission.printedWebhook" (dict "root" $ "webhook" . "phase" $phase "exempt" $policy.exempt) | fromYaml) }}
 {{- end }}
 {{- end }}
-{{- $_ := set $printed $phase $kept }}
+{{- $_ := set $printed $phase $list }}
 {{- end }}
 {{- toYaml $printed }}
 {{- end }}
 
-{{/* The condition `changes-pods`, as the program prints it for strictUpdates. */}}
-{{- define "tempo-admission.startsPods" -}}
-oldObject == null || object.spec.template != oldObject.spec.template ||
-(oldObject.spec.?replicas.orValue(1) == 0 && object.spec.?replicas.orValue(1) > 0) ||
-(object.spec.?replicas.orValue(1) < oldObject.spec.?replicas.orValue(1) &&
-  object.spec.?persistentVolumeClaimRetentionPolicy.?whenScaled.orValue('') == 'Delete')
+{{/* A webhook of _rule-webhooks.tpl as the API takes it. Takes {root, webhook, phase, exempt}. */}}
+{{- define "tempo-admission.printedWebhook" -}}
+{{- $mutates := eq .phase "mutating" }}
+{{- $exempt := include "tempo-admission.plainNamespaces" .exempt | fromJsonArray }}
+{{- $kinds := dict "workloads" (list "apps" "v1" "deployments, statefulsets, daemonsets") "operator" (list "tempo.grafana.com" "v1alpha1" "tempostacks, tempomonolithics") }}
+{{- $kind := get $kinds .webhook.resource | default (list "" "v1" .webhook.resource) -}}
+name: {{ .webhook.name }}.tempo-admission.io
+clientConfig:
+  service:
+    name: {{ include "tempo-admission.fullname" .root | quote }}
+    namespace: {{ include "tempo-admission.namespace" .root | quote }}
+    port: 443
+    path: {{ ternary "/mutate" "/validate" $mutates }}
+admissionReviewVersions: [v1]
+failurePolicy: {{ if and .webhook.closed (not $mutates) }}Fail{{ else }}Ignore{{ end }}
+matchPolicy: Equivalent
+{{- if $mutates }}
+reinvocationPolicy: IfNeeded
 {{- end }}
-
-{{/* The webhook that the program prints for a rule without a selector. Takes {rule, webhooks, like: the name of one of them}. */}}
-{{- define "tempo-admission.webhookByName" -}}
-{{- $webhook := dict }}
-{{- range .webhooks }}
-{{- if eq .name (printf "%s.tempo-admission.io" $.like) }}
-{{- $webhook = deepCopy . }}
+sideEffects: None
+timeoutSeconds: {{ ternary 3 10 $mutates }}
+rules:
+- {apiGroups: [{{ first $kind | quote }}], apiVersions: [{{ index $kind 1 }}], resources: [{{ last $kind }}], operations: {{ toJson .webhook.operations }}, scope: Namespaced}
+{{- with .webhook }}
+namespaceSelector: {{ printf "kubernetes.io/metadata.name %s %s" (ternary "NotIn" "In" (empty .namespaces)) (.namespaces | default $exempt | join ",") | list | include "tempo-admission.labelSelector" }}
+objectSelector: {{ .labels | default list | include "tempo-admission.labelSelector" }}
+{{- with .conditions }}
+matchConditions: {{ toJson . }}
 {{- end }}
-{{- end }}
-{{- $patterns := list }}
-{{- range .rule.names }}
-{{- $patterns = append $patterns (regexReplaceAll "[^-A-Za-z0-9*]" . "." | replace "*" ".*") }}
-{{- end }}
-{{- $keys := list }}
-{{- range get .rule "keys" | default (list .rule.key) }}
-{{- $keys = concat $keys (list (trimSuffix ".gz" .) (trimSuffix ".gz" . | printf "%s.gz")) }}
-{{- end }}
-{{- $tests := list }}
-{{- range $map := list "data" "binaryData" }}
-{{- range uniq $keys | sortAlpha }}
-{{- $tests = append $tests (printf "'%s' in @.?%s.orValue({})" . $map) }}
-{{- end }}
-{{- end }}
-{{- $hasKey := join " ||\n  " $tests | printf "(@ != null && (\n  %s))" }}
-{{- $hasName := join "|" $patterns | printf "(object != null ? object : oldObject).metadata.?name.orValue('').matches('^(%s)$')" }}
-{{- $_ := set $webhook "matchConditions" (list (dict "name" "has-the-name" "expression" $hasName)
-      (set (first $webhook.matchConditions) "expression" (printf "%s ||\n%s" (replace "@" "object" $hasKey) (replace "@" "oldObject" $hasKey)))) }}
-{{- $namespaces := first $webhook.namespaceSelector.matchExpressions }}
-{{- $listed := list }}
-{{- range .rule.namespaces }}
-{{- $listed = ternary $listed (append $listed .) (has . $namespaces.values) }}
-{{- end }}
-{{- if and $listed (not (regexMatch "[*?]" (join "" $listed))) }}
-{{- $_ := set (set $namespaces "operator" "In") "values" (uniq $listed | sortAlpha) }}
-{{- end }}
-{{- $_ := set $webhook "name" (printf "%s.by-name.tempo-admission.io" .rule.name) }}
-{{- set $webhook "objectSelector" dict | toYaml }}
-{{- end }}
-
-{{/* What a rule needs beyond the webhook of that name; empty if nothing. Takes {rule, name, webhooks}. */}}
-{{- define "tempo-admission.notSent" -}}
-{{- $rule := .rule }}
-{{- $more := "" }}
-{{- if not .name }}
-{{- fail (printf "the rule '%s' needs a format: overrides or tenants" $rule.name) }}
-{{- end }}
-{{- range $webhook := .webhooks }}
-{{- if and (hasKey $rule "selector") (eq .name (printf "%s.tempo-admission.io" $.name)) }}
-{{- range $label, $value := .objectSelector.matchLabels }}
-{{- if ne (dig "selector" "matchLabels" $label "" $rule) $value }}
-{{- $more = printf "objects without the label %s=%s" $label $value }}
-{{- end }}
-{{- end }}
-{{- range $key := get $rule "keys" | default (list $rule.key) | compact }}
-{{- if not (contains (squote $key) (first $webhook.matchConditions).expression) }}
-{{- $more = printf "the key %s" $key }}
-{{- end }}
-{{- end }}
-{{- end }}
-{{- end }}
-{{- $protects := or $rule.deleteProtection $rule.allowedChangers (dig "changes" "removalAnnotation" "" $rule) }}
-{{- if and $protects (has "DELETE" ($rule.operations | default (list "DELETE"))) }}
-{{- $more = "deletions" }}
-{{- else if $rule.secrets }}
-{{- $more = "Secrets" }}
-{{- end }}
-{{- with $more }}
-{{- printf "the rule '%s' judges %s" $rule.name . }}
 {{- end }}
 {{- end }}
 
-{{/* The advice for a policy that needs webhooks of its own: only the program can derive them. */}}
+{{/* A label selector as JSON. Takes the requirements of _rule-webhooks.tpl. */}}
+{{- define "tempo-admission.labelSelector" -}}
+{{- $selector := dict }}
+{{- range . }}
+{{- $part := splitn " " 3 . }}
+{{- $labels := $selector.matchLabels | default dict }}
+{{- if and (eq $part._1 "In") (not (contains "," $part._2)) (not (hasKey $labels $part._0)) }}
+{{- $_ := set $selector "matchLabels" (set $labels $part._0 $part._2) }}
+{{- else }}
+{{- $expression := dict "key" $part._0 "operator" $part._1 }}
+{{- if hasSuffix "In" $part._1 }}
+{{- $_ := set $expression "values" (splitList "," $part._2) }}
+{{- end }}
+{{- $_ := set $selector "matchExpressions" (append ($selector.matchExpressions | default list) $expression) }}
+{{- end }}
+{{- end }}
+{{- toJson $selector }}
+{{- end }}
+
 {{- define "tempo-admission.printWebhooks" -}}
 run `tempo-admission policy webhooks --policy policy.yaml --namespace {{ include "tempo-admission.namespace" . }} --service {{ include "tempo-admission.fullname" . }} --fail-closed --output helm > webhooks.yaml` and add `--values webhooks.yaml`
-{{- if include "tempo-admission.policyChanges" . | fromJson }}; your values make this policy.yaml:
-
-{{ include "tempo-admission.policyText" . }}
-{{- end }}
 {{- end }}
 
 {{- define "tempo-admission.checkOwnWebhooks" -}}
 {{- $name := include "tempo-admission.fullname" . }}
 {{- $namespace := include "tempo-admission.namespace" . }}
 {{- $advice := include "tempo-admission.printWebhooks" . }}
+{{- if not .Values.policy.existingConfigMap }}
+{{- $advice = "remove the value with --set-json 'webhooks={\"mutating\":[],\"validating\":[]}', and the chart derives the webhooks" }}
+{{- end }}
 {{- $webhooks := concat .Values.webhooks.mutating .Values.webhooks.validating }}
 {{- $closes := false }}
 {{- range $webhooks }}
@@ -188,10 +138,11 @@ run `tempo-admission policy webhooks --policy policy.yaml --namespace {{ include
 
 {{/*
 The list `webhooks` of a configuration. Takes {root, webhooks, caBundle}. Which of them may fail closed is what the program
-printed.
+printed. The API server gives a write 34 s in all, and may call several mutating webhooks twice each, so those wait at most 3 s.
 */}}
 {{- define "tempo-admission.webhookList" -}}
 {{- $values := .root.Values }}
+{{- $closesRollouts := include "tempo-admission.closesRollouts" .root }}
 {{- $list := list }}
 {{- range .webhooks }}
 {{- $webhook := deepCopy . }}
@@ -205,17 +156,24 @@ printed.
 {{- if ($values.events).enabled }}
 {{- $_ := set $webhook "sideEffects" "NoneOnDryRun" }}
 {{- end }}
-{{- $_ := set $webhook "timeoutSeconds" $values.timeoutSeconds }}
+{{- $_ := set $webhook "timeoutSeconds" (min $values.timeoutSeconds (ternary 3 30 (eq .clientConfig.service.path "/mutate"))) }}
 {{- range $field := list "namespaceSelector" "objectSelector" }}
 {{- $_ := set $webhook $field (include "tempo-admission.narrowed" (dict "selector" (get $webhook $field) "by" (get $values $field)) | fromYaml) }}
 {{- end }}
-{{- if and $values.rolloutsFailClosed (eq $values.failurePolicy "Fail") (hasPrefix "workloads" .name) }}
+{{- if and $closesRollouts (has .name (list "workloads.tempo-admission.io" "workloads-by-chart.tempo-admission.io")) }}
 {{- $list = concat $list (include "tempo-admission.splitByNewConfig" $webhook | fromYamlArray) }}
 {{- else }}
 {{- $list = append $list $webhook }}
 {{- end }}
 {{- end }}
 {{- toYaml $list }}
+{{- end }}
+
+{{/* Not empty if rollouts fail closed. They do not where the policy is known to refuse no workload. */}}
+{{- define "tempo-admission.closesRollouts" -}}
+{{- if and .Values.rolloutsFailClosed (eq .Values.failurePolicy "Fail") }}
+{{- if or .Values.policy.existingConfigMap (eq (include "tempo-admission.policy" . | fromJson).rollouts.workloads "enforce") }}closed{{ end }}
+{{- end }}
 {{- end }}
 
 {{/*

@@ -10,7 +10,7 @@ healthy: https://argo-cd.readthedocs.io/en/release-3.2/user-guide/sync-waves/
 {{- if and $check (not $check.skipped) }}
 {{- $text := include "tempo-admission.policyText" . }}
 {{- $name := printf "%s-policy-check" (include "tempo-admission.fullname" . | trunc 41 | trimSuffix "-") }}
-{{- $pod := dict "root" . "withValues" $check.withValues "configMap" $name }}
+{{- $pod := dict "root" . "withValues" $check.withValues "withWebhooks" $check.withWebhooks "configMap" $name }}
 {{- $annotations := dict "helm.sh/hook" "pre-install,pre-upgrade" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" }}
 {{- if not $check.isHook }}
 {{- $name = printf "%s-%s" $name (print $text (include "tempo-admission.policyCheckPod" $pod) | sha256sum | trunc 8) }}
@@ -20,7 +20,7 @@ healthy: https://argo-cd.readthedocs.io/en/release-3.2/user-guide/sync-waves/
 {{- end }}
 {{- $labels := set (include "tempo-admission.labels" . | fromYaml) "app.kubernetes.io/component" "policy-check" }}
 {{- $metadata := dict "name" $name "namespace" (include "tempo-admission.namespace" .) "labels" $labels }}
-{{- if $text }}
+{{- if or $text $check.withWebhooks }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -31,7 +31,12 @@ metadata:
     helm.sh/hook-weight: "-1"
     {{- end }}
 data:
-  policy.yaml: {{ toJson $text }}
+  {{- with $text }}
+  policy.yaml: {{ toJson . }}
+  {{- end }}
+  {{- if $check.withWebhooks }}
+  webhooks.yaml: {{ include "tempo-admission.registered" . | toJson }}
+  {{- end }}
 ---
 {{- end }}
 apiVersion: batch/v1

@@ -2,6 +2,7 @@
 // nothing of YAML or JSON.
 #pragma once
 
+#include <array>
 #include <bitset>
 #include <string>
 #include <string_view>
@@ -12,6 +13,12 @@
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::policy {
+
+// As a selector is written: "In", "NotIn", "Exists" or "DoesNotExist".
+[[nodiscard]] constexpr std::string_view operator_name(kube::SelectorOperator op) {
+  constexpr std::array names{"In", "NotIn", "Exists", "DoesNotExist"};
+  return names.at(static_cast<std::size_t>(op));
+}
 
 // One entry of `matchConditions`.
 struct MatchCondition {
@@ -29,23 +36,21 @@ struct Webhook {
   kube::LabelSelector objects;
   std::vector<MatchCondition> conditions;
   bool may_fail_closed = false;  // what it sends can be refused while nobody answers
-  bool only_validates = false;   // it is left out of the mutating configuration
   std::string group = {};  // if not empty, it sends this group's rollout_kinds and has no resource
 };
-
-// Returns the webhooks for this policy: at most one each for Services, overrides, declared tenants,
-// tempo.yaml and Secrets that hold it; under `recognize` also a twin of each for objects that only
-// their chart identifies, and one for ConfigMaps without labels. Together they send every request
-// that a rule judges, and as few others as selectors and cheap expressions can tell apart. The
-// namespace of the webhook itself is left out if the policy was loaded with it as exempt. Those
-// for workloads and for the resources of tempo-operator come last.
-[[nodiscard]] std::vector<Webhook> webhooks_for(const Policy& policy);
 
 // The webhooks that an API server calls.
 struct RegisteredWebhooks {
   std::vector<Webhook> mutating;
   std::vector<Webhook> validating;
 };
+
+// Returns webhooks that send every request that a rule judges. A rule uses those of the presets if
+// they send enough, and otherwise gets one of its own. Only what an enforcing rule selects may fail
+// closed. The namespace of the webhook itself is left out if the policy was loaded with it as
+// exempt. The chart's templates/_rule-webhooks.tpl does the same, and
+// tests/e2e/test_derived_webhooks.py holds the two equal.
+[[nodiscard]] RegisteredWebhooks webhooks_for(const Policy& policy);
 
 // Requests that a rule judges and that no registered webhook sends.
 struct Unsent {

@@ -39,6 +39,9 @@ struct RegisteredConfigurations {
   std::set<std::string> names;  // of all webhooks, whatever they send
 };
 
+// Ours in one configuration, as far as they send Services, ConfigMaps or Secrets.
+[[nodiscard]] std::vector<policy::Webhook> webhooks_of(kube::JsonValue configuration);
+
 // Reads webhook configurations, as `kubectl get -o yaml` or `policy webhooks` prints them. Other
 // objects in the file are skipped; an error if nothing else is in it.
 // Webhooks that are not named NAME.tempo-admission.io are another program's and do not count.

@@ -1,6 +1,5 @@
 #include "app/webhooks/configuration.hpp"
 
-#include <array>
 #include <string_view>
 
 #include "tempo_admission/policy/rollouts.hpp"
@@ -12,18 +11,18 @@ using OrderedJson = nlohmann::ordered_json;
 
 constexpr int port = 443;
 constexpr int timeout_seconds = 10;
-constexpr std::array<std::string_view, 4> operator_names{"In", "NotIn", "Exists", "DoesNotExist"};
+// The API server gives a write 34 s in all, and may call several mutating webhooks twice each.
+constexpr int mutating_timeout_seconds = 3;
 
 OrderedJson selector_json(const kube::LabelSelector& selector) {
   OrderedJson labels = OrderedJson::object();
   OrderedJson expressions = OrderedJson::array();
   for (const auto& [key, op, values] : selector.requirements) {
-    if (op == kube::SelectorOperator::in && values.size() == 1) {
+    if (op == kube::SelectorOperator::in && values.size() == 1 && !labels.contains(key)) {
       labels[key] = values.front();
       continue;
     }
-    OrderedJson expression = {{"key", key},
-                              {"operator", operator_names[static_cast<std::size_t>(op)]}};
+    OrderedJson expression = {{"key", key}, {"operator", policy::operator_name(op)}};
     if (!values.empty()) expression["values"] = values;
     expressions.push_back(std::move(expression));
   }
@@ -74,7 +73,8 @@ OrderedJson webhook_json(const policy::Webhook& webhook, kube::Phase phase,
                       {"matchPolicy", "Equivalent"}};
   if (phase == kube::Phase::mutate) json["reinvocationPolicy"] = "IfNeeded";
   json["sideEffects"] = target.records_events ? "NoneOnDryRun" : "None";
-  json["timeoutSeconds"] = timeout_seconds;
+  json["timeoutSeconds"] =
+      phase == kube::Phase::mutate ? mutating_timeout_seconds : timeout_seconds;
   json["rules"] = rules_json(webhook);
   json["namespaceSelector"] = selector_json(webhook.namespaces);
   json["objectSelector"] = selector_json(webhook.objects);
@@ -88,9 +88,7 @@ OrderedJson webhook_json(const policy::Webhook& webhook, kube::Phase phase,
 OrderedJson webhook_list(const std::vector<policy::Webhook>& webhooks, kube::Phase phase,
                          const WebhookTarget& target) {
   OrderedJson list = OrderedJson::array();
-  for (const auto& webhook : webhooks)
-    if (phase == kube::Phase::validate || !webhook.only_validates)
-      list.push_back(webhook_json(webhook, phase, target));
+  for (const auto& webhook : webhooks) list.push_back(webhook_json(webhook, phase, target));
   return list;
 }
 

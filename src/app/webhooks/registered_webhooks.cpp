@@ -1,5 +1,7 @@
 #include "app/webhooks/configuration.hpp"
 
+#include <algorithm>
+#include <iterator>
 #include <string_view>
 
 #include "app/input_file.hpp"
@@ -54,24 +56,35 @@ policy::Webhook webhook_in(JsonValue json, const char* resource) {
   return webhook;
 }
 
+bool is_ours(JsonValue webhook) {
+  return text_at(webhook, "name").ends_with(".tempo-admission.io");
+}
+
 // Returns false if the object is not a configuration.
 bool add_configuration(JsonValue object, RegisteredConfigurations& found) {
   const bool is_mutating = text_at(object, "kind") == "MutatingWebhookConfiguration";
   if (!is_mutating && text_at(object, "kind") != "ValidatingWebhookConfiguration") return false;
   auto& webhooks = is_mutating ? found.webhooks.mutating : found.webhooks.validating;
   for (const auto& [index, json] : object["webhooks"]) {
-    if (!text_at(json, "name").ends_with(".tempo-admission.io")) continue;
+    if (!is_ours(json)) continue;
     found.names.insert(text_at(json, "name"));
     if (found.own_namespace.empty())
       found.own_namespace = text_at(json["clientConfig"]["service"], "namespace");
-    for (const char* resource : {"services", "configmaps", "secrets"})
-      if (auto webhook = webhook_in(json, resource); webhook.operations.any())
-        webhooks.push_back(std::move(webhook));
   }
+  std::ranges::move(webhooks_of(object), std::back_inserter(webhooks));
   return true;
 }
 
 }  // namespace
+
+std::vector<policy::Webhook> webhooks_of(JsonValue configuration) {
+  std::vector<policy::Webhook> webhooks;
+  for (const auto& [index, json] : configuration["webhooks"])
+    for (const char* resource : {"services", "configmaps", "secrets"})
+      if (auto webhook = webhook_in(json, resource); is_ours(json) && webhook.operations.any())
+        webhooks.push_back(std::move(webhook));
+  return webhooks;
+}
 
 Result<RegisteredConfigurations> parse_registered_webhooks(const std::string& text) {
   const auto documents = yaml::read_all(text, yaml_limits);
@@ -113,7 +126,7 @@ std::string describe(const policy::Unsent& unsent) {
 std::vector<std::string> missing_rollout_webhooks(const policy::Policy& policy,
                                                   const RegisteredConfigurations& registered) {
   std::vector<std::string> missing;
-  for (const policy::Webhook& webhook : policy::webhooks_for(policy))
+  for (const policy::Webhook& webhook : policy::webhooks_for(policy).validating)
     if (!webhook.group.empty() && !registered.names.contains(webhook.name))
       missing.push_back(webhook.name);
   return missing;

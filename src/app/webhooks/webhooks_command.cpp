@@ -42,10 +42,10 @@ OrderedJson configuration(const char* kind, OrderedJson webhooks) {
           {"webhooks", std::move(webhooks)}};
 }
 
-std::string print(const std::vector<policy::Webhook>& webhooks, const WebhookTarget& target,
+std::string print(const policy::RegisteredWebhooks& webhooks, const WebhookTarget& target,
                   WebhookOutput output) {
-  auto mutating = webhook_list(webhooks, kube::Phase::mutate, target);
-  auto validating = webhook_list(webhooks, kube::Phase::validate, target);
+  auto mutating = webhook_list(webhooks.mutating, kube::Phase::mutate, target);
+  auto validating = webhook_list(webhooks.validating, kube::Phase::validate, target);
   if (output == WebhookOutput::helm)
     return yaml_text(
         {{"webhooks", {{"mutating", std::move(mutating)}, {"validating", std::move(validating)}}}});

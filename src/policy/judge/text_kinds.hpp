@@ -15,10 +15,15 @@ namespace tempo_admission::policy {
 struct WebhookForm {
   const char* name = nullptr;
   const char* resource = nullptr;
-  const char* condition = "";      // empty: none
-  bool may_fail_closed = false;    // where the operator asks for it
+  const char* condition = "";  // empty: none
+  bool may_fail_closed =
+      false;  // where the operator asks for it; with strictUpdates, any for ConfigMaps
   bool needs_both_phases = false;  // objects are patched, and then judged as they are stored
   bool only_validates = false;     // it is left out of the mutating configuration
+  // What the presets select by.
+  const char* key = nullptr;  // null for Services
+  const char* label = "app.kubernetes.io/name";
+  const char* label_value = "tempo";
 };
 
 struct TextKind {
@@ -32,19 +37,33 @@ struct TextKind {
 // By TextFormat.
 inline constexpr std::array<TextKind, 3> text_kinds{{
     {.section = "tenants",
-     .webhook = {"overrides.tempo-admission.io", "configmaps", "has-overrides", true},
+     .webhook = {.name = "overrides.tempo-admission.io",
+                 .resource = "configmaps",
+                 .condition = "has-overrides",
+                 .may_fail_closed = true,
+                 .key = "overrides.yaml"},
      .judge = judge_overrides_rule},
     {.section = "tenants",
-     .webhook = {"tenants.tempo-admission.io", "configmaps", "has-tenants", true},
+     .webhook = {.name = "tenants.tempo-admission.io",
+                 .resource = "configmaps",
+                 .condition = "has-tenants",
+                 .may_fail_closed = true,
+                 .key = "tenants.yaml",
+                 .label = "tempo-admission.io/tenants",
+                 .label_value = "true"},
      .judge = judge_declared_rule},
     {.section = "configs",
-     .webhook = {"config.tempo-admission.io", "configmaps", "has-config"},
+     .webhook = {.name = "config.tempo-admission.io",
+                 .resource = "configmaps",
+                 .condition = "has-config",
+                 .key = "tempo.yaml"},
      .judge = judge_config_rule,
      // A Secret is only looked at: what could change it never sees it.
      .secrets_webhook = {.name = "config-secrets.tempo-admission.io",
                          .resource = "secrets",
                          .condition = "has-config",
-                         .only_validates = true}},
+                         .only_validates = true,
+                         .key = "tempo.yaml"}},
 }};
 
 [[nodiscard]] constexpr const TextKind& kind_of(TextFormat format) {

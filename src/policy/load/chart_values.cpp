@@ -36,7 +36,7 @@ const PolicyTree& of_chart(std::string_view key) {
 PolicyTree as_helm_reads(const yaml::Value& value, const yaml::Node& key, PolicyTree::From from) {
   PolicyTree tree{.key = key, .value = value.source, .from = from, .children = {}};
   if (const bool* is_true = std::get_if<bool>(&value.scalar)) {
-    const char* no = tree.name() == "mode" ? "off" : "false";
+    const char* no = tree.name() == "mode" || tree.name().ends_with("Mode") ? "off" : "false";
     tree.value = of_chart(*is_true ? "true" : no).value;
     tree.from = PolicyTree::From::preset;
   }
@@ -47,8 +47,10 @@ PolicyTree as_helm_reads(const yaml::Value& value, const yaml::Node& key, Policy
   return tree;
 }
 
+// `strictUpdates: false` has content, because the preset may say otherwise.
 bool has_content(const PolicyTree* value) {
   if (value == nullptr) return false;
+  if (value->name() == "strictUpdates") return !is_left_empty(value->value);
   return !value->children.empty() ||
          (!is_left_empty(value->value) && !is_one_of(value->value.text(), {"", "false"}));
 }

@@ -46,7 +46,8 @@ void read_rollout_rules(const Section& file, const InheritedMode& inherited, Mod
       {std::string(name_label), kube::SelectorOperator::in, {"tempo"}}};
   workloads.filter.asks_for_tempo = true;
   for (const TextRule& rule : model.texts)
-    if (rule.filter.asks_for_tempo) workloads.filter.tempo_charts = rule.filter.tempo_charts;
+    if (rule.mode != Mode::off && rule.filter.asks_for_tempo)
+      workloads.filter.tempo_charts = rule.filter.tempo_charts;
   file.read("workloadMode", workloads.mode, read_mode);
 
   RolloutRule resources = rule_for(operator_group, "operator", under_ceiling(mode, Mode::warn));

@@ -1,6 +1,9 @@
 #include "policy/webhooks/key_condition.hpp"
 
+#include <algorithm>
+
 #include "policy/judge/config_map_text.hpp"
+#include "policy/model/object_filter.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -33,6 +36,42 @@ std::string is_of_charts(const std::string& object, const std::vector<kube::Char
   return "(" + object + " != null && " + object +
          ".metadata.?labels[?'helm.sh/chart'].orValue('')\n  .matches('^(" + joined(names, "|") +
          ")-v?[0-9]+([._]|$)'))";
+}
+
+std::string matches_one_of(const std::vector<std::string>& globs) {
+  std::string pattern;
+  for (const std::string& glob : globs) {
+    if (!pattern.empty()) pattern += '|';
+    for (const char c : glob) {
+      pattern += is_letter_or_digit(c) || c == '-' ? c : '.';
+      if (c == '*') pattern += c;
+    }
+  }
+  return ".matches('^(" + pattern + ")$')";
+}
+
+// `test` is about the variable o.
+std::string for_either_object(const std::string& test) {
+  return "[object, oldObject].exists(o, o != null &&\n  " + test + ')';
+}
+
+std::string label_of(std::string_view key) {
+  return "o.metadata.?labels[?'" + std::string(key) + "']";
+}
+
+// The keys and values of labels have no character that needs an escape.
+std::string list_literal(const std::vector<std::string>& values) {
+  return "['" + joined(values, "', '") + "']";
+}
+
+// No label has the value '?', so that stands for an absent one.
+std::string test_of(const kube::SelectorRequirement& wanted) {
+  using enum kube::SelectorOperator;
+  const std::string test =
+      wanted.op == in || wanted.op == not_in
+          ? label_of(wanted.key) + ".orValue('?') in " + list_literal(wanted.values)
+          : label_of(wanted.key) + ".hasValue()";
+  return wanted.op == in || wanted.op == exists ? test : "!(" + test + ')';
 }
 
 std::string without_spaces(std::string_view text) {
@@ -86,17 +125,54 @@ std::vector<MatchCondition> unlabelled_conditions(const std::vector<kube::ChartR
 }
 
 MatchCondition name_condition(const std::vector<std::string>& globs) {
-  std::string pattern;
-  for (const std::string& glob : globs) {
-    if (!pattern.empty()) pattern += '|';
-    for (const char c : glob) {
-      pattern += is_letter_or_digit(c) || c == '-' ? c : '.';
-      if (c == '*') pattern += c;
-    }
-  }
-  return {"has-the-name",
-          "(object != null ? object : oldObject).metadata.?name.orValue('').matches('^(" + pattern +
-              ")$')"};
+  return {"has-the-name", "(object != null ? object : oldObject).metadata.?name.orValue('')" +
+                              matches_one_of(globs)};
+}
+
+MatchCondition namespace_condition(const std::vector<std::string>& globs) {
+  return {"is-in-the-namespace", "request.namespace" + matches_one_of(globs)};
+}
+
+MatchCondition service_name_condition(const std::vector<std::string>& globs) {
+  MatchCondition condition = name_condition(globs);
+  condition.expression.insert(0, "object.metadata.?name.orValue('') == '' ||\n");
+  return condition;
+}
+
+MatchCondition own_chart_condition(const kube::ChartRange& chart) {
+  return {"is-of-the-chart", for_either_object(label_of(helm_chart_label) + ".orValue('')" +
+                                               matches_one_of({chart.chart + "-*"}))};
+}
+
+std::string as_expression(const Webhook& webhook) {
+  std::vector<std::string> all;
+  for (const kube::SelectorRequirement& wanted : webhook.namespaces.requirements)
+    if (wanted.op == kube::SelectorOperator::in)
+      all.push_back("request.namespace in " + list_literal(wanted.values));
+  std::vector<std::string> labels;
+  for (const kube::SelectorRequirement& wanted : webhook.objects.requirements)
+    labels.push_back(test_of(wanted));
+  std::ranges::sort(labels);
+  if (!labels.empty()) all.push_back(for_either_object(joined(labels, " &&\n  ")));
+  for (const MatchCondition& condition : webhook.conditions)
+    all.push_back('(' + condition.expression + ')');
+  return '(' + (all.empty() ? "true" : joined(all, " &&\n")) + ')';
+}
+
+MatchCondition any_of_condition(const std::vector<Webhook>& webhooks) {
+  std::set<std::string> alternatives;
+  for (const Webhook& webhook : webhooks) alternatives.insert(as_expression(webhook));
+  return {"is-selected", joined(alternatives, " ||\n")};
+}
+
+// Only an alternative at the top level counts, so the parentheses before it must be balanced. No
+// string in our expressions has an unbalanced one.
+bool has_alternative(std::string_view expression, const Webhook& webhook) {
+  const std::string all = "||" + without_spaces(expression) + "||";
+  const std::string wanted = "||" + without_spaces(as_expression(webhook)) + "||";
+  const std::size_t start = all.find(wanted);
+  const std::string_view before = std::string_view(all).substr(0, start);
+  return start != all.npos && std::ranges::count(before, '(') == std::ranges::count(before, ')');
 }
 
 bool is_same_expression(std::string_view a, std::string_view b) {

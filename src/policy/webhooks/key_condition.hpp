@@ -36,7 +36,21 @@ using DataKeys = std::set<std::string, std::less<>>;
 // Compares two expressions, however they were wrapped.
 [[nodiscard]] bool is_same_expression(std::string_view a, std::string_view b);
 
-// True for an object whose name matches one of the globs, and perhaps for a few others.
+// These are true for whatever matches one of the globs, and perhaps for a few others.
 [[nodiscard]] MatchCondition name_condition(const std::vector<std::string>& globs);
+[[nodiscard]] MatchCondition namespace_condition(const std::vector<std::string>& globs);
+// The name of a Service may be generated after its mutation, so this is also true without a name.
+[[nodiscard]] MatchCondition service_name_condition(const std::vector<std::string>& globs);
+// For the new or the stored object, in any version of the chart.
+[[nodiscard]] MatchCondition own_chart_condition(const kube::ChartRange& chart);
+
+// An expression for what the webhook's selectors and conditions let through, in parentheses.
+// Exempt namespaces are not in it.
+[[nodiscard]] std::string as_expression(const Webhook& webhook);
+
+// The one condition of a webhook that stands for all of these.
+[[nodiscard]] MatchCondition any_of_condition(const std::vector<Webhook>& webhooks);
+// True if any_of_condition() has written the expression for this webhook, among others.
+[[nodiscard]] bool has_alternative(std::string_view expression, const Webhook& webhook);
 
 }  // namespace tempo_admission::policy

@@ -1,5 +1,4 @@
-// The values that a selector accepts for one label, "absent" among them. Unions and intersections
-// are exact; only selector_for() widens, where a label selector cannot say more.
+// The values that a selector accepts for one label, "absent" among them.
 #pragma once
 
 #include <cstdint>
@@ -35,10 +34,5 @@ struct LabelDomain {
 using LabelDomains = std::map<std::string, LabelDomain, std::less<>>;
 
 [[nodiscard]] LabelDomains domains_of(const kube::LabelSelector& selector);
-// Whatever one of the two accepts, the result accepts.
-[[nodiscard]] LabelDomains unite(const LabelDomains& a, const LabelDomains& b);
-
-// Accepts at least what the domains accept.
-[[nodiscard]] kube::LabelSelector selector_for(const LabelDomains& domains);
 
 }  // namespace tempo_admission::policy

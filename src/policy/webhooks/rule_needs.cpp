@@ -1,9 +1,15 @@
 #include "policy/webhooks/rule_needs.hpp"
 
 #include <algorithm>
+#include <functional>
+#include <map>
+#include <set>
+#include <utility>
 
 #include "policy/judge/unlabelled.hpp"
 #include "policy/model/service_rule.hpp"
+#include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 
 namespace tempo_admission::policy {
@@ -21,12 +27,8 @@ constexpr WebhookForm for_unlabelled{.name = "unlabelled.tempo-admission.io",
                                      .only_validates = true};
 
 // Neither ever fails closed: a rollout must not depend on this program.
-constexpr WebhookForm for_workloads{.name = "workloads.tempo-admission.io",
-                                    .resource = "",
-                                    .condition = "",
-                                    .only_validates = true};
-constexpr WebhookForm for_operator{
-    .name = "operator.tempo-admission.io", .resource = "", .condition = "", .only_validates = true};
+constexpr const char* for_workloads = "workloads.tempo-admission.io";
+constexpr const char* for_operator = "operator.tempo-admission.io";
 
 // The charts label memcached and the gateway as they label Tempo, and neither has this flag.
 constexpr const char* runs_tempo =
@@ -43,81 +45,252 @@ constexpr const char* restarts_pods =
     "(object.spec.?replicas.orValue(1) < oldObject.spec.?replicas.orValue(1) &&\n"
     "  object.spec.?persistentVolumeClaimRetentionPolicy.?whenScaled.orValue('') == 'Delete')";
 
+using Operations = std::bitset<kube::operation_count>;
+using kube::SelectorOperator;
+using kube::SelectorRequirement;
+
+constexpr Operations only_operation(kube::Operation operation) {
+  return 1U << static_cast<unsigned>(operation);
+}
+
+const Operations creates_and_updates =
+    only_operation(kube::Operation::create) | only_operation(kube::Operation::update);
+
 std::string by_chart_name(std::string name) {
-  return name.insert(name.find('.'), "-by-chart");
+  return name.insert(name.rfind(".tempo-admission.io"), "-by-chart");
 }
 
-bool is_literal(const std::string& glob) {
-  return glob.find_first_of("*?") == glob.npos;
+// A rule's name may have characters that a webhook's may not.
+std::string own_webhook_name(const Rule& rule, const WebhookForm& form) {
+  std::string name;
+  for (const char c : rule.name) name += c == '_' ? "--" : c == '.' ? "---" : std::string(1, c);
+  const bool is_for_secrets = form.resource == std::string_view("secrets");
+  return name +
+         (is_for_secrets           ? ".secrets"
+          : rule.filter.is_by_name ? ".by-name"
+                                   : ".rule") +
+         ".tempo-admission.io";
 }
 
-// A name that cannot be a label's value cannot be a namespace's either.
-std::set<std::string> names_in(const Globs& globs) {
-  std::set<std::string> names;
-  for (const auto& glob : globs)
-    if (is_literal(glob) && kube::check_label_value(glob)) names.insert(glob);
-  return names;
+bool restricts(const Globs& globs) {
+  return !globs.empty() && !is_one_of("*", globs);
 }
 
-LabelDomain namespaces_of(const Model& model, const ObjectFilter& filter) {
-  auto judged = all_but(names_in(model.exempt.namespaces));
-  const auto& wanted = filter.namespaces;
-  if (wanted.empty() || !std::ranges::all_of(wanted, is_literal)) return judged;
-  return intersect(only(names_in(wanted)), judged);
+bool is_plain_namespace(const std::string& glob) {
+  return glob.size() <= 63 && has_dns_label_form(glob);
 }
 
-// A rule for new Services puts back what an update strips.
-std::bitset<kube::operation_count> operations_of(const ServiceRule& rule) {
-  auto operations = rule.filter.operations;
-  operations.set(static_cast<std::size_t>(kube::Operation::update));
-  if (rule.makes_demands()) operations.set(static_cast<std::size_t>(kube::Operation::create));
-  return operations;
+std::vector<std::string> sorted_set(const std::vector<std::string>& values) {
+  const std::set<std::string> all(values.begin(), values.end());
+  return {all.begin(), all.end()};
 }
 
-std::bitset<kube::operation_count> operations_of(const TextRule& rule) {
-  auto operations = rule.filter.operations;
-  if (!judges_deletion(rule)) operations.reset(static_cast<std::size_t>(kube::Operation::remove));
-  return operations;
+// The order in which the chart can write them too.
+kube::LabelSelector in_order(std::vector<SelectorRequirement> requirements) {
+  std::map<std::string, SelectorRequirement> by_text;
+  for (SelectorRequirement& one : requirements) {
+    one.values = sorted_set(one.values);
+    by_text.emplace(
+        one.key + ' ' + std::string(operator_name(one.op)) + ' ' + joined(one.values, ","), one);
+  }
+  kube::LabelSelector selector;
+  for (auto& [text, one] : by_text) selector.requirements.push_back(std::move(one));
+  return selector;
 }
 
-bool can_select(const RuleNeeds& needs) {
-  return needs.operations.any() && !needs.namespaces.empty() &&
-         std::ranges::none_of(needs.labels, [](const auto& label) { return label.second.empty(); });
+// A skipped value that is no glob can be left out by the selector.
+std::vector<SelectorRequirement> labels_of(const ObjectFilter& filter) {
+  std::vector<SelectorRequirement> all = filter.selector.requirements;
+  for (const auto& [key, globs] : filter.skip_when_label) {
+    SelectorRequirement not_skipped{key, SelectorOperator::not_in, {}};
+    for (const std::string& glob : globs)
+      if (kube::check_label_value(glob)) not_skipped.values.push_back(glob);
+    if (!not_skipped.values.empty()) all.push_back(std::move(not_skipped));
+  }
+  return all;
 }
 
-// The same for the objects that fail the last requirement, which is about the name label.
-RuleNeeds without_the_name_label(RuleNeeds needs, kube::LabelSelector selector) {
-  selector.requirements.back().op = kube::SelectorOperator::not_in;
-  needs.labels = domains_of(selector);
-  return needs;
+// The same webhook for the objects that lack the name label, of which `wanted` is the requirement.
+Webhook without_the_name_label(Webhook webhook, SelectorRequirement wanted) {
+  wanted.values = sorted_set(wanted.values);
+  std::ranges::find(webhook.objects.requirements, wanted)->op = SelectorOperator::not_in;
+  webhook.objects = in_order(std::move(webhook.objects.requirements));
+  return webhook;
 }
 
 // A selector cannot say "this label or that one", so these objects get a webhook of their own.
-RuleNeeds by_chart(const RuleNeeds& labelled, const ObjectFilter& filter) {
-  auto selector = filter.selector;
-  selector.requirements.insert(selector.requirements.begin(),
-                               {std::string(helm_chart_label), kube::SelectorOperator::exists, {}});
-  auto needs = without_the_name_label(labelled, std::move(selector));
-  needs.webhook_name = by_chart_name(needs.webhook_name);
-  needs.conditions = {chart_condition(filter.tempo_charts)};
-  return needs;
+Webhook by_chart(Webhook webhook, const SelectorRequirement& wanted,
+                 const std::vector<kube::ChartRange>& charts) {
+  webhook.name = by_chart_name(webhook.name);
+  webhook.objects.requirements.push_back(
+      {std::string(helm_chart_label), SelectorOperator::exists, {}});
+  webhook.conditions.insert(webhook.conditions.begin(), chart_condition(charts));
+  return without_the_name_label(std::move(webhook), wanted);
 }
 
-// Widening the common webhook instead would also send the overrides of Loki and Mimir, and fail
-// closed for them.
-RuleNeeds by_name(RuleNeeds needs, const Rule& rule) {
-  needs.webhook_name = rule.name + ".by-name.tempo-admission.io";
-  needs.conditions = {name_condition(rule.filter.names)};
-  return needs;
+void ask_for_keys(const DataKeys& keys, const WebhookForm& form, Webhook& webhook) {
+  if (auto expression = keys.empty() ? std::nullopt : key_condition(keys))
+    webhook.conditions.push_back({form.condition, *std::move(expression)});
 }
 
-RuleNeeds unlabelled(const RuleNeeds& labelled, const ObjectFilter& filter) {
-  auto needs = without_the_name_label(labelled, filter.selector);
-  needs.webhook = &for_unlabelled;
-  needs.webhook_name = for_unlabelled.name;
-  needs.operations.reset(static_cast<std::size_t>(kube::Operation::remove));
-  needs.conditions = unlabelled_conditions(filter.tempo_charts);
-  return needs;
+// `exact` and `required` judge every write, and a rule for new Services puts back what an update
+// strips.
+Operations operations_of(const ServiceRule& rule) {
+  if (rule.makes_demands()) return creates_and_updates;
+  return rule.filter.operations | only_operation(kube::Operation::update);
+}
+
+Operations operations_of(const TextRule& rule) {
+  return judges_deletion(rule) ? rule.filter.operations
+                               : rule.filter.operations & creates_and_updates;
+}
+
+// One rule, as far as one resource is concerned.
+struct Selection {
+  const Rule& rule;
+  std::string_view section;
+  const WebhookForm& form;
+  Operations operations;
+  DataKeys keys = {};
+  bool may_fail_closed = false;
+};
+
+std::vector<Selection> selections_of(const Model& model) {
+  std::vector<Selection> all;
+  for (const ServiceRule& rule : model.services)
+    if (rule.mode != Mode::off)
+      all.push_back({rule, "services", for_services, operations_of(rule)});
+  for (const TextRule& rule : model.texts) {
+    if (rule.mode == Mode::off) continue;
+    const TextKind& kind = kind_of(rule.format);
+    const DataKeys keys = data_keys_for(rule.keys);
+    const bool may_close = kind.webhook.may_fail_closed || model.has_strict_updates;
+    all.push_back({rule, kind.section, kind.webhook, operations_of(rule), keys,
+                   may_close && rule.mode == Mode::enforce});
+    if (rule.wants_secrets)
+      all.push_back({rule, kind.section, kind.secrets_webhook, operations_of(rule), keys});
+  }
+  return all;
+}
+
+SelectorRequirement label_of_form(const WebhookForm& form) {
+  return {form.label, SelectorOperator::in, {form.label_value}};
+}
+
+DataKeys keys_of_form(const WebhookForm& form) {
+  return form.key == nullptr ? DataKeys() : data_keys_for({form.key});
+}
+
+Webhook webhook_of_presets(const Model& model, const WebhookForm& form) {
+  Webhook webhook{.name = form.name,
+                  .resource = form.resource,
+                  .operations = creates_and_updates,
+                  .namespaces = judged_namespaces(model),
+                  .objects = {{label_of_form(form)}},
+                  .conditions = {}};
+  ask_for_keys(keys_of_form(form), form, webhook);
+  return webhook;
+}
+
+// Namespaces go into the selector if they are plain names, and into a condition otherwise.
+void ask_for_namespaces(const Model& model, const Globs& wanted, Webhook& webhook) {
+  if (!restricts(wanted)) return;
+  if (!std::ranges::all_of(wanted, is_plain_namespace))
+    return webhook.conditions.push_back(namespace_condition(wanted));
+  std::vector<std::string> names = sorted_set(wanted);
+  std::erase_if(names, [&](const auto& name) { return is_one_of(name, model.exempt.namespaces); });
+  if (names.empty()) webhook.operations.reset();
+  webhook.namespaces = {{{namespace_name_label, SelectorOperator::in, std::move(names)}}};
+}
+
+// It has no operations if it would send nothing.
+Webhook exact_webhook(const Model& model, const Selection& selection) {
+  const ObjectFilter& filter = selection.rule.filter;
+  Webhook webhook{.name = own_webhook_name(selection.rule, selection.form),
+                  .resource = selection.form.resource,
+                  .operations = selection.operations,
+                  .namespaces = judged_namespaces(model),
+                  .objects = in_order(labels_of(filter)),
+                  .conditions = {},
+                  .may_fail_closed = selection.may_fail_closed};
+  if (restricts(filter.names))
+    webhook.conditions.push_back(selection.keys.empty() ? service_name_condition(filter.names)
+                                                        : name_condition(filter.names));
+  ask_for_namespaces(model, filter.namespaces, webhook);
+  if (filter.chart) webhook.conditions.push_back(own_chart_condition(*filter.chart));
+  ask_for_keys(selection.keys, selection.form, webhook);
+  return webhook;
+}
+
+bool is_within_presets(const Selection& selection, const Webhook& exact) {
+  return std::ranges::count(exact.objects.requirements, label_of_form(selection.form)) > 0 &&
+         std::ranges::includes(keys_of_form(selection.form), selection.keys) &&
+         (exact.operations & ~creates_and_updates).none();
+}
+
+bool selects_all_of_presets(const Selection& selection, const Webhook& exact) {
+  const ObjectFilter& filter = selection.rule.filter;
+  return is_within_presets(selection, exact) && exact.objects.requirements.size() == 1 &&
+         exact.operations == creates_and_updates && !restricts(filter.namespaces) &&
+         !restricts(filter.names) && !filter.chart;
+}
+
+// Adds the needs of one selection, given the forms of the presets' webhooks that may fail closed.
+void add_needs(const Model& model, const Selection& selection,
+               const std::set<const WebhookForm*>& closed, std::vector<RuleNeeds>& all) {
+  const ObjectFilter& filter = selection.rule.filter;
+  const Webhook exact = exact_webhook(model, selection);
+  if (exact.operations.none()) return;
+  RuleNeeds needs{selection.rule.name,
+                  selection.section,
+                  &selection.form,
+                  filter.namespaces,
+                  selection.keys,
+                  exact,
+                  exact};
+  const bool is_closed = closed.contains(&selection.form);
+  const bool is_covered =
+      is_within_presets(selection, exact) && (is_closed || !exact.may_fail_closed);
+  if (is_covered) {
+    needs.sent_by = webhook_of_presets(model, selection.form);
+    needs.sent_by.may_fail_closed = is_closed;
+  }
+  all.push_back(needs);
+  if (filter.tempo_charts.empty()) return;
+  needs.exact = by_chart(exact, filter.selector.requirements.back(), filter.tempo_charts);
+  if (!is_covered)
+    needs.sent_by = needs.exact;
+  else if (selection.form.label == name_label)
+    needs.sent_by = by_chart(needs.sent_by, label_of_form(selection.form), filter.tempo_charts);
+  all.push_back(std::move(needs));
+}
+
+// All rules share one webhook for the ConfigMaps without Tempo's labels, which are only warned of.
+void add_needs_of_unlabelled(const Model& model, std::vector<RuleNeeds>& all) {
+  const std::size_t first = all.size();
+  Webhook shared = without_the_name_label(webhook_of_presets(model, for_unlabelled),
+                                          label_of_form(for_unlabelled));
+  DataKeys all_keys;
+  for (const TextRule& rule : model.texts) {
+    if (rule.mode == Mode::off || !takes_unlabelled(model, rule)) continue;
+    const Selection selection{rule, kind_of(rule.format).section, for_unlabelled,
+                              rule.filter.operations & creates_and_updates,
+                              data_keys_for(rule.keys)};
+    Webhook exact = without_the_name_label(exact_webhook(model, selection),
+                                           rule.filter.selector.requirements.back());
+    if (exact.operations.none()) continue;
+    exact.conditions = shared.conditions = unlabelled_conditions(rule.filter.tempo_charts);
+    all_keys.insert(selection.keys.begin(), selection.keys.end());
+    all.push_back({rule.name,
+                   selection.section,
+                   &for_unlabelled,
+                   rule.filter.namespaces,
+                   selection.keys,
+                   std::move(exact),
+                   {}});
+  }
+  ask_for_keys(all_keys, for_unlabelled, shared);
+  for (std::size_t i = first; i < all.size(); ++i) all[i].sent_by = shared;
 }
 
 }  // namespace
@@ -129,66 +302,51 @@ std::vector<std::string> webhook_names() {
     if (kind.secrets_webhook.name != nullptr) labelled.emplace_back(kind.secrets_webhook.name);
   auto all = labelled;
   for (const auto& name : labelled) all.push_back(by_chart_name(name));
-  all.insert(all.end(), {for_unlabelled.name, for_workloads.name, by_chart_name(for_workloads.name),
-                         for_operator.name});
+  all.insert(all.end(),
+             {for_unlabelled.name, for_workloads, by_chart_name(for_workloads), for_operator});
   return all;
 }
 
+kube::LabelSelector judged_namespaces(const Model& model) {
+  std::vector<std::string> exempt = sorted_set(model.exempt.namespaces);
+  std::erase_if(exempt, std::not_fn(is_plain_namespace));
+  if (exempt.empty()) return {};
+  return {{{namespace_name_label, SelectorOperator::not_in, std::move(exempt)}}};
+}
+
+// A webhook of the presets may fail closed only if one enforcing rule selects all that it sends.
 std::vector<RuleNeeds> needs_of(const Model& model) {
+  const std::vector<Selection> selections = selections_of(model);
+  std::set<const WebhookForm*> closed;
+  for (const Selection& one : selections)
+    if (one.may_fail_closed && selects_all_of_presets(one, exact_webhook(model, one)))
+      closed.insert(&one.form);
   std::vector<RuleNeeds> all;
-  const auto add = [&](const auto& rule, std::string_view section, const WebhookForm& webhook,
-                       std::bitset<kube::operation_count> operations, DataKeys keys) {
-    RuleNeeds needs{.rule = rule.name,
-                    .section = section,
-                    .webhook = &webhook,
-                    .webhook_name = webhook.name,
-                    .operations = operations,
-                    .namespaces = namespaces_of(model, rule.filter),
-                    .namespace_globs = rule.filter.namespaces,
-                    .labels = domains_of(rule.filter.selector),
-                    .keys = std::move(keys)};
-    all.push_back(needs);
-    if (!rule.filter.tempo_charts.empty()) all.push_back(by_chart(needs, rule.filter));
-    return needs;
-  };
-  for (const auto& rule : model.services)
-    if (rule.mode != Mode::off) add(rule, "services", for_services, operations_of(rule), {});
-  for (const auto& rule : model.texts) {
-    if (rule.mode == Mode::off) continue;
-    const TextKind& kind = kind_of(rule.format);
-    const auto keys = data_keys_for(rule.keys);
-    const auto needs = add(rule, kind.section, kind.webhook, operations_of(rule), keys);
-    if (rule.filter.is_by_name) all.back() = by_name(needs, rule);
-    if (takes_unlabelled(model, rule)) all.push_back(unlabelled(needs, rule.filter));
-    if (rule.wants_secrets)
-      add(rule, kind.section, kind.secrets_webhook, operations_of(rule), keys);
-  }
-  std::erase_if(all, [](const RuleNeeds& needs) { return !can_select(needs); });
+  for (const Selection& one : selections) add_needs(model, one, closed, all);
+  add_needs_of_unlabelled(model, all);
   return all;
 }
 
-std::vector<RuleNeeds> needs_of_rollouts(const Model& model) {
-  std::vector<RuleNeeds> all;
+std::vector<Webhook> webhooks_for_rollouts(const Model& model) {
+  std::vector<Webhook> all;
   for (const RolloutRule& rule : model.rollouts) {
-    const WebhookForm& form = rule.group == workload_group ? for_workloads : for_operator;
-    all.push_back({.rule = rule.name,
-                   .section = "rollouts",
-                   .webhook = &form,
-                   .webhook_name = form.name,
-                   .operations = rule.filter.operations,
-                   .namespaces = namespaces_of(model, rule.filter),
-                   .namespace_globs = {},
-                   .labels = domains_of(rule.filter.selector),
-                   .keys = {},
-                   .group = rule.group});
-    if (!rule.filter.tempo_charts.empty()) all.push_back(by_chart(all.back(), rule.filter));
+    const bool is_for_workloads = rule.group == workload_group;
+    Webhook webhook{.name = is_for_workloads ? for_workloads : for_operator,
+                    .resource = {},
+                    .operations = rule.filter.operations,
+                    .namespaces = judged_namespaces(model),
+                    .objects = rule.filter.selector,
+                    .conditions = {},
+                    .group = std::string(rule.group)};
+    if (is_for_workloads)
+      webhook.conditions = {
+          {"runs-tempo", runs_tempo},
+          {"changes-pods", model.has_strict_updates ? restarts_pods : changes_pods}};
+    all.push_back(webhook);
+    if (!rule.filter.tempo_charts.empty())
+      all.push_back(
+          by_chart(webhook, webhook.objects.requirements.back(), rule.filter.tempo_charts));
   }
-  for (RuleNeeds& needs : all)
-    if (needs.group == workload_group)
-      needs.conditions.insert(
-          needs.conditions.end(),
-          {{"runs-tempo", runs_tempo},
-           {"changes-pods", model.has_strict_updates ? restarts_pods : changes_pods}});
   return all;
 }
 

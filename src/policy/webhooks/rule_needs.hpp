@@ -1,8 +1,7 @@
-// What each rule needs to be sent to judge every object that it selects. Globs, names, `chart`,
-// exempt users and ports are left to the engine: they only make the need smaller.
+// What each rule needs to be sent to judge every object that it selects, and which webhook sends
+// that. Ports, types, users and versions of charts are left to the engine.
 #pragma once
 
-#include <bitset>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -10,33 +9,33 @@
 #include "policy/judge/text_kinds.hpp"
 #include "policy/model/model.hpp"
 #include "policy/webhooks/key_condition.hpp"
-#include "policy/webhooks/label_domain.hpp"
+#include "tempo_admission/policy/webhooks.hpp"
 
 namespace tempo_admission::policy {
 
 inline constexpr const char* namespace_name_label = "kubernetes.io/metadata.name";
 
-// The names of all webhooks that a policy may need, in the order in which they are written.
+// The names of the presets' webhooks, in the order in which they are written.
 [[nodiscard]] std::vector<std::string> webhook_names();
 
 struct RuleNeeds {
   std::string rule;
-  std::string_view section;              // of the policy file
-  const WebhookForm* webhook = nullptr;  // never null
-  std::string webhook_name;  // that of the form, or of its twin for objects of Tempo's charts
-  std::bitset<kube::operation_count> operations;
-  LabelDomain namespaces;  // by name, as far as literal names tell
-  Globs namespace_globs;   // of the rule; empty: every namespace
-  LabelDomains labels;
-  DataKeys keys;                                // empty for Services
-  std::vector<MatchCondition> conditions = {};  // beside the keys; only under `recognize`
-  std::string_view group = {};                  // as Webhook::group
+  std::string_view section;           // of the policy file
+  const WebhookForm* form = nullptr;  // never null
+  Globs namespace_globs;              // of the rule; empty: every namespace
+  DataKeys keys;                      // empty for Services
+  Webhook exact;                      // would send this and as little else as possible
+  Webhook sent_by;                    // `exact` under a name of its own, or one of the presets'
 };
 
-// Of every rule that judges anything, in policy order: one for each webhook that sends to it.
+// Of every rule for Services or files that judges anything, in policy order: one for each webhook
+// that sends to it.
 [[nodiscard]] std::vector<RuleNeeds> needs_of(const Model& model);
 
-// The same for the rules about workloads and tempo-operator, which needs_of() leaves out.
-[[nodiscard]] std::vector<RuleNeeds> needs_of_rollouts(const Model& model);
+// For workloads and for the resources of tempo-operator. They only validate.
+[[nodiscard]] std::vector<Webhook> webhooks_for_rollouts(const Model& model);
+
+// Every namespace but those that are exempt by name.
+[[nodiscard]] kube::LabelSelector judged_namespaces(const Model& model);
 
 }  // namespace tempo_admission::policy

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "policy/webhooks/label_domain.hpp"
 #include "policy/webhooks/rule_needs.hpp"
 #include "tempo_admission/policy/webhooks.hpp"
 
@@ -30,15 +31,15 @@ bool sends_namespaces(const Model& model, const RuleNeeds& needs, const Webhook&
     sent.absent = true;  // every namespace has this label
     if (sent.kind == LabelDomain::Values::all_but)
       std::erase_if(sent.values, [&](const auto& name) { return !is_judged(name); });
-    if (!contains(sent, needs.namespaces)) return false;
+    if (!contains(sent, domains_of(needs.exact.namespaces)[key])) return false;
   }
   return true;
 }
 
 bool sends_labels(const RuleNeeds& needs, const Webhook& webhook) {
+  LabelDomains wanted = domains_of(needs.exact.objects);
   return std::ranges::all_of(domains_of(webhook.objects), [&](const auto& label) {
-    const auto wanted = needs.labels.find(label.first);
-    return contains(label.second, wanted == needs.labels.end() ? LabelDomain{} : wanted->second);
+    return contains(label.second, wanted[label.first]);
   });
 }
 
@@ -48,9 +49,12 @@ std::string hidden_by_conditions(const RuleNeeds& needs, const Webhook& webhook)
     const auto is_same = [&text = expression](const MatchCondition& needed) {
       return is_same_expression(needed.expression, text);
     };
-    if (std::ranges::any_of(needs.conditions, is_same)) continue;
+    if (std::ranges::any_of(needs.exact.conditions, is_same) ||
+        has_alternative(expression, needs.sent_by))
+      continue;
     const std::string condition =
         "match condition '" + name + "' of webhook '" + webhook.name + "' ";
+    if (name == any_of_condition({}).name) return condition + "lacks the objects of this rule";
     const auto keys = keys_of_condition(expression);
     if (!keys || needs.keys.empty())
       return condition + "is not one that this program writes: it may hide objects";
@@ -90,9 +94,9 @@ std::vector<std::string> reasons(const Operations& unsent, std::vector<Partly> p
   return why;
 }
 
-std::vector<std::string> reasons(const Model& model, const RuleNeeds& needs,
+std::vector<std::string> reasons(const Model& model, const RuleNeeds& needs, kube::Phase phase,
                                  const std::vector<Webhook>& webhooks) {
-  const auto& form = *needs.webhook;
+  const auto& form = *needs.form;
   Operations sent;
   Operations called;
   std::vector<Partly> parts;
@@ -103,15 +107,14 @@ std::vector<std::string> reasons(const Model& model, const RuleNeeds& needs,
     if (hidden.empty())
       sent |= webhook.operations;
     else
-      parts.push_back({std::move(hidden), webhook.operations, webhook.name == needs.webhook_name});
+      parts.push_back({std::move(hidden), webhook.operations, webhook.name == needs.sent_by.name});
   }
-  const bool lacks_own =
-      std::ranges::find(webhooks, needs.webhook_name, &Webhook::name) == webhooks.end();
-  if (!needs.conditions.empty() && lacks_own && (needs.operations & ~sent).any())
-    return {"webhook '" + needs.webhook_name + "' is missing: it sends objects without the label " +
-            std::string(name_label) + ": tempo"};
-  auto why = reasons(needs.operations & ~sent, std::move(parts));
-  const auto missing = needs.operations & ~called;
+  const Operations& needed = needs.exact.operations;
+  const bool lacks_own = std::ranges::count(webhooks, needs.sent_by.name, &Webhook::name) == 0;
+  if (lacks_own && phase == kube::Phase::validate && (needed & called & ~sent).any())
+    return {"webhook '" + needs.sent_by.name + "' is missing"};
+  auto why = reasons(needed & ~sent, std::move(parts));
+  const auto missing = needed & ~called;
   if (missing.any())
     why.push_back("no webhook is called for " + list_of(missing) + " of " + form.resource);
   return why;
@@ -122,11 +125,12 @@ std::vector<std::string> reasons(const Model& model, const RuleNeeds& needs,
 std::vector<Unsent> unsent_requests(const Policy& policy, const RegisteredWebhooks& registered) {
   std::vector<Unsent> unsent;
   for (const auto& needs : needs_of(policy.model())) {
+    if (!kube::can_both_match(needs.exact.objects, needs.exact.objects)) continue;
     const auto add = [&](kube::Phase phase, const std::vector<Webhook>& webhooks) {
-      for (auto& why : reasons(policy.model(), needs, webhooks))
+      for (auto& why : reasons(policy.model(), needs, phase, webhooks))
         unsent.push_back({needs.rule, needs.section, phase, std::move(why)});
     };
-    if (needs.webhook->needs_both_phases) add(kube::Phase::mutate, registered.mutating);
+    if (needs.form->needs_both_phases) add(kube::Phase::mutate, registered.mutating);
     add(kube::Phase::validate, registered.validating);
   }
   return unsent;

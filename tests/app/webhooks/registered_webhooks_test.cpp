@@ -19,7 +19,7 @@ std::string configuration(const std::string& name, const std::string& resource) 
 
 TEST(RegisteredWebhooks, AreReadAsTheyAreWritten) {
   const auto policy = policy::load_policy(*policy::preset("default")).value().policy;
-  const auto webhooks = policy::webhooks_for(policy);
+  const auto webhooks = policy::webhooks_for(policy).validating;
   const nlohmann::ordered_json written = {
       {"kind", "ValidatingWebhookConfiguration"},
       {"webhooks", webhook_list(webhooks, kube::Phase::validate, {"own", "s", "", {}})}};

@@ -14,6 +14,9 @@ KINDS = {"mutate": "MutatingWebhookConfiguration", "validate": "ValidatingWebhoo
 OWN_NAMESPACE = "guards"  # where the program is said to run: exempt by its flag, not by a policy
 EVERYTHING = "everything"  # the webhook that is sent every Service and ConfigMap
 SERIAL = "example.com/serial"  # an annotation that tells apart the writes of one object
+PROBE = {"name": "probe.example.com", "admissionReviewVersions": ["v1"], "sideEffects": "None",
+         "objectSelector": {"matchLabels": {"example.com/probe": "true"}},
+         "rules": [{"apiGroups": [""], "apiVersions": ["v1"], "resources": ["configmaps"], "operations": ["CREATE"]}]}
 
 
 def webhooks_for(policy_file):
@@ -35,7 +38,7 @@ class Reach:
     """Registers sets of webhooks by name, all at one recorder. They fail closed: an expression that errs is seen."""
 
     def __init__(self, cluster, certificates, sets, namespace):
-        """Every set asks for ConfigMaps in `namespace`."""
+        """A dry run in `namespace` shows when the API server knows them."""
         self._namespace = namespace
         self._cluster = cluster
         self._certificates = certificates
@@ -58,29 +61,28 @@ class Reach:
 
     def sent(self, name, phase):
         """{identity of a request: its AdmissionReview} as it was sent to the webhooks of this set."""
-        return {identity(review): review for path, review in self._reviews() if path == f"/{name}/{phase}"}
+        reviews = (json.loads(body) for path, body in self._bodies() if path == f"/{name}/{phase}")
+        return {identity(review): review for review in reviews}
 
-    def _reviews(self):
-        return [(path.split("?")[0], json.loads(body)) for path, body in list(self._recorder.bodies)]
+    def _bodies(self):
+        return [(path.split("?")[0], body) for path, body in list(self._recorder.bodies)]
 
     def _configuration(self, name, phase, kind, webhooks):
         client = {"url": f"https://localhost:{self._recorder.address[1]}/{name}/{phase}",
                   "caBundle": base64.b64encode((self._certificates / "ca.crt").read_bytes()).decode()}
         return {"apiVersion": "admissionregistration.k8s.io/v1", "kind": kind, "metadata": {"name": f"reach-{name}"},
                 "webhooks": [{**webhook, "clientConfig": client, "failurePolicy": "Fail", "timeoutSeconds": 30}
-                             for webhook in webhooks]}
+                             for webhook in (*webhooks, PROBE)]}
 
     def _wait_until_all_are_called(self):
-        """Probes that every set asks for; the API server learns of a configuration a moment after it was written."""
-        labels = {"app.kubernetes.io/name": "tempo", "tempo-admission.io/tenants": "true", "tier": "gold", "team": "x"}
+        """The API server learns of a configuration a moment after it was written."""
         probe = {"apiVersion": "v1", "kind": "ConfigMap",
-                 "metadata": {"name": "probe", "namespace": self._namespace, "labels": labels},
-                 "data": {key: "" for key in ("overrides.yaml", "tenants.yaml", "limits.yaml", "key-0")}}
+                 "metadata": {"name": "probe", "namespace": self._namespace, "labels": PROBE["objectSelector"]["matchLabels"]}}
         wanted = {f"/{name}/{phase}" for name in self._sets for phase in KINDS}
 
         def all_called():
             self._cluster.api.create(probe, dry_run=True)
-            return wanted <= {path for path, _ in self._reviews()}
+            return wanted <= {path for path, _ in self._bodies()}
 
         wait_until(all_called, "the API server to call every set of webhooks", timeout=30)
         self._recorder.bodies.clear()

@@ -51,7 +51,7 @@ std::vector<std::string> webhook_names(const std::string& rule_more) {
   const auto policy = policy_of(
       policy_text("configs:\n- name: config\n  selector: {}\n  key: tempo.yaml\n" + rule_more));
   std::vector<std::string> names;
-  for (const auto& webhook : webhooks_for(policy)) names.push_back(webhook.name);
+  for (const auto& webhook : webhooks_for(policy).validating) names.push_back(webhook.name);
   return names;
 }
 

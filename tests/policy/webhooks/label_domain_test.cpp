@@ -59,39 +59,5 @@ TEST(LabelDomain, ContainsExactlyItsParts) {
     }
 }
 
-TEST(LabelDomain, IsNeverNarrowedByTheSelectorThatIsWrittenForIt) {
-  for (const auto& a : domains())
-    for (const auto& b : domains())
-      for (const auto& domain : {unite(a, b), intersect(a, b)})
-        for (const char* value : samples)
-          EXPECT_TRUE(!accepts(domain, value) || accepts(selector_for({{"k", domain}}), value));
-}
-
-TEST(LabelDomain, IsWrittenExactlyWhereOneSelectorAskedForIt) {
-  for (const auto& domain : domains())
-    for (const char* value : samples)
-      EXPECT_EQ(accepts(selector_for({{"k", domain}}), value), accepts(domain, value));
-}
-
-TEST(LabelDomain, HasNoRequirementWithoutValuesThatNeedsSome) {
-  for (const auto& domain : {only({}), all_but({})})
-    EXPECT_THAT(selector_for({{"k", domain}}).requirements, IsEmpty());
-}
-
-TEST(LabelDomain, WithVeryManyValuesIsWidened) {
-  std::set<std::string> many;
-  for (int i = 0; i < 1001; ++i) many.insert("v" + std::to_string(i));
-  const auto selector = selector_for({{"k", only(many)}});
-  ASSERT_THAT(selector.requirements, SizeIs(1));
-  EXPECT_EQ(selector.requirements.front().op, SelectorOperator::exists);
-  EXPECT_THAT(selector_for({{"k", all_but(many)}}).requirements, IsEmpty());
-}
-
-TEST(LabelDomains, OfTwoSelectorsLeaveOutLabelsThatOneDoesNotAskFor) {
-  const LabelSelector a{{{"x", SelectorOperator::in, {"1"}}, {"y", SelectorOperator::in, {"1"}}}};
-  const LabelSelector b{{{"y", SelectorOperator::in, {"2"}}}};
-  EXPECT_EQ(unite(domains_of(a), domains_of(b)), (LabelDomains{{"y", only({"1", "2"})}}));
-}
-
 }  // namespace label_domain_test
 }  // namespace tempo_admission::policy

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <regex>
 
 #include "policy/review.hpp"
 #include "policy/webhooks/key_condition.hpp"
@@ -24,6 +25,14 @@ inline bool has_key(const Json& object, const DataKeys& keys) {
   });
 }
 
+// For a condition that ends with `.matches('PATTERN')`.
+inline bool fits(const MatchCondition& condition, const Json& name) {
+  const std::string& text = condition.expression;
+  const auto start = text.rfind("'^") + 1;
+  return std::regex_match(name.get<std::string>(),
+                          std::regex(text.substr(start, text.size() - start - 2)));
+}
+
 // As the API server decides it: a selector matches the new object or the stored one.
 inline bool sends(const Webhook& webhook, const Json& review) {
   const auto& request = review["request"];
@@ -44,6 +53,11 @@ inline bool sends(const Webhook& webhook, const Json& review) {
     return accepts(webhook.objects, object["metadata"].value("labels", Json::object()));
   };
   return any(is_selected) && std::ranges::all_of(webhook.conditions, [&](const auto& condition) {
+           if (condition.name == "has-the-name")
+             return any(
+                 [&](const Json& object) { return fits(condition, object["metadata"]["name"]); });
+           if (condition.name == "is-in-the-namespace")
+             return fits(condition, request["namespace"]);
            const auto keys = keys_of_condition(condition.expression);
            return keys && any([&](const Json& object) { return has_key(object, *keys); });
          });

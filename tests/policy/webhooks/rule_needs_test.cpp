@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 
 #include "policy/review.hpp"
+#include "policy/webhooks/label_domain.hpp"
 
 namespace tempo_admission::policy::rule_needs_test {
 namespace {
@@ -23,14 +24,17 @@ TEST(RuleNeeds, AreTheKeysOfTheRulePackedOrNot) {
   ASSERT_EQ(needs.size(), 1U);
   EXPECT_EQ(needs.front().rule, "r");
   EXPECT_EQ(needs.front().section, "tenants");
-  EXPECT_STREQ(needs.front().webhook->name, "overrides.tempo-admission.io");
+  EXPECT_STREQ(needs.front().form->name, "overrides.tempo-admission.io");
   EXPECT_THAT(needs.front().keys, ElementsAre("k", "k.gz"));
 }
 
 TEST(RuleNeeds, AreEveryNamespaceButTheExemptUnlessTheRuleNamesSome) {
-  EXPECT_EQ(needs_with("").front().namespaces, all_but({"own"}));
-  EXPECT_EQ(needs_with("  namespaces: [a, own]\n").front().namespaces, only({"a"}));
-  EXPECT_EQ(needs_with("  namespaces: ['a*']\n").front().namespaces, all_but({"own"}))
+  const auto namespaces_with = [](const std::string& more) {
+    return domains_of(needs_with(more).front().exact.namespaces)[namespace_name_label];
+  };
+  EXPECT_EQ(namespaces_with(""), all_but({"own"}));
+  EXPECT_EQ(namespaces_with("  namespaces: [a, own]\n"), only({"a"}));
+  EXPECT_EQ(namespaces_with("  namespaces: ['a*']\n"), all_but({"own"}))
       << "a selector cannot say a glob";
 }
 

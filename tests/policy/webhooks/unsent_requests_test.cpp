@@ -12,11 +12,6 @@ using testing::Field;
 using testing::HasSubstr;
 using testing::IsEmpty;
 
-RegisteredWebhooks registered_for(const Policy& policy) {
-  const auto webhooks = webhooks_for(policy);
-  return {webhooks, webhooks};
-}
-
 std::vector<std::string> reasons(const Policy& policy, const RegisteredWebhooks& registered) {
   std::vector<std::string> lines;
   for (const auto& unsent : unsent_requests(policy, registered))
@@ -36,7 +31,7 @@ TEST(UnsentRequests, AreNoneWithTheWebhooksOfThePolicyItself) {
   for (int i = 0; i < 300; ++i) {
     const auto text = cases.policy();
     const auto policy = policy_of(text);
-    EXPECT_THAT(reasons(policy, registered_for(policy)), IsEmpty()) << text;
+    EXPECT_THAT(reasons(policy, webhooks_for(policy)), IsEmpty()) << text;
   }
 }
 
@@ -46,7 +41,7 @@ TEST(UnsentRequests, AreReportedWheneverWebhooksOfAnotherPolicyLoseOne) {
   for (int i = 0; i < 300; ++i) {
     const auto text = cases.policy();
     const auto policy = policy_of(text);
-    const auto registered = registered_for(policy_of(cases.policy()));
+    const auto registered = webhooks_for(policy_of(cases.policy()));
     if (!unsent_requests(policy, registered).empty()) continue;
     for (int j = 0; j < 100; ++j) {
       const auto review = cases.review();
@@ -59,9 +54,8 @@ TEST(UnsentRequests, AreReportedWheneverWebhooksOfAnotherPolicyLoseOne) {
 }
 
 TEST(UnsentRequests, NameAnOperationThatIsNotRegistered) {
-  EXPECT_THAT(
-      reasons(tenants_policy("  deleteProtection: true\n"), registered_for(tenants_policy())),
-      ElementsAre("a validate: no webhook is called for DELETE of configmaps"));
+  EXPECT_THAT(reasons(tenants_policy("  deleteProtection: true\n"), webhooks_for(tenants_policy())),
+              ElementsAre("a validate: no webhook is called for DELETE of configmaps"));
 }
 
 TEST(UnsentRequests, OfServicesAreReportedForBothPhases) {
@@ -75,10 +69,10 @@ TEST(UnsentRequests, OfServicesAreReportedForBothPhases) {
 }
 
 TEST(UnsentRequests, NameTheSelectorThatIsTooNarrow) {
-  auto registered = registered_for(tenants_policy());
+  auto registered = webhooks_for(tenants_policy());
   registered.validating.front().objects.requirements.front().values = {"b"};
   EXPECT_THAT(reasons(tenants_policy(), registered), ElementsAre(HasSubstr("objectSelector")));
-  registered = registered_for(tenants_policy());
+  registered = webhooks_for(tenants_policy());
   registered.validating.front().namespaces = {{{"team", kube::SelectorOperator::in, {"tracing"}}}};
   EXPECT_THAT(reasons(tenants_policy(), registered), ElementsAre(HasSubstr("namespaceSelector")));
 }
@@ -87,21 +81,21 @@ TEST(UnsentRequests, AreNotTheNamespacesThatThePolicyExemptsByAGlob) {
   auto policy = policy_of(policy_text(
       "exempt: {namespaces: ['kube-*']}\ntenants:\n- name: a\n  format: overrides\n  key: k\n"
       "  selector: {}\n"));
-  auto registered = registered_for(policy);
+  auto registered = webhooks_for(policy);
   registered.validating.front().namespaces = {
       {{"kubernetes.io/metadata.name", kube::SelectorOperator::not_in, {"kube-system"}}}};
   EXPECT_THAT(reasons(policy, registered), IsEmpty());
 }
 
 TEST(UnsentRequests, NameTheKeyThatAConditionDoesNotTest) {
-  auto registered = registered_for(tenants_policy());
+  auto registered = webhooks_for(tenants_policy());
   registered.validating.front().conditions.front().expression = *key_condition({"k"});
   EXPECT_THAT(reasons(tenants_policy(), registered),
               ElementsAre(HasSubstr("does not test the key 'k.gz'")));
 }
 
 TEST(UnsentRequests, MayHideInAConditionOfAnybodyElse) {
-  auto registered = registered_for(tenants_policy());
+  auto registered = webhooks_for(tenants_policy());
   registered.validating.front().conditions.push_back({"own", "object.metadata.name != 'a'"});
   EXPECT_THAT(reasons(tenants_policy(), registered),
               ElementsAre(HasSubstr("match condition 'own'")));
@@ -109,13 +103,13 @@ TEST(UnsentRequests, MayHideInAConditionOfAnybodyElse) {
 
 TEST(UnsentRequests, AreExplainedByTheWebhookThatIsMeantForTheRule) {
   const auto policy = default_policy();
-  auto registered = registered_for(policy);
+  auto registered = webhooks_for(policy);
   registered.validating[2].objects.requirements.front().values = {"false"};
   EXPECT_THAT(reasons(policy, registered), ElementsAre(HasSubstr("'tenants.tempo-admission.io'")));
 }
 
 TEST(UnsentRequests, AreSentByAnyOfSeveralWebhooks) {
-  auto registered = registered_for(tenants_policy());
+  auto registered = webhooks_for(tenants_policy());
   auto other = registered.validating.front();
   other.name = "other";
   other.objects = {{{"y", kube::SelectorOperator::exists, {}}}};

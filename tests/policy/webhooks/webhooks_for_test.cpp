@@ -20,6 +20,10 @@ Policy with_rules(const std::string& rules) {
   return policy_of(policy_text("mode: enforce\ntenants:\n" + rules));
 }
 
+std::vector<Webhook> validating_for(const Policy& policy) {
+  return webhooks_for(policy).validating;
+}
+
 std::vector<std::string> operations_of(const Webhook& webhook) {
   std::vector<std::string> names;
   for (std::size_t i = 0; i < webhook.operations.size(); ++i)
@@ -29,7 +33,7 @@ std::vector<std::string> operations_of(const Webhook& webhook) {
 }
 
 TEST(WebhooksFor, TheDefaultPolicyStartWithThoseByLabel) {
-  const auto webhooks = webhooks_for(default_policy());
+  const auto webhooks = validating_for(default_policy());
   ASSERT_THAT(webhooks, SizeIs(11));
   EXPECT_EQ(webhooks[0].name, "services.tempo-admission.io");
   EXPECT_EQ(webhooks[1].name, "overrides.tempo-admission.io");
@@ -44,32 +48,33 @@ TEST(WebhooksFor, TheDefaultPolicyStartWithThoseByLabel) {
 }
 
 TEST(WebhooksFor, APolicyAreNotMoreThanItsRulesNeed) {
-  EXPECT_THAT(webhooks_for(policy_of(policy_text("mode: audit\n"))), IsEmpty());
+  EXPECT_THAT(validating_for(policy_of(policy_text("mode: audit\n"))), IsEmpty());
   const auto rule_that_is_off = rule("a", "  mode: \"off\"\n  key: k\n  selector: {}\n");
-  EXPECT_THAT(webhooks_for(with_rules(rule_that_is_off)), IsEmpty());
-  EXPECT_THAT(webhooks_for(with_rules(rule("a", "  key: k\n  selector: {}\n"))), SizeIs(1));
+  EXPECT_THAT(validating_for(with_rules(rule_that_is_off)), IsEmpty());
+  EXPECT_THAT(validating_for(with_rules(rule("a", "  key: k\n  selector: {}\n"))), SizeIs(1));
 }
 
 TEST(WebhooksFor, RulesWithSeveralKeysAskForAnyOfThem) {
-  const auto webhooks = webhooks_for(with_rules(rule("a", "  keys: [k1, k2]\n  selector: {}\n") +
-                                                rule("b", "  key: k3\n  selector: {}\n")));
+  const auto webhooks = validating_for(with_rules(rule("a", "  keys: [k1, k2]\n  selector: {}\n") +
+                                                  rule("b", "  key: k3\n  selector: {}\n")));
+  ASSERT_THAT(webhooks, SizeIs(2));
   ASSERT_THAT(webhooks.front().conditions, SizeIs(1));
   EXPECT_EQ(keys_of_condition(webhooks.front().conditions.front().expression),
-            data_keys_for({"k1", "k2", "k3"}));
+            data_keys_for({"k1", "k2"}));
 }
 
 TEST(WebhooksFor, DeletionsAreOnlyThoseThatARuleJudges) {
   const std::string plain = rule("a", "  key: k\n  selector: {}\n");
-  EXPECT_THAT(operations_of(webhooks_for(with_rules(plain)).front()),
+  EXPECT_THAT(operations_of(validating_for(with_rules(plain)).front()),
               ElementsAre("CREATE", "UPDATE"));
   for (const std::string& more :
        {std::string("  deleteProtection: true\n"), std::string("  allowedChangers: [jane]\n"),
         std::string("  changes: {removalAnnotation: example.com/remove}\n")}) {
-    EXPECT_THAT(operations_of(webhooks_for(with_rules(plain + more)).front()),
+    EXPECT_THAT(operations_of(validating_for(with_rules(plain + more)).front()),
                 ElementsAre("CREATE", "UPDATE", "DELETE"));
-    EXPECT_THAT(
-        operations_of(webhooks_for(with_rules(plain + more + "  operations: [UPDATE]\n")).front()),
-        ElementsAre("UPDATE"));
+    EXPECT_THAT(operations_of(
+                    validating_for(with_rules(plain + more + "  operations: [UPDATE]\n")).front()),
+                ElementsAre("UPDATE"));
   }
 }
 
@@ -78,7 +83,7 @@ TEST(WebhooksFor, ExemptNamespacesAreLeftOutAsFarAsTheyAreNamed) {
       policy_of(policy_text("exempt: {namespaces: [b, 'kube-*', Not_A_Namespace!]}\ntenants:\n" +
                             rule("a", "  key: k\n  selector: {}\n")),
                 {.exempt_namespaces = {"a"}});
-  const auto webhooks = webhooks_for(policy);
+  const auto webhooks = validating_for(policy);
   const auto& namespaces = webhooks.front().namespaces.requirements;
   ASSERT_THAT(namespaces, SizeIs(1));
   EXPECT_EQ(namespaces.front().key, "kubernetes.io/metadata.name");
@@ -87,20 +92,20 @@ TEST(WebhooksFor, ExemptNamespacesAreLeftOutAsFarAsTheyAreNamed) {
 }
 
 TEST(WebhooksFor, RulesForSomeNamespacesAskForThese) {
-  const auto webhooks = webhooks_for(
+  const auto webhooks = validating_for(
       with_rules(rule("a", "  key: k\n  selector: {}\n  namespaces: [x, kube-system]\n") +
                  rule("b", "  key: k\n  selector: {}\n  namespaces: [y]\n")));
   const auto& namespaces = webhooks.front().namespaces.requirements;
   ASSERT_THAT(namespaces, SizeIs(1));
   EXPECT_EQ(namespaces.front().op, SelectorOperator::in);
-  EXPECT_THAT(namespaces.front().values, ElementsAre("x", "y"));
+  EXPECT_THAT(namespaces.front().values, ElementsAre("x"));
 }
 
 TEST(WebhooksFor, TooManyKeysSendEveryConfigMap) {
   std::string keys;
   for (int i = 0; i < 1000; ++i) keys += "key-" + std::to_string(i) + ", ";
   const auto webhooks =
-      webhooks_for(with_rules(rule("a", "  keys: [" + keys + "]\n  selector: {}\n")));
+      validating_for(with_rules(rule("a", "  keys: [" + keys + "]\n  selector: {}\n")));
   EXPECT_THAT(webhooks.front().conditions, IsEmpty());
 }
 
@@ -111,7 +116,7 @@ TEST(WebhooksFor, RandomPoliciesSendAllThatIsJudged) {
   for (int i = 0; i < 300; ++i) {
     const auto text = cases.policy();
     const auto policy = policy_of(text, {.exempt_namespaces = {"own"}});
-    const auto webhooks = webhooks_for(policy);
+    const auto webhooks = validating_for(policy);
     for (int j = 0; j < 30; ++j) {
       const auto review = cases.review();
       if (validate(policy, review).rules.empty()) continue;
