@@ -18,6 +18,7 @@ struct KubernetesEvent {
   std::string_view component, type, reason, message;
   std::string_view api_version, kind, namespace_name, name;  // of the object that it is about
   std::string_view uid = {};                                 // empty if that is not known
+  std::string_view name_suffix = {};                         // empty: the API server makes one up
 };
 
 [[nodiscard]] inline client::Request event_request(const KubernetesEvent& event) {
@@ -25,7 +26,11 @@ struct KubernetesEvent {
   TextBuffer body;
   JsonWriter json(body);
   json.begin_object().text("apiVersion", "v1").text("kind", "Event").begin_object("metadata");
-  json.text("generateName", std::string(event.component) + '-').end_object();
+  const std::string prefix = std::string(event.component) + '-';
+  if (event.name_suffix.empty())
+    json.text("generateName", prefix).end_object();
+  else
+    json.text("name", prefix + std::string(event.name_suffix)).end_object();
   json.begin_object("involvedObject").text("apiVersion", event.api_version);
   json.text("kind", event.kind).text("namespace", event.namespace_name).text("name", event.name);
   if (!event.uid.empty()) json.text("uid", event.uid);

@@ -12,6 +12,7 @@
 #include <tl/expected.hpp>
 #include <utility>
 
+#include "app/input_file.hpp"
 #include "app/serve/api_writes.hpp"
 #include "app/serve/event_request.hpp"
 #include "app/serve/log.hpp"
@@ -31,6 +32,8 @@ namespace tempo_admission::app {
 namespace {
 
 constexpr std::chrono::seconds time_for_event{3};
+constexpr std::chrono::minutes repeat_window{10};
+constexpr int already_exists = 409;
 
 // Every name in a review is untrusted, and a waiting Event must stay small.
 std::string bounded_name(std::string_view name) {
@@ -62,7 +65,12 @@ std::size_t digest_of_refusal(const Refusal& refusal) {
                                   bounded_name(request.name) + '/' + message_of_refusal(refusal));
 }
 
+// Several webhooks may send one write to several replicas. All give its Event the same name, so the
+// API server stores it once.
 client::Request event_of_refusal(const Refusal& refusal) {
+  const auto window = now_in_seconds().time_since_epoch() / repeat_window;
+  const std::string suffix =
+      std::to_string(digest_of_refusal(refusal)) + '-' + std::to_string(window);
   const kube::AdmissionRequest& request = *refusal.request;
   const kube::Object& object = request.old_object.present() ? request.old_object : request.object;
   const std::string group =
@@ -76,7 +84,8 @@ client::Request event_of_refusal(const Refusal& refusal) {
        .kind = bounded_name(request.kind.kind),
        .namespace_name = request.namespace_name,
        .name = bounded_name(request.name.empty() ? object.generate_name() : request.name),
-       .uid = bounded_name(object.metadata()["uid"].string_or_empty())});
+       .uid = bounded_name(object.metadata()["uid"].string_or_empty()),
+       .name_suffix = suffix});
 }
 
 }  // namespace
@@ -100,10 +109,9 @@ void RefusalEvents::record(const Refusal& refusal) {
 
 // To count repeats in one Event would need the right to patch Events. The metric counts them.
 bool RefusalEvents::is_repeat(const Event& event) {
-  constexpr std::chrono::minutes window{10};
   if (const auto now = client::Deadline::clock::now(); now >= forget_at_) {
     written_.clear();
-    forget_at_ = now + window;
+    forget_at_ = now + repeat_window;
   }
   return written_.contains(event.digest);
 }
@@ -115,6 +123,8 @@ void RefusalEvents::work(const std::stop_token& stop) {
     const WriteResult result = result_of_write(answer);
     if (result == WriteResult::written) {
       counters_.count(WrittenKind::event, result);
+      written_.insert(event->digest);
+    } else if (answer && answer->status == already_exists) {
       written_.insert(event->digest);
     } else if (!is_namespace_terminating(answer)) {
       note_failure(result, why_not_written(answer));
