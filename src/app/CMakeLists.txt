@@ -57,6 +57,7 @@ add_room(app
     scan/scan_gauges.cpp
     scan/scan_setup.cpp
     scan/service_annotator.cpp
+    scan/unsent_rules.cpp
     schema/json_schema.cpp
     serve/api_writes.cpp
     serve/config_map_client.cpp

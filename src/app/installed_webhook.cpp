@@ -231,8 +231,12 @@ Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& 
                                   .mode = mode_of_webhook(container)};
   drop_exempt_namespaces(ready->exempt_namespaces, webhook.namespaces);
   return InstalledPolicy{
-      std::string(deployment->namespace_name()) + '/' + std::string(deployment->name()), *text,
-      *std::move(ready), std::move(choice), std::move(webhook)};
+      std::string(deployment->namespace_name()) + '/' + std::string(deployment->name()),
+      std::string(registration->name()),
+      *text,
+      *std::move(ready),
+      std::move(choice),
+      std::move(webhook)};
 }
 
 // A file of such a name wins.

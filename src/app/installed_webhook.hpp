@@ -17,7 +17,8 @@
 namespace tempo_admission::app {
 
 struct InstalledPolicy {
-  std::string deployment;  // "NAMESPACE/NAME"
+  std::string deployment;    // "NAMESPACE/NAME"
+  std::string registration;  // the name of its webhook configurations
   PolicyText text;
   ReadyPolicy ready;  // without the webhook's --mode, as it will be enforced
   PolicyChoice choice;

@@ -89,6 +89,25 @@ def test_the_page_leads_from_audit_to_every_service_annotated(cluster, reports, 
     assert (stored_reports(), cluster.metric("apiserver_request_total", resource="services", verb="PATCH")) == before
 
 
+def test_services_are_annotated_while_all_else_is_only_audited(cluster, installation):
+    def refused():
+        shortened = within(PROD, runtime_of(replace(START, tenants={"billing": 1})))
+        return [not answer.ok for answer in (cluster.api.create(tenants(PROD, BAD_OVERRIDES), dry_run=True),
+                                             cluster.api.replace(shortened, dry_run=True))]
+
+    reader = Reader(cluster, installation.folder / "reader", installation.port)
+    reader.type(shell_blocks(INSTALL["2. Install in audit mode"])[0])
+    installation.run_pods()
+    recipe = INSTALL["Annotate now, and only audit the rest"]
+    follow(recipe, reader, installation)
+    assert cluster.api.create(service(PROD), dry_run=True).annotations == SERVES_METRICS
+    assert refused() == [False, False]
+    summary = reader.type("tempo-admission policy validate annotate.yaml")
+    assert set(re.findall(r"(?m)^  ([a-z]+)\S*: enforce", summary)) == {"services"}, summary
+    follow(recipe.replace(": audit", ": enforce"), reader, installation)
+    assert refused() == [True, True]
+
+
 @pytest.fixture
 def annotating(cluster, folder):
     release = Release(cluster, folder / "annotating", "--set", "scan.enabled=true,scan.annotate=true")

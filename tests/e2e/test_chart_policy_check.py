@@ -2,16 +2,19 @@
 
 import gzip
 import json
+import re
 import secrets
 import shutil
 import subprocess
 
 import pytest
 import yaml
+from harness import objects
 from harness.chart_output import GIVEN, rendered
 from harness.installation import NAME
 from harness.policy_check import checking_policies, pod_of_job
 from harness.release import CHART, Release
+from harness.scanner import access_flags, scan
 from harness.tools import REPOSITORY, binary
 
 JOB = f"{NAME}-policy-check"
@@ -124,6 +127,25 @@ def test_an_existing_config_map_is_checked_when_the_release_is_pointed_at_it(rel
     assert CAUSE in release.fails(*policy(existingConfigMap="bad"))
     assert "policy.yaml" in release.fails(*policy(existingConfigMap="other-key"))
     assert "not checked: the ConfigMap later does not exist yet" in release.passes(*policy(existingConfigMap="later"), checks=0)
+
+
+def test_a_copy_of_the_webhooks_cannot_go_stale_unseen(cluster, release):
+    def scanned():
+        done = scan("--policy", "installed", "--namespace", guarded, *access_flags(cluster, release.folder / "token"))
+        return done.stdout
+
+    guarded = cluster.create_namespace("stale")
+    assert cluster.api.create(objects.tenants(guarded, objects.GOOD_OVERRIDES)).ok
+    protected = policy(tenants=[{"name": "overrides", "deleteProtection": True}])
+    release.passes(*GOOD, *release.own_webhooks(), checks=1)
+    assert scanned().endswith(" ready\n")
+    assert "no webhook is called for DELETE" in release.fails(*protected)
+
+    release.passes(*protected, "--no-hooks", checks=0)  # An earlier chart let that pass.
+    assert scanned().endswith("not ready: a rule is not sent its objects\n")
+    drop, = re.findall(r"--set-json '(.*)'", release.passes(*TO_ENFORCE, checks=0))
+    release.passes("--set-json", drop, checks=0)
+    assert scanned().endswith(" ready\n")
 
 
 def test_values_from_a_secret_are_checked_too(release):

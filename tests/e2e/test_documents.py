@@ -21,7 +21,8 @@ TYPED = {"1. An image", "2. Install in audit mode", "4. Enforce", "A certificate
 TYPED_IN_GITOPS = {"A refused helm upgrade", "A stuck helm uninstall"}  # with both Helms
 TYPED_IN_PROVISIONING = {"A release of tempo-tenants is locked"}
 TYPED_IN_DOCUMENTED_VALUES = {"Who changed a limit", "Alerts and dashboard"}
-TYPED_IN_AUDIT_TO_ENFORCE = {"What is stored", "What would be refused", "Existing Services", "In some namespaces only"}
+TYPED_IN_AUDIT_TO_ENFORCE = {"What is stored", "What would be refused", "Existing Services", "In some namespaces only",
+                             "Annotate now, and only audit the rest"}
 AGAIN = f"kubectl apply -k {FOLDER}"
 
 

@@ -99,6 +99,8 @@ struct UsedPolicy {
   std::vector<std::string> effects;
   Installed installed = Installed::unknown;
   std::string why_unknown;
+  // For each installed rule whose objects the API server does not send: its name, and why not.
+  std::vector<std::string> unsent;
 };
 
 // A Service to which the webhook adds these annotations at its next write.

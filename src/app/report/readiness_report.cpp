@@ -25,9 +25,10 @@ std::string first_and_more(const std::set<std::string>& objects) {
          (objects.size() == 1 ? "" : " and " + std::to_string(objects.size() - 1) + " more");
 }
 
-std::string verdict_of_row(const check::NamespaceReadiness& row) {
+std::string verdict_of_row(const check::NamespaceReadiness& row, const check::UsedPolicy& used) {
   if (row.is_ready) return "ready";
   if (row.has_other_policy) return "not ready: another policy is installed";
+  if (!used.unsent.empty()) return "not ready: a rule is not sent its objects";
   return row.wrongly_scraped.empty()
              ? "not ready"
              : "not ready: scrapes of " + first_and_more(row.wrongly_scraped);
@@ -40,7 +41,7 @@ Table readiness_table(const check::StoredReport& scan) {
     rows.push_back({name, std::string(to_string(row.mode)), std::to_string(row.errors),
                     first_and_more(row.refused),
                     row.patched.empty() ? "none" : counted(row.patched.size(), "Service"),
-                    first_and_more(row.unguarded), verdict_of_row(row)});
+                    first_and_more(row.unguarded), verdict_of_row(row, scan.policy)});
   return rows;
 }
 
@@ -62,7 +63,8 @@ nlohmann::ordered_json policy_json(const check::UsedPolicy& used) {
   constexpr std::array words{"unknown", "none", "same", "differs"};
   return {{"name", used.name},
           {"installed", words.at(static_cast<std::size_t>(used.installed))},
-          {"effects", used.effects}};
+          {"effects", used.effects},
+          {"notSent", used.unsent}};
 }
 
 }  // namespace
@@ -77,8 +79,11 @@ std::string policy_line(const check::UsedPolicy& used) {
       "; it was not compared with the installed one: ", "; no webhook is installed.",
       ", as installed.",
       "; the installed one differs, so give --policy installed to predict the webhook."};
-  return "The policy is " + used.name + endings.at(static_cast<std::size_t>(used.installed)) +
-         used.why_unknown;
+  const std::string line = "The policy is " + used.name +
+                           endings.at(static_cast<std::size_t>(used.installed)) + used.why_unknown;
+  if (used.unsent.empty()) return line;
+  return line + " The API server does not send everything to " + first_few(used.unsent, 1) +
+         ". Remove the chart's value 'webhooks', or print the webhooks again.";
 }
 
 std::string note_of_unlisted(const check::StoredReport& scan) {

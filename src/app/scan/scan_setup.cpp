@@ -9,6 +9,7 @@
 #include "app/input_file.hpp"
 #include "app/installed_webhook.hpp"
 #include "app/policy_source.hpp"
+#include "app/scan/unsent_rules.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
@@ -26,12 +27,14 @@ Result<ScanSetup, Lines> as_installed(ScanCommand command, const std::string& na
                                         client::Deadline::clock::now() + command.timeout);
   if (!found) return tl::unexpected(Lines{found.error().message});
   InstalledPolicy& installed = *found;
+  auto unsent = unsent_rules(api, installed, client::Deadline::clock::now() + command.timeout);
   installed.webhook.annotates = command.webhook.annotates;
   if (command.webhook.mode) installed.webhook.mode = command.webhook.mode;
   command.webhook = std::move(installed.webhook);
   command.policy = std::move(installed.choice);
   command.policy.source = installed.deployment;
-  return ScanSetup{std::move(command), std::move(installed.ready), std::move(api), true};
+  return ScanSetup{std::move(command), std::move(installed.ready), std::move(api), true,
+                   std::move(unsent)};
 }
 
 bool is_like_installed(const ScanSetup& setup, const InstalledPolicy& installed) {
@@ -55,6 +58,8 @@ void compare_with_installed(ScanSetup& setup, check::StoredReport& scan) {
   scan.policy.installed = none;
   if (!*found) return;
   scan.policy.installed = is_like_installed(setup, **found) ? same : differs;
+  scan.policy.unsent =
+      unsent_rules(setup.api, **found, client::Deadline::clock::now() + setup.command.timeout);
   for (auto& [name, row] : scan.namespaces) {
     row.has_other_policy =
         scan.policy.installed == differs || (name == (*found)->choice.own_namespace &&
@@ -79,12 +84,15 @@ void name_policy(ScanSetup& setup, check::StoredReport& scan) {
   scan.policy.name = setup.command.policy.source;
   for (const policy::PolicyEffect& row : effects_of(setup.policy.policy, now_in_seconds()))
     scan.policy.effects.push_back(row.line());
+  scan.policy.unsent = setup.unsent;
   if (setup.is_installed)
     scan.policy.installed = check::UsedPolicy::Installed::same;
   else if (scan.failures.empty())
     compare_with_installed(setup, scan);
   else
     scan.policy.why_unknown = "the scan is incomplete";
+  for (auto& [name, row] : scan.namespaces)
+    row.is_ready = row.is_ready && scan.policy.unsent.empty();
 }
 
 }  // namespace tempo_admission::app

@@ -2,6 +2,9 @@
 // no restart.
 #pragma once
 
+#include <string>
+#include <vector>
+
 #include "app/command.hpp"
 #include "app/policy_source.hpp"
 #include "tempo_admission/base/result.hpp"
@@ -15,6 +18,7 @@ struct ScanSetup {
   ReadyPolicy policy;
   client::ApiServer api;
   bool is_installed = false;
+  std::vector<std::string> unsent = {};  // as in check::UsedPolicy
 };
 
 [[nodiscard]] Result<ScanSetup, Lines> set_up_scan(ScanCommand command);

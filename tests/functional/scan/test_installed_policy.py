@@ -1,7 +1,9 @@
 """A scan predicts the registered webhook, or says that it does not."""
 
 import pytest
+import yaml
 from fake_api_server import FakeApiServer, status
+from program import run
 from stored_objects import GOOD, codes, overrides, querier, report_of
 
 HEAD = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: recommended\n"
@@ -12,19 +14,19 @@ def webhook(namespace, rules):
     def one(kind, **rest):
         return {"kind": kind, "metadata": {"name": "guard", "namespace": namespace, "uid": f"{kind}-{namespace}"}, **rest}
 
+    registration = yaml.safe_load_all(run("policy", "webhooks", "--service", "guard", "--namespace", namespace).stdout)
     container = {"args": ["serve", "--policy", "/rules/policy.yaml", "--mode=warn", f"--own-namespace={namespace}"],
                  "volumeMounts": [{"name": "rules", "mountPath": "/rules"}]}
     pod = {"containers": [container], "volumes": [{"name": "rules", "configMap": {"name": "guard"}}]}
-    called = {"name": "overrides.tempo-admission.io", "clientConfig": {"service": {"name": "guard", "namespace": namespace}}}
     return [one("ConfigMap", data={"policy.yaml": HEAD + rules}), one("Service", spec={"selector": {"app": "guard"}}),
             one("Deployment", spec={"template": {"metadata": {"labels": {"app": "guard"}}, "spec": pod}}),
-            one("ValidatingWebhookConfiguration", webhooks=[called])]
+            *(one(configuration["kind"], webhooks=configuration["webhooks"]) for configuration in registration)]
 
 
 @pytest.fixture
 def api(certs, tmp_path):
     with FakeApiServer(certs, tmp_path) as server:
-        server.store(overrides(GOOD), *webhook("a-look-alike", "")[:-1])
+        server.store(overrides(GOOD), *webhook("a-look-alike", "")[:-2])
         yield server
 
 
@@ -44,6 +46,14 @@ def test_the_policy_and_the_mode_are_those_of_the_registered_webhook(api):
 def test_no_namespace_is_ready_on_the_word_of_another_policy(api, namespace, rules, expected):
     api.store(*webhook(namespace, rules))
     assert verdict(api, "preset:recommended") == expected
+
+
+@pytest.mark.parametrize("source", ["installed", "preset:recommended"])
+def test_no_namespace_is_ready_while_a_rule_is_not_sent_its_objects(api, source):
+    api.store(*webhook("system", "tenants: [{name: overrides, deleteProtection: true}]"))
+    report = report_of(api, "--policy", source)
+    assert report["policy"]["notSent"] == ["tenants/overrides (validate): no webhook is called for DELETE of configmaps"]
+    assert not report["namespaces"][0]["ready"]
 
 
 def test_without_a_registration_nothing_is_installed(api):
