@@ -9,7 +9,7 @@ spec:
     path: charts/tempo-admission
     helm:
       releaseName: tempo-admission
-      valueFiles: [../../tempo-admission/values.yaml]
+      valueFiles: [recommended-values.yaml, ../../tempo-admission/values.yaml]
   destination: {server: "https://kubernetes.default.svc", namespace: tempo-admission}
   syncPolicy:
     automated: {prune: true}

@@ -12,4 +12,7 @@ spec:
       sourceRef: {kind: GitRepository, name: flux-system}
       chart: charts/tempo-admission
       reconcileStrategy: Revision  # so that a change of the values needs no new chart version
-      valuesFiles: [charts/tempo-admission/values.yaml, tempo-admission/values.yaml]
+      valuesFiles:
+      - charts/tempo-admission/values.yaml
+      - charts/tempo-admission/recommended-values.yaml
+      - tempo-admission/values.yaml

@@ -3,15 +3,11 @@ image: {registry: REGISTRY}
 # If the cluster has a Tempo already, start with audit and Ignore, and read the findings.
 mode: enforce
 failurePolicy: Fail
-rolloutsFailClosed: true
 
-readConfigMaps: {enabled: true}
-events: {enabled: true}
 certificates: {source: cert-manager}
 
 policy:
-  preset: recommended
-  ownersConfirm: true
+  preset: recommended  # again, so that `check --policy` can read this file alone
   # Replace these two limits with your own.
   retention: [{max: 90d}]
   tenants:
