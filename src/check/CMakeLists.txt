@@ -71,4 +71,5 @@ add_room(check
     result.cpp
     stored_objects.cpp
     stored_services.cpp
-  PUBLIC policy discovery nlohmann_json::nlohmann_json)
+  PUBLIC policy discovery nlohmann_json::nlohmann_json
+  PRIVATE PkgConfig::re2)

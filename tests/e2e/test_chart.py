@@ -52,8 +52,6 @@ def test_no_file_replaces_the_recommended_preset_in_silence(value):
 def test_webhooks_of_a_preset_are_for_the_releases_own_names(preset):
     objects = rendered(*GIVEN, "--set", f"policy.preset={preset}", release="a", namespace="b")
     expected = printed("--policy", f"preset:{preset}", "--service", "a-tempo-admission", "--namespace", "b")
-    for webhook in (webhook for webhooks in expected for webhook in webhooks):
-        webhook["namespaceSelector"]["matchExpressions"][0]["values"].sort(reverse=True)  # the order of the stand-ins
     assert webhooks(objects, "a-tempo-admission") == expected
 
 

@@ -106,6 +106,7 @@ def test_a_bad_policy_fails_the_upgrade_and_the_pods_keep_the_old_one(cluster, r
 
 def test_mode_failure_policy_and_rollback_run_no_hook(release):
     release.passes(checks=0)
+    release.passes("--values", CHART / "recommended-values.yaml", checks=0)
     release.passes(*GOOD, checks=1)
     release.passes(*TO_ENFORCE, checks=0)
     assert (release.run("rollback", "2").returncode, release.runs) == (0, [])

@@ -1,6 +1,6 @@
 {{/*
-Whether and how the program loads the policy before the pods get it, as JSON. Empty: the policy is built in, or the pods
-have it already. Otherwise:
+Whether and how the program loads the policy before the pods get it, as JSON. Empty: the policy is a preset, at most with
+ownersConfirm, or the pods have it already. Otherwise:
   skipped     why nothing can be checked
   isHook      Helm sees the cluster, and so knows that the policy has changed
   withValues  the files that fromFile names are those that the pods will get
@@ -11,7 +11,8 @@ have it already. Otherwise:
 {{- $policy := .Values.policy }}
 {{- $namespace := include "tempo-admission.namespace" . }}
 {{- $check := dict }}
-{{- if not (include "tempo-admission.ownPolicy" .) }}
+{{- $isPreset := not (or $policy.inline $policy.existingConfigMap $policy.refuseLosses (include "tempo-admission.policyChanges" . | fromJson)) }}
+{{- if $isPreset }}
 {{- /* With --reuse-values, an earlier release has no `policyCheck` values. */}}
 {{- else if not (dig "enabled" true (.Values.policyCheck | default dict)) }}
 {{- $check = dict "skipped" "policyCheck.enabled is false" }}

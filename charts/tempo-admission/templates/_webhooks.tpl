@@ -20,10 +20,10 @@ The API server calls mutating webhooks one after the other. So that the waits fo
 takes the place of all for a resource as soon as a rule has a webhook of its own. Only such a webhook has a dot in its name.
 */}}
 {{- define "tempo-admission.derivedWebhooks" -}}
+{{- $policy := include "tempo-admission.policy" . | fromJson }}
 {{- if .Values.policy.existingConfigMap }}
 {{- fail (printf "the chart cannot read policy.existingConfigMap, so it needs the value 'webhooks', which tells the API server what to send: %s" (include "tempo-admission.printWebhooks" .)) }}
 {{- end }}
-{{- $policy := include "tempo-admission.policy" . | fromJson }}
 {{- $_ := set $policy "exempt" (append $policy.exempt (include "tempo-admission.namespace" .)) }}
 {{- $validating := include "tempo-admission.webhooksOfRules" $policy | fromJson }}
 {{- $mutating := dict }}
