@@ -12,5 +12,6 @@ add_room(admission
     unstored_config.cpp
     workload.cpp
     workload_losses.cpp
+    workload_warnings.cpp
   PUBLIC check
   PRIVATE crypto nlohmann_json::nlohmann_json)

@@ -11,7 +11,6 @@
 #include "tempo_admission/base/line_index.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/crypto/digest.hpp"
-#include "tempo_admission/kube/chart_range.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 
@@ -20,10 +19,9 @@ namespace {
 
 constexpr std::string_view chart_label = "helm.sh/chart";
 
-// A chart hashes the text of its rendered ConfigMap. Source: templates/configmap-tempo.yaml of both
-// charts, as Helm renders the releases in `known`.
+// Most releases of the charts hash the text of their rendered ConfigMap. Source:
+// templates/configmap-tempo.yaml of tempo, and then of tempo-distributed.
 struct ChartLayout {
-  std::string_view known;
   std::string_view first_key;  // tempo.yaml follows it
   std::string_view start;
   std::string_view between_files;
@@ -31,8 +29,8 @@ struct ChartLayout {
 };
 
 constexpr auto chart_layouts = std::to_array<ChartLayout>({
-    {"tempo >=1.4 <2.3", "overrides.yaml", "", "", false},
-    {"tempo-distributed >=1.6 <3.4", "tempo-query.yaml", "\n", "    \n", true},
+    {"overrides.yaml", "", "", false},
+    {"tempo-query.yaml", "\n", "    \n", true},
 });
 
 // In the order in which both charts write them.
@@ -91,18 +89,34 @@ std::string head_of(const kube::Object& config_map, const ChartLayout& layout,
 }
 
 // The text of tempo.yaml in the values may or may not end with a line break.
-StoredChecksum checksum_in_chart(const kube::Object& config_map, const ChartLayout& layout,
-                                 std::string_view chart) {
+void add_rendered_texts(const kube::Object& config_map, const ChartLayout& layout,
+                        std::vector<std::string>& texts) {
   const std::string data = "data:\n" + literal_block(config_map, layout.first_key) +
                            std::string(layout.between_files) +
                            literal_block(config_map, "tempo.yaml");
-  StoredChecksum stored{.is_of_known_release =
-                            matches(*kube::parse_chart_range(layout.known), chart)};
   for (const std::string& labels : possible_label_lines(config_map.labels()))
     for (const char* end : {"", "    \n"})
-      stored.candidates.push_back(
-          crypto::sha256_hex(head_of(config_map, layout, labels) + data + end));
-  return stored;
+      texts.push_back(head_of(config_map, layout, labels) + data + end);
+}
+
+// Later releases of tempo-distributed hash `data` as Helm's toYaml writes it. Source: pull request
+// 796 of grafana-community/helm-charts. Helm quotes a file with a tab or a blank at the end of a
+// line, and no candidate fits then.
+std::string data_as_helms_yaml(const kube::Object& config_map) {
+  std::map<std::string_view, std::string_view> files;
+  for (const auto& [key, value] : config_map.data().entries()) files[key] = value.string_or_empty();
+  std::string yaml;
+  for (auto [key, text] : files) {
+    const bool names_indentation = text.starts_with(' ') || text.starts_with('\n');
+    const char* const chomping = !text.ends_with('\n') ? "-" : text.ends_with("\n\n") ? "+" : "";
+    yaml.append(key).append(names_indentation ? ": |2" : ": |").append(chomping).append("\n");
+    while (!text.empty()) {
+      const std::string_view line = take_line(text);
+      yaml.append(line.empty() ? "" : "  ").append(line).append("\n");
+    }
+  }
+  yaml.pop_back();
+  return yaml;
 }
 
 }  // namespace
@@ -114,16 +128,17 @@ std::string_view checksum_annotation_of(const kube::Object& pod) {
 }
 
 // The operator hashes tempo.yaml alone. Source: its internal/manifests/config/configmap.go.
-StoredChecksum checksum_of(const kube::Object& config_map, std::string_view annotation) {
+std::vector<std::string> checksums_of(const kube::Object& config_map, std::string_view annotation) {
   const auto config = config_map.data().find("tempo.yaml");
   if (!config) return {};
-  if (annotation == policy::operator_checksum)
-    return {.candidates = {crypto::sha256_hex(*config)}, .is_of_known_release = true};
-  const auto chart = config_map.labels().find(chart_label);
-  for (const ChartLayout& layout : chart_layouts)
-    if (chart && config_map.data().contains(layout.first_key))
-      return checksum_in_chart(config_map, layout, *chart);
-  return {};
+  if (annotation == policy::operator_checksum) return {crypto::sha256_hex(*config)};
+  std::vector<std::string> texts{data_as_helms_yaml(config_map)};
+  const auto* const layout = std::ranges::find_if(chart_layouts, [&](const ChartLayout& one) {
+    return config_map.data().contains(one.first_key);
+  });
+  if (layout != chart_layouts.end()) add_rendered_texts(config_map, *layout, texts);
+  for (std::string& text : texts) text = crypto::sha256_hex(text);
+  return texts;
 }
 
 }  // namespace tempo_admission::admission

@@ -13,14 +13,9 @@ namespace tempo_admission::admission {
 // The annotation's name on this pod template; empty if it has none.
 [[nodiscard]] std::string_view checksum_annotation_of(const kube::Object& pod);
 
-struct StoredChecksum {
-  // The API server keeps no layout, so there may be several candidates. A workload that has one of
-  // them proves that its annotation covers this ConfigMap. None: the writer is not known.
-  std::vector<std::string> candidates = {};
-  bool is_of_known_release = false;  // so one of the candidates should be right
-};
-
-[[nodiscard]] StoredChecksum checksum_of(const kube::Object& config_map,
-                                         std::string_view annotation);
+// The API server keeps no layout, so there are several candidates. A workload that has one of them
+// proves that its annotation covers this ConfigMap.
+[[nodiscard]] std::vector<std::string> checksums_of(const kube::Object& config_map,
+                                                    std::string_view annotation);
 
 }  // namespace tempo_admission::admission

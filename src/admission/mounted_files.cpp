@@ -14,6 +14,7 @@
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/gap.hpp"
 #include "tempo_admission/base/result.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/cluster_texts.hpp"
 #include "tempo_admission/check/mounted_config_maps.hpp"
@@ -21,6 +22,7 @@
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/discovery/installation.hpp"
 #include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/fetched.hpp"
 #include "tempo_admission/policy/fetched_object.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
@@ -46,6 +48,12 @@ std::string_view file_at(const std::vector<Installation>& installations, const s
   return {};
 }
 
+bool has_too_many_keys(const kube::Object& object) {
+  constexpr std::size_t max_keys = 500;
+  return object.data().entries().size_hint() + object.binary_data().entries().size_hint() >
+         max_keys;
+}
+
 bool is_about_size(const Diagnostic& what) {
   return what.code.starts_with("yaml/too-") || what.code == code::configmap_unpacks_too_large.code;
 }
@@ -61,11 +69,13 @@ void add_findings(const check::CheckResult& result, const std::vector<Installati
       continue;
     const bool stops =
         what.tempo_rejects || what.tempo_fatal == Fatal::load || what.tempo_fatal == Fatal::start;
-    if (!stops && is_about_size(what))
-      verdict.unread.emplace(result.name, too_costly);
-    else
+    if (!stops && is_about_size(what)) {
+      if (verdict.unread.emplace(result.name, too_costly).second)
+        verdict.too_large.insert(result.name);
+    } else {
       (stops ? verdict.stop_tempo : verdict.others)
-          .insert({result.name, file, what.position.line, info->code});
+          .insert({result.name, file, what.position.line, info->code, policy::meaning_of(what)});
+    }
   }
 }
 
@@ -84,10 +94,13 @@ void add_gaps(const Installation& installation, const std::map<std::string, std:
   }
 }
 
-void sort_unread(const policy::Fetched& fetched, MountedVerdict& verdict) {
+void sort_unread(const policy::Fetched& fetched,
+                 const std::map<std::string, policy::FetchedObject>& decoded,
+                 MountedVerdict& verdict) {
   for (const auto& [name, why] : verdict.unread) {
     const auto read = fetched.config_maps.find(name);
-    if (read == fetched.config_maps.end() || read->second.is_too_large || why == too_costly)
+    if (read == fetched.config_maps.end() || read->second.is_too_large ||
+        has_too_many_keys(decoded.at(name).object()))
       verdict.too_large.insert(name);
     else if (read->second.is_absent)
       verdict.absent.insert(name);
@@ -96,20 +109,24 @@ void sort_unread(const policy::Fetched& fetched, MountedVerdict& verdict) {
 
 }  // namespace
 
+std::string MountedFinding::place() const {
+  const std::string at = line == 0 ? "" : ", line " + std::to_string(line);
+  return "ConfigMap " + in_quotes(config_map) +
+         (file.empty() ? "" : " (" + std::string(file) + at + ")");
+}
+
 // Comparing finds the files parsed, so a third of a budget is enough for all tenants that fit one.
 MountedFiles::MountedFiles(const Rollout& rollout)
     : rollout_(rollout), for_comparing_(policy::budget_of(rollout.policy).steps / 3) {}
 
 Result<kube::Object> MountedFiles::read(const std::string& name) {
-  constexpr std::size_t max_keys = 500;
   const policy::Fetched& fetched = rollout_.question.fetched;
   if (!fetched.config_maps.contains(name))
     return failure("the workload mounts too many ConfigMaps");
   const policy::FetchedObject& stored = decoded_.try_emplace(name, fetched, name).first->second;
   const kube::Object& object = stored.object();
   if (!object.present()) return failure(stored.failure());
-  if (object.data().entries().size_hint() + object.binary_data().entries().size_hint() > max_keys)
-    return failure(too_costly);
+  if (has_too_many_keys(object)) return failure(too_costly);
   return object;
 }
 
@@ -139,7 +156,7 @@ MountedVerdict MountedFiles::judge(const Workload& workload) {
   }
   for (const check::CheckResult& result : run.results)
     add_findings(result, run.installations, verdict);
-  sort_unread(rollout_.question.fetched, verdict);
+  sort_unread(rollout_.question.fetched, decoded_, verdict);
   return verdict;
 }
 

@@ -27,6 +27,10 @@ struct MountedFinding {
   std::string_view file;   // "tempo.yaml" or "overrides", whatever its key is; may be empty
   std::uint32_t line = 0;  // 0: the whole file
   std::string_view code;   // of the catalog
+  std::string_view meaning = {};
+
+  // "ConfigMap 'tempo-config' (tempo.yaml, line 12)"
+  [[nodiscard]] std::string place() const;
 
   friend std::strong_ordering operator<=>(const MountedFinding&, const MountedFinding&) = default;
 };

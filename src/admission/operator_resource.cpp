@@ -114,13 +114,13 @@ std::set<std::string> findings_in(const check::CheckReport& report) {
 void take_findings(check::CheckReport report, const std::set<std::string>& old, Rollout& rollout) {
   const auto in_review = [&](policy::Finding found) {
     if (old.contains(policy::identity_across_states(found.what))) {
-      found.what.is_old = !found.what.stops_tempo();
+      found.what.is_old = true;
+      found.what.is_tolerated = found.what.severity == Severity::error;
       lower_to_warning(found.what);
     }
-    policy::Finding own = rollout.finding(resource_field, std::move(found.what));
-    if (policy::is_about_loss(own.what)) own.mode = found.mode;
-    own.confirmation = std::move(found.confirmation);
-    own.owners_entry = std::move(found.owners_entry);
+    const policy::Mode mode = policy::is_about_loss(found.what) ? found.mode : rollout.rule.mode;
+    policy::Finding own = rollout.as_own(resource_field, std::move(found));
+    own.mode = mode;
     return own;
   };
   policy::Decision& decision = rollout.decision;

@@ -24,7 +24,8 @@ check::CheckOptions Rollout::options() const {
   return {.phase = question.phase,
           .now = question.now.value_or(std::chrono::sys_seconds::max()),
           .namespace_name = std::string(request.namespace_name),
-          .is_review = true};
+          .is_review = true,
+          .release = std::string(policy::release_of(request))};
 }
 
 ManifestForm Rollout::form(std::size_t max_values, std::size_t max_bytes) const {
@@ -37,12 +38,16 @@ ManifestForm Rollout::form(std::size_t max_values, std::size_t max_bytes) const 
           .max_bytes = max_bytes};
 }
 
+policy::Finding Rollout::as_own(std::string_view field, policy::Finding found) const {
+  found.rule = policy.rules()[rule.rule].name;
+  found.mode = rule.mode;
+  found.key = field;
+  found.what.position = {};  // in a text that nobody has written
+  return found;
+}
+
 policy::Finding Rollout::finding(std::string_view field, Diagnostic what) const {
-  what.position = {};  // in a text that nobody has written
-  return {.rule = policy.rules()[rule.rule].name,
-          .mode = rule.mode,
-          .key = std::string(field),
-          .what = std::move(what)};
+  return as_own(field, {.rule = {}, .key = {}, .what = std::move(what)});
 }
 
 void Rollout::add(std::string_view field, Diagnostic what, const policy::Handling& handling) {
@@ -56,10 +61,9 @@ void Rollout::add(policy::Finding found, const policy::Handling& handling) {
 }
 
 void Rollout::add_loss(std::string_view field, policy::Loss loss) {
-  policy::Finding found = finding(field, std::move(loss.finding.what));
-  found.mode = under_ceiling(loss.finding.mode, found.mode);
-  found.confirmation = std::move(loss.finding.confirmation);
-  found.owners_entry = std::move(loss.finding.owners_entry);
+  const policy::Mode mode = under_ceiling(loss.finding.mode, rule.mode);
+  policy::Finding found = as_own(field, std::move(loss.finding));
+  found.mode = mode;
   add(std::move(found), loss.handling);
 }
 

@@ -40,6 +40,8 @@ struct Rollout {
   }
   // A finding of the rule about this field of the object.
   [[nodiscard]] policy::Finding finding(std::string_view field, Diagnostic what) const;
+  // The same for what another rule has found.
+  [[nodiscard]] policy::Finding as_own(std::string_view field, policy::Finding found) const;
   // Adds such a finding with the policy's severity, unless it is suppressed.
   void add(std::string_view field, Diagnostic what, const policy::Handling& handling = {});
   void add(policy::Finding found, const policy::Handling& handling);

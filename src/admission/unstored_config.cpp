@@ -9,8 +9,6 @@
 #include "admission/config_checksum.hpp"
 #include "admission/pod_template.hpp"
 #include "admission/rollout.hpp"
-#include "tempo_admission/base/ascii.hpp"
-#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
@@ -18,7 +16,6 @@
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
-#include "tempo_admission/policy/rollouts.hpp"
 
 namespace tempo_admission::admission {
 namespace {
@@ -60,51 +57,20 @@ bool needs_check(const kube::AdmissionRequest& request, const ChecksumChange& ch
 }
 
 // The API server has entered this write in managedFields before it asks. Another manager, such as
-// `kubectl rollout undo`, does not mean to write the ConfigMap.
-bool has_one_manager(const kube::Object& workload, std::string_view annotation,
-                     const kube::Object& config_map) {
-  const auto of_checksum =
-      kube::managers_of(workload, {"spec", "template", "metadata", "annotations", annotation});
-  const auto of_files = kube::managers_of(config_map, {"data"});
-  return std::ranges::find_first_of(of_checksum, of_files, &kube::FieldManager::is) !=
-         of_checksum.end();
-}
-
-// Times are whole seconds, and the annotation may cover something else, so this is only a
-// suspicion.
-bool is_older_than_checksum(const kube::Object& config_map, const kube::Object& stored_workload,
-                            const ChecksumChange& change) {
-  const auto written = kube::last_write_of(config_map, {"data"});
-  return change.now != change.old && written &&
-         written <= kube::last_write_of(stored_workload, {"spec", "template", "metadata",
-                                                          "annotations", change.annotation});
-}
-
-Diagnostic refusal_for(const kube::Object& config_map, std::string_view checksum) {
-  return diagnostic(
-      code::manifest_config_not_stored, {},
-      "ConfigMap " + in_quotes(config_map.name()) +
-          " was not updated; the pods would restart on the old tempo.yaml",
-      "store the ConfigMap first, and apply the workload again; if the ConfigMap was refused, that "
-      "refusal has the cause; to roll now, and restart again once it is stored, give the workload "
-      "or its pods the annotation " +
-          std::string(allowing_annotation) + ": " + word_for(checksum));
-}
-
-// The command gets a warning of its own, so that it is never cut.
-void warn_with_restart(Rollout& rollout, const kube::Object& config_map) {
-  const kube::AdmissionRequest& request = rollout.request;
-  policy::Finding found = rollout.finding(
-      pod_field,
-      diagnostic(code::manifest_config_not_stored, {},
-                 "the pods' checksum may not be that of ConfigMap " + in_quotes(config_map.name()) +
-                     "; if its update was refused, they start on the old tempo.yaml",
-                 "once that ConfigMap is updated, run: " +
-                     policy::restart_command(
-                         "kubectl", request.namespace_name,
-                         lower_case(request.kind.kind) + '/' + std::string(request.name))));
-  found.step.emplace();
-  rollout.add(std::move(found), {.only_warns = true});
+// `kubectl rollout undo`, does not mean to write the ConfigMap. Times are whole seconds.
+bool has_skipped_config_map(const kube::AdmissionRequest& request, std::string_view annotation,
+                            const kube::Object& config_map) {
+  const auto of_checksum = [&](const kube::Object& workload) {
+    return kube::managers_of(workload, {"spec", "template", "metadata", "annotations", annotation});
+  };
+  const auto writers = of_checksum(request.object);
+  const auto earlier = of_checksum(request.old_object);
+  return std::ranges::any_of(kube::managers_of(config_map, {"data"}), [&](const auto& of_files) {
+    const auto is_same = [&](const kube::FieldManager& one) { return one.is(of_files); };
+    const auto stored = std::ranges::find_if(earlier, is_same);
+    return std::ranges::any_of(writers, is_same) && stored != earlier.end() &&
+           of_files.time <= stored->time;
+  });
 }
 
 }  // namespace
@@ -112,16 +78,34 @@ void warn_with_restart(Rollout& rollout, const kube::Object& config_map) {
 void check_config_is_stored(Rollout& rollout, const kube::Object& config_map) {
   const kube::AdmissionRequest& request = rollout.request;
   const ChecksumChange change = checksum_change_in(request);
-  if (!needs_check(request, change)) return;
-  const StoredChecksum stored = checksum_of(config_map, change.annotation);
-  if (is_one_of(change.now, stored.candidates)) return;
-  const bool is_proven = is_one_of(change.old, stored.candidates);
-  if (is_proven && has_one_manager(request.object, change.annotation, config_map) &&
-      !rollout.only_warns({policy::Evidence::incomplete}))
-    rollout.add(pod_field, refusal_for(config_map, change.now));
-  else if (is_proven || stored.is_of_known_release ||
-           is_older_than_checksum(config_map, request.old_object, change))
-    warn_with_restart(rollout, config_map);
+  if (!needs_check(request, change) ||
+      !has_skipped_config_map(request, change.annotation, config_map))
+    return;
+  const auto stored = checksums_of(config_map, change.annotation);
+  if (is_one_of(change.now, stored) || !is_one_of(change.old, stored)) return;
+  const bool only_warns = rollout.only_warns({policy::Evidence::incomplete});
+  const std::string name = "ConfigMap " + in_quotes(config_map.name());
+  policy::Finding found = rollout.finding(
+      pod_field,
+      diagnostic(code::manifest_config_not_stored, {},
+                 only_warns ? name + " was not updated, so the pods restart on the old file"
+                            : "waits for the update of " + name));
+  found.waits_for_config_map = true;
+  rollout.add(std::move(found), {.only_warns = only_warns});
+}
+
+void blame_unstored_config(Rollout& rollout, const kube::Object& config_map) {
+  const kube::AdmissionRequest& request = rollout.request;
+  const ChecksumChange change = checksum_change_in(request);
+  const auto error = std::ranges::find_if(rollout.decision.findings, policy::denies);
+  if (request.old_object.present() || error == rollout.decision.findings.end() ||
+      !needs_check(request, change) ||
+      is_one_of(change.now, checksums_of(config_map, change.annotation)))
+    return;
+  error->what.hint =
+      "the update of ConfigMap " + in_quotes(config_map.name()) + " may not be stored yet";
+  error->confirmation = error->owners_entry = {};
+  error->waits_for_config_map = true;
 }
 
 }  // namespace tempo_admission::admission

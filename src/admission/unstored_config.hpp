@@ -7,7 +7,13 @@
 
 namespace tempo_admission::admission {
 
-// `config_map` has the tempo.yaml that the new pods read.
+// In both, `config_map` has the tempo.yaml that the new pods read.
+
+// Holds an update, if it is proven that its ConfigMap was not written.
 void check_config_is_stored(Rollout& rollout, const kube::Object& config_map);
+
+// A new workload that is refused may have been made for a file that was refused too. Its first
+// error then says so, and offers no confirmation, which would start it on the wrong file.
+void blame_unstored_config(Rollout& rollout, const kube::Object& config_map);
 
 }  // namespace tempo_admission::admission

@@ -15,6 +15,7 @@
 #include "admission/rollout.hpp"
 #include "admission/unstored_config.hpp"
 #include "admission/workload_losses.hpp"
+#include "admission/workload_warnings.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -149,13 +150,6 @@ std::string command_for(const Rollout& rollout, const Workload& before, const Wo
          joined(after.config_maps(), " ") + " -o yaml | tempo-admission check - WORKLOAD.yaml";
 }
 
-// "ConfigMap 'tempo-config' (tempo.yaml, line 12)"
-std::string place_of(const MountedFinding& found) {
-  const std::string line = found.line == 0 ? "" : ", line " + std::to_string(found.line);
-  return "ConfigMap " + in_quotes(found.config_map) +
-         (found.file.empty() ? "" : " (" + std::string(found.file) + line + ")");
-}
-
 bool lacks_pods(const kube::Object& workload) {
   const auto count = [&](std::string_view name) {
     return workload.json()["status"][name].integer().value_or(0);
@@ -172,14 +166,18 @@ bool goes_back(const Workload& before, const Workload& after) {
 
 // Pods keep the files with which they started, so a stored workload that would not start again may
 // still serve, and a refusal protects it. It protects nothing once they are failing.
+bool protects_no_pod(const Rollout& rollout, const Change& change, const MountedVerdict& stored) {
+  const bool would_not_start_again = !stored.stop_tempo.empty() || !stored.absent.empty();
+  return !starts_pods(rollout.request) ||
+         (would_not_start_again &&
+          (lacks_pods(rollout.request.old_object) || goes_back(change.before, *change.after)));
+}
+
 policy::EvidenceSet evidence_against(const Rollout& rollout, const Change& change,
                                      const MountedVerdict& stored, const MountedVerdict& verdict) {
   policy::EvidenceSet evidence{Evidence::workload};
   if (!verdict.unread.empty()) evidence.add(Evidence::incomplete);
-  if (!stored.stop_tempo.empty() &&
-      (lacks_pods(rollout.request.old_object) || goes_back(change.before, *change.after)))
-    evidence.add(Evidence::protects_no_pod);
-  if (!starts_pods(rollout.request)) evidence.add(Evidence::protects_no_pod);
+  if (protects_no_pod(rollout, change, stored)) evidence.add(Evidence::protects_no_pod);
   return evidence;
 }
 
@@ -194,26 +192,11 @@ std::vector<MountedFinding> first_reasons(const std::set<MountedFinding>& all) {
   return first;
 }
 
-// What a ConfigMap has by itself was said in its own review, so of the findings that leave Tempo
-// running, only those that the update brings are repeated.
-void add_new_warnings(Rollout& rollout, const MountedVerdict& stored, const MountedVerdict& verdict,
-                      const std::string& command) {
-  if (!rollout.request.old_object.present() || !stored.stop_tempo.empty()) return;
-  for (const MountedFinding& found : verdict.others) {
-    if (stored.others.contains(found)) continue;
-    const FindingInfo& info = *find_finding(found.code);
-    Diagnostic what =
-        diagnostic(info, {}, "in " + place_of(found) + ": " + std::string(info.meaning), command);
-    rollout.add(pod_field, std::move(what), {.only_warns = true});
-  }
-}
-
 // A missing ConfigMap may be the next object to be applied, but it may also have been refused.
-void add_unread_files(Rollout& rollout, const MountedVerdict& stored,
+void add_unread_files(Rollout& rollout, const Change& change, const MountedVerdict& stored,
                       const MountedVerdict& verdict) {
-  policy::EvidenceSet of_absence{Evidence::workload, Evidence::incomplete};
-  if (stored.setups.empty() || !stored.stop_tempo.empty() || !stored.absent.empty())
-    of_absence.add(Evidence::protects_no_pod);
+  policy::EvidenceSet of_absence = evidence_against(rollout, change, stored, verdict);
+  if (change.before.containers().empty()) of_absence.add(Evidence::protects_no_pod);
   for (const auto& [name, why] : verdict.unread) {
     const std::string subject = "ConfigMap " + in_quotes(name);
     if (verdict.absent.contains(name) && !rollout.only_warns(of_absence))
@@ -247,10 +230,10 @@ Diagnostic would_not_start(const MountedFinding& reason, const Workload& after,
                       tempo + " would not start because of " + std::string(reason.code) + ": " +
                           flags.front().message,
                       flags.front().hint);
-  return diagnostic(code::manifest_would_not_start, {},
-                    tempo + " would not start with " + place_of(reason) + " because of " +
-                        std::string(reason.code),
-                    "store a file that it loads first; for the cause, " + command);
+  return diagnostic(
+      code::manifest_would_not_start, {},
+      tempo + " would not start with " + reason.place() + " because of " + std::string(reason.code),
+      "store a file that it loads first; for the cause, " + command);
 }
 
 // Whether one of the pods reads a ConfigMap that is too large, and the other does not mount it.
@@ -275,18 +258,20 @@ bool check_with_files(Rollout& rollout, const Change& change) {
                     : MountedVerdict{.setups = setups_without_files(rollout, one)};
   };
   const MountedVerdict verdict = verdict_on(after);
-  if (const auto config = files.read(verdict.with_config)) check_config_is_stored(rollout, *config);
+  const auto config = files.read(verdict.with_config);
+  if (config) check_config_is_stored(rollout, *config);
   if (rollout.is_refused()) return false;  // the stored files are not those that it is meant for
   const MountedVerdict stored =
       change.before.runs_like(after) ? verdict : verdict_on(change.before);
-  add_unread_files(rollout, stored, verdict);
+  add_unread_files(rollout, change, stored, verdict);
   const std::string command = command_for(rollout, change.before, after);
   const bool only_warns = rollout.only_warns(evidence_against(rollout, change, stored, verdict));
   for (const MountedFinding& reason : first_reasons(verdict.stop_tempo))
     rollout.add(pod_field, would_not_start(reason, after, command), {.only_warns = only_warns});
   if (swaps_large_file(change, stored, verdict)) rollout.add_uncompared(pod_field);
   check_losses(rollout, stored, verdict, after, files.for_comparing());
-  add_new_warnings(rollout, stored, verdict, command);
+  if (config && unknown_flags_in(after).empty()) blame_unstored_config(rollout, *config);
+  add_new_warnings(rollout, files, after, stored, verdict);
   return may_read && verdict.loads_all_files();
 }
 
@@ -309,6 +294,11 @@ void check_scrapes(Rollout& rollout) {
           "the pods are scraped twice if their Service is annotated too",
           "remove prometheus.io/scrape from the pods, or set it to \"false\" on the Service"),
       {.only_warns = true});
+}
+
+// All else was judged on files that are not those which the workload is meant for.
+bool is_refusal_to_wait(const policy::Finding& finding) {
+  return finding.waits_for_config_map && denies(finding);
 }
 
 int importance_of(const policy::Finding& finding) {
@@ -335,8 +325,13 @@ void judge_workload(Rollout& rollout) {
   if (!change->is_comparable && may_lose) rollout.add_uncompared(pod_field);
   const Workload& after = *change->after;
   const bool loads_all_files = check_with_files(rollout, *change);
-  // A dry run is checked against the files that are about to be replaced, so one warning is enough.
   auto& findings = rollout.decision.findings;
+  if (const auto waiting = std::ranges::find_if(findings, is_refusal_to_wait);
+      waiting != findings.end()) {
+    findings = {*waiting};
+    return;
+  }
+  // A dry run is checked against the files that are about to be replaced, so one warning is enough.
   const bool is_brief =
       rollout.request.dry_run && policy::has_strict_updates(rollout.policy) && !findings.empty();
   if (is_brief) findings = {std::ranges::max(findings, {}, importance_of)};

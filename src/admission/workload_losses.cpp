@@ -8,6 +8,7 @@
 #include "admission/mounted_files.hpp"
 #include "admission/pod_template.hpp"
 #include "admission/rollout.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
@@ -49,10 +50,10 @@ void warn_of_old_compactor(Rollout& rollout, const MountedVerdict& stored,
   files.containers = {{.name = "compactor", .arguments = {"-target=compactor"}}};
   auto what = check_unread_retention(rollout.policy, files, code::change_not_known, work);
   if (!what) return;
-  const auto says_the_same = [&](const policy::Finding& one) {
-    return one.what.message.starts_with(what->message);
+  const auto is_same = [](const policy::Finding& one) {
+    return one.what.detail == Detail::unread_retention;
   };
-  if (std::ranges::any_of(rollout.decision.findings, says_the_same)) return;
+  if (std::ranges::any_of(rollout.decision.findings, is_same)) return;
   what->hint.insert(0, "if one runs, ");
   rollout.add(pod_field, *std::move(what), {.only_warns = true});
 }

@@ -45,6 +45,7 @@
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
+#include "tempo_admission/policy/owner_confirmations.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
@@ -265,7 +266,21 @@ void StoredObjects::add_workload(const Item& item) {
       mounted_.insert(std::string(item.request.namespace_name) + '/' + lower_case(mount.object));
 }
 
+void StoredObjects::add_confirmations(const Item& item) {
+  CheckResult result;
+  result.kind = item.kind.kind;
+  result.namespace_name = item.request.namespace_name;
+  result.name = item.request.name;
+  for (Diagnostic& what : policy::faults_of_confirmations(item.request.object, options_.now))
+    result.findings.push_back({{"scan", policy::Mode::audit, {}, std::move(what)}});
+  if (result.findings.empty() || !stored_.references.emplace(item.file(), item.reference()).second)
+    return;
+  place_in_object(result);
+  stored_.report.results.push_back(std::move(result));
+}
+
 void StoredObjects::add_config_map(const Item& item) {
+  if (item.request.name == policy::confirmations_config_map) return add_confirmations(item);
   if (!mounted_.contains(item.file()) && judged_keys(policy_, question_about(item)).empty() &&
       !is_our_gateway(item.request.object))
     return note_not_judged(item);

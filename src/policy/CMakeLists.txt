@@ -12,6 +12,7 @@ add_room(policy
     answer/denial.cpp
     answer/finding_text.cpp
     answer/refusal_note.cpp
+    answer/writer_warnings.cpp
     assumptions.cpp
     change/confirmations.cpp
     change/endpoints.cpp

@@ -5,6 +5,7 @@
 #include <vector>
 #include "policy/answer/answer.hpp"
 #include "policy/answer/refusal_note.hpp"
+#include "policy/answer/writer_warnings.hpp"
 #include "policy/judge/held_files.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/model/model.hpp"
@@ -32,13 +33,6 @@ void note_would_deny(const Policy& policy, Decision& decision) {
     });
 }
 
-// If Helm cannot create an object, it prints that error alone. A new version may bring workloads,
-// so only then is the confirmation repeated as a warning.
-bool may_be_left_out_by_helm(const kube::AdmissionRequest& request) {
-  return request.object.labels().find(kube::version_label) !=
-         request.old_object.labels().find(kube::version_label);
-}
-
 // Whoever made the message: denials, warnings, the audit record, the log and reports repeat it.
 void redact(Finding& finding) {
   for (auto* text : {&finding.what.message, &finding.what.path, &finding.what.hint,
@@ -62,18 +56,12 @@ void conclude(const Policy& policy, Decision& decision) {
 // Adds what only the API server and its caller get.
 void answer(const Policy& policy, const Question& question, Decision& decision) {
   const kube::AdmissionRequest& request = question.request;
-  if (!decision.findings.empty()) {
+  if (!decision.findings.empty() || !decision.suppressed.empty()) {
     const std::string command = take_owners_command(policy, question, decision);
     decision.denial = denial_of(decision, request);
     if (decision.denial)
       decision.denial->message += refusal_note(policy, question, decision, command);
-    decision.warnings = caller_warnings(
-        decision.findings, request.name.empty() ? request.object.generate_name() : request.name);
-    if (policy.model().has_strict_updates && !request.is_core("Service")) {
-      auto reasons = denial_as_warnings(decision.findings, request.name, command);
-      if (!may_be_left_out_by_helm(request) && !reasons.empty()) reasons.resize(1);
-      decision.warnings.insert(decision.warnings.begin(), reasons.begin(), reasons.end());
-    }
+    decision.warnings = warnings_for_writer(policy, question, decision, command);
   }
   decision.audit_annotations = audit_annotations(decision, policy, question.phase, request);
 }

@@ -116,8 +116,11 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
   if (model.loss_mode == Mode::off) return {};
   const ParsedSetup before(model, change.before, ParsedSetup::Is::running, {change.effort});
   const ParsedSetup after(model, change.after, ParsedSetup::Is::planned, {change.effort});
-  const ChangeContext context{change.namespace_name, change.writer, change.now,
-                              change.has_secret()};
+  const ChangeContext context{.namespace_name = change.namespace_name,
+                              .writer = change.writer,
+                              .now = change.now,
+                              .has_secret = change.has_secret(),
+                              .release = change.release};
   if (before.is_too_large() || after.is_too_large())
     return losses_of(model, context, {too_large_to_compare()});
   const RetentionAndStorage kept = before.state();
@@ -133,6 +136,7 @@ std::vector<Loss> decide(const Policy& policy, const Change& change) {
     if (loss.text == nullptr) loss.text = change.after.text(loss.file);
     tempo::redact(loss.finding.what.message);
     tempo::redact(loss.finding.what.hint);
+    tempo::redact(loss.finding.confirmation);
   }
   return losses;
 }
@@ -149,7 +153,6 @@ std::optional<Loss> unknown_change(const Policy& policy, std::string_view namesp
   finding.rule = "check";
   finding.what.message = std::move(message);
   finding.what.hint = std::move(hint);
-  if (loss.handling.confirmation == nullptr) finding.what.hint += or_confirm + finding.confirmation;
   return loss;
 }
 

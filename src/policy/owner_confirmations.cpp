@@ -5,19 +5,23 @@
 #include <cstddef>
 #include <map>
 #include <memory>
-#include <optional>
 #include <string>
 #include <string_view>
+#include <tl/expected.hpp>
 #include <utility>
 #include <vector>
 
+#include "policy/change/loss_messages.hpp"
 #include "policy/model/model.hpp"
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/crypto/digest.hpp"
 #include "tempo_admission/kube/names.hpp"
+#include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/fetched_object.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -41,19 +45,42 @@ std::vector<std::string> parts_between(std::string_view separators, std::string_
   return parts;
 }
 
-// nullopt for an unknown key, because a typo must not widen an entry.
-std::optional<Suppression> read_owners_entry(std::string_view text) {
-  std::map<std::string, std::string> values;
+using EntryValues = std::map<std::string, std::string>;
+
+// An unknown key is a fault, because a typo must not widen an entry. A reason may have blanks, and
+// is dropped: an answer quotes nothing that was fetched.
+Result<EntryValues> values_in_entry(std::string_view text) {
+  EntryValues values;
+  std::string key;
   for (const std::string& word : parts_between(" \t\r\n", text)) {
     const auto equals = word.find('=');
-    const std::string key = word.substr(0, equals);
-    if (equals == word.npos ||
-        !is_one_of(key, {"code", "configMap", "tenants", "path", "oldValue", "newValue", "until"}))
-      return std::nullopt;
+    if (equals != word.npos) key = word.substr(0, equals);
+    if (key == "reason") continue;
+    if (equals == word.npos) return failure("with a word that is not KEY=VALUE");
+    if (!is_one_of(key, {"code", "release", "configMap", "tenants", "path", "oldValue", "newValue",
+                         "until"}))
+      return failure("with an unknown key");
+    if (word.find_first_of("\"'") != word.npos) return failure("with quotes");
     values[key] = word.substr(equals + 1);
   }
+  return values;
+}
+
+// The error follows a count of entries, and quotes nothing. An entry may have expired.
+Result<Suppression> read_owners_entry(std::string_view text, std::chrono::sys_seconds now) {
+  if (text.size() > max_owner_entry_bytes) return failure("with more than 4 KiB");
+  auto read = values_in_entry(text);
+  if (!read) return tl::unexpected(read.error());
+  EntryValues& values = *read;
   const auto until = parse_rfc3339(values["until"] + "T00:00:00Z");
-  if (!until) return std::nullopt;
+  if (!is_one_of(values["code"], {code::change_loses_traces.code, code::change_not_known.code}))
+    return failure("without the code of a loss");
+  if (values["newValue"].empty()) return failure("without newValue");
+  if (!values["oldValue"].empty() &&
+      !(retention_in(values["oldValue"]) && retention_in(values["newValue"])))
+    return failure("with a retention that is not like 14d or 336h");
+  if (!until) return failure("without a date in until");
+  if (*until > now + longest_confirmation) return failure("with a date more than 31 days ahead");
   return Suppression{.code = values["code"],
                      .tenants = parts_between(",", values["tenants"]),
                      .reason = std::string("in the ConfigMap ") + confirmations_config_map,
@@ -61,13 +88,22 @@ std::optional<Suppression> read_owners_entry(std::string_view text) {
                      .new_value = values["newValue"],
                      .paths = parts_between("", values["path"]),
                      .old_value = values["oldValue"],
-                     .config_map = values["configMap"]};
+                     .config_map = values["configMap"],
+                     .release = values["release"]};
 }
 
-bool names_one_near_change(const Suppression& entry, std::chrono::sys_seconds now) {
-  return is_one_of(entry.code, {code::change_loses_traces.code, code::change_not_known.code}) &&
-         !entry.new_value.empty() && !entry.has_expired(now) &&
-         entry.until <= now + longest_confirmation;
+// By their keys.
+std::vector<std::pair<std::string_view, Result<Suppression>>> entries_in(
+    const kube::Object& config_map, std::chrono::sys_seconds now) {
+  std::vector<std::pair<std::string_view, Result<Suppression>>> entries;
+  std::size_t in_force = 0;
+  for (const auto& [key, value] : config_map.data().entries()) {
+    auto entry = read_owners_entry(value.string_or_empty(), now);
+    if (entry && !entry->has_expired(now) && ++in_force > max_owner_entries)
+      entry = failure("beyond the first 32");
+    entries.emplace_back(key, std::move(entry));
+  }
+  return entries;
 }
 
 std::string key_for_entry(std::string_view entry) {
@@ -86,14 +122,26 @@ Policy with_owner_confirmations(const Policy& policy, const Question& question) 
   if (!owners_may_confirm(policy, question) || !question.now || !stored.object().present())
     return policy;
   auto model = std::make_shared<Model>(in_namespace(policy, question).model());
-  const std::size_t most = model->suppressions.size() + max_owner_entries;
-  for (const auto& [key, value] : stored.object().data().entries()) {
-    const std::string_view text = value.string_or_empty();
-    if (text.size() > max_owner_entry_bytes || model->suppressions.size() == most) continue;
-    if (auto entry = read_owners_entry(text); entry && names_one_near_change(*entry, *question.now))
-      model->suppressions.push_back(*std::move(entry));
+  IgnoredConfirmations& ignored = model->ignored_confirmations;
+  for (auto& [key, entry] : entries_in(stored.object(), *question.now)) {
+    if (!entry)
+      ++ignored.by_fault[entry.error().message];
+    else
+      (entry->has_expired(question.now) ? ignored.expired : model->suppressions)
+          .push_back(*std::move(entry));
   }
   return Policy(std::move(model));
+}
+
+Diagnostics faults_of_confirmations(const kube::Object& config_map, std::chrono::sys_seconds now) {
+  Diagnostics faults;
+  for (const auto& [key, entry] : entries_in(config_map, now))
+    if (!entry)
+      faults.push_back(diagnostic(
+          code::policy_no_effect, {},
+          in_quotes(key) + " is an entry " + entry.error().message + ", so it confirms nothing",
+          "remove it, or write it as the refusal prints it", std::string(key)));
+  return faults;
 }
 
 std::string as_owners_entry(const Suppression& entry) {
@@ -102,7 +150,8 @@ std::string as_owners_entry(const Suppression& entry) {
   };
   if (!entry.until || !std::ranges::all_of(joined(entry.tenants, ""), is_plain)) return {};
   std::string text = "code=" + entry.code;
-  for (const auto& [key, value] : {std::pair{"configMap", entry.config_map},
+  for (const auto& [key, value] : {std::pair{"release", entry.release},
+                                   {"configMap", entry.config_map},
                                    {"tenants", joined(entry.tenants, ",")},
                                    {"path", joined(entry.paths)},
                                    {"oldValue", entry.old_value},

@@ -11,6 +11,7 @@
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/names.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
@@ -27,6 +28,20 @@ bool is_under(const RolloutRule& rule, const kube::AdmissionRequest& request) {
 }
 
 }  // namespace
+
+std::string_view release_of(const kube::AdmissionRequest& request) {
+  const auto label = request.object.labels().find(instance_label);
+  const bool is_by_label =
+      request.kind.group.empty() || (label && request.kind.group == workload_group);
+  const std::string_view name = is_by_label ? label.value_or("") : request.name;
+  return kube::check_label_value(name) || kube::is_dns_subdomain(name) ? name : "";
+}
+
+bool reviews_mounted_files(const Model& model, const Question& question) {
+  return question.fetched.is_allowed && std::ranges::any_of(model.rollouts, [](const auto& rule) {
+           return rule.group == workload_group && rule.mode >= Mode::warn;
+         });
+}
 
 const RolloutKind* rollout_kind_of(const kube::AdmissionRequest& request) {
   if (request.kind.group.empty()) return nullptr;

@@ -76,6 +76,7 @@ std::vector<Loss> losses_to_other(const Model& model, const Change& pair, std::s
         0, "this Tempo keeps less than " + std::string(other) + " on the same storage: ");
     tempo::redact(what.message);
     tempo::redact(what.hint);
+    tempo::redact(loss.finding.confirmation);
   }
   return losses;
 }
@@ -108,8 +109,7 @@ std::optional<Diagnostic> check_sharing(const Policy& policy, const Change& pair
   const std::vector<Loss> losses = losses_to_other(policy.model(), pair, other);
   if (losses.empty()) return std::nullopt;
   const Diagnostic& first = losses.front().finding.what;
-  return diagnostic(code::manifest_shared_storage, {}, first.message,
-                    first.hint.substr(0, first.hint.find(or_confirm)));
+  return diagnostic(code::manifest_shared_storage, {}, first.message, first.hint);
 }
 
 }  // namespace tempo_admission::policy

@@ -26,6 +26,7 @@
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/policy/setup.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/modules.hpp"
@@ -158,8 +159,8 @@ std::optional<std::vector<Loss>> compare_workloads(const Model& model, const Cha
     Finding& finding =
         losses.emplace_back(losses_in_workload(model, context, {*cause}).front()).finding;
     finding.what.message = unread.message() + "; older traces are deleted";
+    finding.what.detail = Detail::unread_retention;
     finding.what.hint = "store the tempo.yaml for this version of Tempo first";
-    if (!finding.confirmation.empty()) finding.what.hint += or_confirm + finding.confirmation;
   }
   return losses;
 }
@@ -212,7 +213,8 @@ ChangeContext context_of_write(const Question& question) {
   return {.namespace_name = question.request.namespace_name,
           .writer = {},
           .now = question.now,
-          .write = question.write()};
+          .write = question.write(),
+          .release = release_of(question.request)};
 }
 
 }  // namespace

@@ -103,7 +103,7 @@ std::string input_of(const FindingExample& example) {
                    nlohmann::json::parse(std::get<Creation>(before->front().asked).object));
 }
 
-// The last document is created, and the others are the ConfigMaps that are stored.
+// The last document is written, and the others are stored.
 std::string codes_of_review(const policy::Policy& policy, const FindingExample& example) {
   const std::string text = manifest_of(example);
   const auto subjects = read_manifests(text, LineIndex(text), "default");
@@ -112,7 +112,13 @@ std::string codes_of_review(const policy::Policy& policy, const FindingExample& 
     const auto& object = std::get<Creation>(subject.asked);
     fetched.config_maps[object.name] = {.json = object.object};
   }
-  const std::string body = review_of(std::get<Creation>(subjects->back().asked), nullptr);
+  const auto& written = std::get<Creation>(subjects->back().asked);
+  nlohmann::json old;
+  if (const std::string checksum = option(example, "stored-checksum"); !checksum.empty()) {
+    old = nlohmann::json::parse(written.object);
+    old["spec"]["template"]["metadata"]["annotations"].front() = checksum;
+  }
+  const std::string body = review_of(written, old);
   admission::Admitter admitter;
   const auto admission = admitter.admit(policy, kube::Phase::validate, {body}, nullptr,
                                         std::chrono::sys_seconds(), fetched);

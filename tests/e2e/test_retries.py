@@ -1,12 +1,15 @@
 """After a refusal or an outage, the retry rolls the workloads, with a real API server, Helm and kubectl."""
 
+import re
 import secrets
+import shlex
 from dataclasses import replace
 
 import pytest
 import yaml
 from harness.release import GUARDED, Release
 from harness.tempo_release import Tempo, generations
+from support.objects import in_namespace, modified, named, with_container, with_labels, workload
 from support.sequences.releases import CHARTS, START, objects_of
 
 
@@ -40,6 +43,34 @@ def test_the_workloads_roll_once_and_after_their_file(tempo, webhook, tool, char
     webhook.confirm(refused.stderr)
     assert deploy(tempo, tool, replace(start, retention=2)).returncode == 0
     assert set(generations(tempo).values()) == {4}
+
+
+@pytest.mark.parametrize("text", ["a: 1\n", "\na: 1\n\nb: |\n  c\n", "a: 1\nb: 2", "a: 1\n\n"], ids=repr)
+def test_the_checksum_of_the_data_is_computed_as_helm_does(cluster, tempo, tmp_path, text):
+    """Later releases of tempo-distributed hash it."""
+    config, compactor = (modified(one, in_namespace(tempo.namespace)) for one in objects_of(START)[1:3])
+    config["data"]["more.yaml"] = text
+    (tmp_path / "hash" / "templates").mkdir(parents=True)
+    (tmp_path / "hash" / "Chart.yaml").write_text("{apiVersion: v2, name: hash, version: 1.0.0}")
+    (tmp_path / "hash" / "templates" / "sum.yaml").write_text("checksum/config: {{ toYaml .Values | sha256sum | quote }}")
+    (tmp_path / "hash" / "values.yaml").write_text(yaml.safe_dump(config["data"]))
+    pods = compactor["spec"]["template"]["metadata"]
+    pods["annotations"] = yaml.safe_load(cluster.helm("template", tmp_path / "hash").stdout)
+    assert cluster.api.apply(config).ok and cluster.api.apply(compactor).ok
+    pods["annotations"] = {"checksum/config": "of another file"}
+    assert "config-not-stored" in cluster.api.apply(compactor).message
+
+
+def test_the_printed_restart_reaches_only_the_components_of_that_tempo(cluster, tempo, webhook):
+    others = {"loki": {"name": "loki"}, "other-tempo": {"instance": "other"}, "memcached": {"component": "memcached"}}
+    for name, differing in others.items():
+        labels = {f"app.kubernetes.io/{key}": value for key, value in {"name": "tempo", "instance": "pier", **differing}.items()}
+        assert cluster.api.create(workload(named(name), in_namespace(tempo.namespace), with_labels(labels), with_container(args=None))).ok
+    assert deploy(tempo, "apply", START).returncode == 0
+    webhook.confirm(deploy(tempo, "apply", replace(START, retention=2)).stderr)
+    command, = re.findall(r"restart them: kubectl (.*)", deploy(tempo, "apply", replace(START, retention=2)).stderr)
+    restarted = cluster.kubectl(*shlex.split(command)).stdout
+    assert re.findall(r"/(\S+) restarted", restarted) == ["pier-compactor", "pier-query-frontend"]
 
 
 def test_a_rollback_in_an_outage_starts_no_pod_and_emergency_writes_pass(cluster, tempo, webhook):

@@ -1,10 +1,11 @@
 """Stored objects behind the real server: each write passes both phases, as it does in an API server."""
 
 import copy
+import itertools
 import json
-import re
 import signal
 from dataclasses import dataclass
+from datetime import datetime, timedelta
 
 from changed_installations import printed_suppressions
 from fake_api_server import FakeApiServer, Getter
@@ -27,9 +28,8 @@ class Written:
         return printed_suppressions(self.refusal)
 
     @property
-    def restarts(self):
-        """The workloads that the answer says to restart."""
-        return re.findall(r"rollout restart \w+/([\w-]+)", str(self.warnings))
+    def says_to_restart(self):
+        return any("restart them" in warning for warning in self.warnings)
 
 
 def edited(one, old, new):
@@ -61,6 +61,7 @@ def apply_patch(response, one):
 class GuardedCluster:
     def __init__(self, certs, folder, rules=RECOMMENDED, flags=()):
         self.rules, self.policy_file = rules, folder / "policy.yaml"
+        self.seconds = itertools.count()
         self.write_policy([])
         self.api = FakeApiServer(certs, folder, handler=Getter).__enter__()
         self.stored = self.api.objects
@@ -93,6 +94,15 @@ class GuardedCluster:
         probe = review(overrides(f"overrides: {{{tenant}: {{}}}}", "probe"))
         wait_until(lambda: b"no-rate-limit]" not in self.server.post("validate", probe, self.connection).bytes, "the policy is loaded")
 
+    def time_of_write(self, new, old):
+        """Each write is a second later. The API server keeps the time if nothing changes."""
+        def content(one):
+            return one.get("data"), one.get("spec"), one["metadata"].get("labels")
+
+        if old and "managedFields" in old["metadata"] and content(old) == content(new):
+            return old["metadata"]["managedFields"][0].get("time")
+        return f"{datetime(2026, 1, 1) + timedelta(seconds=next(self.seconds)):%FT%TZ}"
+
     def write(self, manifest, phases=("mutate", "validate"), dry_run=False, between=None, manager="helm"):
         """Creates or updates the object. Annotations that the manifest lacks stay, as with Helm and kubectl apply.
 
@@ -103,7 +113,7 @@ class GuardedCluster:
         old = self.stored.get(name)
         if old and "annotations" in old["metadata"]:
             new["metadata"]["annotations"] = old["metadata"]["annotations"] | new["metadata"].get("annotations", {})
-        new["metadata"]["managedFields"] = [owning(manager)]
+        new["metadata"]["managedFields"] = [owning(manager, time=self.time_of_write(new, old))]
         warnings = []
         for phase in phases:
             if new["apiVersion"] == "v1":

@@ -52,6 +52,17 @@ enum class Cause : unsigned char {
 // The tenant index of a finding that does not belong to one tenant.
 inline constexpr std::uint32_t no_tenant = 0xFFFFFFFF;
 
+// A case of a finding that other code words in its own way, so that nobody searches a message.
+enum class Detail : std::uint8_t {
+  none,
+  advises_removal,             // the hint says to remove the key
+  belongs_in_defaults,         // a limit stands beside `overrides.defaults`
+  unread_retention,            // tempo.yaml has the retention only for another module
+  depends_on_collector,        // one scrape is by a monitor, and the other by annotations
+  lists_supported_fields,      // no known name is near
+  escapes_disabled_compaction  // a tenant loses `compaction_disabled` of the defaults
+};
+
 // A plain value that owns its strings.
 struct Diagnostic {
   std::string code;  // stable identifier, e.g. "overrides/unknown-field"; documented in docs/
@@ -80,7 +91,9 @@ struct Diagnostic {
   // The fields of tempo.yaml that the hint quotes with their whole paths. Where the user writes
   // something else than that file, such as Helm values, each is replaced by its name there.
   std::vector<std::string> hint_paths = {};
-  bool is_old = false;               // the stored object has it too
+  bool is_old = false;        // the stored object has it too
+  bool is_tolerated = false;  // it is an error that only the ratchet lets pass
+  Detail detail = Detail::none;
   bool is_of_some_versions = false;  // the version is not known, and not all that may run have it
 
   // True if Tempo rejects the file or exits; no policy may lower such a finding and no cap may hide

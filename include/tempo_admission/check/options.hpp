@@ -51,6 +51,7 @@ struct CheckOptions {
   // The webhook asks, so no file gets more findings or more steps than the policy's limits allow.
   bool is_review = false;
   Effort* effort_for_losses = nullptr;  // shared by all comparisons; nullptr: no limit
+  std::string release = {};             // that the confirmations of a review name
 
   // Whether the user has said where objects without a namespace go.
   [[nodiscard]] bool names_namespace() const { return namespace_name != "default"; }

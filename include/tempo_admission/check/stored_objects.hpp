@@ -173,6 +173,7 @@ class StoredObjects {
 
   void add_workload(const Item& item);
   void add_config_map(const Item& item);
+  void add_confirmations(const Item& item);
   void add_service(const Item& item);
   void add_monitor(const Item& item);
   void add_operator_resource(const Item& item);

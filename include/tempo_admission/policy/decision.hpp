@@ -43,11 +43,24 @@ struct Finding {
   std::string missing = {};  // "key=value", if the finding is that a Service lacks this annotation
   bool is_of_unlabelled = false;  // no mode would deny the object, because no rule selects it
   std::optional<Step> step = {};
-  std::string confirmation = {};  // of a loss: the suppression that ends its hint
-  std::string owners_entry =
-      {};                // the same for the namespace's ConfigMap; empty if it has no such form
-  bool is_undo = false;  // of a loss: it only takes back what the last change gave
+  // Of a loss: the entry for the policy's suppressions, and the same for the owners' ConfigMap,
+  // which is empty if it has no such form.
+  std::string confirmation = {};
+  std::string owners_entry = {};
+  std::size_t expired_confirmations = 0;  // the owners' entries that would have covered it
+  bool is_confirmed = false;              // an entry that names this change suppresses it
+  bool is_undo = false;                   // of a loss: it only takes back what the last change gave
+  bool waits_for_config_map = false;      // it may only follow from the refusal of that ConfigMap
 };
+
+inline constexpr const char* or_confirm = "; or confirm the change in the policy's suppressions";
+
+// As a report prints it: a confirmation follows in a line of its own.
+[[nodiscard]] inline std::string hint_of(const Finding& finding) {
+  const std::string& hint = finding.what.hint;
+  if (hint.empty() || finding.confirmation.empty()) return hint;
+  return hint + or_confirm + ":\n" + finding.confirmation;
+}
 
 // A request is denied if and only if one of its findings denies.
 [[nodiscard]] inline bool denies(const Finding& finding) {
@@ -116,6 +129,9 @@ struct Decision {
   bool depends_on_version = false;  // something stops this Tempo that would not stop another
   bool is_of_copy = false;          // the object is a preflight copy, which no Tempo reads
 };
+
+// What the finding says, in words that quote no file. They are valid for the life of the program.
+[[nodiscard]] std::string_view meaning_of(const Diagnostic& what);
 
 // Leaves nothing of what is in a Secret: the code's meaning replaces the message. The position
 // stays, and of the path the names that are Tempo's.

@@ -37,6 +37,7 @@ struct Change {
   std::set<std::string, std::less<>> onboarded = {};  // tenants that had no way to write
   // Pays for reading both setups. If it does not suffice, the result is change/not-known.
   Effort* effort = nullptr;
+  std::string_view release = {};  // as a confirmation names it; empty: not known
 
   [[nodiscard]] bool has_secret() const {
     return std::ranges::any_of(before.texts, &Text::is_secret) ||

@@ -3,10 +3,13 @@
 // no quotes, so that a command with it can be pasted from Helm's log lines.
 #pragma once
 
+#include <chrono>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/suppression.hpp"
@@ -21,6 +24,10 @@ inline constexpr const char* confirmations_config_map = "tempo-admission-confirm
 // The policy for the request's namespace, with the valid entries of the fetched ConfigMap among its
 // suppressions. A failed read confirms nothing.
 [[nodiscard]] Policy with_owner_confirmations(const Policy& policy, const Question& question);
+
+// A finding for each entry of that ConfigMap that is ignored, unless it has only expired.
+[[nodiscard]] Diagnostics faults_of_confirmations(const kube::Object& config_map,
+                                                  std::chrono::sys_seconds now);
 
 // Empty if the entry has no date, or a tenant's name would need quotes.
 [[nodiscard]] std::string as_owners_entry(const Suppression& entry);

@@ -31,6 +31,12 @@ inline constexpr std::string_view operator_checksum = "tempo.grafana.com/config.
          workloads;
 }
 
+inline constexpr std::string_view instance_label = "app.kubernetes.io/instance";
+
+// What a confirmation calls the objects that change together with this one. tempo-operator labels
+// them with the name of its resource. Empty for a ConfigMap without the label, or an unsafe name.
+[[nodiscard]] std::string_view release_of(const kube::AdmissionRequest& request);
+
 struct RolloutKind {
   std::string_view group, version, kind, resource;
 };
@@ -53,6 +59,9 @@ inline constexpr auto rollout_kinds = std::to_array<RolloutKind>({
 
 // The verdict and the answer for findings that the policy has weighed already.
 [[nodiscard]] Decision concluded(const Policy& policy, const Question& question, Decision found);
+
+// Whether the review of a workload reads the ConfigMaps that it mounts, and warns its writer.
+[[nodiscard]] bool reviews_mounted_files(const Model& model, const Question& question);
 
 [[nodiscard]] bool has_strict_updates(const Policy& policy);
 // Whether some rule checks a tempo.yaml in a Secret.

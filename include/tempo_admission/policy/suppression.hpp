@@ -28,10 +28,11 @@ struct Suppression {
   std::string new_value = {};  // of a loss of traces, as its finding prints it; empty: any
   // A field or a section, with the places that it has moved to; empty: any.
   std::vector<std::string> paths = {};
-  // These two are for a loss of traces too. With an old value, any cut between the two is
+  // These three are for a loss of traces too. With an old value, any cut between the two is
   // confirmed.
   std::string old_value = {};
   std::string config_map = {};  // no review of another ConfigMap is confirmed; empty: any
+  std::string release = {};     // no review of another release's object is; empty: any
 
   // One with a last day has expired if the time is unknown.
   [[nodiscard]] bool has_expired(std::optional<std::chrono::sys_seconds> now) const;

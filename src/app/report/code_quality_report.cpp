@@ -50,7 +50,7 @@ class CodeQualityWriter : public ReportWriter {
     };
     for (const CheckResult& result : part.results)
       for (const ReportedFinding& reported : result.findings)
-        add_issue(with_hint(reported.finding.what), reported.finding.what.code,
+        add_issue(with_hint(reported.finding), reported.finding.what.code,
                   identity(result, reported), severity_of(reported), file_of(result, reported),
                   reported.place().value_or(Position{result.line, 0}).line);
     for (const NotJudgedObject& object : part.not_judged)

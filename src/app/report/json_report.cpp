@@ -55,7 +55,7 @@ OrderedJson to_json(const CheckResult& result, const ReportedFinding& reported) 
           {"fileLine", or_null(in_file.line)},
           {"fileColumn", or_null(in_file.column)},
           {"installations", reported.installations},
-          {"hint", finding.what.hint},
+          {"hint", hint_of(finding)},
           {"edits", json_edits(reported)},
           {"tempoRejects", finding.what.tempo_rejects},
           {"tempoFatal", or_null(to_string(finding.what.tempo_fatal))}};

@@ -47,7 +47,8 @@ struct Suite {
       const Diagnostic& what = found.finding.what;
       if (first == nullptr && fails(found, fail_on)) first = &what;
       (fails(found, fail_on) ? failing : notes) +=
-          xml_text(place_of(result, found) + ": " + what.code + ": " + with_hint(what)) + '\n';
+          xml_text(place_of(result, found) + ": " + what.code + ": " + with_hint(found.finding)) +
+          '\n';
     }
     add_case(result, first == nullptr ? "" : failure_of(first->code, first->message, failing),
              notes.empty() ? "" : "      <system-out>" + notes + "</system-out>\n");

@@ -19,7 +19,8 @@ constexpr std::size_t max_findings = 500;
 std::string line_of(const CheckResult& result, const ReportedFinding& reported) {
   const Diagnostic& what = reported.finding.what;
   const auto line = reported.place().value_or(Position{result.line, 0}).line;
-  std::string hint = markdown_text(what.hint.substr(0, what.hint.find('\n')));
+  std::string hint = hint_of(reported.finding);
+  hint = markdown_text(hint.substr(0, hint.find('\n')));
   if (policy::is_about_loss(what) && !hint.empty() && !reported.finding.confirmation.empty())
     hint += "<br>" + markdown_text(reported.finding.confirmation);
   return "| " + markdown_text(file_of(result, reported) + ':' + std::to_string(line)) +

@@ -48,8 +48,9 @@ template <class Object>
 [[nodiscard]] std::string place_of(const CheckResult& result, const ReportedFinding& reported);
 
 // "MESSAGE (HINT)".
-[[nodiscard]] inline std::string with_hint(const Diagnostic& what) {
-  return what.hint.empty() ? what.message : what.message + " (" + what.hint + ')';
+[[nodiscard]] inline std::string with_hint(const policy::Finding& finding) {
+  const std::string hint = hint_of(finding);
+  return hint.empty() ? finding.what.message : finding.what.message + " (" + hint + ')';
 }
 
 // What was not judged and why, without its place: "ConfigMap tempo/a: tempo.yaml: ...".

@@ -59,7 +59,7 @@ OrderedJson fixes_of(const CheckResult& result, const ReportedFinding& reported)
 OrderedJson result_of(const CheckResult& result, const ReportedFinding& reported,
                       std::size_t rule) {
   const policy::Finding& finding = reported.finding;
-  const std::string& hint = finding.what.hint;
+  const std::string hint = hint_of(finding);
   std::string object = result.kind + '/' + result.namespace_name + '/' + result.name;
   if (!finding.what.path.empty()) object += ':' + finding.what.path;
   const OrderedJson location{

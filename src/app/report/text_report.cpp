@@ -116,7 +116,7 @@ void put_finding(TerminalText& text, const CheckResult& result, const ReportedFi
   text.put(error ? "error: " : "warning: ", error ? Style::red : Style::yellow);
   text.put(what.message).put(" ").put("[" + what.code + "]", Style::dim).end_line();
   put_excerpt(text, reported);
-  put_hint(text, what.hint);
+  put_hint(text, hint_of(reported.finding));
   put_concerned(text, reported.installations);
   if (const auto from = origin(result, reported, rule); !from.empty())
     text.put("       = " + from, Style::dim).end_line();

@@ -109,7 +109,8 @@ std::string page_of_losses(const CheckReport& report, bool is_markdown) {
     for (const Item found : losses_in(result)) {
       const Diagnostic& what = found->finding.what;
       std::string line = place_of(result, *found) + ": " + what.message;
-      if (!what.hint.empty()) line += "; " + what.hint.substr(0, what.hint.find('\n'));
+      const std::string hint = hint_of(found->finding);
+      if (!hint.empty()) line += "; " + hint.substr(0, hint.find('\n'));
       text += "- " + escape(line) + '\n';
       if (!what.hint.empty() && !found->finding.confirmation.empty())
         text += "  " + escape(found->finding.confirmation) + '\n';
@@ -318,7 +319,7 @@ OrderedJson list_of(const std::vector<Item>& items, const CheckResult& result,
     const auto place = found->place().value_or(Position{});
     list.push_back({{"code", what.code},
                     {"message", what.message},
-                    {"hint", or_null(what.hint)},
+                    {"hint", or_null(hint_of(found->finding))},
                     {"key", found->finding.key},
                     {"path", or_null(what.path)},
                     {"file", file_of(result, *found)},

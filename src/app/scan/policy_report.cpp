@@ -39,7 +39,7 @@ class ReportResults {
     if (results_.size() == max_report_results) return;
     const Diagnostic& what = finding.what;
     nlohmann::json& one =
-        results_.emplace_back(report_result(outcome, finding.rule, with_hint(what)));
+        results_.emplace_back(report_result(outcome, finding.rule, with_hint(finding)));
     one["rule"] = what.code;
     one["severity"] = what.severity == Severity::error ? "high" : "low";
     nlohmann::json& properties = one["properties"];

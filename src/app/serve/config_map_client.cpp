@@ -15,12 +15,14 @@
 namespace tempo_admission::app {
 namespace {
 
-// A proxy's 404 says nothing about the ConfigMap.
+// A proxy's 404 says nothing about the ConfigMap. A Status without a reason counts by its code, as
+// in IsNotFound() of k8s.io/apimachinery.
 bool says_not_found(const client::Response& response) {
   if (response.status != 404) return false;
   kube::JsonReader reader;
   const kube::JsonValue status = reader.read({response.body}).value_or(kube::JsonValue());
-  return status["reason"].string_or_empty() == "NotFound";
+  if (const auto reason = status["reason"].string()) return reason == "NotFound";
+  return status["kind"].string() == "Status" && status["code"].integer() == response.status;
 }
 
 ConfigMapRead read_of(const client::Response& response, std::string json) {

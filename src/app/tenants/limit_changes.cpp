@@ -154,7 +154,7 @@ std::vector<Facts> facts_of_losses(const CheckReport& report) {
                         {"installation", place_of(result)},
                         {"tenants", found.tenants},
                         {"message", what.message},
-                        {"hint", what.hint}});
+                        {"hint", hint_of(found.finding)}});
     }
   return losses;
 }

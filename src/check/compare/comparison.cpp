@@ -139,7 +139,8 @@ class InstallationComparer {
                                 .changes_namespace = changes_namespace(pair),
                                 .hides_errors = errors_ == Errors::hidden,
                                 .onboarded = onboarded,
-                                .effort = options_.effort_for_losses};
+                                .effort = options_.effort_for_losses,
+                                .release = options_.release};
     for (policy::Loss& loss : decide(policy_, change)) {
       if (loss.is_of_onboarded) {
         notes_.push_back(

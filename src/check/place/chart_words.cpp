@@ -115,8 +115,7 @@ void word_for_declaration(ReportedFinding& found, const TenantFile& file) {
   for (const std::string& start : {what.path.substr(0, what.path.find('.')), what.path})
     if (const auto written = file.written_paths.find(start); written != file.written_paths.end())
       found.written_path = written->second + what.path.substr(start.size());
-  if (what.code == code::declared_unknown_field.code && what.path.starts_with("tenants[") &&
-      what.hint.starts_with("supported fields"))
+  if (what.detail == Detail::lists_supported_fields && what.path.starts_with("tenants["))
     what.hint +=
         "; in tenantsByName also expiration, limits, and write and read, which take a token's "
         "fields, such as rotation";
@@ -129,8 +128,7 @@ void word_for_operator(ReportedFinding& found, const TenantFile& file) {
   what.no_edits_because.clear();
   found.edits_in_file.clear();
   if (file.kind != TenantFile::Kind::overrides) {
-    if (what.code == code::config_unknown_field.code &&
-        what.hint.find("'defaults") != std::string::npos)
+    if (what.detail == Detail::belongs_in_defaults)
       what.hint =
           "the operator writes spec.limits.global, spec.size and the generator's processors as "
           "flat limits; write those in spec.extraConfig.tempo.overrides flat too, without "

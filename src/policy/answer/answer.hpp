@@ -20,10 +20,17 @@ namespace tempo_admission::policy {
 [[nodiscard]] std::optional<kube::Status> denial_of(const Decision& decision,
                                                     const kube::AdmissionRequest& request);
 
-// Warnings for the person who made the request: findings in mode warn or enforce that do not deny,
-// few, each safe as an HTTP Warning header. Each names the object, is a whole statement, and has
-// its hint if that fits. The annotations that a Service lacks share one line, because one `helm
-// install` prints the warnings of many Services.
+// Whether the write adds, changes or removes this key of a ConfigMap or Secret.
+[[nodiscard]] inline bool changes_key(const kube::AdmissionRequest& request, std::string_view key) {
+  return request.object.data().find(key) != request.old_object.data().find(key) ||
+         request.object.binary_data().find(key) != request.old_object.binary_data().find(key);
+}
+
+// Warnings for the person who made the request: new findings in mode warn or enforce that do not
+// deny, and one error that the ratchet tolerates. They are few, each safe as an HTTP Warning
+// header. Each names the object, is a whole statement, and has its hint if that fits. The
+// annotations that a Service lacks share one line, because one `helm install` prints the warnings
+// of many Services.
 [[nodiscard]] std::vector<std::string> caller_warnings(const std::vector<Finding>& findings,
                                                        std::string_view object_name = {});
 
@@ -37,8 +44,12 @@ namespace tempo_admission::policy {
     const Decision& decision, const Policy& policy, kube::Phase phase,
     const kube::AdmissionRequest& request);
 
+// A warning that names each loss that was confirmed.
+[[nodiscard]] std::vector<std::string> confirmed_losses(const Decision& decision,
+                                                        std::string_view object_name);
+
 // The first reason of a denial, and its confirmation. Of several refusals Helm may print only the
-// last, but it prints every warning.
+// last, but it prints every warning. A workload that waits for its ConfigMap repeats nothing.
 [[nodiscard]] std::vector<std::string> denial_as_warnings(const std::vector<Finding>& findings,
                                                           std::string_view object_name,
                                                           const std::string& owners_command = {});

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "policy/answer/finding_text.hpp"
-#include "policy/change/losses.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/status.hpp"
@@ -134,10 +133,8 @@ std::string with_single_quotes(std::string entry) {
   return entry;
 }
 
-// An old finding that stops Tempo is still worth its line, because no pod can restart.
-bool is_only_counted(const Finding& finding) {
-  return finding.what.is_old && finding.what.severity != Severity::error &&
-         !finding.what.stops_tempo();
+bool is_from_before(const Finding& finding) {
+  return finding.what.is_old && finding.what.severity != Severity::error;
 }
 
 // Advice for one version may harm another, so all such findings get one line, and no advice.
@@ -158,27 +155,30 @@ bool is_warned_of(const Finding& finding) {
   return finding.mode >= Mode::warn && !denies(finding);
 }
 
+// Of those that the ratchet lets pass, one that stops Tempo matters most: no pod can restart.
+const Finding* worst_tolerated(const std::vector<Finding>& findings) {
+  const Finding* worst = nullptr;
+  for (const Finding& one : findings) {
+    if (!is_warned_of(one) || !is_from_before(one) || !one.what.is_tolerated) continue;
+    if (one.what.stops_tempo()) return &one;
+    if (worst == nullptr) worst = &one;
+  }
+  return worst;
+}
+
 // Adds the lines that stand for several findings. `more` did not fit.
 void add_summaries(const std::vector<Finding>& findings, std::string_view object_name,
                    std::size_t more, std::vector<std::string>& warnings) {
-  std::size_t old = 0;
-  const Finding* of_versions = nullptr;
-  for (const Finding& finding : findings) {
-    if (!is_warned_of(finding)) continue;
-    if (is_only_counted(finding))
-      ++old;
-    else if (finding.what.is_of_some_versions && of_versions == nullptr)
-      of_versions = &finding;
-  }
-  if (of_versions != nullptr) add(about_versions(*of_versions), object_name, warnings, more);
-  std::vector<std::string> counts;
-  if (more > 0) counts.push_back(counted(more, "more finding"));
-  if (old > 0) counts.push_back(counted(old, "finding") + " from before this change");
-  if (!counts.empty())
+  const auto of_versions = std::ranges::find_if(findings, [](const Finding& one) {
+    return is_warned_of(one) && !is_from_before(one) && one.what.is_of_some_versions;
+  });
+  if (of_versions != findings.end()) add(about_versions(*of_versions), object_name, warnings, more);
+  if (const Finding* tolerated = worst_tolerated(findings))
+    add(*tolerated, object_name, warnings, more);
+  if (more > 0)
     warnings.push_back(kube::clean_warning(shortened(object_name, max_name_characters) + " has " +
-                                           joined(counts, " and ") + "; run tempo-admission " +
-                                           (more > 0 ? "check" : "scan --policy installed") +
-                                           " to see all"));
+                                           counted(more, "more finding") +
+                                           "; run tempo-admission check to see all"));
 }
 
 }  // namespace
@@ -189,10 +189,11 @@ std::vector<std::string> denial_as_warnings(const std::vector<Finding>& findings
   // It comes first, and leaves the other warnings their room.
   constexpr std::size_t max_way_on_bytes = 900;
   const auto first = std::ranges::find_if(findings, denies);
-  if (first == findings.end()) return {};
+  if (first == findings.end() || first->waits_for_config_map) return {};
   Finding refusal = *first;
   refusal.what.message.insert(0, "refused: ");
-  refusal.what.hint.resize(std::min(refusal.what.hint.find(or_confirm), refusal.what.hint.size()));
+  // The way on follows, and the error has the way back.
+  if (!first->confirmation.empty() || !owners_command.empty()) refusal.what.hint.clear();
   std::vector<std::string> warnings{warning_text(refusal, object_name)};
   if (first->confirmation.empty() && owners_command.empty()) return warnings;
   const std::string way_on = owners_command.empty()
@@ -204,6 +205,21 @@ std::vector<std::string> denial_as_warnings(const std::vector<Finding>& findings
   return warnings;
 }
 
+std::vector<std::string> confirmed_losses(const Decision& decision, std::string_view object_name) {
+  constexpr std::size_t most = 3;  // the other warnings keep their room
+  std::vector<std::string> warnings;
+  for (const SuppressedFinding& one : decision.suppressed) {
+    if (!one.finding.is_confirmed || one.finding.mode < Mode::warn || warnings.size() == most)
+      continue;
+    Finding loss = one.finding;
+    loss.what.severity = Severity::warning;
+    loss.what.message.insert(0, "confirmed: ");
+    loss.what.hint.clear();
+    warnings.push_back(warning_text(loss, object_name));
+  }
+  return warnings;
+}
+
 std::vector<std::string> caller_warnings(const std::vector<Finding>& findings,
                                          std::string_view object_name) {
   std::vector<std::string> warnings;
@@ -212,7 +228,7 @@ std::vector<std::string> caller_warnings(const std::vector<Finding>& findings,
     std::set<Mode> with_line;  // of missing annotations
     for (const auto& finding : findings) {
       if (!is_warned_of(finding) || rank_of(finding.what) != rank) continue;
-      if (is_only_counted(finding) || finding.what.is_of_some_versions) continue;
+      if (is_from_before(finding) || finding.what.is_of_some_versions) continue;
       if (finding.missing.empty())
         add(finding, object_name, warnings, more);
       else if (with_line.insert(finding.mode).second)

@@ -27,7 +27,7 @@ std::string described(const std::string& where, const Finding& finding, std::siz
   std::string text = where + what.message;
   // A denial prints the confirmation below this line.
   if (!finding.confirmation.empty())
-    text += "; " + what.hint.substr(0, what.hint.find(":\n"));
+    text += "; " + what.hint + or_confirm;
   else if (!what.hint.empty())
     text += "; " + hint_in_one_line(what.hint);
   const std::string code = " [" + what.code + "]";

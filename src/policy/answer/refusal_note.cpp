@@ -1,11 +1,15 @@
 #include "policy/answer/refusal_note.hpp"
 
 #include <algorithm>
+#include <cstddef>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
-#include "policy/change/losses.hpp"
+#include "policy/answer/answer.hpp"
 #include "policy/model/model.hpp"
+#include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -17,43 +21,58 @@
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
+#include "tempo_admission/policy/text_format.hpp"
 
 namespace tempo_admission::policy {
 namespace {
 
-// After a corrected file the pods roll again, but not after a confirmed one.
-bool may_leave_pods_behind(const Policy& policy, const Question& question,
-                           const Decision& decision) {
-  const auto config = question.request.object.data().find("tempo.yaml");
-  const bool guards_rollouts = has_strict_updates(policy) && question.fetched.is_allowed;
-  const auto can_be_confirmed = [](const Finding& one) {
-    return denies(one) && is_about_loss(one.what);
-  };
-  return !guards_rollouts && config != question.request.old_object.data().find("tempo.yaml") &&
-         std::ranges::any_of(decision.findings, can_be_confirmed);
+bool refuses_a_loss(const Decision& decision) {
+  return std::ranges::any_of(
+      decision.findings, [](const Finding& one) { return denies(one) && is_about_loss(one.what); });
 }
 
-std::string note_on_release(const Policy& policy, const Question& question,
-                            const Decision& decision) {
-  const kube::AdmissionRequest& request = question.request;
-  const std::string release(
-      request.object.labels().find("app.kubernetes.io/instance").value_or(""));
+// Tempo reads that file only at its start. No Tempo reads a preflight copy.
+bool changes_config(const Model& model, const Question& question, const Decision& decision) {
+  const auto is_changed = [&](const std::string& key) {
+    return changes_key(question.request, key);
+  };
+  return !decision.is_of_copy && std::ranges::any_of(model.texts, [&](const TextRule& rule) {
+    return rule.format == TextFormat::config && std::ranges::any_of(rule.keys, is_changed);
+  });
+}
+
+// Empty unless the object's labels select its release, and are safe in a shell.
+std::string selector_of_release(const kube::AdmissionRequest& request) {
+  const std::string_view release = release_of(request);
+  if (release.empty() || !kube::is_dns_subdomain(request.namespace_name)) return {};
+  return std::string(instance_label) + '=' + std::string(release);
+}
+
+// Both ConfigMaps of tempo-tenants have this annotation.
+std::string note_on_tokens(const kube::AdmissionRequest& request, const Decision& decision) {
   const bool is_update = request.operation == kube::Operation::update || decision.is_of_copy;
-  if (!is_update || !kube::is_dns_subdomain(release) ||
-      !kube::is_dns_subdomain(request.namespace_name))
+  const std::string selector = selector_of_release(request);
+  if (!is_update || selector.empty() ||
+      !request.object.annotations().contains("tempo-admission.io/limits"))
     return {};
   const std::string kubectl = "kubectl -n " + std::string(request.namespace_name);
-  const std::string selector = " -l app.kubernetes.io/instance=" + release;
-  // Both ConfigMaps of tempo-tenants have this annotation.
-  if (request.object.annotations().contains("tempo-admission.io/limits"))
-    return "\n  to revoke a token meanwhile, set only its status to inactive (if it is not listed, "
-           "give its name to a copy of another token); the CronJob then ends it:\n    " +
-           kubectl + " edit $(" + kubectl + " get configmap -o name" + selector +
-           ",tempo-admission.io/tenants=true)\n";
-  if (decision.is_of_copy || !may_leave_pods_behind(policy, question, decision)) return {};
-  return "\n  the pods may restart on the old file now; once the new one is stored, run:\n    " +
-         restart_command("kubectl", request.namespace_name, "deployment,statefulset" + selector) +
-         '\n';
+  return "\n  to revoke a token meanwhile, set only its status to inactive (if it is not listed, "
+         "give its name to a copy of another token); the CronJob then ends it:\n    " +
+         kubectl + " edit $(" + kubectl + " get configmap -o name -l " + selector +
+         ",tempo-admission.io/tenants=true)\n";
+}
+
+std::string note_on_ignored_entries(const Model& model, const Decision& decision) {
+  std::vector<std::string> counts;
+  std::size_t expired = 0;
+  for (const Finding& one : decision.findings)
+    if (denies(one)) expired = std::max(expired, one.expired_confirmations);
+  if (expired > 0) counts.push_back(std::to_string(expired) + " expired");
+  for (const auto& [fault, count] : model.ignored_confirmations.by_fault)
+    counts.push_back(std::to_string(count) + ' ' + fault);
+  if (counts.empty() || !refuses_a_loss(decision)) return {};
+  return std::string("\n  ignored entries of the ConfigMap ") + confirmations_config_map + ": " +
+         joined(counts);
 }
 
 // For a refused change of access, such as a rotation. The ratchet would let a revocation pass,
@@ -83,7 +102,6 @@ std::string take_owners_command(const Policy& policy, const Question& question,
   for (Finding& one : decision.findings) {
     if (!denies(one) || one.owners_entry.empty()) continue;
     if (!is_one_of(one.owners_entry, entries)) entries.push_back(one.owners_entry);
-    one.what.hint.resize(std::min(one.what.hint.find(or_confirm), one.what.hint.size()));
     one.confirmation.clear();
   }
   return entries.empty() ? "" : command_to_confirm(question.request.namespace_name, entries);
@@ -92,17 +110,35 @@ std::string take_owners_command(const Policy& policy, const Question& question,
 // Helm appends its next error to the last line, so that is never a command or an entry.
 std::string refusal_note(const Policy& policy, const Question& question, const Decision& decision,
                          const std::string& owners_command) {
-  std::string note;
+  const Model& model = policy.model();
+  std::string note = note_on_ignored_entries(model, decision);
   if (std::ranges::any_of(decision.findings, [](const Finding& one) {
         return denies(one) && !one.confirmation.empty();
       }))
     note += "\n  with the webhook's Helm chart, add such an entry to the value policy.suppressions";
   if (!owners_command.empty())
     note += "\n  if you intend this, confirm it and try again:\n    " + owners_command +
-            "\n  with GitOps, run only the part up to the pipe, and commit its output before you "
-            "commit the change";
-  const std::string of_release = note_on_release(policy, question, decision);
-  return note + (of_release.empty() ? note_on_revoking(policy, question, decision) : of_release);
+            "\n  with GitOps, first commit what it prints up to the pipe";
+  if (refuses_a_loss(decision) && changes_config(model, question, decision))
+    note += "\n  then restart the pods that do not roll";
+  const std::string of_tokens = note_on_tokens(question.request, decision);
+  return note + (of_tokens.empty() ? note_on_revoking(policy, question, decision) : of_tokens);
+}
+
+// The charts label memcached and the gateway as they label Tempo.
+std::optional<std::string> restart_advice(const Policy& policy, const Question& question,
+                                          const Decision& decision) {
+  if (!changes_config(policy.model(), question, decision)) return std::nullopt;
+  const kube::AdmissionRequest& request = question.request;
+  const std::string advice = "pods that do not roll now keep the old tempo.yaml; restart them";
+  const std::string release = selector_of_release(request);
+  const std::string_view name = request.object.labels().find(name_label).value_or("");
+  if (release.empty() || !kube::is_dns_subdomain(name)) return advice;
+  return advice + ": " +
+         restart_command("kubectl", request.namespace_name,
+                         "deployment,statefulset -l '" + release + ',' + std::string(name_label) +
+                             '=' + std::string(name) +
+                             ",app.kubernetes.io/component notin (gateway,memcached)'");
 }
 
 }  // namespace tempo_admission::policy

@@ -2,6 +2,7 @@
 // rest of its release.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "tempo_admission/policy/decision.hpp"
@@ -18,5 +19,10 @@ namespace tempo_admission::policy {
 // Further lines for the denial, each after a line break; empty if there is nothing to add.
 [[nodiscard]] std::string refusal_note(const Policy& policy, const Question& question,
                                        const Decision& decision, const std::string& owners_command);
+
+// For a confirmed write of tempo.yaml. Its refused attempt may have given the pods their checksum.
+[[nodiscard]] std::optional<std::string> restart_advice(const Policy& policy,
+                                                        const Question& question,
+                                                        const Decision& decision);
 
 }  // namespace tempo_admission::policy

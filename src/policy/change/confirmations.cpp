@@ -27,7 +27,7 @@
 namespace tempo_admission::policy {
 namespace {
 
-// Of the names in one printed suppression. It ends a hint, and redact() cuts those at 4 KiB.
+// Of the names in one printed suppression, which redact() cuts at 4 KiB.
 constexpr std::size_t max_confirmed_bytes = 3000;
 constexpr std::chrono::days time_to_confirm{7};
 
@@ -94,7 +94,15 @@ bool holds_in(const Suppression& one, const ChangeContext& context) {
                        matches_any(one.namespaces, context.namespace_name);
   const bool is_for_object =
       one.config_map.empty() || context.config_map.empty() || one.config_map == context.config_map;
-  return is_here && is_for_object && !one.has_expired(context.now);
+  const bool is_for_release =
+      one.release.empty() || context.release.empty() || one.release == context.release;
+  return is_here && is_for_object && is_for_release;
+}
+
+// Whatever its date.
+bool covers(const Suppression& one, const LossCause& cause, const ChangeContext& context) {
+  return one.code.starts_with("change/") && holds_in(one, context) &&
+         (confirms_values(one, cause) || confirms_write(one, cause, context));
 }
 
 // Returns how many names do not fit.
@@ -142,6 +150,7 @@ std::string quoted_list(const std::vector<std::string>& names) {
 std::string as_policy_entry(const Suppression& entry) {
   std::string text = "- {code: " + entry.code;
   if (!entry.namespaces.empty()) text += ", namespaces: " + quoted_list(entry.namespaces);
+  if (!entry.release.empty()) text += ", release: \"" + entry.release + '"';
   if (!entry.config_map.empty()) text += ", configMap: \"" + entry.config_map + '"';
   if (!entry.tenants.empty()) text += ", tenants: " + quoted_list(entry.tenants);
   if (!entry.paths.empty()) text += ", path: " + entry.paths.front();
@@ -156,10 +165,15 @@ std::string as_policy_entry(const Suppression& entry) {
 const Suppression* confirmation_of(const LossCause& cause, const Model& model,
                                    const ChangeContext& context) {
   for (const Suppression& one : model.suppressions)
-    if (one.code.starts_with("change/") && holds_in(one, context) &&
-        (confirms_values(one, cause) || confirms_write(one, cause, context)))
-      return &one;
+    if (!one.has_expired(context.now) && covers(one, cause, context)) return &one;
   return nullptr;
+}
+
+std::size_t expired_confirmations_of(const LossCause& cause, const Model& model,
+                                     const ChangeContext& context) {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(model.ignored_confirmations.expired,
+                            [&](const Suppression& one) { return covers(one, cause, context); }));
 }
 
 void offer_confirmation(std::span<const LossCause> causes, Naming naming,
@@ -168,6 +182,7 @@ void offer_confirmation(std::span<const LossCause> causes, Naming naming,
   entry.code = code_of(causes.front());
   if (!context.namespace_name.empty()) entry.namespaces = {std::string(context.namespace_name)};
   if (kube::is_dns_subdomain(context.config_map)) entry.config_map = context.config_map;
+  entry.release = context.release;
   if (context.now)
     entry.until = std::chrono::floor<std::chrono::days>(*context.now) + time_to_confirm;
   const std::size_t left_out = add_changed_blocks(causes, entry);

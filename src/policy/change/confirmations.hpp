@@ -1,6 +1,7 @@
 // The entries that confirm a loss: which causes one covers, and the narrowest one for some causes.
 #pragma once
 
+#include <cstddef>
 #include <span>
 #include <string_view>
 
@@ -24,6 +25,10 @@ namespace tempo_admission::policy {
 // The first of the policy's suppressions that covers the cause; null if none does.
 [[nodiscard]] const Suppression* confirmation_of(const LossCause& cause, const Model& model,
                                                  const ChangeContext& context);
+
+// How many of the owners' entries would cover the cause, but for their date.
+[[nodiscard]] std::size_t expired_confirmations_of(const LossCause& cause, const Model& model,
+                                                   const ChangeContext& context);
 
 // An entry names the change by its values, or by a digest of the write if those cannot be shown.
 enum class Naming : bool { by_values, by_write };

@@ -134,7 +134,6 @@ void add_ways_on(const CauseGroup& group, const ChangeContext& context, Finding&
   const auto naming = naming_of(group, context);
   if (group.confirmed_by != nullptr || !naming) return;
   offer_confirmation(group.causes, *naming, context, finding);
-  hint += or_confirm + finding.confirmation;
 }
 
 Loss loss_of(const CauseGroup& group, const Model& model, const ChangeContext& context) {
@@ -150,6 +149,9 @@ Loss loss_of(const CauseGroup& group, const Model& model, const ChangeContext& c
                          .confirmation = group.confirmed_by}};
   if (enforcement == Enforcement::confirm) loss.finding.what.severity = Severity::error;
   loss.is_of_onboarded = std::ranges::all_of(group.causes, &LossCause::is_of_onboarded);
+  loss.finding.is_confirmed =
+      group.confirmed_by != nullptr && !group.confirmed_by->new_value.empty();
+  loss.finding.expired_confirmations = expired_confirmations_of(first, model, context);
   locate_loss(first, loss);
   if (is_secret) return loss;
   add_ways_on(group, context, loss.finding);

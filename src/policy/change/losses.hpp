@@ -24,14 +24,12 @@ struct ChangeContext {
   std::string_view neighbour = {};  // the name of that ConfigMap
   Write write = Write::stored;
   std::string_view config_map = {};  // whose update is reviewed; empty for any other change
+  std::string_view release = {};     // to which the reviewed object belongs; empty: not known
 };
 
 // The findings have the policy's mode for losses, and no rule or key yet.
 [[nodiscard]] std::vector<Loss> losses_of(const Model& model, const ChangeContext& context,
                                           std::vector<LossCause> causes);
-
-// Between the advice in a hint and the suppression that ends it.
-inline constexpr const char* or_confirm = "; or confirm the change in the policy's suppressions:\n";
 
 inline constexpr std::string_view new_file_is_refused = "Tempo does not load the new file as it is";
 

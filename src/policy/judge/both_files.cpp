@@ -239,6 +239,7 @@ void check_defaults(const BothFiles& files, const std::vector<std::string_view>&
                              "repeat them in the tenant, or run check --fix --keep-defaults"));
   if (is_one_of("compaction.compaction_disabled", lost)) {
     found.back().message = escapes_disabled_compaction;
+    found.back().detail = Detail::escapes_disabled_compaction;
     found.back().hint = "set compaction.compaction_disabled: true in the tenant";
   }
   found.back().offending_value = first_few(lost, files.max_named);

@@ -11,6 +11,7 @@
 
 #include "policy/judge/both_files.hpp"
 #include "policy/judge/legacy_setting.hpp"
+#include "policy/judge/neighbour.hpp"
 #include "policy/tenants/change_control.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -175,6 +176,13 @@ bool enables_legacy(const ConfigMapUnderRule& config_map, Readings& readings,
   });
 }
 
+bool neighbour_names_key(const ConfigMapUnderRule& config_map, const std::string& key) {
+  if (!has_config_elsewhere(config_map.review)) return false;
+  NeighbourFile config(config_map.review, config_map.readings.after);
+  return tenants_file(config.text, config.readings, config.version) ==
+         TenantsFile{.is = TenantsFile::Is::named, .name = key};
+}
+
 void mark_old(const Diagnostics& old, bool is_unchanged, std::vector<FindingBeside>& findings) {
   std::set<std::string> known;
   for (const auto& what : old) known.insert(identity_across_states(what));
@@ -237,6 +245,23 @@ void check_still_read(ConfigMapUnderRule& config_map) {
     const auto key = key_with_tenants(config_map);
     if (key.empty() || (tenants && tenants->empty())) return;
     return config_map.judge_leaving(by_config(rule, config, *now, key), tenants);
+  }
+}
+
+void check_named_file_stays(ConfigMapUnderRule& config_map) {
+  const kube::AdmissionRequest& request = config_map.request;
+  if (!config_map.was_selected || request.operation != kube::Operation::update) return;
+  for (const std::string& key : with_twins(config_map.rule.keys)) {
+    const auto has_key = [&](const kube::Object& one) {
+      return one.data().contains(key) || one.binary_data().contains(key);
+    };
+    if (!has_key(request.old_object) || has_key(request.object) ||
+        !(names_key(config_map, key) || neighbour_names_key(config_map, key)))
+      continue;
+    config_map.findings.note(
+        key, diagnostic(code::configmap_overrides_not_read, {},
+                        "tempo.yaml names this file, and Tempo does not start without it",
+                        "keep the key, unless another volume has the file"));
   }
 }
 

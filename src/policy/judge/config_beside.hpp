@@ -30,6 +30,9 @@ struct FindingBeside {
 // all, changes nothing. Those who may take tenants out of the rule may do this.
 void check_still_read(ConfigMapUnderRule& config_map);
 
+// Warns if the update removes the key that tempo.yaml names. The file may move to another volume.
+void check_named_file_stays(ConfigMapUnderRule& config_map);
+
 // Sets `enables_legacy` in both versions, unless the policy decides. To the ratchet, turning it off
 // is then a change of version.
 void read_legacy_setting(ConfigMapUnderRule& config_map);

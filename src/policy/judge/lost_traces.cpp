@@ -1,6 +1,7 @@
 #include "policy/judge/lost_traces.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -22,6 +23,8 @@
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
+#include "policy/tenants/tenant_fields.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
@@ -30,6 +33,7 @@
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/setting.hpp"
 #include "tempo_admission/tempo/version.hpp"
@@ -238,16 +242,33 @@ bool may_lose(const ObjectFiles& before, const ObjectFiles& after) {
          (before.has_config() || !after.has_config());
 }
 
-// A value that Tempo cannot read has an error of its own. If that refuses the write, nothing is
-// lost.
-void drop_refused_values(std::span<ConfigMapUnderRule* const> judged,
+bool is_about_store(std::string_view path) {
+  return std::ranges::any_of(std::array{"backend", "local", "s3", "gcs", "azure"}, [&](auto name) {
+    return is_at_or_below(path, std::string("storage.trace.") + name);
+  });
+}
+
+// The errors for which the write is refused whatever is confirmed.
+std::vector<const Diagnostic*> other_errors_in(std::span<ConfigMapUnderRule* const> judged) {
+  std::vector<const Diagnostic*> errors;
+  for (const ConfigMapUnderRule* one : judged)
+    for (const Finding& finding : one->decision.findings)
+      if (denies(finding)) errors.push_back(&finding.what);
+  return errors;
+}
+
+// A value that cannot be stored loses nothing, and its confirmation would not fit the corrected
+// one.
+void drop_refused_values(const std::vector<const Diagnostic*>& errors,
                          std::vector<LossCause>& causes) {
-  const auto refuses = [](const ConfigMapUnderRule* one) {
-    return std::ranges::any_of(one->decision.findings, denies);
-  };
-  if (std::ranges::none_of(judged, refuses)) return;
-  std::erase_if(causes,
-                [](const LossCause& one) { return one.after->missing == tempo::unreadable_value; });
+  const bool names_no_store = std::ranges::any_of(
+      errors, [](const Diagnostic* what) { return is_about_store(what->path); });
+  std::erase_if(causes, [&](const LossCause& one) {
+    const bool is_move =
+        one.kind == LossCause::Kind::storage || one.kind == LossCause::Kind::endpoint;
+    return (names_no_store && is_move) ||
+           (!errors.empty() && one.after->missing == tempo::unreadable_value);
+  });
 }
 
 ChangeContext context_of(const Review& review) {
@@ -258,7 +279,8 @@ ChangeContext context_of(const Review& review) {
           .digest_of_write = digest_of_files(request.object),
           .neighbour = review.neighbour != nullptr ? std::string_view(review.neighbour->name) : "",
           .write = review.write(),
-          .config_map = request.is_core("ConfigMap") ? request.name : ""};
+          .config_map = request.is_core("ConfigMap") ? request.name : "",
+          .release = release_of(request)};
 }
 
 void add_loss(Loss loss, std::string_view key, ConfigMapUnderRule& judged) {
@@ -290,10 +312,13 @@ void note_lost_traces(std::span<ConfigMapUnderRule* const> judged) {
   if (!may_lose(before, after)) return;
   UpdateComparison comparison(*any, before, after);
   std::vector<LossCause> causes = comparison.causes();
-  drop_refused_values(judged, causes);
+  const auto errors = other_errors_in(judged);
+  drop_refused_values(errors, causes);
   if (causes.empty()) return;
   if (after.is_refused()) downgrade_if_losses_only_warn(causes, any->model);
-  for (Loss& loss : losses_of(any->model, context_of(any->review), std::move(causes))) {
+  ChangeContext context = context_of(any->review);
+  if (!errors.empty()) context.digest_of_write.clear();  // the corrected write has another
+  for (Loss& loss : losses_of(any->model, context, std::move(causes))) {
     ConfigMapUnderRule* own = loss.file == TextFormat::config ? of_config : of_tenants;
     if (own == nullptr) loss.finding.what.position = {};  // it is in the neighbour
     ConfigMapUnderRule& rule = own != nullptr ? *own : *any;

@@ -19,6 +19,7 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/names.hpp"
+#include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/setting.hpp"
@@ -57,22 +58,34 @@ std::optional<NeighbourName> name_beside(const Review& review, TextFormat wanted
                        PairedBy::chart_names};
 }
 
+bool holds_selected_file(const Review& review, const kube::Object& object, TextFormat format) {
+  const auto is_held = [&](const std::string& key) { return holds_key(object, key); };
+  return std::ranges::any_of(review.rules, [&](const TextRule& rule) {
+    return rule.format == format && rule.mode != Mode::off &&
+           selects(rule.filter, object, review.request) && std::ranges::any_of(rule.keys, is_held);
+  });
+}
+
+bool removes_only_file_of_tenants(const Review& review) {
+  const kube::AdmissionRequest& request = review.request;
+  return request.operation == kube::Operation::update &&
+         holds_selected_file(review, request.old_object, TextFormat::overrides) &&
+         !holds_selected_file(review, request.old_object, TextFormat::config);
+}
+
 }  // namespace
 
 bool has_selected_file(const Review& review, TextFormat format) {
-  const kube::AdmissionRequest& request = review.request;
-  const auto is_held = [&](const std::string& key) { return holds_key(request.object, key); };
-  return std::ranges::any_of(review.rules, [&](const TextRule& rule) {
-    return rule.format == format && rule.mode != Mode::off &&
-           selects(rule.filter, request.object, request) && std::ranges::any_of(rule.keys, is_held);
-  });
+  return holds_selected_file(review, review.request.object, format);
 }
 
 std::optional<NeighbourName> neighbour_of(const Review& review) {
   const kube::AdmissionRequest& request = review.request;
   if (!request.is_core("ConfigMap") || !review.holder.keys.empty()) return std::nullopt;
-  const bool has_tenants = has_selected_file(review, TextFormat::overrides);
-  if (has_tenants == has_selected_file(review, TextFormat::config)) return std::nullopt;
+  const bool has_config = has_selected_file(review, TextFormat::config);
+  const bool has_tenants = has_selected_file(review, TextFormat::overrides) ||
+                           (!has_config && removes_only_file_of_tenants(review));
+  if (has_tenants == has_config) return std::nullopt;
   return name_beside(review, has_tenants ? TextFormat::config : TextFormat::overrides);
 }
 
@@ -87,10 +100,19 @@ Neighbour::Neighbour(const Review& review, const NeighbourName& named)
       paired_by(named.paired_by),
       stored(review.fetched, name),
       rule(rule_for_neighbour(review, named.format)),
-      effort(review.model.text_steps / share_of_neighbour) {}
+      effort(review.model.text_steps / share_of_neighbour) {
+  const auto read = review.fetched.config_maps.find(name);
+  is_absent = read != review.fetched.config_maps.end() && read->second.is_absent;
+}
 
 std::optional<Diagnostic> Neighbour::remark() const {
   if (!is_missed) return std::nullopt;
+  if (rule.format == TextFormat::config && is_absent)
+    return diagnostic(code::configmap_not_read, {},
+                      "tempo.yaml was not compared: it may be in a Secret, or in another ConfigMap "
+                      "than " +
+                          in_quotes(name),
+                      "name such a ConfigMap in tempo.neighbours of the policy");
   const std::string file = rule.format == TextFormat::config ? "tempo.yaml" : "the tenants";
   const std::string why = !stored.object().present() ? stored.failure()
                           : effort.is_spent()        ? "it is too large"

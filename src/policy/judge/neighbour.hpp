@@ -50,6 +50,7 @@ struct Neighbour {
   FetchedObject stored;
   TextRule rule;  // has the format and the keys of its file
   Effort effort;
+  bool is_absent = false;  // the API server has no such ConfigMap
   bool is_unread = false;  // it has no file that can be read
   bool is_missed = false;  // the answer may have been another one with the file
   Decision warnings;       // about both files; they hold whether or not Tempo expands variables

@@ -14,7 +14,7 @@
 #include "policy/judge/review.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
-#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/finding_identity.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
@@ -39,8 +39,8 @@ Diagnostics findings_of_pair(const ObjectFiles& files, const ConfigMapUnderRule&
 // A fetched tenant is named by its line.
 void hide_neighbour(const Review& review, Diagnostic& what) {
   const std::string name = in_quotes(review.neighbour->name);
-  if (what.message != escapes_disabled_compaction) {
-    what.message = catalog_row(what).meaning;
+  what.message = meaning_of(what);
+  if (what.detail != Detail::escapes_disabled_compaction) {
     what.hint =
         "for details, run: tempo-admission scan -n " + std::string(review.request.namespace_name);
   }

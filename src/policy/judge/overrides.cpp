@@ -97,6 +97,7 @@ class OverridesJudge {
     if (protects_fields(config_map_.rule))
       for (FileDiff& file : added_tenants(diffs)) config_map_.judge_diff(file);
     if (std::ranges::any_of(diffs, &TenantDiff::has_new_content)) config_map_.note_lowered();
+    check_named_file_stays(config_map_);
     if (!leaving) return check_still_read(config_map_);
     std::optional<std::vector<std::string>> lost;
     if (std::ranges::all_of(diffs, &TenantDiff::are_lost_known)) {
@@ -206,7 +207,10 @@ class OverridesJudge {
       Diagnostic advised = with_way_out(config_map_, what).value_or(what);
       if (tenant) advised.tenant_name = tenant->name;
       raise_if_rate_is_lost(advised, tenant);
-      findings_.note_old_if(ratchet.is_old(what, tenant), text.key, std::move(advised));
+      const bool is_old = ratchet.is_old(what, tenant) ||
+                          (findings_.collector().severity_of(advised) == Severity::warning &&
+                           ratchet.was_warned_of(what, tenant));
+      findings_.note_old_if(is_old, text.key, std::move(advised));
     };
     findings_.reserve(judgement.diagnostics.size());
     for (const auto& what : judgement.diagnostics) note(what, judgement.tenant_of(what.tenant));

@@ -1,14 +1,20 @@
 // Secrets: judged as ConfigMaps are, and then nothing of what is in them is left.
+#include "policy/judge/both_files.hpp"
 #include "policy/judge/review.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/field_tree.hpp"
 
 namespace tempo_admission::policy {
 
-void forget_values(Diagnostic& what) {
+std::string_view meaning_of(const Diagnostic& what) {
+  if (what.detail == Detail::escapes_disabled_compaction) return escapes_disabled_compaction;
   const FindingInfo* const info = find_finding(what.code);
+  return info == nullptr ? "a problem in a Secret" : info->meaning;
+}
+
+void forget_values(Diagnostic& what) {
   what.path = tempo::without_unknown_names(what.path);
-  what.message = info == nullptr ? "a problem in a Secret" : info->meaning;
+  what.message = meaning_of(what);
   what.hint.clear();
   if (!what.edits.empty() || !what.no_edits_because.empty())
     what.no_edits_because = "a Secret is never edited";

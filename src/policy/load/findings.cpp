@@ -61,7 +61,8 @@ std::vector<std::string> read_suppressed_paths(const Location& location) {
 void read_confirmed_change(const Section& section, Suppression& one) {
   for (const auto& [key, text] : {std::pair{"oldValue", &one.old_value},
                                   {"newValue", &one.new_value},
-                                  {"configMap", &one.config_map}}) {
+                                  {"configMap", &one.config_map},
+                                  {"release", &one.release}}) {
     const auto p = section.find(key);
     if (p) *text = read_string(*p).value_or("");
     if (p && !one.code.starts_with("change/"))
@@ -79,7 +80,7 @@ void read_confirmed_change(const Section& section, Suppression& one) {
 
 Suppression read_suppression(const Location& location) {
   const Section section(location, {"code", "tenants", "namespaces", "path", "oldValue", "newValue",
-                                   "configMap", "reason", "until"});
+                                   "configMap", "release", "reason", "until"});
   Suppression one;
   if (const auto p = section.require("code")) one.code = read_suppressed_code(*p);
   section.read_restriction("tenants", "makes this an exception for all tenants", one.tenants,

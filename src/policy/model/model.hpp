@@ -62,6 +62,12 @@ struct RolloutRule : Rule {
   std::string_view group;  // a literal
 };
 
+// The entries of the owners' ConfigMap that confirm nothing.
+struct IgnoredConfirmations {
+  std::vector<Suppression> expired;
+  std::map<std::string, std::size_t> by_fault;  // all others, by words such as "with quotes"
+};
+
 struct Model {
   TempoSettings tempo;
   Exemptions exempt;
@@ -75,6 +81,7 @@ struct Model {
   // A write is decided by the state that it leaves, although the next write may repair that.
   bool has_strict_updates = false;
   bool owners_confirm = false;  // a ConfigMap in the namespace may confirm a loss there
+  IgnoredConfirmations ignored_confirmations;
   std::vector<Limit> retention;
   std::vector<AnnotationRule> common_annotations;  // of every Service rule, after its own
   std::vector<ServiceRule> services;

@@ -4,6 +4,7 @@
 
 #include "policy/tenants/tenant_names.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/finding_identity.hpp"
 
 namespace tempo_admission::policy {
 
@@ -35,6 +36,24 @@ bool Ratchet::was_in_stored_file(const Diagnostic& fault) const {
     return view_.before.tempo_accepts != false && !before_.contains("*");
   return std::ranges::any_of(view_.before.diagnostics, [&](const Diagnostic& old) {
     return old.code == fault.code && old.path == fault.path && old.tenant == no_tenant;
+  });
+}
+
+// The stored file may list only its first findings. One that only some versions have is about the
+// field itself, so the field tells.
+bool Ratchet::was_warned_of(const Diagnostic& warning, const tempo::Tenant* tenant) const {
+  if (!view_.is_on || !view_.is_same_version || tenant == nullptr) return false;
+  const auto before = before_.find(tenant->name);
+  if (before == before_.end()) return false;
+  if (warning.is_of_some_versions && warning.path.size() > tenant->name.size()) {
+    const auto path = std::string_view(warning.path).substr(tenant->name.size() + 1);
+    const tempo::Field* old = before->second->field(path);
+    const tempo::Field* now = tenant->field(path);
+    if (old != nullptr && now != nullptr && old->value.value == now->value.value) return true;
+  }
+  return std::ranges::any_of(view_.before.diagnostics, [&](const Diagnostic& old) {
+    return old.path == warning.path &&
+           identity_across_states(old) == identity_across_states(warning);
   });
 }
 

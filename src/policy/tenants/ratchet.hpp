@@ -38,6 +38,8 @@ class Ratchet {
   // The same for a finding without a description; it has no path, so it counts as new if the
   // version changed.
   [[nodiscard]] bool is_old(const tempo::UnlistedFinding& finding) const;
+  // An edit of a tenant must correct its errors, but it does not cause the warnings that it keeps.
+  [[nodiscard]] bool was_warned_of(const Diagnostic& warning, const tempo::Tenant* tenant) const;
 
  private:
   enum Sameness : unsigned char { different, same_fields, same_text };

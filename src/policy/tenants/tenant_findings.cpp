@@ -81,6 +81,7 @@ void TenantFindings::keep_apart(Finding finding, const Handling& handling, std::
 }
 
 void TenantFindings::note_old(const std::string& key, Diagnostic what) {
+  what.severity = collector_.severity_of(what);
   mark_as_old(what);
   keep(key, std::move(what), {.only_warns = true});
 }
@@ -206,7 +207,7 @@ void TenantFindings::end_list() {
 }
 
 void mark_as_old(Diagnostic& what) {
-  what.severity = Severity::warning;
+  what.is_tolerated = std::exchange(what.severity, Severity::warning) == Severity::error;
   what.is_old = true;
   // Prepended, because a hint may end in YAML to paste.
   what.hint.insert(0, what.hint.empty() ? old_fault : std::string(old_fault) + "; ");

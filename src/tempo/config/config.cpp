@@ -128,6 +128,10 @@ void check_decoded(GoNode root, const DecodedConfig& config, const ConfigSetting
 // `leaving` are strings whose references may change other values. False if decoding was cut short.
 bool read_root(GoNode root, const std::vector<GoNode>& leaving, const ConfigSettings& settings,
                Depth depth, Report& report) {
+  if (!root) {  // Tempo keeps all its defaults
+    check_decoded(root, {}, settings, depth, report);
+    return true;
+  }
   if (root.is_null()) {
     report_death(root, {}, report);
     return true;
@@ -187,7 +191,7 @@ FileResult judge_parsed(const ConfigDocument& file, const ConfigSettings& settin
   report.allow_for_later(settings);
   report.versions().same_findings = {};  // the rules read defaults, which differ
   const GoNode root = file.tree.root();
-  const bool is_parsed = root && file.tree.outcome() == yaml::GoOutcome::accepted;
+  const bool is_parsed = file.tree.outcome() == yaml::GoOutcome::accepted;
   const bool is_cut_short =
       (is_parsed && !read_root(root, file.leaving, settings, depth, report)) ||
       settings.yaml.effort->is_spent();

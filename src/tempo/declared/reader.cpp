@@ -165,9 +165,12 @@ class PartReader {
       return;
     }
     if (!report_.admits(code::declared_unknown_field)) return;
+    const auto hint = unknown_field_hint(name, names);
     report_.add(code::declared_unknown_field, location(entry.key.written_at(), path),
-                "unknown field " + quoted_or_redacted(name), unknown_field_hint(name, names),
-                rename_of(name, names, siblings));
+                "unknown field " + quoted_or_redacted(name),
+                hint.value_or("supported fields: " + joined(names)),
+                rename_of(name, names, siblings),
+                hint ? Detail::none : Detail::lists_supported_fields);
   }
 
   // The nearest field, unless the mapping has it already. Large mappings are not searched.
@@ -187,14 +190,14 @@ class PartReader {
     return yaml::ScalarFix{std::string(text), '"' + std::string(text) + '"'};
   }
 
-  static std::string unknown_field_hint(std::string_view name,
-                                        std::span<const std::string_view> names) {
+  static std::optional<std::string> unknown_field_hint(std::string_view name,
+                                                       std::span<const std::string_view> names) {
     if (name == "created_at") return "remove it: the admin API sets it";
     if (name == "tenantsByName") return "it is a value of the chart: render it with helm template";
     if (name == "<<") return "merge keys are not supported here: write the fields out";
     if (const auto nearest = nearest_name(name, names))
       return "did you mean '" + std::string(*nearest) + "'?";
-    return "supported fields: " + joined(names);
+    return std::nullopt;
   }
 
   template <class Read>

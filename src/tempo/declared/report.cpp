@@ -13,7 +13,7 @@ constexpr std::string_view unspoken = "error in a value that looks like a creden
 }  // namespace
 
 void DeclaredReport::add(const FindingInfo& code, const Location& location, std::string message,
-                         std::string hint, std::optional<yaml::ScalarFix> fix) {
+                         std::string hint, std::optional<yaml::ScalarFix> fix, Detail detail) {
   if (DeclaredItem item = item_at(location); items_.empty() || items_.back() != item)
     items_.push_back(std::move(item));
   report_.set_tenant(static_cast<std::uint32_t>(items_.size() - 1));
@@ -21,7 +21,10 @@ void DeclaredReport::add(const FindingInfo& code, const Location& location, std:
     if (looks_like_secret(message)) message = unspoken;
     report_.set_part(location.part);
     report_.keep(code, location.position, location.path,
-                 {std::move(message), std::move(hint), std::move(fix)});
+                 {.message = std::move(message),
+                  .hint = std::move(hint),
+                  .fix = std::move(fix),
+                  .detail = detail});
   }
   report_.set_tenant(no_tenant);
 }

@@ -48,7 +48,8 @@ class DeclaredReport {
   [[nodiscard]] bool admits(const FindingInfo& code) { return report_.admit(code, {}); }
   // A code is reported once per location. `fix` replaces the scalar at that location.
   void add(const FindingInfo& code, const Location& location, std::string message,
-           std::string hint = "", std::optional<yaml::ScalarFix> fix = std::nullopt);
+           std::string hint = "", std::optional<yaml::ScalarFix> fix = std::nullopt,
+           Detail detail = Detail::none);
   // For findings of the yaml room or of a line scan.
   void add(std::size_t part, Diagnostic diagnostic);
 

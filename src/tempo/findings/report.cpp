@@ -63,7 +63,7 @@ UnlistedFinding repeat_of(UnlistedFinding finding) {
 // Removing a field that the running Tempo has would change what it does, such as turn TLS off.
 void word_as_perhaps_new(Diagnostic& what) {
   what.message += "; it may be new in your Tempo";
-  if (what.hint.starts_with("remove it"))
+  if (what.detail == Detail::advises_removal)
     what.hint = "keep it if your Tempo has it; the tag of its image says which version runs";
 }
 
@@ -140,6 +140,7 @@ void Report::keep(const FindingInfo& code, Position position, std::string path, 
               .code = code.code,
               .repair = std::move(words)};
   entry.what.hint_paths = std::move(entry.repair.hint_paths);
+  entry.what.detail = entry.repair.detail;
   word_for_later(code, entry);
   keep(std::move(entry));
 }
@@ -207,7 +208,7 @@ void Report::edit_entries(const LineIndex& lines, const std::vector<Entry*>& ent
   std::vector<yaml::BlockLines::Obsolete> comments;
   std::size_t moves = 0;
   for (Entry* entry : entries) {
-    const auto& [words, hint, fix, move, shows_secrets, is_obsolete, new_entry, paths] =
+    const auto& [words, hint, fix, move, shows_secrets, is_obsolete, new_entry, paths, detail] =
         entry->repair;
     if (!entry->repair.edits_entries()) continue;
     if (!blocks) blocks.emplace(lines);

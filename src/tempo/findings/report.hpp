@@ -40,6 +40,7 @@ struct Message {
   bool is_obsolete = false;
   std::string new_entry = {};                // "name: value", for the mapping whose key this is
   std::vector<std::string> hint_paths = {};  // as in Diagnostic
+  Detail detail = Detail::none;
 
   // For a hint that quotes these fields of tempo.yaml with their whole paths. An empty path is
   // none.

@@ -12,7 +12,7 @@ from rollouts import workload
 from stored_objects import report_of
 from support.objects import modified, pod_of
 from support.program import ROOT
-from support.sequences.releases import CHARTS, START, config_of, objects_of
+from support.sequences.releases import CHARTS, START, checksum_of, config_of, objects_of
 
 HELD = "[manifest/config-not-stored]"
 RECORDED = json.loads((ROOT / "tests/admission/checksums.json").read_text())
@@ -42,16 +42,17 @@ def is_quiet(written):
     return written.is_allowed and not written.warnings
 
 
-@pytest.fixture(params=CHARTS)
+@pytest.fixture(params=[*({"chart": chart} for chart in CHARTS), {"chart": "tempo-distributed", "hashes_data": True}], ids=str)
 def start(cluster, request):
-    values = replace(START, chart=request.param)
+    values = replace(START, **request.param)
     assert is_quiet(apply(cluster, values)[1])
     return values
 
 
 def test_the_workload_waits_for_its_file_and_rolls_with_the_retry(cluster, start):
     config, compactor = apply(cluster, replace(start, retention=2))
-    assert HELD in compactor.refusal and "'pier-config'" in compactor.refusal
+    assert compactor.refusal.splitlines()[1:] == [f"  spec.template: waits for the update of ConfigMap 'pier-config' {HELD}"]
+    assert not compactor.warnings
     cluster.confirm(config.confirmations)
     assert is_quiet(apply(cluster, replace(start, retention=2))[1])
 
@@ -68,15 +69,29 @@ def test_a_release_that_is_split_already_rolls_back(cluster, start):
     assert is_quiet(apply(cluster, start)[1])
 
 
-def test_a_new_workload_passes_with_the_command_for_its_restart(cluster, start):
+def test_a_new_workload_is_never_held(cluster, start):
     del cluster.stored["pier-compactor"]
-    _, created = apply(cluster, replace(start, retention=2))
-    assert created.is_allowed and created.restarts == ["pier-compactor"]
+    assert is_quiet(apply(cluster, replace(start, retention=2))[1])
 
 
-def test_the_printed_annotation_lifts_the_refusal_for_one_checksum(cluster, start):
+@pytest.mark.parametrize("chart", CHARTS)
+def test_a_tools_label_locks_no_release_out_and_causes_no_warning(cluster, chart):
+    restored = replace(START, chart=chart, label_of_tool="restore")
+    for values in (restored, replace(restored, label_of_values="blue"), replace(restored, label_of_values="blue", retention=60)):
+        assert is_quiet(apply(cluster, values)[1])
+
+
+def test_a_compactor_that_comes_before_its_file_gets_no_confirmation(cluster):
+    apply(cluster, replace(START, chart="tempo-distributed", major=3, retention=90))
+    config, compactor = apply(cluster, replace(START, chart="tempo-distributed"))
+    assert config.confirmations and "to confirm it" in config.warnings[1]
+    assert "ConfigMap 'pier-config' may not be stored yet [change/loses-traces]" in compactor.refusal
+    assert not compactor.confirmations and not compactor.warnings
+
+
+def test_the_annotation_lifts_the_refusal_for_one_checksum(cluster, start):
     cut, other = (compactor_of(replace(start, retention=days)) for days in (2, 3))
-    key, word = cluster.write(cut).refusal.split("the annotation ")[1].split(" [")[0].split(": ")
+    key, word = "tempo-admission.io/allow-checksum", f"sha-{checksum_of(replace(start, retention=2))[:12]}"
     for one in (cut, other):
         one["spec"]["template"]["metadata"]["annotations"][key] = word
     assert not cluster.write(other).is_allowed and is_quiet(cluster.write(cut))
@@ -107,19 +122,22 @@ def written_at(one, second):
     return one
 
 
-@pytest.mark.parametrize(("second", "restarts"), [(20, ["pier-compactor"]), (21, [])])
-def test_a_checksum_of_another_chart_gets_a_warning_if_the_configmap_is_no_newer(cluster, second, restarts):
-    apply(cluster, START)
+@pytest.mark.parametrize(("second", "is_held"), [(20, True), (21, False)])
+def test_a_workload_is_not_held_if_its_manager_has_written_the_configmap_since(cluster, start, second, is_held):
     written_at(cluster.stored["pier-compactor"], 20)
     written_at(cluster.stored["pier-config"], second)
-    written = cluster.write(compactor_of(replace(START, retention=2)))
-    assert written.is_allowed and written.restarts == restarts
+    written = cluster.write(compactor_of(replace(start, retention=2)))
+    assert (written.is_allowed, written.warnings) == (not is_held, [])
 
 
-def test_without_reading_the_refusal_of_the_file_prints_the_restart():
-    before, after = (config_of(replace(START, chart="tempo", retention=days)) for days in (30, 2))
-    refusal = update(before, after, "--policy", "preset:recommended")["status"]["message"]
-    assert "kubectl -n tempo rollout restart deployment,statefulset -l app.kubernetes.io/instance=pier\n" in refusal
+def test_without_proof_the_confirmed_write_says_what_it_loses_and_to_restart(cluster):
+    apply(cluster, START)
+    config, compactor = apply(cluster, replace(START, retention=2))
+    assert is_quiet(compactor) and config.refusal.endswith("then restart the pods that do not roll")
+    cluster.confirm(config.confirmations)
+    loss, restart = apply(cluster, replace(START, retention=2))[0].warnings
+    assert "confirmed: " in loss and "30d → 2d" in loss
+    assert "kubectl -n tempo rollout restart deployment,statefulset -l 'app.kubernetes.io/instance=pier,app.kubernetes.io/name=tempo," in restart
 
 
 @pytest.mark.parametrize("chart", CHARTS)

@@ -100,11 +100,11 @@ def test_an_unreadable_retention_is_no_loss_and_zero_is_named(cluster):
 
 
 @pytest.mark.parametrize("count", [3, 15, 400])
-def test_old_warnings_are_one_line_beside_the_new_one(cluster, count):
+def test_old_warnings_are_left_out_beside_the_new_one(cluster, count):
     old = {f"t{i}": RATE | {"read": {"unsafe_query_hints": True}} for i in range(count)}
     new, *rest = update(cluster, tenants(**old, web=RATE), tenants(**old, web=CLOSED)).warnings
     assert "web" in new and "no-rate-limit" in new
-    assert "from before this change" in rest[-1] and "dangerous-switch" not in str(rest)
+    assert not rest
 
 
 def test_an_unknown_version_gets_one_warning_and_no_advice_to_migrate(cluster):

@@ -21,9 +21,10 @@ from support.sequences.releases import CHARTS, SERIES, Values, config_maps_of, o
 DAYS = st.sampled_from([2, 30, 31, 90])
 OPTIONAL_DAYS = st.none() | DAYS
 TENANTS = st.dictionaries(st.sampled_from(["billing", "shop", "*"]), OPTIONAL_DAYS, max_size=2)
+LABELS = st.sampled_from(["", "blue", "green"])
 OF_FILES = {"retention": DAYS, "defaults": OPTIONAL_DAYS, "tenants": TENANTS, "major": st.sampled_from([2, 3])}
 OF_ALL = OF_FILES | {"bucket": st.sampled_from(["spans", "other"]), "flag": OPTIONAL_DAYS,
-                     "typo": st.sampled_from(["config", "tenants", "flags"])}
+                     "typo": st.sampled_from(["config", "tenants", "flags"]), "label_of_values": LABELS}
 TOOLS = st.sampled_from(["helm", "helm with the preflight", "kubectl", "both ConfigMaps at once"])
 
 
@@ -57,7 +58,7 @@ class Release:
         self.floor, self.buckets = {}, set()  # what no write of this command may go below, or leave
         self.is_confirmed = False
         self.answers = []
-        self.to_restart = set()  # as the answers have said
+        self.is_told_to_restart = False
         self.outage = ()  # the numbers of the writes of this command for which no pod answers
         assert self.apply(values, "helm")
         self.revisions = [values]
@@ -92,8 +93,8 @@ class Release:
     def assert_pods_run_the_release(self):
         """Whatever was refused on the way, the pods end where one admitted run would have left them."""
         expected = oracle.restarted(self.stored)
-        self.pods |= {name: expected[name] for name in self.to_restart & expected.keys()}
-        self.to_restart.clear()
+        if self.is_told_to_restart:
+            self.pods, self.is_told_to_restart = dict(expected), False
         assert self.pods == expected, "a pod is left on an old file"
 
     def write_in_outage(self, new, old):
@@ -123,7 +124,7 @@ class Release:
         old = self.stored.get(name)
         is_down = len(self.answers) in self.outage
         self.answers.append(self.write_in_outage(new, old) if is_down else self.cluster.write(new, between=between))
-        self.to_restart.update(self.answers[-1].restarts)
+        self.is_told_to_restart |= self.answers[-1].says_to_restart
         if not self.answers[-1].is_allowed:
             return
         is_unseen = self.is_beyond_any_review(new, old)
@@ -176,9 +177,11 @@ class Release:
 
 def machine_for(cluster):
     class Operations(RuleBasedStateMachine):
-        @initialize(fields=st.fixed_dictionaries(OF_FILES), chart=st.sampled_from(["tempo-distributed", *CHARTS, ""]))
-        def install(self, fields, chart):
-            self.values = Values(**fields, chart=chart, is_hashed=not chart)
+        @initialize(fields=st.fixed_dictionaries(OF_FILES), chart=st.sampled_from(["tempo-distributed", *CHARTS, ""]),
+                    hashes_data=st.booleans(), label=LABELS)
+        def install(self, fields, chart, hashes_data, label):
+            self.values = Values(**fields, chart=chart, is_hashed=not chart, label_of_tool=label,
+                                 hashes_data=hashes_data and chart == "tempo-distributed")
             self.release = Release(cluster, self.values)
             self.has_passed = True
 
@@ -195,7 +198,19 @@ def machine_for(cluster):
 
         @rule(tool=TOOLS)
         def forget_the_values_file(self, tool):
-            self.deploy(Values(self.values.major, retention=2, is_hashed=self.values.is_hashed, chart=self.values.chart), tool)
+            self.deploy(replace(self.values, retention=2, defaults=None, tenants={}, bucket="spans", flag=None, label_of_values=""), tool)
+
+        @precondition(lambda self: self.has_passed)
+        @rule()
+        def restore_a_backup(self):
+            for one in self.release.stored.values():
+                one["metadata"]["labels"]["velero.io/restore-name"] = "monday"
+                one["metadata"]["managedFields"][0]["manager"] = "velero"
+
+        @precondition(lambda self: self.has_passed and self.values.major == 3)
+        @rule(days=DAYS, tool=TOOLS)
+        def go_back_to_tempo_2(self, days, tool):
+            self.deploy(replace(self.values, major=2, retention=days), tool)
 
         @precondition(lambda self: self.has_passed and not self.values.is_hashed)
         @rule(edits=edits_of(OF_FILES), first=st.integers(0, 3), count=st.integers(1, 4))

@@ -24,6 +24,9 @@ class Values:
     is_hashed: bool = False
     chart: str = ""  # a key of CHARTS, whose ConfigMap and checksum the release then has
     namespace: str = "tempo"
+    hashes_data: bool = False  # as later releases of tempo-distributed do
+    label_of_values: str = ""
+    label_of_tool: str = ""  # added after Helm has rendered the chart
 
 
 def kept_for(days):
@@ -35,7 +38,8 @@ def digest(text):
 
 
 def metadata(name, values):
-    return {"name": name, "labels": {"app.kubernetes.io/name": "tempo", "app.kubernetes.io/version": TAGS[values.major]}}
+    labels = {"name": "tempo", "instance": "pier", "version": TAGS[values.major]}
+    return {"name": name, "labels": {f"app.kubernetes.io/{key}": value for key, value in labels.items()}}
 
 
 def config_map(name, key, tree, values):
@@ -72,6 +76,7 @@ def rendered_config(values):
     labels = f"  labels:\n    helm.sh/chart: {values.chart}-{CHARTS[values.chart]}\n" + "".join(
         f"    app.kubernetes.io/{label}\n"
         for label in ("name: tempo", "instance: pier", f'version: "{TAGS[values.major]}"', "managed-by: Helm"))
+    labels += f"    team: {values.label_of_values}\n" if values.label_of_values else ""
     config = block(*plain_config_of(values)["data"].popitem())
     if values.chart == "tempo":
         return f"{head}  namespace: {values.namespace}\n{labels}data:\n{block(*runtime_of(values)['data'].popitem())}{config}"
@@ -79,7 +84,9 @@ def rendered_config(values):
 
 
 def config_of(values):
-    return fast_yaml.load(rendered_config(values)) if values.chart else plain_config_of(values)
+    config = fast_yaml.load(rendered_config(values)) if values.chart else plain_config_of(values)
+    config["metadata"]["labels"] |= {"example.com/tool": values.label_of_tool} if values.label_of_tool else {}
+    return config
 
 
 def config_maps_of(values):
@@ -87,6 +94,9 @@ def config_maps_of(values):
 
 
 def checksum_of(values):
+    if values.hashes_data:
+        files = (f"{key}: |\n" + "".join(f"  {line}\n" for line in text.splitlines()) for key, text in sorted(config_of(values)["data"].items()))
+        return hashlib.sha256("".join(files).removesuffix("\n").encode()).hexdigest()
     return hashlib.sha256(rendered_config(values).encode()).hexdigest() if values.chart else digest(str(config_of(values)))
 
 

@@ -91,7 +91,7 @@ void check_config_running(yaml::GoNode root, const ConfigReading& reading) {
   check_ring(report);
   check_storage(report);
   check_trace_size(report);
-  check_variables(root, reading);
+  if (root) check_variables(root, reading);
 }
 
 }  // namespace tempo_admission::tempo

@@ -1,0 +1,82 @@
+#include "admission/workload_warnings.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "admission/mounted_files.hpp"
+#include "admission/pod_template.hpp"
+#include "admission/rollout.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/discovery/file_facts.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/decide.hpp"
+#include "tempo_admission/policy/decision.hpp"
+
+namespace tempo_admission::admission {
+namespace {
+
+// Every release has one workload that takes spans. It says what all its components would repeat.
+bool speaks_for_release(const Workload& workload) {
+  return std::ranges::any_of(workload.containers(), [](const discovery::Container& one) {
+    return is_one_of(one.reader.process.value_of("target"),
+                     {"", "all", "distributor", "scalable-single-binary"});
+  });
+}
+
+bool is_about_own_pod(std::string_view code) {
+  return is_one_of(code, {code::config_unkept_path.code, code::config_unwritable_path.code,
+                          code::config_closed_port.code, code::manifest_health_check.code});
+}
+
+// What the writer was told when this ConfigMap was created.
+std::set<std::string, std::less<>> codes_of_own_review(const Rollout& rollout,
+                                                       const kube::Object& config_map) {
+  kube::AdmissionRequest request = rollout.request;
+  request.kind = {.group = "", .version = "v1", .kind = "ConfigMap"};
+  request.name = config_map.name();
+  request.object = config_map;
+  std::set<std::string, std::less<>> codes;
+  for (const policy::Finding& one : decide(rollout.policy, {.request = request}).findings)
+    if (!one.what.is_of_some_versions) codes.insert(one.what.code);
+  return codes;
+}
+
+// A first install causes all its findings, and each is said once.
+std::set<MountedFinding> unsaid_findings(const Rollout& rollout, MountedFiles& files,
+                                         const Workload& workload, std::set<MountedFinding> all) {
+  if (!speaks_for_release(workload))
+    std::erase_if(all, [](const MountedFinding& one) { return !is_about_own_pod(one.code); });
+  std::map<std::string, std::set<std::string, std::less<>>> said;
+  std::erase_if(all, [&](const MountedFinding& one) {
+    const auto [codes, is_first] = said.try_emplace(one.config_map);
+    if (const auto object = files.read(one.config_map); object && is_first)
+      codes->second = codes_of_own_review(rollout, *object);
+    return codes->second.contains(one.code);
+  });
+  return all;
+}
+
+}  // namespace
+
+void add_new_warnings(Rollout& rollout, MountedFiles& files, const Workload& workload,
+                      const MountedVerdict& stored, const MountedVerdict& verdict) {
+  if (!stored.stop_tempo.empty() || rollout.is_refused()) return;
+  const bool is_new = !rollout.request.old_object.present();
+  const std::string hint =
+      "run: tempo-admission scan -n " + std::string(rollout.request.namespace_name);
+  for (const MountedFinding& found :
+       is_new ? unsaid_findings(rollout, files, workload, verdict.others) : verdict.others)
+    if (!stored.others.contains(found))
+      rollout.add(pod_field,
+                  diagnostic(*find_finding(found.code), {},
+                             "in " + found.place() + ": " + std::string(found.meaning), hint),
+                  {.only_warns = true});
+}
+
+}  // namespace tempo_admission::admission

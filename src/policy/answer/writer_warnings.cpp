@@ -1,0 +1,84 @@
+#include "policy/answer/writer_warnings.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "policy/answer/answer.hpp"
+#include "policy/answer/refusal_note.hpp"
+#include "policy/model/model.hpp"
+#include "policy/model/text_rule.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/question.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// The ratchet does not know these as old if it is off, or if no rule selects the object.
+bool is_said_once_for_a_file(const Finding& finding) {
+  return finding.is_of_unlabelled || finding.what.is_of_some_versions ||
+         finding.what.code == code::configmap_plaintext_credential.code;
+}
+
+bool stores_a_new_file(const kube::AdmissionRequest& request, const Decision& decision,
+                       const Finding& finding) {
+  const auto version_of = [](const kube::Object& one) {
+    return one.labels().find(kube::version_label);
+  };
+  return decision.allowed && (changes_key(request, finding.key) ||
+                              version_of(request.object) != version_of(request.old_object));
+}
+
+// The workload's review knows the image. Tenants are reloaded without any such review.
+bool is_left_to_workload(const Model& model, const Question& question, const Finding& finding) {
+  const auto rule = std::ranges::find(model.texts, finding.rule, &TextRule::name);
+  return finding.what.is_of_some_versions && !finding.is_of_unlabelled &&
+         rule != model.texts.end() && rule->format == TextFormat::config &&
+         question.request.is_core("ConfigMap") && reviews_mounted_files(model, question);
+}
+
+std::vector<Finding> worth_a_warning(const Model& model, const Question& question,
+                                     const Decision& decision) {
+  const kube::AdmissionRequest& request = question.request;
+  const bool holds_files = request.is_core("ConfigMap") || request.is_core("Secret");
+  std::vector<Finding> kept;
+  std::ranges::copy_if(decision.findings, std::back_inserter(kept), [&](const Finding& one) {
+    const bool is_repeat =
+        holds_files && is_said_once_for_a_file(one) && !stores_a_new_file(request, decision, one);
+    return !denies(one) && !is_repeat && !is_left_to_workload(model, question, one);
+  });
+  return kept;
+}
+
+}  // namespace
+
+std::vector<std::string> warnings_for_writer(const Policy& policy, const Question& question,
+                                             const Decision& decision,
+                                             const std::string& owners_command) {
+  const kube::AdmissionRequest& request = question.request;
+  const std::string_view name =
+      request.name.empty() ? request.object.generate_name() : request.name;
+  if (request.is_core("Service")) return caller_warnings(decision.findings, name);
+  std::vector<std::string> warnings;
+  if (decision.allowed && !decision.is_of_copy) {
+    warnings = confirmed_losses(decision, name);
+    if (auto advice = restart_advice(policy, question, decision); advice && !warnings.empty())
+      warnings.push_back(*std::move(advice));
+  } else if (policy.model().has_strict_updates) {
+    warnings = denial_as_warnings(decision.findings, request.name, owners_command);
+  }
+  std::ranges::move(caller_warnings(worth_a_warning(policy.model(), question, decision), name),
+                    std::back_inserter(warnings));
+  return warnings;
+}
+
+}  // namespace tempo_admission::policy
