@@ -270,6 +270,10 @@ bool is_never_read(const IgnoredKey& key, const ChartRelease& release) {
 bool is_unlikely_to_come(const IgnoredKey& key, const ChartRelease& release) {
   if (const auto versions = versions_that_read(release, key.parent, key.member->key))
     return versions->starts_with("before");
+  // Components take over each other's keys, but a single setting at the top is misplaced.
+  if (key.parent.empty() && key.member->value.kind == NodeKind::scalar &&
+      same_key_elsewhere(key, release))
+    return true;
   return std::ranges::any_of(release.keys.at(key.parent), [&](std::string_view beside) {
     return is_one_slip(folded(key.member->key), folded(beside));
   });

@@ -24,6 +24,11 @@
 namespace tempo_admission::helm {
 namespace {
 
+// A tool puts a value of any shape in its place.
+bool is_one_reference(std::string_view text) {
+  return text.starts_with("${") && text.find('}') == text.size() - 1;
+}
+
 // As toYaml, indented by two.
 std::string below(const std::string& key, std::string_view written) {
   if (written.ends_with('\n')) written.remove_suffix(1);
@@ -118,7 +123,7 @@ class Renderer {
     yaml::WrittenValue written;
     if (passage.pass_tenants(value)) written = yaml::write_as_go(value);
     file.changes = passage.take_changes();
-    if (has_tenants && is_text(&value))
+    if (has_tenants && is_text(&value) && !is_one_reference(string_of(&value)))
       file.changes.push_back(diagnostic(code::values_one_string, file.position,
                                         "the chart renders these tenants as one string",
                                         "remove the '|' and the 'overrides:' below it"));

@@ -30,7 +30,8 @@ namespace {
 struct UnknownLimits {
   explicit UnknownLimits(std::span<const Gap> gaps) {
     for (const Gap& gap : gaps) {
-      if (gap.kind == GapKind::file) continue;
+      is_chart_later |= gap.is_of_later_chart;
+      if (gap.kind == GapKind::file || gap.is_of_later_chart) continue;
       policy::UnknownValue value(gap.only_value);
       if (gap.kind == GapKind::patch || gap.only_value.empty() || !value.is_understood()) {
         are_all = true;
@@ -53,7 +54,13 @@ struct UnknownLimits {
            });
   }
 
+  // A later chart may have other defaults, but passes on what the user has written.
+  [[nodiscard]] Limit unless_up_to_chart(Limit limit) const {
+    return is_chart_later && limit.place.file.empty() ? Limit() : std::move(limit);
+  }
+
   std::vector<policy::UnknownValue> values;
+  bool is_chart_later = false;
   bool are_all = false;
   bool has_variables = false;  // in Tempo's syntax, although a tool fills them in
 };
@@ -76,10 +83,12 @@ void add_shared_limits(const PossibleConfigs& configs, const UnknownLimits& unkn
     const auto without_block = configs.limit(nullptr, path);
     if (!without_block) continue;
     const bool is_unknown = unknown.includes(path, nullptr, file.tenants);
-    table.tenants["*"][path] = is_unknown || file.hides_tenants ? Limit() : *without_block;
-    table.omitted[path] =
-        is_unknown ? Limit()
-                   : limit_if_omitted(configs.limit(&empty_block, path).value(), *without_block);
+    const Limit for_others = is_unknown ? Limit() : unknown.unless_up_to_chart(*without_block);
+    table.tenants["*"][path] = file.hides_tenants ? Limit() : for_others;
+    Limit omitted = configs.limit(&empty_block, path).value();
+    // A block that omits a limit gets zero, whatever the chart is, unless it falls back.
+    if (omitted.from != Limit::From::unset) omitted = unknown.unless_up_to_chart(omitted);
+    table.omitted[path] = is_unknown ? Limit() : limit_if_omitted(omitted, for_others);
   }
 }
 
@@ -111,7 +120,7 @@ Limits limits_of_block(const tempo::Tenant& block, const PossibleConfigs& config
     if (has_variable_at(path, block) || unknown.includes(path, &block, {}))
       limits[path] = {};
     else if (is_written)
-      limits[path] = configs.limit(&block, path).value();
+      limits[path] = unknown.unless_up_to_chart(configs.limit(&block, path).value());
   }
   return limits;
 }

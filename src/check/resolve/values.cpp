@@ -144,7 +144,6 @@ class ValuesResolver {
   void add_groups(const InputGroup& empty, const helm::TenantFiles& made);
   void add_not_judged(const helm::UnreadValue& value, const InputGroup& group);
   void add_notes(const helm::TenantFiles& made);
-  void note_unread_chart(const InputGroup& group, const helm::TenantFiles& made);
   void note_assumed_tempo(const helm::TenantFiles& made);
   [[nodiscard]] bool is_chart_guessed(const Installation& installation,
                                       const helm::TenantFiles& made) const;
@@ -256,7 +255,6 @@ void ValuesResolver::add_release(MadeRelease release) {
   }
   add_groups(group, made);
   add_notes(made);
-  note_unread_chart(group, made);
   note_assumed_tempo(made);
   list(group, made);
 }
@@ -336,20 +334,6 @@ void ValuesResolver::add_notes(const helm::TenantFiles& made) {
         "no tenants in these values; to check their keys, name the chart's version with --chart";
 }
 
-// A gap of the installation, or the warning about a later Tempo, says the same where there is one.
-void ValuesResolver::note_unread_chart(const InputGroup& group, const helm::TenantFiles& made) {
-  if (made.configs.empty() || !group.gaps.empty()) return;
-  const helm::TenantFile& config = made.configs.back().back();
-  if (!helm::is_after_records(config.chart) || deciding_label(config).ends_with(tempo::or_later))
-    return;
-  const auto open = config.chart.find(helm::or_later);
-  const std::string name =
-      (open == std::string::npos ? "the chart " : "charts after ") + config.chart.substr(0, open);
-  say_once("the templates of " + name +
-               " are not known here, so new keys are not checked; --render uses the real chart",
-           known_.notes);
-}
-
 // A tag that is not a version counts as the chart's Tempo, unless the user has named another.
 void ValuesResolver::note_assumed_tempo(const helm::TenantFiles& made) {
   if (made.configs.empty()) return;
@@ -385,6 +369,12 @@ void ValuesResolver::list(const InputGroup& group, const helm::TenantFiles& made
                     "its chart is a guess, so its keys are not checked; pass --chart, or add a "
                     "comment such as '# tempo-admission/chart: " +
                         std::string(made.configs.front().back().tempo.chart) + "@VERSION'",
+                    GapKind::file});
+  if (gaps.empty() && !made.configs.empty() &&
+      helm::is_after_records(made.configs.back().back().chart))
+    gaps.push_back({{},
+                    "the templates of this chart's release are not known here, so new keys are not "
+                    "checked; try --render",
                     GapKind::file});
   list_installation(*group.installations.front(), gaps, options_.namespace_name, report);
   ListedInstallation& listed = report.installations.back();

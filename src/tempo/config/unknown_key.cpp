@@ -96,9 +96,8 @@ Message later_words(std::string_view name, std::string_view path, Version first,
   auto words = later_field_message(name, running, first);
   const auto gone = gone_fields();
   const auto old = std::ranges::find(gone, path, &GoneField::successor);
-  if (old != gone.end() && config_fields().find(old->path, version) != nullptr)
-    words.hint = "it is called " + quoted_excerpt(last_of(old->path)) + " in this version";
-  return words;
+  if (old == gone.end() || config_fields().find(old->path, version) == nullptr) return words;
+  return {words.message, "it is called " + quoted_excerpt(last_of(old->path)) + " in this version"};
 }
 
 // A field that another version has, or had.
@@ -157,19 +156,19 @@ std::optional<Message> flat_limit_words(const ConfigFault& fault, Version versio
   return words_in(Schema::compiled_in().scoped(), fault, version, Format::legacy, search);
 }
 
-// Limits of the defaults: what the per-tenant file would say of them.
-Message limit_words(const ConfigFault& fault, Version version, Search search) {
+// The section of a tenant that this key of the defaults is in; null for a key elsewhere.
+const FieldSpec* section_of_defaults(const ConfigFault& fault) {
   static const FieldSpec root = [] {
     FieldSpec spec = Schema::compiled_in().scoped();
     spec.name = "defaults";
     return spec;
   }();
   const auto block = parent_of(fault.path);
-  const FieldSpec* section = &root;
-  if (block.size() > defaults_block.size())
-    section = Schema::compiled_in().find(without_items(block.substr(defaults_block.size() + 1)));
-  if (section == nullptr) section = &root;
-  return words_in(*section, fault, version, Format::scoped, search);
+  if (block == defaults_block) return &root;
+  if (!block.starts_with(defaults_prefix)) return nullptr;
+  const FieldSpec* section =
+      Schema::compiled_in().find(without_items(block.substr(defaults_prefix.size())));
+  return section != nullptr ? section : &root;
 }
 
 // The block of overrides has defaults only; people write tenants and limits into it.
@@ -180,8 +179,8 @@ std::optional<Message> overrides_words(const ConfigFault& fault, Version version
     return Message{
         "'per_tenant_overrides' is a value of the Helm charts, not a field of tempo.yaml",
         std::string(tenants_file)};
-  if (block == defaults_block || block.starts_with(std::string(defaults_block) + "."))
-    return limit_words(fault, version, search);
+  if (const FieldSpec* section = section_of_defaults(fault))
+    return words_in(*section, fault, version, Format::scoped, search);
   if (block != overrides) return std::nullopt;
   if (auto words = flat_limit_words(fault, version, search)) return words;
   const auto& schema = Schema::compiled_in();
@@ -189,11 +188,13 @@ std::optional<Message> overrides_words(const ConfigFault& fault, Version version
     return Message{.message = quoted_excerpt(name) + " belongs in 'overrides.defaults'",
                    .hint = "move it into 'defaults'",
                    .move = yaml::Move{std::string(fault.path),
-                                      std::string(defaults_block) + '.' + std::string(name)}};
+                                      std::string(defaults_block) + '.' + std::string(name)},
+                   .detail = Detail::belongs_in_defaults};
   if (const auto* flat = schema.legacy().child(name); flat != nullptr && !flat->path.empty())
-    return Message{quoted_excerpt(name) +
-                       " belongs to the old flat format, but the scoped format is used here",
-                   move_hint(name, "defaults." + std::string(flat->path))};
+    return Message{.message = quoted_excerpt(name) +
+                              " belongs to the old flat format, but the scoped format is used here",
+                   .hint = move_hint(name, "defaults." + std::string(flat->path)),
+                   .detail = Detail::belongs_in_defaults};
   if (!looks_like_limits(fault.value)) return std::nullopt;
   return Message{
       quoted_excerpt(name) + " looks like a tenant, but tempo.yaml holds only the default limits",
@@ -288,27 +289,37 @@ void add_nearest_field(const ConfigFault& fault, std::string_view nearest, Messa
     words.fix = yaml::ScalarFix{std::string(name), quoted_if_needed(nearest)};
 }
 
-// A tenant, or a section of limits, that is written beside `defaults`.
+// A tenant, a limit or a section of limits that is written beside `defaults`.
 bool is_of_tenants(const ConfigFault& fault, Version version) {
+  const auto name = fault.node.as_string();
+  if (name == "per_tenant_overrides") return true;
   if (parent_of(fault.path) != overrides || fault.fields.find("defaults", version).row == nullptr)
     return false;
-  const auto* section = Schema::compiled_in().scoped().child(fault.node.as_string());
-  return section != nullptr ? section->known_to(version) : is_scoped_tenant(fault.value);
+  const auto* limit = Schema::compiled_in().scoped().child(name);
+  if (limit == nullptr) limit = Schema::compiled_in().legacy().child(name);
+  return limit != nullptr ? limit->known_to(version) : is_scoped_tenant(fault.value);
 }
 
 }  // namespace
 
+// The defaults are a tenant's limits, so the rule for tenants decides there.
 Objection objection_to(const ConfigFault& fault, Version version) {
   const auto name = fault.node.as_string();
   const VersionSet having = fault.fields.versions_with(name);
-  if (is_gone(having, version)) return Objection::gone;
   const auto path = without_items(fault.path);
   const auto* gone = having.empty() ? find_gone_field(path) : nullptr;
+  if (is_gone(having, version) || (gone != nullptr && gone->path == path)) return Objection::gone;
+  if (const FieldSpec* section = section_of_defaults(fault)) {
+    const yaml::GoEntry entry{fault.node, fault.value, false};
+    const UnknownKey key{*section, fault.mapping, entry, version, Format::scoped, Search::quick};
+    if (const Objection of_tenants = objection_to(key, explain_unknown(key));
+        of_tenants != Objection::none)
+      return of_tenants;
+  }
+  if (is_of_tenants(fault, version)) return Objection::misplaced_limit;
   const auto is_meant = [&](std::string_view known) { return is_near_miss(name, known); };
-  const bool is_mistake =
-      (gone != nullptr && gone->path == path) || name == "per_tenant_overrides" ||
-      std::ranges::any_of(names_of(fault, version), is_meant) || is_of_tenants(fault, version);
-  return is_mistake ? Objection::mistake : Objection::none;
+  return std::ranges::any_of(names_of(fault, version), is_meant) ? Objection::near_miss
+                                                                 : Objection::none;
 }
 
 Message unknown_key_words(const ConfigFault& fault, Version version, Search search) {

@@ -72,7 +72,7 @@ bool is_gone(VersionSet having, Version version) {
 }
 
 bool may_be_new_field(Objection objection, const TempoProcess& process) {
-  return objection == Objection::none || (objection == Objection::mistake && process.is_newer);
+  return objection == Objection::none || (objection == Objection::near_miss && process.is_newer);
 }
 
 std::optional<std::string> remark_if_later(const ParsedVersion& release) {

@@ -32,14 +32,14 @@ namespace tempo_admission::tempo {
 
 // What speaks against an unknown key being a new field.
 enum class Objection : std::uint8_t {
-  none,
-  mistake,  // it is a near miss of a known field, or was removed before the oldest known version
-  gone      // a known version has removed it
+  none,             // new fields often take a name that another block has
+  near_miss,        // of a known field
+  misplaced_limit,  // a limit of tenants stands outside its section
+  gone              // a release has removed this path
 };
 
 // For such a Tempo: true if the key may be a field of it, and so is only a warning. For a newer
-// minor that holds for a mistake, too, because earlier releases of this program have let such files
-// pass.
+// minor that holds for a near miss too, because a false refusal would lock its users out.
 [[nodiscard]] bool may_be_new_field(Objection objection, const TempoProcess& process);
 
 }  // namespace tempo_admission::tempo

@@ -195,9 +195,10 @@ std::optional<yaml::ScalarFix> nearest_fix(std::string_view name,
 }
 
 Message later_field_message(std::string_view name, const std::string& running, Version first) {
-  return {"Tempo " + running + " has no field " + quoted_excerpt(name) + " (since " +
-              exact_name(first) + ")",
-          "remove it, or upgrade to " + exact_name(first) + " first"};
+  return {.message = "Tempo " + running + " has no field " + quoted_excerpt(name) + " (since " +
+                     exact_name(first) + ")",
+          .hint = "remove it, or upgrade to " + exact_name(first) + " first",
+          .detail = Detail::advises_removal};
 }
 
 Message removed_field_message(std::string_view name, Version version, std::string_view removed) {
@@ -244,12 +245,12 @@ Objection objection_to(const UnknownKey& key, const UnknownField& unknown) {
   const auto is_meant = [&](const FieldSpec& field) {
     return field.known_to(key.version) && is_near_miss(key.name(), field.name);
   };
-  if (std::ranges::any_of(key.own_section().children, is_meant)) return Objection::mistake;
   // Only processors have taken over each other's names: service graphs got `filter_policies`.
-  const bool is_misplaced = !key.section.path.starts_with("metrics_generator.processor.") &&
-                            Schema::compiled_in().has_name(key.name()) &&
-                            !fields_named(key).empty();
-  return is_misplaced ? Objection::mistake : Objection::none;
+  if (!key.section.path.starts_with("metrics_generator.processor.") &&
+      Schema::compiled_in().has_name(key.name()) && !fields_named(key).empty())
+    return Objection::misplaced_limit;
+  return std::ranges::any_of(key.own_section().children, is_meant) ? Objection::near_miss
+                                                                   : Objection::none;
 }
 
 }  // namespace tempo_admission::tempo

@@ -135,13 +135,33 @@ def test_the_shape_of_a_file_and_what_went_for_good_stay_errors(kind, text, code
 @pytest.mark.parametrize(("kind", "text", "code"), [
     ("--config", "server: {http_listen_prot: 3200}\n", "config/unknown-field"),
     ("--config", "server: {httpListenPort: 3200}\n", "config/unknown-field"),
-    ("--config", "search_enabled: true\n", "config/unknown-field"),
-    ("--config", "overrides: {defaults: {}, ingestion: {rate_limit_bytes: 1}}\n", "config/unknown-field"),
     ("--overrides", GOOD_TENANT + "    global: {max_byte_per_trace: 1}\n", "overrides/unknown-field"),
-    ("--overrides", GOOD_TENANT + "      max_bytes_per_trace: 1\n", "overrides/misplaced-field"),
 ])
 def test_a_near_miss_stays_an_error(kind, text, code, version):
     assert errors(judged(kind, text, version)) == [code]
+
+
+@pytest.mark.parametrize("version", [*LATER, "3.1"])
+@pytest.mark.parametrize(("kind", "text", "code"), [
+    ("--config", "search_enabled: true\n", "config/unknown-field"),
+    ("--config", "overrides: {defaults: {}, ingestion: {rate_limit_bytes: 1}}\n", "config/unknown-field"),
+    ("--config", "overrides: {defaults: {}, max_bytes_per_trace: 1}\n", "config/unknown-field"),
+    ("--config", "overrides: {defaults: {burst_size_bytes: 1}}\n", "config/unknown-field"),
+    ("--config", "overrides: {defaults: {read: {max_bytes_per_trace: 1}}}\n", "config/unknown-field"),
+    ("--overrides", GOOD_TENANT + "      max_bytes_per_trace: 1\n", "overrides/misplaced-field"),
+])
+def test_a_removed_path_and_a_limit_outside_its_section_are_errors_in_both_files(kind, text, code, version):
+    assert errors(judged(kind, text, version)) == [code]
+
+
+@pytest.mark.parametrize("version", [*LATER, "3.1"])
+def test_a_name_that_another_block_has_may_be_new_here(version):
+    assert errors(judged("--config", STORAGE + "querier: {http_listen_port: 1}\n", version)) == []
+
+
+@pytest.mark.parametrize(("version", "expected"), [("3.0.3", []), ("3.1.0", ["config/unknown-value"])])
+def test_tempo_3_1_writes_no_blocks_of_the_third_format(version, expected):
+    assert errors(judged("--config", STORAGE.replace("backend:", "block: {version: vParquet3}, backend:"), version)) == expected
 
 
 def test_a_version_from_before_its_tag_may_have_more_fields_and_is_not_called_newer():

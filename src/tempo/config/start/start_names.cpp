@@ -156,6 +156,7 @@ struct LimitedName {
 constexpr auto limited_names = std::to_array<LimitedName>({
     {"v2", VersionSet::before(Version::v3_0)},
     {"vParquet2", VersionSet::before(Version::v2_9)},
+    {"vParquet3", VersionSet::before(Version::v3_1)},  // by the release notes of 3.1
     {"vParquet4", VersionSet::since(Version::v2_5)},
     {"vParquet5-preview2", VersionSet::of(Version::v2_9)},
     {"vParquet5", VersionSet::since(Version::v2_10)},
