@@ -66,7 +66,7 @@ std::vector<Endpoint> by_monitor(const kube::Object& monitor, const kube::Object
   std::vector<Endpoint> endpoints;
   for (const auto& [key, wanted] : spec["endpoints"])
     for (const auto& port : http_ports(service)) {
-      if (!is_endpoint_for(wanted, port, pod_port(port))) continue;
+      if (!is_endpoint_for(wanted, port, pod_port(port), port.target_name)) continue;
       auto endpoint = endpoint_of(service, port);
       endpoint.path = or_else(wanted["path"].string_or_empty(), "/metrics");
       endpoint.scheme = or_else(wanted["scheme"].string_or_empty(), "http");

@@ -65,6 +65,14 @@ std::string risk_of_annotating(const kube::Object& service, const CheckResult& r
   return is_wrongly_scraped(result) ? "its pods would be scraped twice, or in vain" : "";
 }
 
+// A guess about the collector does not block enforcing.
+bool is_certain_wrong_scrape(const ReportedFinding& found) {
+  const Diagnostic& what = found.finding.what;
+  return what.code == code::manifest_scrape_fails.code ||
+         (what.code == code::manifest_scraped_twice.code &&
+          what.detail != Detail::depends_on_collector);
+}
+
 bool has_nothing_to_fix(const NamespaceReadiness& row) {
   return row.errors == 0 && row.refused.empty() && row.unguarded.empty() &&
          row.wrongly_scraped.empty();
@@ -233,8 +241,7 @@ void StoredObjects::sum_up_namespaces() {
     NamespaceReadiness& row = stored_.namespaces[result.namespace_name];
     Summary summary;
     row.errors += (summary += result).errors;
-    if (has_finding(result, code::manifest_scraped_twice) ||
-        has_finding(result, code::manifest_scrape_fails))
+    if (std::ranges::any_of(result.findings, is_certain_wrong_scrape))
       row.wrongly_scraped.insert(name_in_namespace(result));
     if (has_finding(result, code::scan_unguarded)) row.unguarded.insert(name_in_namespace(result));
   }

@@ -1,5 +1,7 @@
 #include "check/scrape_targets.hpp"
 
+#include <re2/re2.h>
+
 #include <algorithm>
 #include <charconv>
 #include <cstdint>
@@ -40,6 +42,26 @@ std::int64_t port_behind(const kube::ServicePort& port, const ScrapeObject* work
   return 0;
 }
 
+std::string_view name_of_pod_port(const kube::ServicePort& port, const ScrapeObject* workload) {
+  if (workload != nullptr)
+    for (const kube::JsonValue one : container_ports(*workload))
+      if (number_of_port(one) == port_behind(port, workload)) return one["name"].string_or_empty();
+  return port.target_name;
+}
+
+// The operator makes the name a pattern of Prometheus. Source: its pkg/prometheus/promcfg.go, 0.93.
+bool is_port_named(std::string_view pattern, std::string_view name) {
+  if (pattern == name) return true;
+  const bool is_plain =
+      std::ranges::all_of(pattern, [](char c) { return is_letter_or_digit(c) || c == '-'; });
+  return !is_plain && RE2::FullMatch(std::string(name), RE2(std::string(pattern), RE2::Quiet));
+}
+
+// An endpoint without a port takes all ports. Its relabelings may choose among them, as Istio's do.
+bool takes_every_port(kube::JsonValue endpoint) {
+  return endpoint["relabelings"].size_hint() == 0;
+}
+
 std::string path_or_default(std::string_view path) {
   return std::string(path.empty() ? "/metrics" : path);
 }
@@ -55,7 +77,7 @@ std::vector<ScrapeTarget> by_annotations_of(const ScrapeObject& source,
   };
   std::vector<ScrapeTarget> targets;
   const std::string scrape(kube::scrape_annotation);
-  if (value_of(scrape) != "true") return targets;
+  if (value_of(scrape) != "true" && value_of("prometheus.io/scrape_slow") != "true") return targets;
   const std::string_view named = value_of("prometheus.io/port");
   std::int64_t number = 0;
   if (std::ranges::all_of(named, is_digit))
@@ -84,10 +106,11 @@ ScrapeTarget by_endpoint(const ScrapeObject& monitor, kube::JsonValue endpoint,
 
 bool is_pod_endpoint_for(kube::JsonValue endpoint, kube::JsonValue port) {
   for (const char* key : {"port", "portNumber", "targetPort"}) {
-    if (const auto name = endpoint[key].string()) return port["name"].string() == name;
+    if (const auto name = endpoint[key].string())
+      return is_port_named(*name, port["name"].string_or_empty());
     if (const auto number = endpoint[key].integer()) return number_of_port(port) == number;
   }
-  return false;
+  return takes_every_port(endpoint);
 }
 
 bool reaches_namespace(const kube::Object& monitor, std::string_view namespace_name) {
@@ -108,12 +131,13 @@ bool monitor_selects(const kube::Object& monitor, std::string_view namespace_nam
          kube::matches(kube::read_label_selector(monitor.json()["spec"]["selector"]), labels);
 }
 
-bool is_endpoint_for(kube::JsonValue endpoint, const kube::ServicePort& port,
-                     std::int64_t pod_port) {
-  if (const auto name = endpoint["port"].string()) return port.name == *name;
+bool is_endpoint_for(kube::JsonValue endpoint, const kube::ServicePort& port, std::int64_t pod_port,
+                     std::string_view pod_port_name) {
+  if (const auto name = endpoint["port"].string()) return is_port_named(*name, port.name);
   const auto target = endpoint["targetPort"];
-  if (const auto name = target.string()) return port.target_name == *name;
-  return target.integer() == pod_port;
+  if (const auto name = target.string()) return is_port_named(*name, pod_port_name);
+  if (const auto number = target.integer()) return number == pod_port;
+  return takes_every_port(endpoint);
 }
 
 bool selects_pods(const ScrapeObject& service, const ScrapeObject& workload) {
@@ -139,7 +163,7 @@ std::vector<ScrapeTarget> targets_through(const ScrapeObject& service, const Scr
     for (const auto& [i, endpoint] : monitor->object.json()["spec"]["endpoints"])
       for (const kube::ServicePort& port : ports)
         if (const auto number = port_behind(port, workload);
-            is_endpoint_for(endpoint, port, number))
+            is_endpoint_for(endpoint, port, number, name_of_pod_port(port, workload)))
           targets.push_back(by_endpoint(*monitor, endpoint, &service, number));
   }
   return targets;

@@ -42,14 +42,22 @@ struct ScrapeTarget {
   std::int64_t port = 0;
   bool has_tls = false;
   std::string path;
+
+  [[nodiscard]] bool is_by_monitor() const {
+    return by == By::service_monitor || by == By::pod_monitor;
+  }
+  [[nodiscard]] bool is_by_service_annotations() const {
+    return by == By::service_annotations || by == By::added_annotations;
+  }
 };
 
 // Whether a monitor's selectors take an object of this namespace with these labels.
 [[nodiscard]] bool monitor_selects(const kube::Object& monitor, std::string_view namespace_name,
                                    const kube::StringMap& labels);
-// Whether an item of a ServiceMonitor's `endpoints` is for this port, which leads to `pod_port`.
+// Whether an item of a ServiceMonitor's `endpoints` is for this port, which leads to the
+// container's port with this number and name.
 [[nodiscard]] bool is_endpoint_for(kube::JsonValue endpoint, const kube::ServicePort& port,
-                                   std::int64_t pod_port);
+                                   std::int64_t pod_port, std::string_view pod_port_name);
 
 [[nodiscard]] bool selects_pods(const ScrapeObject& service, const ScrapeObject& workload);
 

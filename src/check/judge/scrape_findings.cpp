@@ -42,7 +42,7 @@ std::string title_of_object(const ScrapeObject& one) {
 
 std::string scraper_of(const ScrapeTarget& target) {
   if (target.by == By::pod_annotations) return "the pods' annotations";
-  return (target.by >= By::service_annotations ? "the annotations of " : "") +
+  return (target.is_by_service_annotations() ? "the annotations of " : "") +
          title_of_object(*target.source);
 }
 
@@ -50,7 +50,7 @@ std::string how_to_drop(const ScrapeTarget& target) {
   const std::string source = title_of_object(*target.source);
   if (target.by == By::pod_annotations)
     return "remove prometheus.io/scrape from the pods of " + source;
-  if (target.by < By::pod_annotations) return "remove " + source + ", or narrow its selector";
+  if (target.is_by_monitor()) return "remove " + source + ", or narrow its selector";
   return "set the annotation prometheus.io/scrape: \"false\" on " + source +
          (target.by == By::added_annotations
               ? ", or give the rule skipWhenLabel: {app.kubernetes.io/instance: RELEASE}; without "
@@ -58,26 +58,33 @@ std::string how_to_drop(const ScrapeTarget& target) {
               : "");
 }
 
+// No collector obeys both monitors and annotations by default.
 Diagnostic second_scrape(const ScrapeTarget& kept, const ScrapeTarget& surplus,
                          const ScrapeTarget& to_drop) {
+  const bool depends_on_collector = kept.is_by_monitor() != surplus.is_by_monitor();
+  const std::string twice =
+      depends_on_collector
+          ? " scraped twice by a collector that obeys both monitors and annotations"
+          : " scraped twice";
   const std::string how =
       surplus.by == By::added_annotations
-          ? " would be scraped twice once the webhook adds its annotations: it is scraped by " +
+          ? " would be" + twice + " once the webhook adds its annotations: it is scraped by " +
                 scraper_of(kept)
-          : " is scraped twice: by " + scraper_of(surplus) + " and " + scraper_of(kept);
-  return diagnostic(code::manifest_scraped_twice, {}, "port " + std::to_string(surplus.port) + how,
-                    how_to_drop(to_drop));
+          : " is" + twice + ": by " + scraper_of(surplus) + " and " + scraper_of(kept);
+  Diagnostic what = diagnostic(code::manifest_scraped_twice, {},
+                               "port " + std::to_string(surplus.port) + how, how_to_drop(to_drop));
+  if (depends_on_collector) what.detail = Detail::depends_on_collector;
+  return what;
 }
 
+// The sidecar of a mesh may end TLS in front of a plain Tempo, and no template shows it.
 std::optional<Diagnostic> failing_scrape(const ScrapeTarget& target, const ServedMetrics& served) {
   if (!served.port) return std::nullopt;
   const bool has_port = target.port == *served.port;
-  if (has_port && target.has_tls == served.has_tls.value_or(target.has_tls)) return std::nullopt;
+  if (has_port && (target.has_tls || served.has_tls != true)) return std::nullopt;
   const std::string key = has_port ? "scheme" : "port";
-  const std::string wrong =
-      has_port ? (target.has_tls ? "https" : "http") : std::to_string(target.port);
-  const std::string right =
-      has_port ? (target.has_tls ? "http" : "https") : std::to_string(*served.port);
+  const std::string wrong = has_port ? "http" : std::to_string(target.port);
+  const std::string right = has_port ? "https" : std::to_string(*served.port);
   const std::string holder =
       (target.by == By::pod_annotations ? "the pods of " : "") + title_of_object(*target.source);
   return diagnostic(
@@ -85,7 +92,7 @@ std::optional<Diagnostic> failing_scrape(const ScrapeTarget& target, const Serve
       "the scrape by " + scraper_of(target) +
           (target.by == By::added_annotations ? " would fail: its " : " fails: its ") + key +
           " is " + wrong + ", and Tempo serves " + right,
-      target.by < By::pod_annotations
+      target.is_by_monitor()
           ? "have " + holder + " scrape the " + key + ' ' + right
           : "set the annotation prometheus.io/" + key + ": \"" + right + "\" on " + holder);
 }

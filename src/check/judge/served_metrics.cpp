@@ -55,9 +55,13 @@ ServedMetrics served_with(const discovery::Installation& tempo,
 
 }  // namespace
 
-// A sidecar need not declare its ports, so beside one only Tempo's usual ports count.
+// A sidecar need not declare its ports, so beside one only Tempo's usual ports count. Linkerd's is
+// not in the template. A Service that names the gossip port has a finding of its own.
 bool ServedMetrics::is_meant_by(const ScrapeTarget& target) const {
-  if (!target.path.ends_with("/metrics") || target.port == 7946) return false;
+  constexpr std::int64_t gossip = 7946;
+  constexpr std::int64_t linkerd_proxy = 4191;
+  if (!target.path.ends_with("/metrics") || target.port == linkerd_proxy) return false;
+  if (target.port == gossip) return !target.is_by_service_annotations();
   return !has_sidecar || target.port == port || target.port == 3100 || target.port == 3200;
 }
 

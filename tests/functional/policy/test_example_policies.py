@@ -88,6 +88,8 @@ def kept(hours):
 # The key of the response that shows the promise, an object that gets it, and a harmless twin.
 PROMISES = {
     "aws-internal-nlb": ("status", gateway("internet-facing"), gateway("internal")),
+    "datadog": ("patch", service(), service(component="memcached")),
+    "k8s-monitoring": ("patch", service(), service(component="memcached")),
     "federal": ("status", config(multitenancy_enabled=False), config()),
     "migration-2-to-3": ("warnings", kept(24), config()),
     "prometheus-only": ("patch", service(), overrides("overrides:\n  team-a:\n")),
@@ -106,6 +108,27 @@ def test_each_keeps_its_promise_and_passes_a_harmless_twin(answer, name):
 @pytest.mark.parametrize("name", NAMES)
 def test_each_can_check_a_repository(name, flags):
     assert run("check", *flags(name), ROOT / "examples/fixed").returncode in (0, 1)
+
+
+@pytest.mark.parametrize(("name", "key"), [("datadog", "ad.datadoghq.com/endpoints.checks"), ("k8s-monitoring", "k8s.grafana.com/scrape")])
+def test_a_collector_is_sent_to_each_of_tempos_workloads_once(name, key, flags):
+    reached = 0
+    for chart in lines(CHARTS):
+        objects = [one for one in yaml.load_all(chart["yaml"], yaml.CSafeLoader) if one]
+        _, report = check_json(*flags(name), "-", stdin=chart["yaml"])
+        patches = {result["name"]: json.dumps(result["patch"]).replace("~1", "/") for result in report["results"] if result["kind"] == "Service"}
+        selectors = [one["spec"]["selector"] for one in objects if one["kind"] == "Service" and key in patches.get(one["metadata"]["name"], "")]
+        for pod in (one["spec"]["template"] for one in objects if selectors and one["kind"] in ("Deployment", "StatefulSet")):
+            count = sum(selector.items() <= pod["metadata"]["labels"].items() for selector in selectors)
+            assert count == ("config.file" in str(pod["spec"]["containers"])), (chart["name"], pod["metadata"]["labels"])
+            reached += count
+    assert reached > 20
+
+
+def test_datadogs_check_is_json_with_the_port_of_the_pod(answer):
+    added = patch_of(answer("datadog", "mutate", review(service())))[0]["value"]
+    instance, = json.loads(added["ad.datadoghq.com/endpoints.checks"])["openmetrics"]["instances"]
+    assert instance["openmetrics_endpoint"] == "http://%%host%%:3200/metrics"
 
 
 def test_the_gateway_gets_the_load_balancer_of_its_cluster(answer):

@@ -11,6 +11,7 @@ from guarded_cluster import GuardedCluster, apply_patch
 from repositories import text, write
 from reviews import review
 from stored_objects import monitor, querier
+from support import objects as built
 from support.program import Serve, run
 from support.scrapes import SCRAPE, TEMPO, drawn, targets, workload
 
@@ -112,3 +113,39 @@ def test_without_its_pods_a_service_is_compared_with_its_monitors(admitted):
     for state, words in ((objects, "port 3200 would be scraped twice once"), (admitted(objects), "port 3200 is scraped twice")):
         found = [(result["name"], words in one["message"]) for result in checked(state)["results"] for one in result["findings"]]
         assert found == [("querier", True)]
+
+
+def installation(annotations=None, **endpoint):
+    """A querier whose Service has its port by number, and the annotations or the endpoint that scrape it."""
+    ports = [{"name": "metrics", "containerPort": 3200}, {"name": "gossip", "containerPort": 7946}]
+    pods = built.workload(built.with_container(ports=ports))
+    pods["spec"]["template"]["metadata"]["annotations"] = annotations or {}
+    watcher = built.manifest("monitoring.coreos.com/v1", "ServiceMonitor", spec={"selector": {"matchLabels": built.TEMPO}, "endpoints": [endpoint]})
+    config = built.config_map({"tempo.yaml": "storage: {trace: {backend: gcs, gcs: {bucket_name: b}}}"})
+    return [config, pods, *([watcher, built.service()] if endpoint else [])]
+
+
+def messages(stored):
+    return [one["message"] for result in checked(stored)["results"] for one in result["findings"] if one["code"] in CODES]
+
+
+@pytest.mark.parametrize(("endpoint", "is_target"), [
+    ({"targetPort": "metrics"}, True), ({"port": "http-.*"}, True), ({"path": "/metrics"}, True), ({"targetPort": 3200}, True),
+    ({"targetPort": "http-metrics"}, False), ({"port": "http"}, False), ({"relabelings": [{"action": "keep"}]}, False)], ids=str)
+def test_a_monitors_port_is_matched_as_by_the_operator(endpoint, is_target):
+    assert ["by a collector that obeys both" in one for one in messages(installation(**endpoint))] == [True] * is_target
+
+
+def test_a_scrape_through_a_mesh_is_no_finding_and_one_of_the_gossip_port_is():
+    meshed = installation(port="http-metrics", scheme="https")
+    meshed[-1]["metadata"]["annotations"] = {SCRAPE: "false"}
+    assert messages(meshed) == messages(installation(annotations={SCRAPE: "true", "prometheus.io/port": "4191"})) == []
+    assert messages(installation(annotations={SCRAPE: "true"})) == ["the scrape by the pods' annotations fails: its port is 7946, and Tempo serves 3200"]
+
+
+def test_a_monitor_beside_an_annotation_does_not_block_enforcing(tmp_path):
+    with FakeApiServer(None, tmp_path) as api:
+        api.objects["servicemonitors"] = {}
+        api.store(*(built.modified(one, built.with_metadata(uid=one["kind"])) for one in installation(port="http-metrics")))
+        report = api.scan("--allow-plain-http").stdout.decode()
+    assert "manifest/scraped-twice" in report and report.endswith("  ready\n") and "patch service" not in report
