@@ -3,7 +3,6 @@
 import re
 
 import pytest
-
 from harness.documented import Reader, sections, shell_blocks
 from harness.installation import CONFIGURATIONS, NAME, NAMESPACE
 from harness.objects import BAD_OVERRIDES, GOOD_OVERRIDES, SERVES_METRICS, service, tenants
@@ -19,6 +18,7 @@ TYPED = {"1. An image", "2. Install in audit mode", "4. Enforce", "A certificate
          "Overlays", "Certificates", "Changing the policy", "Webhook configurations of your own",
          "A policy of your own"}
 TYPED_IN_GITOPS = {"A refused helm upgrade", "A stuck helm uninstall"}  # with both Helms
+TYPED_IN_TUTORIAL = {"Try it"}
 TYPED_IN_PROVISIONING = {"A release of tempo-tenants is locked"}
 TYPED_IN_DOCUMENTED_VALUES = {"Who changed a limit", "Alerts and dashboard"}
 TYPED_IN_AUDIT_TO_ENFORCE = {"What is stored", "What would be refused", "Existing Services", "In some namespaces only",
@@ -49,7 +49,8 @@ def test_kustomize_works_as_written_from_the_first_command_to_the_last(cluster, 
 
 def test_every_section_with_commands_is_typed_in_here():
     found = {heading for page in (INSTALL, OPERATE, CHART_PAGE) for heading, text in page.items() if shell_blocks(text)}
-    assert found == TYPED | TYPED_IN_GITOPS | TYPED_IN_PROVISIONING | TYPED_IN_DOCUMENTED_VALUES | TYPED_IN_AUDIT_TO_ENFORCE
+    assert found == (TYPED | TYPED_IN_GITOPS | TYPED_IN_TUTORIAL | TYPED_IN_PROVISIONING | TYPED_IN_DOCUMENTED_VALUES
+                     | TYPED_IN_AUDIT_TO_ENFORCE)
 
 
 def test_no_command_escapes_the_tests_in_a_block_without_a_language():

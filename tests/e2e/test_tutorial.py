@@ -1,63 +1,60 @@
-"""docs/tutorial.md, typed in from its first command to the last: it prints what the page shows."""
+"""docs/first-policy.md and the trial of docs/install.md, typed in as they are."""
 
-import contextlib
 import re
 
 import pytest
-
-from harness.documented import Reader, sections
+from harness.documented import Reader, sections, shell_blocks
+from harness.documented_steps import INSTALL, follow, uninstall
 from harness.installation import NAMESPACE
 from harness.policy_check import checking_policies
 from harness.processes import wait_until
 
 BLOCK = re.compile(r"^```(sh)?\n(.*?)^```$", re.DOTALL | re.MULTILINE)
+FIRST_POLICY = sections("first-policy.md")
 
 
 @pytest.fixture
-def installation(cluster, documented_installation):
-    """What the cluster does once a command has installed the program."""
-    if cluster.api.get("Namespace", None, "tempo").ok:  # so do they with a namespace that the page creates
-        cluster.kubectl("delete", "namespace", "tempo", "--wait=false")
-        cluster.finalize_namespace("tempo")
-    return documented_installation
+def installation(documented_installation):
+    yield documented_installation
+    uninstall(documented_installation)
 
 
-def after(command, installation):
-    """What the nodes of a cluster would do next."""
-    if "helm install" in command:
-        installation.run_pods()
-    if "helm upgrade" in command:
-        installation.roll_out()
+@pytest.fixture
+def reader(cluster, installation):
+    return Reader(cluster, installation.folder / "reader", installation.port)
 
 
-def typed(reader, command, installation):
-    """What a block prints, and tempo-runtime.yaml after it. Pods run before the block goes on after Helm's command."""
-    of_helm, rest = re.match(r"(helm (?:install|upgrade) .*?[^\\]\n)?(.*)", command, re.DOTALL).groups()
-    with checking_policies(installation.cluster, NAMESPACE, reader.folder / "hook") if of_helm else contextlib.nullcontext():
-        printed = reader.type(of_helm or "")
-    after(of_helm or "", installation)
-    printed += reader.type(rest, exit_codes=(0, 1))
-    return f"{printed}\n" + (reader.folder / "tempo-runtime.yaml").read_text()
+def test_the_trial_of_the_install_page_prints_what_it_shows(cluster, reader, installation):
+    reader.type(shell_blocks(INSTALL["2. Install in audit mode"])[0])
+    installation.run_pods()
+    follow(INSTALL["4. Enforce"], reader, installation)
+    printed = ""
+    for is_command, block in BLOCK.findall(INSTALL["Try it"]):
+        if is_command:
+            printed = reader.type(block, exit_codes=(0, 1))
+        else:
+            assert block.strip("\n") in printed
+    reader.type(re.search(r"`(kubectl delete .*?)`", INSTALL["Try it"])[1])
+    cluster.finalize_namespace("tempo-trial")
 
 
-def assert_logs_and_counts_a_refusal(installation):
-    """The step shows the pods' log, which needs a kubelet."""
-    replicas = installation.replicas
-    assert sum(replica.metric("tempo_admission_would_deny_total") for replica in replicas) > 0
-    wait_until(lambda: any(record.get("outcome") == "would_deny" for replica in replicas for record in replica.log_records()),
-               "the log to have the edit that would be refused")
+def test_the_first_policy_is_audited_and_then_enforced(cluster, reader, installation):
+    reader.type(*shell_blocks(FIRST_POLICY["1. Write the policy"]))
+    reader.type(*shell_blocks(FIRST_POLICY["2. Test it"]), exit_codes=(1,))
+    install, upgrade, look = shell_blocks(FIRST_POLICY["3. Audit"])
+    with checking_policies(cluster, NAMESPACE, reader.folder / "hook"):
+        reader.type(install)
+    installation.run_pods()
+    reader.type(upgrade)
 
+    namespace = cluster.create_namespace("first-policy")
+    create = f"kubectl create --namespace {namespace} -f objects.yaml -o yaml"
+    assert "example.com/owner" not in reader.type(create)
+    scan, events = look.splitlines()
+    assert re.search(rf"{namespace} .* not ready", reader.type(scan, exit_codes=(1,)))
+    wait_until(lambda: "tenants/above-maximum" in reader.type(events), "an Event")
+    reader.type(f"kubectl delete --namespace {namespace} -f objects.yaml")
 
-def test_the_tutorial_prints_what_it_shows(cluster, folder, installation):
-    reader = Reader(cluster, folder / "tutorial-reader", installation.port)
-    for heading, text in sections("tutorial.md").items():
-        printed = ""
-        for is_command, block in BLOCK.findall(text):
-            if is_command:
-                printed = typed(reader, block, installation)
-            else:
-                assert block in printed, f"{heading} shows\n{block}\nbut it prints\n{printed}"
-        if heading.startswith("3."):
-            assert_logs_and_counts_a_refusal(installation)
-    for namespace in ("tempo", NAMESPACE):
-        cluster.finalize_namespace(namespace)
+    follow(FIRST_POLICY["4. Enforce"], reader, installation)
+    printed = reader.type(f"{create} --dry-run=server", exit_codes=(1,))
+    assert "example.com/owner: tracing" in printed and "tenants/above-maximum" in printed

@@ -8,6 +8,11 @@ from pathlib import Path
 
 BLOCK = re.compile(r"^```(sh)?\n(.*?)^```$", re.DOTALL | re.MULTILINE)
 PATIENCE_SECONDS = 600
+CLEAN_UP = """\
+kubectl delete mutatingwebhookconfiguration,validatingwebhookconfiguration tempo-admission
+helm uninstall tempo-admission --namespace tempo-admission
+kubectl delete namespace tempo tempo-trial tempo-admission
+"""
 # Tempo 3.0 has no `ingester`. Without replicas, the node needs no image of Tempo.
 UPGRADED_TEMPO = """\
 apiVersion: v1
@@ -70,16 +75,13 @@ def settled_pods():
 
 
 def follow(section):
-    """Each block of the tutorial is a command, or a part of what that printed or wrote."""
+    """Each block of the section is a command, or a part of what that printed."""
     printed = ""
     for is_command, block in BLOCK.findall(section):
         if not is_command:
             assert block.strip("\n") in printed, f"the page shows\n{block}"
             continue
-        printed = typed(block) + Path("tempo-runtime.yaml").read_text()
-        if "rollout status" in block:
-            settled_pods()
-            check_tokens()
+        printed = typed(block)
 
 
 def check_scan():
@@ -87,7 +89,7 @@ def check_scan():
     address, = (pod["status"]["podIP"] for pod in settled_pods() if "scan" in pod["metadata"]["name"])
     wanted = ("tempo_admission_scan_complete 1\n", "tempo_admission_scan_judged_objects 2\n")
     wait_until(lambda: all(line in run(f"curl -s http://{address}:8080/metrics") for line in wanted),
-               "the scanner has judged the tutorial's two objects with its service account")
+               "the scanner has judged the install page's two objects with its service account")
 
 
 def check_reload():
@@ -153,16 +155,19 @@ def check_restrictions():
 
 
 def main():
-    *steps, clean_up = sections("docs/tutorial.md").values()
-    for step in steps:
-        follow(step)
+    typed("kubectl create namespace tempo\n")
+    for heading in ("2. Install in audit mode", "4. Enforce"):
+        typed(first_commands("docs/install.md", heading))
+        settled_pods()
+        check_tokens()
+    follow(sections("docs/install.md")["Try it"])
     check_scan()
     check_reload()
     check_rollout()
     check_retry()
     check_provisioning()
     check_restrictions()
-    follow(clean_up)
+    typed(CLEAN_UP)
     assert objects("pods") == []
 
 

@@ -31,6 +31,8 @@ def test_the_service_gets_the_marked_lines(tmp_path):
     before, after = (yaml.safe_load("".join(line[1:] for line in lines if line[0] in marks)) for marks in (" ", " +"))
     before["metadata"]["namespace"] = "tempo"
     assert annotations_added(answer(tmp_path, before | {"apiVersion": "v1"})) == after["metadata"]["annotations"]
+    rule, = yaml.safe_load(block("yaml"))["policy"]["services"]
+    assert rule["annotations"] and rule["annotations"].items() < after["metadata"]["annotations"].items()
 
 
 def test_the_policy_gives_the_refusal_beside_it(tmp_path):
@@ -42,10 +44,13 @@ def test_the_three_commands_are_those_that_the_tests_of_the_install_page_type():
     assert [command in page for command in re.split(r"(?m)^#.*\n", block("sh"))[1:]] == [True] * 3
 
 
-def test_the_tutorial_and_the_charts_page_install_as_the_readme_does():
-    _, install, _, enforce = re.split(r"(?m)^#.*\n", block("sh"))
-    tutorial, chart = ((ROOT / page).read_text() for page in ("docs/tutorial.md", "charts/tempo-admission/README.md"))
-    assert install in chart and install in tutorial and enforce in tutorial
+def test_the_charts_page_installs_as_the_readme_does():
+    install = re.split(r"(?m)^#.*\n", block("sh"))[1]
+    assert install in (ROOT / "charts/tempo-admission/README.md").read_text()
+
+
+def test_the_first_policy_is_that_of_the_readme():
+    assert block("yaml") in (ROOT / "docs/first-policy.md").read_text()
 
 
 def test_the_readme_shows_what_check_prints_for_the_example():

@@ -1,4 +1,4 @@
-"""Types the first tutorial, every recipe and a few other pages in a temporary copy of examples/, and compares their output.
+"""Types the tutorials, every recipe and a few other pages in a temporary copy of examples/, and compares their output.
 
 A page in docs/recipes needs nothing but Markdown:
 
@@ -23,7 +23,7 @@ import pytest
 from support.program import BINARY, ROOT, clean_environment
 
 DOCS = ROOT / "docs"
-OTHER_PAGES = ("first-run.md", "check.md", "fixing.md", "tenants.md", "keeping-traces.md", "team-limits.md", "settings.md",
+OTHER_PAGES = ("first-run.md", "first-policy.md", "fixing.md", "tenants.md", "keeping-traces.md", "team-limits.md", "settings.md",
                "ignoring.md")
 PAGES = [*(DOCS / name for name in OTHER_PAGES), *sorted((DOCS / "recipes").glob("*.md"))]
 NOW = "2026-12-27T00:00:00Z"  # the hint that confirms a loss has a date
