@@ -150,10 +150,17 @@ std::string command_for(const Rollout& rollout, const Workload& before, const Wo
          joined(after.config_maps(), " ") + " -o yaml | tempo-admission check - WORKLOAD.yaml";
 }
 
+std::int64_t count_in_status(const kube::Object& workload, std::string_view name) {
+  return workload.json()["status"][name].integer().value_or(0);
+}
+
+bool has_ready_pods(const kube::Object& workload) {
+  return count_in_status(workload, "readyReplicas") > 0 ||
+         count_in_status(workload, "numberReady") > 0;
+}
+
 bool lacks_pods(const kube::Object& workload) {
-  const auto count = [&](std::string_view name) {
-    return workload.json()["status"][name].integer().value_or(0);
-  };
+  const auto count = [&](std::string_view name) { return count_in_status(workload, name); };
   return count("numberUnavailable") > 0 || count("unavailableReplicas") > 0 ||
          count("readyReplicas") < count("replicas");
 }
@@ -167,10 +174,11 @@ bool goes_back(const Workload& before, const Workload& after) {
 // Pods keep the files with which they started, so a stored workload that would not start again may
 // still serve, and a refusal protects it. It protects nothing once they are failing.
 bool protects_no_pod(const Rollout& rollout, const Change& change, const MountedVerdict& stored) {
+  const kube::Object& old = rollout.request.old_object;
+  if (!starts_pods(rollout.request) || (!stored.absent.empty() && !has_ready_pods(old)))
+    return true;
   const bool would_not_start_again = !stored.stop_tempo.empty() || !stored.absent.empty();
-  return !starts_pods(rollout.request) ||
-         (would_not_start_again &&
-          (lacks_pods(rollout.request.old_object) || goes_back(change.before, *change.after)));
+  return would_not_start_again && (lacks_pods(old) || goes_back(change.before, *change.after));
 }
 
 policy::EvidenceSet evidence_against(const Rollout& rollout, const Change& change,
@@ -297,8 +305,16 @@ void check_scrapes(Rollout& rollout) {
 }
 
 // All else was judged on files that are not those which the workload is meant for.
-bool is_refusal_to_wait(const policy::Finding& finding) {
-  return finding.waits_for_config_map && denies(finding);
+bool keep_only_refusal_to_wait(std::vector<policy::Finding>& findings) {
+  const auto waiting = std::ranges::find_if(
+      findings, [](const policy::Finding& one) { return one.waits_for_config_map && denies(one); });
+  if (waiting == findings.end()) return false;
+  findings = {*waiting};
+  return true;
+}
+
+bool is_strict_dry_run(const Rollout& rollout) {
+  return rollout.request.dry_run && policy::has_strict_updates(rollout.policy);
 }
 
 int importance_of(const policy::Finding& finding) {
@@ -326,14 +342,9 @@ void judge_workload(Rollout& rollout) {
   const Workload& after = *change->after;
   const bool loads_all_files = check_with_files(rollout, *change);
   auto& findings = rollout.decision.findings;
-  if (const auto waiting = std::ranges::find_if(findings, is_refusal_to_wait);
-      waiting != findings.end()) {
-    findings = {*waiting};
-    return;
-  }
+  if (keep_only_refusal_to_wait(findings)) return;
   // A dry run is checked against the files that are about to be replaced, so one warning is enough.
-  const bool is_brief =
-      rollout.request.dry_run && policy::has_strict_updates(rollout.policy) && !findings.empty();
+  const bool is_brief = is_strict_dry_run(rollout) && !findings.empty();
   if (is_brief) findings = {std::ranges::max(findings, {}, importance_of)};
   if (!loads_all_files && !is_brief) check_label(rollout, change->before, after);
   for (Diagnostic& what : unknown_flags_in(after)) rollout.add(pod_field, std::move(what));

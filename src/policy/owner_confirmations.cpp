@@ -13,7 +13,6 @@
 
 #include "policy/change/loss_messages.hpp"
 #include "policy/model/model.hpp"
-#include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
@@ -142,23 +141,6 @@ Diagnostics faults_of_confirmations(const kube::Object& config_map, std::chrono:
           in_quotes(key) + " is an entry " + entry.error().message + ", so it confirms nothing",
           "remove it, or write it as the refusal prints it", std::string(key)));
   return faults;
-}
-
-std::string as_owners_entry(const Suppression& entry) {
-  const auto is_plain = [](char c) {
-    return is_letter_or_digit(c) || std::string_view("!-_.*()").find(c) != std::string_view::npos;
-  };
-  if (!entry.until || !std::ranges::all_of(joined(entry.tenants, ""), is_plain)) return {};
-  std::string text = "code=" + entry.code;
-  for (const auto& [key, value] : {std::pair{"release", entry.release},
-                                   {"configMap", entry.config_map},
-                                   {"tenants", joined(entry.tenants, ",")},
-                                   {"path", joined(entry.paths)},
-                                   {"oldValue", entry.old_value},
-                                   {"newValue", entry.new_value},
-                                   {"until", text_of_day(*entry.until)}})
-    if (!value.empty()) text.append(" ").append(key).append("=").append(value);
-  return text;
 }
 
 // Server-side apply keeps the keys of other field managers, and creates the ConfigMap if it must.

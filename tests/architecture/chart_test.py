@@ -54,7 +54,8 @@ class Values(unittest.TestCase):
         self.assertEqual([], [p for p in leaves if not any(p == q or p.startswith(q + ".") for q in explained)])
 
     def test_presets_are_those_of_the_program(self):
-        self.assertEqual(chart.PRESETS, SCHEMA["properties"]["policy"]["properties"]["preset"]["enum"])
+        self.assertEqual(sorted(path.stem for path in (chart.POLICY / "presets").glob("*.yaml")),
+                         SCHEMA["properties"]["policy"]["properties"]["preset"]["enum"])
 
 
 class Version(unittest.TestCase):

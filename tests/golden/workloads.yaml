@@ -41,36 +41,34 @@ a creation on a typo:
   default:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
-    - '  spec.template: Tempo 2.10.8 would not start with ConfigMap ''pier-config'' (tempo.yaml, line 13) because of config/unknown-field; store a file that it loads first; for the cause, run: kubectl -n tempo get configmap pier-config pier-runtime -o yaml | tempo-admission check - WORKLOAD.yaml [manifest/would-not-start]'
+    - '  spec.template: Tempo 2.10.8 would not start with ConfigMap ''pier-config'' (tempo.yaml, line 13) because of config/unknown-field; the update of ConfigMap ''pier-config'' may not be stored yet [manifest/would-not-start]'
   default, dry run:
     warnings:
     - 'pier-compactor spec.template: Tempo 2.10.8 would not start with ConfigMap ''pier-config'' (tempo.yaml, line 13) because of config/unknown-field [manifest/would-not-start]'
   recommended:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
-    - '  spec.template: Tempo 2.10.8 would not start with ConfigMap ''pier-config'' (tempo.yaml, line 13) because of config/unknown-field; store a file that it loads first; for the cause, run: kubectl -n tempo get configmap pier-config pier-runtime -o yaml | tempo-admission check - WORKLOAD.yaml [manifest/would-not-start]'
-    warnings:
-    - 'pier-compactor spec.template: refused: Tempo 2.10.8 would not start with ConfigMap ''pier-config'' (tempo.yaml, line 13) because of config/unknown-field [manifest/would-not-start]'
+    - '  spec.template: Tempo 2.10.8 would not start with ConfigMap ''pier-config'' (tempo.yaml, line 13) because of config/unknown-field; the update of ConfigMap ''pier-config'' may not be stored yet [manifest/would-not-start]'
   recommended, dry run:
     warnings:
     - 'pier-compactor spec.template: Tempo 2.10.8 would not start with ConfigMap ''pier-config'' (tempo.yaml, line 13) because of config/unknown-field [manifest/would-not-start]'
 a file in a Secret:
   default:
     warnings:
-    - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost [change/not-known]'
-    - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost [change/not-known]'
-    - 'pier-compactor spec.template: the tenants'' overrides may change; traces may be lost; check that no tenant gets a shorter retention; or confirm the change in the policy''s suppressions (printed by tempo-admission check) [change/not-known]'
+    - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost; to keep them, set compaction.block_retention in the tenant''s overrides to its current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'
+    - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost; keep the current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'
+    - 'pier-compactor spec.template: the tenants'' overrides may change; traces may be lost; check that no tenant gets a shorter retention [change/not-known]'
   default, dry run:
     warnings:
-    - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost [change/not-known]'
-    - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost [change/not-known]'
-    - 'pier-compactor spec.template: the tenants'' overrides may change; traces may be lost; check that no tenant gets a shorter retention; or confirm the change in the policy''s suppressions (printed by tempo-admission check) [change/not-known]'
+    - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost; to keep them, set compaction.block_retention in the tenant''s overrides to its current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'
+    - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost; keep the current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'
+    - 'pier-compactor spec.template: the tenants'' overrides may change; traces may be lost; check that no tenant gets a shorter retention [change/not-known]'
   recommended:
     warnings:
     - 'pier-compactor spec.template: Tempo''s file in the Secret ''pier'' is not checked; set secrets: true in the policy''s rule ''config'' [configmap/not-read]'
-    - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost [change/not-known]'
-    - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost [change/not-known]'
-    - 'pier-compactor spec.template: the tenants'' overrides may change; traces may be lost; check that no tenant gets a shorter retention; or confirm the change in the policy''s suppressions (printed by tempo-admission check) [change/not-known]'
+    - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost; to keep them, set compaction.block_retention in the tenant''s overrides to its current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'
+    - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost; keep the current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'
+    - 'pier-compactor spec.template: the tenants'' overrides may change; traces may be lost; check that no tenant gets a shorter retention [change/not-known]'
   recommended, dry run:
     warnings:
     - 'pier-compactor spec.template: Tempo''s file in the Secret ''pier'' is not checked; set secrets: true in the policy''s rule ''config'' [configmap/not-read]'
@@ -83,15 +81,15 @@ a missing ConfigMap:
   default:
     warnings:
     - 'pier-compactor spec.template: ConfigMap ''absent'' was not checked, because it does not exist [configmap/not-read]'
-    - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost [change/not-known]'
-    - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost [change/not-known]'
-    - 'pier-compactor spec.template: the tenants'' overrides may change; traces may be lost; check that no tenant gets a shorter retention; or confirm the change in the policy''s suppressions (printed by tempo-admission check) [change/not-known]'
+    - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost; to keep them, set compaction.block_retention in the tenant''s overrides to its current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'
+    - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost; keep the current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'
+    - 'pier-compactor spec.template: the tenants'' overrides may change; traces may be lost; check that no tenant gets a shorter retention [change/not-known]'
   default, dry run:
     warnings:
     - 'pier-compactor spec.template: ConfigMap ''absent'' was not checked, because it does not exist [configmap/not-read]'
-    - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost [change/not-known]'
-    - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost [change/not-known]'
-    - 'pier-compactor spec.template: the tenants'' overrides may change; traces may be lost; check that no tenant gets a shorter retention; or confirm the change in the policy''s suppressions (printed by tempo-admission check) [change/not-known]'
+    - 'pier-compactor spec.template: some tenants: retention changes; traces may be lost; to keep them, set compaction.block_retention in the tenant''s overrides to its current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'
+    - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost; keep the current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'
+    - 'pier-compactor spec.template: the tenants'' overrides may change; traces may be lost; check that no tenant gets a shorter retention [change/not-known]'
   recommended:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
@@ -159,13 +157,14 @@ a restart on the file of Tempo 3:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
     - '  spec.template: a 2.x compactor keeps 14 days on this tempo.yaml, which sets only the retention of backend_worker; older traces are deleted; store the tempo.yaml for this version of Tempo first; or confirm the change in the policy''s suppressions [change/loses-traces]'
-    - '    - {code: change/loses-traces, namespaces: ["tempo"], path: compactor.compaction.block_retention, newValue: "14d", until: "DAY", reason: intended}'
+    - '    - {code: change/loses-traces, namespaces: ["tempo"], release: "pier", path: compactor.compaction.block_retention, newValue: "14d", until: "DAY", reason: intended}'
     - '  with the webhook''s Helm chart, add such an entry to the value policy.suppressions'
     warnings:
-    - 'pier-compactor spec.template: refused: a 2.x compactor keeps 14 days on this tempo.yaml, which sets only the retention of backend_worker; older traces are deleted; store the tempo.yaml for this version of Tempo first [change/loses-traces]'
+    - 'pier-compactor spec.template: refused: a 2.x compactor keeps 14 days on this tempo.yaml, which sets only the retention of backend_worker; older traces are deleted [change/loses-traces]'
+    - 'to confirm it, add to the policy''s suppressions: - {code: change/loses-traces, namespaces: [''tempo''], release: ''pier'', path: compactor.compaction.block_retention, newValue: ''14d'', until: ''DAY'', reason: intended}'
   recommended, dry run:
     warnings:
-    - 'pier-compactor spec.template: a 2.x compactor keeps 14 days on this tempo.yaml, which sets only the retention of backend_worker; older traces are deleted [change/loses-traces]'
+    - 'pier-compactor spec.template: a 2.x compactor keeps 14 days on this tempo.yaml, which sets only the retention of backend_worker; older traces are deleted; store the tempo.yaml for this version of Tempo first [change/loses-traces]'
 a shorter retention in a flag:
   default:
     warnings:
@@ -177,31 +176,33 @@ a shorter retention in a flag:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
     - '  spec.template: tenants without overrides: retention gets shorter; traces older than 1d are deleted; to keep them, set the flag -compactor.compaction.compaction.block-retention to the current retention (tempo-admission tenants --cluster -n tempo shows it); or confirm the change in the policy''s suppressions [change/loses-traces]'
-    - '    - {code: change/loses-traces, namespaces: ["tempo"], path: compactor.compaction.block_retention, newValue: "1d", until: "DAY", reason: intended}'
+    - '    - {code: change/loses-traces, namespaces: ["tempo"], release: "pier", path: compactor.compaction.block_retention, newValue: "1d", until: "DAY", reason: intended}'
     - '  with the webhook''s Helm chart, add such an entry to the value policy.suppressions'
     warnings:
     - 'pier-compactor spec.template: refused: tenants without overrides: retention gets shorter; traces older than 1d are deleted [change/loses-traces]'
+    - 'to confirm it, add to the policy''s suppressions: - {code: change/loses-traces, namespaces: [''tempo''], release: ''pier'', path: compactor.compaction.block_retention, newValue: ''1d'', until: ''DAY'', reason: intended}'
   recommended, dry run:
     warnings:
     - 'pier-compactor spec.template: tenants without overrides: retention gets shorter; traces older than 1d are deleted [change/loses-traces]'
 a shorter retention in a variable:
   default:
     warnings:
-    - 'pier-compactor spec.template: tenants without overrides: retention gets shorter; older traces are deleted [change/loses-traces]'
+    - 'pier-compactor spec.template: tenants without overrides: retention gets shorter; older traces are deleted; keep the current retention (tempo-admission tenants --cluster -n tempo shows it) [change/loses-traces]'
   default, dry run:
     warnings:
-    - 'pier-compactor spec.template: tenants without overrides: retention gets shorter; older traces are deleted [change/loses-traces]'
+    - 'pier-compactor spec.template: tenants without overrides: retention gets shorter; older traces are deleted; keep the current retention (tempo-admission tenants --cluster -n tempo shows it) [change/loses-traces]'
   recommended:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
     - '  spec.template: tenants without overrides: retention gets shorter; older traces are deleted; keep the current retention (tempo-admission tenants --cluster -n tempo shows it); or confirm the change in the policy''s suppressions [change/loses-traces]'
-    - '    - {code: change/loses-traces, namespaces: ["tempo"], newValue: "rollout-6826b8b2cebf", until: "DAY", reason: intended}'
+    - '    - {code: change/loses-traces, namespaces: ["tempo"], release: "pier", newValue: "rollout-6826b8b2cebf", until: "DAY", reason: intended}'
     - '  with the webhook''s Helm chart, add such an entry to the value policy.suppressions'
     warnings:
-    - 'pier-compactor spec.template: refused: tenants without overrides: retention gets shorter; older traces are deleted; keep the current retention (tempo-admission tenants --cluster -n tempo shows it) [change/loses-traces]'
+    - 'pier-compactor spec.template: refused: tenants without overrides: retention gets shorter; older traces are deleted [change/loses-traces]'
+    - 'to confirm it, add to the policy''s suppressions: - {code: change/loses-traces, namespaces: [''tempo''], release: ''pier'', newValue: ''rollout-6826b8b2cebf'', until: ''DAY'', reason: intended}'
   recommended, dry run:
     warnings:
-    - 'pier-compactor spec.template: tenants without overrides: retention gets shorter; older traces are deleted [change/loses-traces]'
+    - 'pier-compactor spec.template: tenants without overrides: retention gets shorter; older traces are deleted; keep the current retention (tempo-admission tenants --cluster -n tempo shows it) [change/loses-traces]'
 a shorter retention in hashed tenants:
   default:
     warnings:
@@ -213,10 +214,11 @@ a shorter retention in hashed tenants:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
     - '  spec.template: some tenants: retention gets shorter; older traces are deleted; to keep them, set compaction.block_retention in the tenant''s overrides to its current retention (tempo-admission tenants --cluster -n tempo shows it); or confirm the change in the policy''s suppressions [change/loses-traces]'
-    - '    - {code: change/loses-traces, namespaces: ["tempo"], newValue: "rollout-301a6b57ab08", until: "DAY", reason: intended}'
+    - '    - {code: change/loses-traces, namespaces: ["tempo"], release: "pier", newValue: "rollout-301a6b57ab08", until: "DAY", reason: intended}'
     - '  with the webhook''s Helm chart, add such an entry to the value policy.suppressions'
     warnings:
     - 'pier-compactor spec.template: refused: some tenants: retention gets shorter; older traces are deleted [change/loses-traces]'
+    - 'to confirm it, add to the policy''s suppressions: - {code: change/loses-traces, namespaces: [''tempo''], release: ''pier'', newValue: ''rollout-301a6b57ab08'', until: ''DAY'', reason: intended}'
   recommended, dry run:
     warnings:
     - 'pier-compactor spec.template: some tenants: retention gets shorter; older traces are deleted [change/loses-traces]'
@@ -239,21 +241,22 @@ a typo beside missing tenants:
 a variable from a Secret:
   default:
     warnings:
-    - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost [change/not-known]'
+    - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost; keep the current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'
   default, dry run:
     warnings:
-    - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost [change/not-known]'
+    - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost; keep the current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'
   recommended:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
     - '  spec.template: tenants without overrides: retention changes; traces may be lost; keep the current retention (tempo-admission tenants --cluster -n tempo shows it); or confirm the change in the policy''s suppressions [change/not-known]'
-    - '    - {code: change/not-known, namespaces: ["tempo"], newValue: "rollout-acc5fcef0575", until: "DAY", reason: intended}'
+    - '    - {code: change/not-known, namespaces: ["tempo"], release: "pier", newValue: "rollout-acc5fcef0575", until: "DAY", reason: intended}'
     - '  with the webhook''s Helm chart, add such an entry to the value policy.suppressions'
     warnings:
-    - 'pier-compactor spec.template: refused: tenants without overrides: retention changes; traces may be lost; keep the current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'
+    - 'pier-compactor spec.template: refused: tenants without overrides: retention changes; traces may be lost [change/not-known]'
+    - 'to confirm it, add to the policy''s suppressions: - {code: change/not-known, namespaces: [''tempo''], release: ''pier'', newValue: ''rollout-acc5fcef0575'', until: ''DAY'', reason: intended}'
   recommended, dry run:
     warnings:
-    - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost [change/not-known]'
+    - 'pier-compactor spec.template: tenants without overrides: retention changes; traces may be lost; keep the current retention (tempo-admission tenants --cluster -n tempo shows it) [change/not-known]'
 a variable that may be any flag:
   default: {}
   default, dry run: {}
@@ -323,21 +326,22 @@ an unknown flag:
 another bucket in a hashed tempo.yaml:
   default:
     warnings:
-    - 'pier-compactor spec.template: the storage moves: storage.trace.gcs.bucket_name changes; stored traces cannot be read [change/loses-traces]'
+    - 'pier-compactor spec.template: the storage moves: storage.trace.gcs.bucket_name changes; stored traces cannot be read; keep the old place, or copy the blocks to the new one first [change/loses-traces]'
   default, dry run:
     warnings:
-    - 'pier-compactor spec.template: the storage moves: storage.trace.gcs.bucket_name changes; stored traces cannot be read [change/loses-traces]'
+    - 'pier-compactor spec.template: the storage moves: storage.trace.gcs.bucket_name changes; stored traces cannot be read; keep the old place, or copy the blocks to the new one first [change/loses-traces]'
   recommended:
     refusal:
     - '1 error in Deployment tempo/pier-compactor:'
     - '  spec.template: the storage moves: storage.trace.gcs.bucket_name changes; stored traces cannot be read; keep the old place, or copy the blocks to the new one first; or confirm the change in the policy''s suppressions [change/loses-traces]'
-    - '    - {code: change/loses-traces, namespaces: ["tempo"], newValue: "rollout-f96cd612ec45", until: "DAY", reason: intended}'
+    - '    - {code: change/loses-traces, namespaces: ["tempo"], release: "pier", newValue: "rollout-f96cd612ec45", until: "DAY", reason: intended}'
     - '  with the webhook''s Helm chart, add such an entry to the value policy.suppressions'
     warnings:
-    - 'pier-compactor spec.template: refused: the storage moves: storage.trace.gcs.bucket_name changes; stored traces cannot be read; keep the old place, or copy the blocks to the new one first [change/loses-traces]'
+    - 'pier-compactor spec.template: refused: the storage moves: storage.trace.gcs.bucket_name changes; stored traces cannot be read [change/loses-traces]'
+    - 'to confirm it, add to the policy''s suppressions: - {code: change/loses-traces, namespaces: [''tempo''], release: ''pier'', newValue: ''rollout-f96cd612ec45'', until: ''DAY'', reason: intended}'
   recommended, dry run:
     warnings:
-    - 'pier-compactor spec.template: the storage moves: storage.trace.gcs.bucket_name changes; stored traces cannot be read [change/loses-traces]'
+    - 'pier-compactor spec.template: the storage moves: storage.trace.gcs.bucket_name changes; stored traces cannot be read; keep the old place, or copy the blocks to the new one first [change/loses-traces]'
 the repair of a failing workload:
   default:
     warnings:

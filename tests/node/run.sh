@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Boots a Debian virtual machine without a network device, makes it a Kubernetes node, and types the tutorial there: a
+# Boots a Debian virtual machine without a network device, makes it a Kubernetes node, and types docs/install.md there: a
 # real kubelet starts the image. Needs root, x86_64, micromamba and the image of scripts/image.sh.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -48,7 +48,7 @@ add_images() {
     images push --quiet "${policy[@]}" tempo-admission:0.1.0 "docker-archive:$root/image.tar:localhost/tempo-admission:0.1.0"
 }
 
-# The tutorial also runs the program on the reader's machine, so the image's files are added to the system.
+# The page also runs the program on the reader's machine, so the image's files are added to the system.
 add_project() {
     rm -rf "$root/project"
     mkdir -p "$root/project"

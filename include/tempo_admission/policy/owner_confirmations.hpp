@@ -12,7 +12,6 @@
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
-#include "tempo_admission/policy/suppression.hpp"
 
 namespace tempo_admission::policy {
 
@@ -28,9 +27,6 @@ inline constexpr const char* confirmations_config_map = "tempo-admission-confirm
 // A finding for each entry of that ConfigMap that is ignored, unless it has only expired.
 [[nodiscard]] Diagnostics faults_of_confirmations(const kube::Object& config_map,
                                                   std::chrono::sys_seconds now);
-
-// Empty if the entry has no date, or a tenant's name would need quotes.
-[[nodiscard]] std::string as_owners_entry(const Suppression& entry);
 
 // A shell command that adds the entries and keeps all others. The name must be a namespace's.
 [[nodiscard]] std::string command_to_confirm(std::string_view namespace_name,

@@ -6,6 +6,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "policy/change/loss_causes.hpp"
@@ -13,6 +14,7 @@
 #include "policy/change/losses.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
+#include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/go_duration.hpp"
 #include "tempo_admission/base/json_writer.hpp"
 #include "tempo_admission/base/text_buffer.hpp"
@@ -21,7 +23,6 @@
 #include "tempo_admission/kube/names.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
-#include "tempo_admission/policy/owner_confirmations.hpp"
 #include "tempo_admission/policy/suppression.hpp"
 
 namespace tempo_admission::policy {
@@ -158,6 +159,25 @@ std::string as_policy_entry(const Suppression& entry) {
   text += ", newValue: \"" + entry.new_value + '"';
   if (entry.until) text += ", until: \"" + text_of_day(*entry.until) + '"';
   return text + ", reason: intended}";
+}
+
+// As owner_confirmations.cpp reads it. Empty without a date, or if a tenant's name would need
+// quotes.
+std::string as_owners_entry(const Suppression& entry) {
+  const auto is_plain = [](char c) {
+    return is_letter_or_digit(c) || std::string_view("!-_.*()").find(c) != std::string_view::npos;
+  };
+  if (!entry.until || !std::ranges::all_of(joined(entry.tenants, ""), is_plain)) return {};
+  std::string text = "code=" + entry.code;
+  for (const auto& [key, value] : {std::pair{"release", entry.release},
+                                   {"configMap", entry.config_map},
+                                   {"tenants", joined(entry.tenants, ",")},
+                                   {"path", joined(entry.paths)},
+                                   {"oldValue", entry.old_value},
+                                   {"newValue", entry.new_value},
+                                   {"until", text_of_day(*entry.until)}})
+    if (!value.empty()) text.append(" ").append(key).append("=").append(value);
+  return text;
 }
 
 }  // namespace

@@ -271,12 +271,13 @@ void drop_refused_values(const std::vector<const Diagnostic*>& errors,
   });
 }
 
-ChangeContext context_of(const Review& review) {
+// A write with other errors has no digest, because the corrected one has another.
+ChangeContext context_of(const Review& review, const std::vector<const Diagnostic*>& errors) {
   const kube::AdmissionRequest& request = review.request;
   return {.namespace_name = request.namespace_name,
           .writer = chart_name_of(request.object),
           .now = review.now,
-          .digest_of_write = digest_of_files(request.object),
+          .digest_of_write = errors.empty() ? digest_of_files(request.object) : "",
           .neighbour = review.neighbour != nullptr ? std::string_view(review.neighbour->name) : "",
           .write = review.write(),
           .config_map = request.is_core("ConfigMap") ? request.name : "",
@@ -316,9 +317,7 @@ void note_lost_traces(std::span<ConfigMapUnderRule* const> judged) {
   drop_refused_values(errors, causes);
   if (causes.empty()) return;
   if (after.is_refused()) downgrade_if_losses_only_warn(causes, any->model);
-  ChangeContext context = context_of(any->review);
-  if (!errors.empty()) context.digest_of_write.clear();  // the corrected write has another
-  for (Loss& loss : losses_of(any->model, context, std::move(causes))) {
+  for (Loss& loss : losses_of(any->model, context_of(any->review, errors), std::move(causes))) {
     ConfigMapUnderRule* own = loss.file == TextFormat::config ? of_config : of_tenants;
     if (own == nullptr) loss.finding.what.position = {};  // it is in the neighbour
     ConfigMapUnderRule& rule = own != nullptr ? *own : *any;

@@ -201,16 +201,21 @@ class OverridesJudge {
         });
   }
 
+  void note_under_ratchet(const ConfigMapText& text, const Ratchet& ratchet, const Diagnostic& what,
+                          const tempo::Tenant* tenant) {
+    Diagnostic advised = with_way_out(config_map_, what).value_or(what);
+    if (tenant != nullptr) advised.tenant_name = tenant->name;
+    raise_if_rate_is_lost(advised, tenant);
+    const bool is_old = ratchet.is_old(what, tenant) ||
+                        (findings_.collector().severity_of(advised) == Severity::warning &&
+                         ratchet.was_warned_of(what, tenant));
+    findings_.note_old_if(is_old, text.key, std::move(advised));
+  }
+
   void note_content(const ConfigMapText& text, const tempo::OverridesJudgement& judgement,
                     const Ratchet& ratchet) {
     const auto note = [&](const Diagnostic& what, const tempo::Tenant* tenant) {
-      Diagnostic advised = with_way_out(config_map_, what).value_or(what);
-      if (tenant) advised.tenant_name = tenant->name;
-      raise_if_rate_is_lost(advised, tenant);
-      const bool is_old = ratchet.is_old(what, tenant) ||
-                          (findings_.collector().severity_of(advised) == Severity::warning &&
-                           ratchet.was_warned_of(what, tenant));
-      findings_.note_old_if(is_old, text.key, std::move(advised));
+      note_under_ratchet(text, ratchet, what, tenant);
     };
     findings_.reserve(judgement.diagnostics.size());
     for (const auto& what : judgement.diagnostics) note(what, judgement.tenant_of(what.tenant));

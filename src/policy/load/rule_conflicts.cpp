@@ -56,9 +56,14 @@ struct GivenValue {
   const AnnotationRule* annotation;
 };
 
+bool outranks(const ServiceRule& own, const ServiceRule& earlier) {
+  return (own.is_exact && !earlier.is_exact) ||
+         (own.mode == Mode::enforce && earlier.mode != Mode::enforce);
+}
+
 // Templates and files may give equal values, so they count only where the loser insists on its own.
 bool loses_to(const GivenValue& own, const GivenValue& earlier) {
-  if (own.rule->is_exact && !earlier.rule->is_exact) return false;
+  if (outranks(*own.rule, *earlier.rule)) return false;
   const auto* a = std::get_if<ValueTemplate>(&own.annotation->value);
   const auto* b = std::get_if<ValueTemplate>(&earlier.annotation->value);
   const bool are_literal = a != nullptr && b != nullptr && a->literal() && b->literal();

@@ -202,8 +202,11 @@ void TenantFindings::end_list() {
                   is_cut_ ? "and more findings" : "and " + counted(more_, "more finding"),
                   "fix these first"),
        {.only_warns = true});
-  if (noted_.findings.size() > listed)
-    noted_.findings.back().omitted = Omitted{more_errors_, more_ - more_errors_, is_cut_};
+  if (noted_.findings.size() == listed) return;
+  noted_.findings.back().omitted = Omitted{more_errors_, more_ - more_errors_, is_cut_};
+  // Old findings give way first, so while one is listed, no new one is left out.
+  noted_.findings.back().what.is_old =
+      more_errors_ == 0 && std::ranges::count(noted_.findings, of_old, weight) > 0;
 }
 
 void mark_as_old(Diagnostic& what) {

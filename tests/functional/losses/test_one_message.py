@@ -106,12 +106,14 @@ def test_no_confirmation_is_printed_for_a_store_that_cannot_be_stored(cluster, s
 
 def test_a_first_install_is_told_once_what_only_its_pods_reveal(cluster):
     config = ("multitenancy_enabled: true\nstorage: {trace: {backend: local, local: {path: /var/tempo/blocks}}}\n"
-              "overrides: {per_tenant_override_config: /tenants/overrides.yaml, defaults: {compaction: {compaction_disabled: true}}}\n")
+              "overrides: {per_tenant_override_config: /runtime-config/overrides.yaml, defaults: {compaction: {compaction_disabled: true}}}\n")
     files = [config_map({"overrides.yaml": yaml.safe_dump({"overrides": {"shop": RATE}})}, named("lake-runtime"), VERSION),
              config_map({"tempo.yaml": config}, named("lake-config"), VERSION)]
-    pods = [workload(named(target), with_args(f"-target={target}"), mounting({"conf": "lake-config", "tenants": "lake-runtime"}))
-            for target in ("compactor", "distributor", "querier")]
-    answers = [cluster.write(one) for one in (*files, *pods)]
+    pods = [workload(named(target), with_args(f"-target={target}"), mounting({"conf": "lake-config", "runtime-config": "lake-runtime"}))
+            for target in ("compactor", "distributor", "query-frontend")]
+    answers = [cluster.write(one, dry_run=True) for one in files]  # Helm creates both at once, so neither review sees the other.
+    cluster.store(*files)
+    answers += [cluster.write(one) for one in pods]
     assert sorted(codes_in(*answers)) == ["config/local-backend", "configmap/defaults-lost"]
     assert "compaction_disabled" in str(answers)
     assert codes_in(*(cluster.write(modified(one, with_labels({"team": "a"}))) for one in (*files, *pods))) == []

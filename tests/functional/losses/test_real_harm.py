@@ -5,6 +5,7 @@ from dataclasses import replace
 
 import pytest
 from guarded_cluster import GuardedCluster, edited
+from reviews import review
 from rollouts import STORAGE, workload
 from support.program import run
 from support.sequences.releases import START, config_map, objects_of
@@ -107,9 +108,11 @@ def test_old_warnings_are_left_out_beside_the_new_one(cluster, count):
     assert not rest
 
 
-def test_an_unknown_version_gets_one_warning_and_no_advice_to_migrate(cluster):
+def test_an_unknown_version_gets_one_warning_unless_the_workloads_review_will_know(cluster):
     cluster.stored.clear()
-    (warning,) = cluster.write(without_version(edited(CONFIG, "compactor:", r"ingester: {}\ncompactor:"))).warnings
+    unversioned = without_version(edited(CONFIG, "compactor:", r"ingester: {}\ncompactor:"))
+    assert not cluster.write(unversioned).warnings
+    (warning,) = json.loads(run("review", "--phase", "validate", "-", stdin=review(unversioned)).stdout)["response"]["warnings"]
     assert "backend_worker" not in warning and "set the label" in warning
     assert "Tempo 2 may still read" in str(cluster.write(without_version(objects_of(replace(START, major=3))[1])))
 

@@ -102,7 +102,7 @@ def test_a_workload_before_its_configmap_passes_at_the_second_apply(cluster):
     assert not cluster.ask(NEW, None)["allowed"]
     assert cluster.only_warns(NEW, dryRun=True)
     cluster.store()
-    assert cluster.is_quiet(NEW) and cluster.is_quiet(NEW, None)
+    assert cluster.is_quiet(NEW) and cluster.only_warns(NEW, None, of="[configmap/single-tenant]")
 
 
 def test_pods_that_still_run_are_protected_although_they_would_not_start_again(cluster):

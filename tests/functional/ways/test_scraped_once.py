@@ -92,7 +92,8 @@ def test_neither_fix_nor_a_printed_command_causes_it(admitted, tmp_path, seed):
         report = api.scan("--allow-plain-http").stdout.decode()
     names = " ".join(re.findall(r"patch service (.*?) --type", report)).split()
     assert_no_worse(objects, [admitted([one])[0] if one["metadata"]["name"] in names else one for one in objects], served)
-    assert ("not ready" in report) != is_right(admitted(objects), served)
+    is_certain = any("scrape-fails" in line or ("scraped-twice" in line and "obeys both" not in line) for line in report.splitlines())
+    assert ("not ready" in report) == is_certain and ("[manifest/scrape" in report) != is_right(admitted(objects), served)
 
 
 def test_the_webhook_warns_once_of_pods_that_ask_to_be_scraped(certs, tmp_path):
@@ -110,7 +111,7 @@ def test_check_says_that_the_services_of_values_are_not_checked(tmp_path, values
 
 def test_without_its_pods_a_service_is_compared_with_its_monitors(admitted):
     objects = [querier(), querier("other", TEMPO), monitor("m", {"app.kubernetes.io/instance": "t"})]
-    for state, words in ((objects, "port 3200 would be scraped twice once"), (admitted(objects), "port 3200 is scraped twice")):
+    for state, words in ((objects, "port 3200 would be scraped twice by"), (admitted(objects), "port 3200 is scraped twice")):
         found = [(result["name"], words in one["message"]) for result in checked(state)["results"] for one in result["findings"]]
         assert found == [("querier", True)]
 

@@ -56,9 +56,9 @@ std::vector<std::string> webhook_names(const std::string& rule_more) {
 }
 
 TEST(JudgeSecret, IsSentWhereARuleAsksForIt) {
-  EXPECT_THAT(webhook_names(""), ElementsAre("config.tempo-admission.io"));
+  EXPECT_THAT(webhook_names(""), ElementsAre("config.rule.tempo-admission.io"));
   EXPECT_THAT(webhook_names("  secrets: true\n"),
-              ElementsAre("config.tempo-admission.io", "config-secrets.tempo-admission.io"));
+              ElementsAre("config.rule.tempo-admission.io", "config.secrets.tempo-admission.io"));
 }
 
 }  // namespace

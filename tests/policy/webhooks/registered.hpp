@@ -54,8 +54,10 @@ inline bool sends(const Webhook& webhook, const Json& review) {
   };
   return any(is_selected) && std::ranges::all_of(webhook.conditions, [&](const auto& condition) {
            if (condition.name == "has-the-name")
-             return any(
-                 [&](const Json& object) { return fits(condition, object["metadata"]["name"]); });
+             return any([&](const Json& object) {
+               const Json& metadata = object["metadata"];  // A name is generated before validation.
+               return fits(condition, metadata.value("name", metadata.value("generateName", "")));
+             });
            if (condition.name == "is-in-the-namespace")
              return fits(condition, request["namespace"]);
            const auto keys = keys_of_condition(condition.expression);

@@ -41,7 +41,10 @@ TEST(UnsentRequests, AreReportedWheneverWebhooksOfAnotherPolicyLoseOne) {
   for (int i = 0; i < 300; ++i) {
     const auto text = cases.policy();
     const auto policy = policy_of(text);
-    const auto registered = webhooks_for(policy_of(cases.policy()));
+    auto registered = webhooks_for(policy);
+    if (!registered.validating.empty()) registered.validating.pop_back();
+    for (const Webhook& other : webhooks_for(policy_of(cases.policy())).validating)
+      registered.validating.push_back(other);
     if (!unsent_requests(policy, registered).empty()) continue;
     for (int j = 0; j < 100; ++j) {
       const auto review = cases.review();
