@@ -162,6 +162,26 @@ def print_config_map(fleet, directory, libyaml):
             f"load: {ours.memory_mib():.1f} MiB, at most {ours.memory_mib('VmHWM'):.1f}")
 
 
+def print_edit(fleet, directory, program):
+    """The everyday write: one of 1,000 tenants changes under the preset recommended, which uses both phases."""
+    policy = ["--policy", "preset:recommended"]
+    written = directory / f"{workload.UPDATE}.json"
+    answer = subprocess.run([program, "review", "--phase", "mutate", *policy, written], check=True, capture_output=True).stdout
+    patched = directory / "patched-update.json"
+    patched.write_text(json.dumps(workload.patched(json.loads(written.read_text()), json.loads(answer)), separators=(",", ":")))
+    name, command = fleet.ours
+    print_load_head("edit of 1 of 1,000 tenants")
+    with Server(*fleet.limit) as limit, Server(*fleet.constant) as constant, Server(name, command + policy) as ours:
+        for server in (limit, constant, ours):
+            server.wait_for_answer(written.read_bytes())
+        phases = {path: compare((limit, constant, ours), load.Request(body, path), 8, directory)
+                  for path, body in (("/mutate", written), ("/validate", patched))}
+    for path, results in phases.items():
+        print_load(path, 8, results)
+    if None not in phases.values():
+        say(f"  CPU of ours in both phases: {sum(results['ours'].median('cpu') for results in phases.values()):,.0f} us")
+
+
 def print_two_workers(fleet, directory):
     body = directory / "gossip-ring.json"
     with Server(*fleet.ours, cores="0,1") as one, Server(*fleet.two_workers, cores="0,1") as two:
@@ -215,6 +235,7 @@ def main():
         print_worst(build, directory)
         print_services(fleet, directory)
         print_config_map(fleet, directory, libyaml)
+        print_edit(fleet, directory, f"{build}/tempo-admission")
         print_two_workers(fleet, directory)
         print_idle_memory(fleet, directory)
         print_start(fleet, directory)

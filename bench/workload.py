@@ -4,6 +4,7 @@
 Two AdmissionReviews as an API server sent them (bench/reviews), one of a ConfigMap of 1,000 tenants (150 KB), one
 of an update to it, and overrides files of 1 to 10,000 tenants (1 MiB).
 """
+import base64
 import json
 import pathlib
 import shutil
@@ -63,6 +64,14 @@ def update_review(text):
     stored = config_map_review(text.replace("15000000", "14000000", 1))["request"]["object"]
     review["request"].update(operation="UPDATE", oldObject=stored,
                              options={"kind": "UpdateOptions", "apiVersion": "meta.k8s.io/v1"})
+    return review
+
+
+def patched(review, answer):
+    """What the validating phase gets after this answer, which adds the object's first annotations."""
+    step, = json.loads(base64.b64decode(answer["response"]["patch"]))
+    assert (step["op"], step["path"]) == ("add", "/metadata/annotations"), step
+    review["request"]["object"]["metadata"]["annotations"] = step["value"]
     return review
 
 
