@@ -51,7 +51,7 @@ def start(cluster, request):
 
 def test_the_workload_waits_for_its_file_and_rolls_with_the_retry(cluster, start):
     config, compactor = apply(cluster, replace(start, retention=2))
-    assert compactor.refusal.splitlines()[1:] == [f"  spec.template: waits for the update of ConfigMap 'pier-config' {HELD}"]
+    assert compactor.refusal == f"it waits for the update of ConfigMap 'pier-config' {HELD}"
     assert not compactor.warnings
     cluster.confirm(config.confirmations)
     assert is_quiet(apply(cluster, replace(start, retention=2))[1])
