@@ -38,7 +38,9 @@ bool is_about_own_pod(std::string_view code) {
 std::set<std::string, std::less<>> codes_of_own_review(const Rollout& rollout,
                                                        const kube::Object& config_map) {
   kube::AdmissionRequest request = rollout.request;
-  request.kind = {.group = "", .version = "v1", .kind = "ConfigMap"};
+  request.kind = request.request_kind = {.group = "", .version = "v1", .kind = "ConfigMap"};
+  request.resource = "configmaps";
+  request.resource_group = {};
   request.name = config_map.name();
   request.object = config_map;
   std::set<std::string, std::less<>> codes;

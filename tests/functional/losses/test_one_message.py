@@ -119,6 +119,12 @@ def test_a_first_install_is_told_once_what_only_its_pods_reveal(cluster):
     assert codes_in(*(cluster.write(modified(one, with_labels({"team": "a"}))) for one in (*files, *pods))) == []
 
 
+def test_a_new_workload_does_not_repeat_what_its_config_map_was_told(cluster):
+    logging = config_map({"tempo.yaml": GCS + "distributor: {log_received_spans: {enabled: true}}\n"}, named("lake-config"), VERSION)
+    pods = workload(named("distributor"), with_args("-target=distributor"), mounting({"conf": "lake-config"}))
+    assert codes_in(cluster.write(logging), cluster.write(pods)).count("config/span-logging") == 1
+
+
 @pytest.mark.parametrize("labels", [{"app.kubernetes.io/name": "tempo"}, {}], ids=["labelled", "unlabelled"])
 def test_a_credential_is_warned_of_when_its_file_is_stored(cluster, labels):
     text = "storage: {trace: {backend: s3, s3: {bucket: b, endpoint: s3.example.com, access_key: a, secret_key: hunter2hunter2}}}\n"
