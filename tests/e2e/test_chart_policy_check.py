@@ -6,6 +6,7 @@ import re
 import secrets
 import shutil
 import subprocess
+from pathlib import Path
 
 import pytest
 import yaml
@@ -15,7 +16,7 @@ from harness.installation import NAME
 from harness.policy_check import checking_policies, pod_of_job
 from harness.release import CHART, Release
 from harness.scanner import access_flags, scan
-from harness.tools import REPOSITORY, binary
+from harness.tools import REPOSITORY, binary, tool
 
 JOB = f"{NAME}-policy-check"
 HEAD = "apiVersion: tempo-admission.io/v1alpha1\nkind: Policy\nextends: default\n"
@@ -147,6 +148,17 @@ def test_a_copy_of_the_webhooks_cannot_go_stale_unseen(cluster, release):
     drop, = re.findall(r"--set-json '(.*)'", release.passes(*TO_ENFORCE, checks=0))
     release.passes("--set-json", drop, checks=0)
     assert scanned().endswith(" ready\n")
+
+
+def test_check_says_why_the_installed_policy_leaves_a_live_service_alone(cluster, release):
+    rule = {"name": "owner", "namespaces": ["prod-*"], "selector": {"matchLabels": objects.tempo_labels()}, "annotations": {"a": "b"}}
+    release.passes(*policy(services=[rule]), checks=1)
+    namespace = cluster.create_namespace("staging")
+    assert cluster.api.create(objects.service(namespace, "querier", ports=[{"name": "web", "port": 80}])).ok
+    live = cluster.kubectl("get", "service", "querier", "--namespace", namespace, "--output", "yaml").stdout
+    context = {"KUBECONFIG": str(cluster.kubeconfig), "PATH": str(Path(tool("kubectl")).parent), "HOME": str(release.folder)}
+    done = subprocess.run([binary(), "check", "-", "--policy", "installed"], env=context, input=live, text=True, capture_output=True, check=False)
+    assert f"{namespace}/querier: rule 'owner' is for other namespaces" in done.stdout, done.stdout + done.stderr
 
 
 def test_values_from_a_secret_are_checked_too(release):

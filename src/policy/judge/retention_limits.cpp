@@ -194,7 +194,9 @@ class RetentionCheck {
                                       ? "tenants without overrides keep"
                                       : "tenant " + in_quotes(block.tenant) + " keeps";
     auto what = fault_of(limit_, retention, who_keeps);
-    if (!what && !is_own && !retention.is_known() && !limit_.tenants.empty()) {
+    // A higher maximum for some tenants is met by whatever meets the general one.
+    const bool only_allows_more = limit_.is_exception && !limit_.min;
+    if (!what && !is_own && !retention.is_known() && !limit_.tenants.empty() && !only_allows_more) {
       what = tenant_fault(code::tenants_required_field,
                           who_keeps + " traces for a time that is not known: " + retention.missing,
                           {}, {}, limit_.reason);

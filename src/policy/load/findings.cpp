@@ -4,6 +4,7 @@
 #include "policy/change/loss_messages.hpp"
 #include "policy/load/name_globs.hpp"
 #include "policy/load/rule_readers.hpp"
+#include "policy/load/suppression_keys.hpp"
 #include "tempo_admission/base/rfc3339.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/moved_fields.hpp"

@@ -80,7 +80,6 @@ enum class PathOf : std::uint8_t { field, field_or_section };
 [[nodiscard]] std::map<std::string, Severity, std::less<>> read_severities(
     const Location& location);
 [[nodiscard]] std::vector<Suppression> read_suppressions(const Location& location);
-void warn_of_idle_keys(const Section& section, const Suppression& one);
 
 // Finds rules that set one annotation to different values and may both match a Service.
 // `locations[i]` is the position of services[i]. Reports a warning for each annotation that loses.

@@ -1,8 +1,8 @@
-// Finds the keys of a suppression that no finding with its code can match.
+#include "policy/load/suppression_keys.hpp"
+
 #include <string>
 
 #include "policy/load/policy_reader.hpp"
-#include "policy/load/rule_readers.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -40,7 +40,19 @@ bool may_have_path(const std::string& name, const std::string& path) {
          !is_one_of(name, {code::tenants_too_many.code, code::tenants_removed.code});
 }
 
+bool has_idle_tenants(const Suppression& one) {
+  return !one.tenants.empty() && !may_have_tenant(one.code);
+}
+
+bool has_idle_path(const Suppression& one) {
+  return !one.paths.empty() && !may_have_path(one.code, one.paths.back());
+}
+
 }  // namespace
+
+bool has_idle_key(const Suppression& one) {
+  return has_idle_tenants(one) || has_idle_path(one);
+}
 
 void warn_of_idle_keys(const Section& section, const Suppression& one) {
   const auto warn = [&](const std::string& key, const std::string& what) {
@@ -49,9 +61,8 @@ void warn_of_idle_keys(const Section& section, const Suppression& one) {
         "this suppression never applies, because " + one.code + " is never about " + what,
         "remove " + key + ", and narrow it with namespaces if you need to");
   };
-  if (!one.tenants.empty() && !may_have_tenant(one.code)) warn("tenants", "one tenant");
-  if (!one.paths.empty() && !may_have_path(one.code, one.paths.back()))
-    warn("path", in_quotes(one.paths.back()));
+  if (has_idle_tenants(one)) warn("tenants", "one tenant");
+  if (has_idle_path(one)) warn("path", in_quotes(one.paths.back()));
 }
 
 }  // namespace tempo_admission::policy

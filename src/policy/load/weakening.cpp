@@ -8,6 +8,7 @@
 
 #include "policy/load/glob_sets.hpp"
 #include "policy/load/refusals.hpp"
+#include "policy/load/suppression_keys.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/tenants/tenant_fields.hpp"
@@ -30,7 +31,7 @@ bool suppresses_all_of_path(const Suppression& one, const std::string& path) {
 bool may_apply(const Suppression& one, const RefusalScope& scope) {
   const bool may_have_path = scope.path.empty() || suppresses_all_of_path(one, scope.path) ||
                              is_at_or_below(one.paths.back(), scope.path);
-  return may_have_path && may_overlap(one.tenants, scope.tenants) &&
+  return may_have_path && !has_idle_key(one) && may_overlap(one.tenants, scope.tenants) &&
          may_overlap(one.namespaces, scope.namespaces);
 }
 

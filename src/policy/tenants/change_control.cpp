@@ -245,7 +245,7 @@ void check_removals(const ChangeRules& rules, const std::vector<std::string>& re
     if (names.contains(tenant)) continue;
     found.note(tenant, tenant_fault(code::tenants_removed,
                                     "tenant '" + tenant + "' would be removed", tenant, {},
-                                    "to allow it, annotate the ConfigMap first with " +
+                                    "to allow it, annotate the ConfigMap with " +
                                         rules.removal_annotation + ": " + as_announced(tenant)));
   }
 }

@@ -134,3 +134,10 @@ def test_a_limit_can_be_narrowed(policy, rest, tenants, is_allowed):
 @pytest.mark.parametrize("limit", ["{}", "{max: 0s}", "{max: soon}", "{max: [1d]}", "{min: 2d, max: 1d}"])
 def test_a_limit_that_means_nothing_does_not_load(policy, limit):
     assert run("policy", "validate", policy(f"extends: default\nretention: [{limit}]\n")).returncode == 1
+
+
+@pytest.mark.parametrize(("bound", "is_said"), [("max: 90d", False), ("min: 30d", True)])
+def test_an_exception_that_only_allows_more_does_not_ask_what_its_tenant_inherits(policy, bound, is_said):
+    excepted = policy(RANGE.replace("}]", f"}}, {{{bound}, tenants: [books], exception: true}}]"))
+    response = created(config_map_of(Tempo(GOOD, {"maps": kept(GOOD)}), "overrides.yaml"), excepted)
+    assert response["allowed"] and any("not known" in warning for warning in response.get("warnings", [])) is is_said

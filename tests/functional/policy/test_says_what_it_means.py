@@ -120,6 +120,13 @@ def test_a_row_names_what_weakens_it_and_says_what_happens(text, code, words, wr
     assert (f" {verb} " in row, bool(policy.refusals(written))) == (True, is_refused)
 
 
+def test_a_suppression_that_never_applies_changes_no_row(tmp_path):
+    rule = overrides("allowedChangers: [sre]")
+    idle = "suppressions: [{code: tenants/changer-not-allowed, tenants: [shop], reason: a}]"
+    (row,) = (line for line in Policy(tmp_path, rule).validated() if "anyone but" in line)
+    assert row in Policy(tmp_path, f"{rule}\n{idle}").validated()
+
+
 def test_a_row_says_what_operations_leave_of_it(tmp_path):
     rows = Policy(tmp_path, f"tenants: [{{{OWN}, operations: [CREATE], deleteProtection: true, limits: [{{{RATE}, max: 5}}]}}]").validated()
     assert "tenants/own: enforce all refuses ingestion.rate_limit_bytes above 5, only on CREATE" in rows
