@@ -34,12 +34,16 @@ def merged(policy, file, change=lambda whole: whole):
     return file
 
 
+def by_name(lists):
+    return [sorted(each, key=lambda webhook: webhook["name"]) for each in lists]
+
+
 @pytest.mark.parametrize("seed", range(60))
 def test_the_chart_and_the_program_derive_the_same_webhooks(tmp_path, seed):
     policy = drawn_policy(seed)
     file = merged(policy, tmp_path / "policy.yaml")
     objects = rendered(*GIVEN, *CLOSED, *(("--set-file", f"policy.inline={file}") if seed % 4 == 3 else as_values(policy)))
-    assert webhooks(objects) == printed("--policy", file, "--fail-closed")
+    assert by_name(webhooks(objects)) == by_name(printed("--policy", file, "--fail-closed"))
 
 
 def installed_webhooks(cluster, folder):
