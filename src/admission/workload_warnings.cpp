@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "admission/mounted_files.hpp"
 #include "admission/pod_template.hpp"
@@ -50,8 +51,8 @@ std::set<std::string, std::less<>> codes_of_own_review(const Rollout& rollout,
 }
 
 // A first install causes all its findings, and each is said once.
-std::set<MountedFinding> unsaid_findings(const Rollout& rollout, MountedFiles& files,
-                                         const Workload& workload, std::set<MountedFinding> all) {
+void drop_what_others_say(const Rollout& rollout, MountedFiles& files, const Workload& workload,
+                          std::vector<MountedFinding>& all) {
   if (!speaks_for_release(workload))
     std::erase_if(all, [](const MountedFinding& one) { return !is_about_own_pod(one.code); });
   std::map<std::string, std::set<std::string, std::less<>>> said;
@@ -61,7 +62,6 @@ std::set<MountedFinding> unsaid_findings(const Rollout& rollout, MountedFiles& f
       codes->second = codes_of_own_review(rollout, *object);
     return codes->second.contains(one.code);
   });
-  return all;
 }
 
 }  // namespace
@@ -69,11 +69,11 @@ std::set<MountedFinding> unsaid_findings(const Rollout& rollout, MountedFiles& f
 void add_new_warnings(Rollout& rollout, MountedFiles& files, const Workload& workload,
                       const MountedVerdict& stored, const MountedVerdict& verdict) {
   if (!stored.stop_tempo.empty() || rollout.is_refused()) return;
-  const bool is_new = !rollout.request.old_object.present();
+  std::vector<MountedFinding> all(verdict.others.begin(), verdict.others.end());
+  if (!rollout.request.old_object.present()) drop_what_others_say(rollout, files, workload, all);
   const std::string hint =
       "run: tempo-admission scan -n " + std::string(rollout.request.namespace_name);
-  for (const MountedFinding& found :
-       is_new ? unsaid_findings(rollout, files, workload, verdict.others) : verdict.others)
+  for (const MountedFinding& found : all)
     if (!stored.others.contains(found))
       rollout.add(pod_field,
                   diagnostic(*find_finding(found.code), {},

@@ -157,7 +157,8 @@ def test_check_says_why_the_installed_policy_leaves_a_live_service_alone(cluster
     assert cluster.api.create(objects.service(namespace, "querier", ports=[{"name": "web", "port": 80}])).ok
     live = cluster.kubectl("get", "service", "querier", "--namespace", namespace, "--output", "yaml").stdout
     context = {"KUBECONFIG": str(cluster.kubeconfig), "PATH": str(Path(tool("kubectl")).parent), "HOME": str(release.folder)}
-    done = subprocess.run([binary(), "check", "-", "--policy", "installed"], env=context, input=live, text=True, capture_output=True, check=False)
+    done = subprocess.run([binary(), "check", "-", "--policy", "installed"], env=context, input=live, text=True, capture_output=True,
+                          check=False)
     assert f"{namespace}/querier: rule 'owner' is for other namespaces" in done.stdout, done.stdout + done.stderr
 
 

@@ -111,8 +111,10 @@ def test_every_object_that_a_policy_selects_is_reviewed(sent, tmp_path, seed):
 @pytest.mark.parametrize("seed", INSTALLED_SEEDS)
 def test_an_outage_refuses_only_what_an_enforcing_rule_selects(sent, tmp_path, seed):
     """An update is left out: it is sent if one of its two objects has the labels, and the other one has the key."""
-    refused = {one: review for one, review in sent[f"drawn-{seed}-closed", "validate"].items() if review["request"]["operation"] != "UPDATE"}
-    selected = judged(merged(drawn_policy(seed), tmp_path / "policy.yaml", only_what_refuses_config_maps), refused, tmp_path) if refused else set()
+    refused = {one: review for one, review in sent[f"drawn-{seed}-closed", "validate"].items()
+               if review["request"]["operation"] != "UPDATE"}
+    refusing = merged(drawn_policy(seed), tmp_path / "policy.yaml", only_what_refuses_config_maps)
+    selected = judged(refusing, refused, tmp_path) if refused else set()
     assert not [refused[one] for one in refused.keys() - selected][:1]
     assert not sent[f"drawn-{seed}-closed", "mutate"]
 
@@ -138,7 +140,8 @@ def overlapping(cluster, folder):
 
 def test_a_write_that_several_webhooks_send_is_answered_once(cluster, overlapping):
     def events():
-        return json.loads(cluster.kubectl("get", "events", "--namespace", namespace, "--field-selector=reason=Refused", "--output=json").stdout)["items"]
+        return json.loads(cluster.kubectl("get", "events", "--namespace", namespace, "--field-selector=reason=Refused",
+                                          "--output=json").stdout)["items"]
 
     namespace = cluster.create_namespace("once")
     warned = cluster.api.create(tenants(namespace, "overrides: {a: {ingestion: {rate_limit_bytes: 9, burst_size_bytes: 9}}}", labels=GOLD))

@@ -1,6 +1,7 @@
 """What a policy promises, as the manual says it. This knows no code of the program.
 
-A policy is the parsed file, and an object is its JSON, and so is a file of tenants. The model judges only the keys that test_promise.py draws.
+A policy is the parsed file, and an object is its JSON, and so is a file of tenants.
+The model judges only the keys that test_promise.py draws.
 """
 
 import json

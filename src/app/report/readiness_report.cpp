@@ -79,8 +79,8 @@ std::string policy_line(const check::UsedPolicy& used) {
       "; it was not compared with the installed one: ", "; no webhook is installed.",
       ", as installed.",
       "; the installed one differs, so give --policy installed to predict the webhook."};
-  const std::string line = "The policy is " + used.name +
-                           endings.at(static_cast<std::size_t>(used.installed)) + used.why_unknown;
+  std::string line = "The policy is " + used.name +
+                     endings.at(static_cast<std::size_t>(used.installed)) + used.why_unknown;
   if (used.unsent.empty()) return line;
   return line + " The API server does not send everything to " + first_few(used.unsent, 1) +
          ". Remove the chart's value 'webhooks', or print the webhooks again.";

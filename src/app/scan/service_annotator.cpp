@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "app/cluster_access.hpp"
-#include "app/scan/cluster_scan.hpp"
 #include "app/scan/cluster_writer.hpp"
 #include "app/serve/api_writes.hpp"
 #include "tempo_admission/check/stored_objects.hpp"

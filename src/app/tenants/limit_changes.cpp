@@ -20,6 +20,7 @@
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/check/result.hpp"
 #include "tempo_admission/check/tenant_limits.hpp"
+#include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 

@@ -4,6 +4,7 @@
 #include <string_view>
 #include <utility>
 #include "check/judge/gaps.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/result.hpp"

@@ -130,7 +130,7 @@ std::optional<std::string> restart_advice(const Policy& policy, const Question& 
                                           const Decision& decision) {
   if (!changes_config(policy.model(), question, decision)) return std::nullopt;
   const kube::AdmissionRequest& request = question.request;
-  const std::string advice = "pods that do not roll now keep the old tempo.yaml; restart them";
+  std::string advice = "pods that do not roll now keep the old tempo.yaml; restart them";
   const std::string release = selector_of_release(request);
   const std::string_view name = request.object.labels().find(name_label).value_or("");
   if (release.empty() || !kube::is_dns_subdomain(name)) return advice;

@@ -37,7 +37,8 @@ def refusal(*arguments):
 def webhooks(objects, name=NAME):
     """Both lists in the order of the program, which a patch of kustomize changes, and without the CA."""
     order = {webhook["name"]: place for place, webhook in enumerate(printed()[1])}
-    lists = [sorted(objects[kind, name]["webhooks"], key=lambda w: (order.get(w["name"], len(order)), w["name"])) for kind in CONFIGURATIONS]
+    lists = [sorted(objects[kind, name]["webhooks"], key=lambda w: (order.get(w["name"], len(order)), w["name"]))
+             for kind in CONFIGURATIONS]
     for webhook in (webhook for webhooks in lists for webhook in webhooks):
         webhook["clientConfig"].pop("caBundle", None)
     return lists

@@ -137,7 +137,8 @@ def test_without_proof_the_confirmed_write_says_what_it_loses_and_to_restart(clu
     cluster.confirm(config.confirmations)
     loss, restart = apply(cluster, replace(START, retention=2))[0].warnings
     assert "confirmed: " in loss and "30d → 2d" in loss
-    assert "kubectl -n tempo rollout restart deployment,statefulset -l 'app.kubernetes.io/instance=pier,app.kubernetes.io/name=tempo," in restart
+    selector = "app.kubernetes.io/instance=pier,app.kubernetes.io/name=tempo,"
+    assert f"kubectl -n tempo rollout restart deployment,statefulset -l '{selector}" in restart
 
 
 @pytest.mark.parametrize("chart", CHARTS)

@@ -51,7 +51,8 @@ def test_a_workloads_confirmation_covers_no_other_release(cluster, releases):
     def cut(place):
         return cluster.write(keeping(48, releases[place], named(f"tempo-{place}")))
 
-    cluster.store(config_map({"tempo.yaml": GCS}, VERSION), *(keeping(720, one, named(f"tempo-{place}")) for place, one in enumerate(releases)))
+    cluster.store(config_map({"tempo.yaml": GCS}, VERSION),
+                  *(keeping(720, one, named(f"tempo-{place}")) for place, one in enumerate(releases)))
     entry, = entries_in(cut(0))
     cluster.store(confirmations(entry))
     assert (cut(0).is_allowed, cut(1).is_allowed) == (True, False)
@@ -106,7 +107,8 @@ def test_no_confirmation_is_printed_for_a_store_that_cannot_be_stored(cluster, s
 
 def test_a_first_install_is_told_once_what_only_its_pods_reveal(cluster):
     config = ("multitenancy_enabled: true\nstorage: {trace: {backend: local, local: {path: /var/tempo/blocks}}}\n"
-              "overrides: {per_tenant_override_config: /runtime-config/overrides.yaml, defaults: {compaction: {compaction_disabled: true}}}\n")
+              "overrides: {per_tenant_override_config: /runtime-config/overrides.yaml,"
+              " defaults: {compaction: {compaction_disabled: true}}}\n")
     files = [config_map({"overrides.yaml": yaml.safe_dump({"overrides": {"shop": RATE}})}, named("lake-runtime"), VERSION),
              config_map({"tempo.yaml": config}, named("lake-config"), VERSION)]
     pods = [workload(named(target), with_args(f"-target={target}"), mounting({"conf": "lake-config", "runtime-config": "lake-runtime"}))

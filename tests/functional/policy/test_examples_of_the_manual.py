@@ -5,7 +5,6 @@ import textwrap
 
 import pytest
 import yaml
-
 from support.objects import config_map, in_namespace, named, service, with_annotations, with_labels, with_metadata, with_spec
 from support.program import ROOT
 from support.writes import Policy, rate, tenants
@@ -24,7 +23,8 @@ def examples():
     found = {}
     for page in PAGES:
         heading = ""
-        for title, block in re.findall(r"(?ms)^#+ ([^\n]*)|^```yaml\n(.*?)^```", re.sub(r"(?ms)^```(sh|text)\n.*?^```", "", (ROOT / "docs" / page).read_text())):
+        for title, block in re.findall(r"(?ms)^#+ ([^\n]*)|^```yaml\n(.*?)^```",
+                                       re.sub(r"(?ms)^```(sh|text)\n.*?^```", "", (ROOT / "docs" / page).read_text())):
             heading = title or heading
             if example := block and yaml.safe_load(textwrap.dedent(block)):
                 name = f"{page}: {heading}"
@@ -54,7 +54,8 @@ def declaration(policy):
 
 
 def by_hand(entries):
-    return config_map({"limits.yml": tenants(entries)["data"]["overrides.yaml"]}, with_metadata(labels=None), named("trace-limits"), in_namespace("tracing"))
+    return config_map({"limits.yml": tenants(entries)["data"]["overrides.yaml"]}, with_metadata(labels=None), named("trace-limits"),
+                      in_namespace("tracing"))
 
 
 OLD = with_labels({"app.kubernetes.io/instance": "old-tempo", "app.kubernetes.io/version": "3.0.3"})
@@ -70,20 +71,24 @@ WRITES = {
     "policy.md: A ConfigMap without labels": (by_hand({"a": 5}), by_hand(TYPO), "overrides/unknown-field"),
     "policy.md: Objects without the name label": (tenants({"a": 5}, BY_CHART), tenants(TYPO, BY_CHART), "overrides/unknown-field"),
     "policy.md: Which Tempo it is checked for": (
-        tenants({"a": 5}, OLD), tenants({"a": rate(5, metrics_generator={"max_cardinality_per_label": 1})}, OLD), "overrides/field-of-other-version"),
+        tenants({"a": 5}, OLD), tenants({"a": rate(5, metrics_generator={"max_cardinality_per_label": 1})}, OLD),
+        "overrides/field-of-other-version"),
     "policy-services.md: The policy: Services": (service(with_spec(ports=[{"name": "otlp", "port": 4317}])), service(), "patched"),
     "policy-services.md: Insisting on a value": (
         service(*BALANCER, with_annotations({SCHEME: "internal"})),
         (service(*BALANCER, with_annotations({SCHEME: "internet-facing"})), service(*BALANCER, with_annotations({SCHEME: "internal"}))),
         "service/different-value"),
-    "policy-services.md: Releases with ServiceMonitors": (service(with_labels({"app.kubernetes.io/instance": "my-tempo"})), service(), "patched"),
+    "policy-services.md: Releases with ServiceMonitors": (service(with_labels({"app.kubernetes.io/instance": "my-tempo"})), service(),
+                                                          "patched"),
     "policy-tenants.md: Tenants": (tenants({"*": 5, "team-a": 5}), tenants({"*": 5, "team-test-a": 5}), "tenants/name-denied"),
     "policy-tenants.md: limits": (tenants({"shop": rate(100, **HEADER)}), tenants({"search": 51}), "tenants/above-maximum"),
     "policy-tenants.md: Who may change what": (
-        (tenants({"a": 15}), tenants({"a": 10}), PROVISIONER), (tenants({"a": 16}), tenants({"a": 10}), PROVISIONER), "tenants/change-too-large"),
+        (tenants({"a": 15}), tenants({"a": 10}), PROVISIONER), (tenants({"a": 16}), tenants({"a": 10}), PROVISIONER),
+        "tenants/change-too-large"),
     "policy-tenants.md: Declared tenants": (declaration("platform-admin"), declaration("shop-admin"), "declared/admin-scope"),
     "policy-tenants.md: Retention": (
-        tenants({"*": keeping("30d"), "archive-a": keeping("365d")}, TRACING), tenants({"archive-a": keeping("30d")}, TRACING), "tenants/below-minimum"),
+        tenants({"*": keeping("30d"), "archive-a": keeping("365d")}, TRACING), tenants({"archive-a": keeping("30d")}, TRACING),
+        "tenants/below-minimum"),
     "policy-tenants.md: tempo.yaml": (config("s3", "3.0.3"), config("local", "3.0.3"), "tenants/value-not-allowed"),
     "policy-modes.md: namespaceModes": (tenants(TYPO), tenants(TYPO, in_namespace("tempo-prod")), "overrides/unknown-field"),
     "ignoring.md: Change a severity": (tenants({"a": 5}), tenants({"a": SIZE}), "overrides/no-rate-limit"),

@@ -4,7 +4,6 @@ import json
 
 import pytest
 import yaml
-
 from support.objects import in_namespace, modified, service, with_annotations, with_labels, with_spec
 from support.program import check_json, run
 from support.recordings import CHARTS, lines
@@ -36,7 +35,8 @@ def test_large_annotations_do_not_get_around_required(tmp_path):
 
 def test_a_raised_severity_leaves_a_stored_service_writable(tmp_path):
     policy, wrong = Policy(tmp_path, "severity: {service/different-value: error}"), service(with_annotations({"prometheus.io/path": "/x"}))
-    assert (policy.refusals(wrong), policy.refusals(modified(wrong, with_labels({"a": "b"})), wrong)) == ({"service/different-value"}, set())
+    assert policy.refusals(wrong) == {"service/different-value"}
+    assert not policy.refusals(modified(wrong, with_labels({"a": "b"})), wrong)
 
 
 def test_a_removed_tenant_is_held_against_the_defaults_beside_it(tmp_path):
@@ -54,25 +54,30 @@ def test_a_removed_tenant_is_held_against_the_defaults_beside_it(tmp_path):
 def test_a_glob_binds_the_default_retention_unless_no_default_could_meet_it(tmp_path):
     def refusals(least, days):
         policy = Policy(tmp_path, f"retention: [{{max: 30d, except: ['audit-*']}}, {{min: {least}d, tenants: ['audit-*']}}]")
-        config = f"multitenancy_enabled: true\ncompactor: {{compaction: {{block_retention: {days * 24}h}}}}\noverrides: {{per_tenant_override_config: /conf/overrides.yaml}}"
+        config = (f"multitenancy_enabled: true\ncompactor: {{compaction: {{block_retention: {days * 24}h}}}}\n"
+                  "overrides: {per_tenant_override_config: /conf/overrides.yaml}")
         return policy.refusals(tenants({"audit-a": rate(5, compaction={"block_retention": "400d"})}, with_config(config)))
 
-    assert [refusals(21, 14), refusals(21, 21), refusals(365, 14), refusals(365, 31)] == [{"tenants/below-minimum"}, set(), set(), {"tenants/above-maximum"}]
+    assert [refusals(21, 14), refusals(21, 21)] == [{"tenants/below-minimum"}, set()]
+    assert [refusals(365, 14), refusals(365, 31)] == [set(), {"tenants/above-maximum"}]
 
 
 @pytest.mark.parametrize(("labels", "codes"), [
     ({"helm.sh/chart": "tempo-distributed-3.0.0"}, set()), ({"helm.sh/chart": "tempo-3.0.0"}, {"configmap/leaves-rule"}),
     ({"helm.sh/chart": "tempo-distributed-3.0.0", "tier": "b"}, {"configmap/leaves-rule"})])
 def test_only_the_version_of_its_chart_moves_a_config_map_to_another_rule(labels, codes, tmp_path):
-    policy = Policy(tmp_path, "tenants: [{name: old, chart: tempo-distributed <3, selector: {matchLabels: {tier: a}}, key: overrides.yaml, format: overrides}]")
+    policy = Policy(tmp_path, "tenants: [{name: old, chart: tempo-distributed <3, selector: {matchLabels: {tier: a}},"
+                              " key: overrides.yaml, format: overrides}]")
     stored = tenants({"shop": 5}, with_labels({"helm.sh/chart": "tempo-distributed-2.26.2", "tier": "a"}))
     assert policy.refusals(modified(stored, with_labels(labels)), stored) == codes
 
 
 def test_an_exception_for_a_namespace_also_lifts_a_limit_on_tempo_yaml(tmp_path):
     limit = "path: overrides.defaults.ingestion.rate_limit_bytes"
-    policy = Policy(tmp_path, f"configs: [{{name: config, limits: [{{{limit}, max: 10MB}}, {{{limit}, max: 20MB, namespaces: [prod], exception: true}}]}}]")
-    assert [policy.refusals(tenants({}, with_config(""), in_namespace(name))) for name in ("prod", "test")] == [set(), {"tenants/above-maximum"}]
+    policy = Policy(tmp_path, f"configs: [{{name: config, limits: [{{{limit}, max: 10MB}},"
+                              f" {{{limit}, max: 20MB, namespaces: [prod], exception: true}}]}}]")
+    refused = [policy.refusals(tenants({}, with_config(""), in_namespace(name))) for name in ("prod", "test")]
+    assert refused == [set(), {"tenants/above-maximum"}]
 
 
 @pytest.mark.parametrize(("text", "written", "reason"), [
@@ -80,7 +85,8 @@ def test_an_exception_for_a_namespace_also_lifts_a_limit_on_tempo_yaml(tmp_path)
     ("", service(in_namespace("kube-system")), "the policy exempts this namespace or user"),
     ("services: [{name: component-metrics, mode: 'off'}]", service(), "rule 'component-metrics' is off"),
     ("services: [{name: component-metrics, namespaces: [prod]}]", service(), "rule 'component-metrics' is for other namespaces"),
-    ("services: [{name: component-metrics, types: [LoadBalancer]}]", service(), "rule 'component-metrics' is only for Services that are of the type LoadBalancer"),
+    ("services: [{name: component-metrics, types: [LoadBalancer]}]", service(),
+     "rule 'component-metrics' is only for Services that are of the type LoadBalancer"),
     ("services: [{name: component-metrics, skipWhenLabel: {app.kubernetes.io/component: querier}}]", service(),
      "rule 'component-metrics' skips it because of one of its labels (skipWhenLabel)")])
 def test_check_names_the_condition_that_the_nearest_rule_missed(text, written, reason, tmp_path):
@@ -92,6 +98,7 @@ def test_check_names_the_condition_that_the_nearest_rule_missed(text, written, r
 
 
 def test_no_service_of_a_chart_needs_an_explanation():
-    services = [one for chart in lines(CHARTS) for one in yaml.load_all(chart["yaml"], yaml.CSafeLoader) if one and one["kind"] == "Service"]
+    services = [one for chart in lines(CHARTS) for one in yaml.load_all(chart["yaml"], yaml.CSafeLoader)
+                if one and one["kind"] == "Service"]
     _, report = check_json("-", stdin="\n---\n".join(map(json.dumps, services)))
     assert len(services) > report["summary"]["selected"] > 0 and report["unselectedServices"] == []

@@ -12,7 +12,6 @@ from copy import deepcopy
 import pytest
 import yaml
 from reviews import patch_of, review
-
 from support import policy_model as model
 from support.objects import TEMPO, config_map, in_namespace, modified, service, with_labels, with_metadata, with_spec
 
@@ -166,13 +165,15 @@ def draw_tenant_rule(draw, name, **keys):
 
 
 def draw_tenant_policy(draw):
-    by_chart = [draw_tenant_rule(draw, "before", chart="tempo-distributed <3"), draw_tenant_rule(draw, "since", chart="tempo-distributed >=3")]
+    by_chart = [draw_tenant_rule(draw, "before", chart="tempo-distributed <3"),
+                draw_tenant_rule(draw, "since", chart="tempo-distributed >=3")]
     retention = [{"max": "30d", "except": ["archive-*"]}, {"min": draw.choice(["14d", "365d"]), "tenants": ["archive-*"]}]
     return {"tenants": by_chart if draw.random() < 0.3 else [draw_tenant_rule(draw, "only")], **some(draw, 0.4, retention=retention)}
 
 
 def draw_entry(draw):
-    return {"ingestion": {"rate_limit_bytes": draw.choice([10, 20, 20, 30, 50, 80]), "burst_size_bytes": 100, **some(draw, 0.2, tenant_shard_size=3)},
+    return {"ingestion": {"rate_limit_bytes": draw.choice([10, 20, 20, 30, 50, 80]), "burst_size_bytes": 100,
+                          **some(draw, 0.2, tenant_shard_size=3)},
             **some(draw, 0.3, compaction={"block_retention": draw.choice(["7d", "20d", "400d"])})}
 
 

@@ -1,7 +1,6 @@
 """A part of a policy that cannot do what it seems to say is reported, and the summary follows the verdicts."""
 
 import pytest
-
 from support.objects import service, with_annotations
 from support.program import ROOT, run
 from support.writes import Policy, rate, tenants
@@ -45,7 +44,8 @@ def test_a_list_that_restricts_nothing_once_it_is_empty_gets_a_warning(text, ite
 @pytest.mark.parametrize(("text", "words"), [
     (limits("max: 20MB", "max: 60MB, namespaces: [prod]"), "max 60MB never applies"),
     (limits("min: 5MB", "min: 1MB, tenants: [dev]"), "min 1MB never applies"),
-    (f"tenants: [{{name: overrides, limits: [{{{RATE}, max: 20MB}}]}}, {{{OWN}, namespaces: [prod], limits: [{{{RATE}, max: 60MB}}]}}]", "never applies"),
+    (f"tenants: [{{name: overrides, limits: [{{{RATE}, max: 20MB}}]}}, {{{OWN}, namespaces: [prod], limits: [{{{RATE}, max: 60MB}}]}}]",
+     "never applies"),
     (limits("max: 20MB", "min: 30MB, tenants: [shop]"), "min 30MB is above max 20MB"),
     (limits("max: 20MB", "min: 30MB, tenants: [shop], exception: true"), "replaces no limit"),
     (limits("required: true", "forbidden: true"), "both required and forbidden"),
@@ -66,14 +66,16 @@ def test_a_list_that_restricts_nothing_once_it_is_empty_gets_a_warning(text, ite
     (overrides("tenantIds: {pattern: ''}"), "refuses every name"),
     (overrides("tenantIds: {allow: [team-a], deny: ['team-*']}"), "deny refuses every name"),
     (f"tenants: [{{{OWN}, deleteProtection: true, operations: [CREATE, UPDATE]}}]", "deleteProtection does not apply to DELETE"),
-    (f"tenants: [{{{OWN}, deleteProtection: true, changes: {{immutable: [ingestion]}}, operations: [CREATE, DELETE]}}]", "changes does not apply to UPDATE"),
+    (f"tenants: [{{{OWN}, deleteProtection: true, changes: {{immutable: [ingestion]}}, operations: [CREATE, DELETE]}}]",
+     "changes does not apply to UPDATE"),
     (f"tenants: [{{{OWN}, operations: [DELETE]}}]", "checks nothing"),
     (f"services: [{{{TEAM}, ports: ['3200']}}]", "not as its number"),
     (f"services: [{{{TEAM}, ports: [a], withoutPorts: [a]}}]", "checks nothing"),
     (f"services: [{{{TEAM}, types: [LoadBalancer], headless: true}}]", "checks nothing"),
     (f"services: [{{{TEAM}, namespaces: [kube-system]}}]", "checks nothing"),
     ("commonAnnotations: {a: b}\nservices: [{name: gateway, required: true}]", "own annotations"),
-    (f"services: [{{{TEAM}, exact: true}}, {{name: b, selector: {{}}, exact: true, annotations: {{team: '{{{{ name }}}}'}}}}]", "the first one wins"),
+    (f"services: [{{{TEAM}, exact: true}}, {{name: b, selector: {{}}, exact: true, annotations: {{team: '{{{{ name }}}}'}}}}]",
+     "the first one wins"),
 ])
 def test_what_cannot_apply_gets_one_warning(text, words, tmp_path):
     (warning,) = Policy(tmp_path, text).warnings()
@@ -101,7 +103,8 @@ def test_the_defaults_of_the_chart_get_no_warning():
     assert b"warning" not in run("policy", "validate", ROOT / "charts/tempo-admission/values.yaml").stdout
 
 
-RULES = [(f"services: [{{{TEAM}, exact: true}}]", "service/different-value", "a Service with another value", service(with_annotations({"team": "b"}))),
+RULES = [(f"services: [{{{TEAM}, exact: true}}]", "service/different-value", "a Service with another value",
+          service(with_annotations({"team": "b"}))),
          (limits("max: 20MB"), "tenants/above-maximum", "above 20MB", tenants({"shop": 30})),
          (overrides("limits: [{path: global.max_bytes_per_trace, max: 5MB}]"), "tenants/unlimited", "", tenants({"shop": 5})),
          (overrides("tenantIds: {deny: [shop]}"), "tenants/name-denied", "a denied tenant name", tenants({"shop": 5})),

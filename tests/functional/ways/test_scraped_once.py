@@ -121,7 +121,8 @@ def installation(annotations=None, **endpoint):
     ports = [{"name": "metrics", "containerPort": 3200}, {"name": "gossip", "containerPort": 7946}]
     pods = built.workload(built.with_container(ports=ports))
     pods["spec"]["template"]["metadata"]["annotations"] = annotations or {}
-    watcher = built.manifest("monitoring.coreos.com/v1", "ServiceMonitor", spec={"selector": {"matchLabels": built.TEMPO}, "endpoints": [endpoint]})
+    watcher = built.manifest("monitoring.coreos.com/v1", "ServiceMonitor",
+                             spec={"selector": {"matchLabels": built.TEMPO}, "endpoints": [endpoint]})
     config = built.config_map({"tempo.yaml": "storage: {trace: {backend: gcs, gcs: {bucket_name: b}}}"})
     return [config, pods, *([watcher, built.service()] if endpoint else [])]
 
@@ -141,7 +142,8 @@ def test_a_scrape_through_a_mesh_is_no_finding_and_one_of_the_gossip_port_is():
     meshed = installation(port="http-metrics", scheme="https")
     meshed[-1]["metadata"]["annotations"] = {SCRAPE: "false"}
     assert messages(meshed) == messages(installation(annotations={SCRAPE: "true", "prometheus.io/port": "4191"})) == []
-    assert messages(installation(annotations={SCRAPE: "true"})) == ["the scrape by the pods' annotations fails: its port is 7946, and Tempo serves 3200"]
+    assert messages(installation(annotations={SCRAPE: "true"})) == [
+        "the scrape by the pods' annotations fails: its port is 7946, and Tempo serves 3200"]
 
 
 def test_a_monitor_beside_an_annotation_does_not_block_enforcing(tmp_path):

@@ -95,7 +95,8 @@ def config_maps_of(values):
 
 def checksum_of(values):
     if values.hashes_data:
-        files = (f"{key}: |\n" + "".join(f"  {line}\n" for line in text.splitlines()) for key, text in sorted(config_of(values)["data"].items()))
+        files = (f"{key}: |\n" + "".join(f"  {line}\n" for line in text.splitlines())
+                 for key, text in sorted(config_of(values)["data"].items()))
         return hashlib.sha256("".join(files).removesuffix("\n").encode()).hexdigest()
     return hashlib.sha256(rendered_config(values).encode()).hexdigest() if values.chart else digest(str(config_of(values)))
 
