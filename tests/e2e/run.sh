@@ -17,14 +17,16 @@ rm -f ../../build/e2e/*-results.xml
 readonly pytest=(/usr/bin/python3 -m pytest) results=../../build/e2e
 if (($# > 0)); then exec "${pytest[@]}" --junitxml=$results/e2e-results.xml "$@"; fi
 
-# These mostly wait, for scrapes and timeouts: they run beside the others, with an API server of their own.
-readonly waiting=(test_dashboard.py test_prometheus.py test_failures.py)
-"${pytest[@]}" --junitxml=$results/waiting-results.xml "${waiting[@]}" >$results/waiting.log 2>&1 &
+# One run of pytest keeps less than one core busy. These take about half of the time, and run beside the others, with an API server
+# of their own.
+readonly half=(test_dashboard.py test_prometheus.py test_failures.py
+    test_derived_webhooks.py test_provision_*.py test_reach.py test_team_*.py)
+"${pytest[@]}" --junitxml=$results/beside-results.xml "${half[@]}" >$results/beside.log 2>&1 &
 readonly beside=$!
 trap 'kill "$beside" 2>/dev/null || true; wait' EXIT
 status=0
-"${pytest[@]}" --junitxml=$results/e2e-results.xml "${waiting[@]/#/--ignore=}" || status=$?
+"${pytest[@]}" --junitxml=$results/e2e-results.xml "${half[@]/#/--ignore=}" || status=$?
 wait "$beside" || status=$?
 trap - EXIT
-cat $results/waiting.log
+cat $results/beside.log
 exit "$status"
