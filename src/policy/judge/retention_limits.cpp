@@ -175,6 +175,11 @@ class RetentionCheck {
     return stored_ != nullptr && stored_->retention_of(tenant).is_same(retention);
   }
 
+  // An exception without a minimum is there to allow more, so the general limit covers it.
+  [[nodiscard]] bool needs_more_than_default() const {
+    return !limit_.tenants.empty() && (!limit_.is_exception || limit_.min);
+  }
+
   // For a retention that the block inherits.
   void place_at(const TenantBlock& block, Diagnostic& what) const {
     what.position = block.position;
@@ -194,9 +199,7 @@ class RetentionCheck {
                                       ? "tenants without overrides keep"
                                       : "tenant " + in_quotes(block.tenant) + " keeps";
     auto what = fault_of(limit_, retention, who_keeps);
-    // A higher maximum for some tenants is met by whatever meets the general one.
-    const bool only_allows_more = limit_.is_exception && !limit_.min;
-    if (!what && !is_own && !retention.is_known() && !limit_.tenants.empty() && !only_allows_more) {
+    if (!what && !is_own && !retention.is_known() && needs_more_than_default()) {
       what = tenant_fault(code::tenants_required_field,
                           who_keeps + " traces for a time that is not known: " + retention.missing,
                           {}, {}, limit_.reason);
