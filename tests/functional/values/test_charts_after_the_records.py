@@ -31,7 +31,7 @@ def test_its_unknown_keys_are_a_gap_and_a_setting_at_the_top_is_named(tmp_path, 
     code, report = check_json(tmp_path, "--fail-on", "not-judged")
     assert code == 1 and not report["installations"][0]["complete"]
     assert [one["path"] for result in report["results"] for one in result["findings"] if one["code"] == "values/ignored-key"] == [
-        "multitenancyEnabled"]
+        "releases.0.values.multitenancyEnabled"]
 
 
 @pytest.mark.parametrize(("tenants", "is_text"), [("${TENANTS}", False), ("overrides: {a: {}}", True)])
