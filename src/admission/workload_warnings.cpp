@@ -15,6 +15,7 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/discovery/file_facts.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/config_map_request.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
@@ -38,12 +39,8 @@ bool is_about_own_pod(std::string_view code) {
 // What the writer was told when this ConfigMap was created.
 std::set<std::string, std::less<>> codes_of_own_review(const Rollout& rollout,
                                                        const kube::Object& config_map) {
-  kube::AdmissionRequest request = rollout.request;
-  request.kind = request.request_kind = {.group = "", .version = "v1", .kind = "ConfigMap"};
-  request.resource = "configmaps";
-  request.resource_group = {};
-  request.name = config_map.name();
-  request.object = config_map;
+  const kube::AdmissionRequest request =
+      kube::config_map_request(rollout.request.namespace_name, {}, config_map);
   std::set<std::string, std::less<>> codes;
   for (const policy::Finding& one : decide(rollout.policy, {.request = request}).findings)
     if (!one.what.is_of_some_versions) codes.insert(one.what.code);

@@ -4,6 +4,7 @@ add_room(kube
     admission_response.cpp
     annotations.cpp
     chart_range.cpp
+    config_map_request.cpp
     json_patch.cpp
     json_text.cpp
     json_value.cpp

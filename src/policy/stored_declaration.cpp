@@ -15,6 +15,7 @@
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/config_map_request.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
@@ -25,17 +26,6 @@
 
 namespace tempo_admission::policy {
 namespace {
-
-kube::AdmissionRequest creation_by_nobody(const kube::Object& config_map) {
-  kube::AdmissionRequest request;
-  request.kind = request.request_kind = {.group = "", .version = "v1", .kind = "ConfigMap"};
-  request.resource = "configmaps";
-  request.name = config_map.name();
-  request.namespace_name = config_map.namespace_name();
-  request.object = config_map;
-  request.dry_run = true;
-  return request;
-}
 
 bool has_error(const std::vector<Finding>& findings) {
   return std::ranges::any_of(
@@ -62,7 +52,9 @@ StoredDeclaration read_stored_declaration(const Policy& policy, const kube::Obje
     return {.findings = {},
             .text = {},
             .objects = failure("it is a preflight copy, whose changes are not on record")};
-  const kube::AdmissionRequest creation = creation_by_nobody(config_map);
+  kube::AdmissionRequest creation =
+      kube::config_map_request(config_map.namespace_name(), {}, config_map);
+  creation.dry_run = true;
   const Question question{.request = creation, .now = now};
   const Decision decision = decide(policy, question);
   StoredDeclaration stored{.findings = decision.findings, .text = {}, .objects = {}};

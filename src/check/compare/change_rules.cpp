@@ -4,11 +4,13 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 #include "check/input/creation.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/check/resolved_installation.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/config_map_request.hpp"
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decide.hpp"
@@ -56,15 +58,12 @@ policy::Decision decide_update(const policy::Policy& policy, const CheckOptions&
   const std::string& json = *new_object;
   kube::JsonReader old_reader;
   kube::JsonReader new_reader;
-  kube::AdmissionRequest request;
-  request.kind = request.request_kind = {.group = "", .version = "v1", .kind = "ConfigMap"};
-  request.operation = json.empty() ? kube::Operation::remove : kube::Operation::update;
-  request.old_object = kube::Object(old_reader.read({stored->object}).value_or(kube::JsonValue()));
-  if (!json.empty())
-    request.object = kube::Object(new_reader.read({json}).value_or(kube::JsonValue()));
+  const kube::Object old_object(old_reader.read({stored->object}).value_or(kube::JsonValue()));
+  const kube::Object object(json.empty() ? kube::JsonValue()
+                                         : new_reader.read({json}).value_or(kube::JsonValue()));
   const std::string space = before.namespace_name();
-  request.name = request.old_object.name();
-  request.namespace_name = space.empty() ? request.old_object.namespace_name() : space;
+  const kube::AdmissionRequest request = kube::config_map_request(
+      space.empty() ? old_object.namespace_name() : std::string_view(space), old_object, object);
   const policy::Setup setup{.image_tag = (after != nullptr ? *after : before).setup.image_tag};
   return decide(policy, {.request = request,
                          .now = options.now,
