@@ -94,7 +94,7 @@ void check_config_is_stored(Rollout& rollout, const kube::Object& config_map) {
   rollout.add(std::move(found), {.only_warns = only_warns});
 }
 
-void blame_unstored_config(Rollout& rollout, const kube::Object& config_map) {
+void hint_at_unstored_config(Rollout& rollout, const kube::Object& config_map) {
   const kube::AdmissionRequest& request = rollout.request;
   const ChecksumChange change = checksum_change_in(request);
   const auto error = std::ranges::find_if(rollout.decision.findings, policy::denies);

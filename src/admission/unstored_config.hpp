@@ -14,6 +14,6 @@ void check_config_is_stored(Rollout& rollout, const kube::Object& config_map);
 
 // A new workload that is refused may have been made for a file that was refused too. Its first
 // error then says so, and offers no confirmation, which would start it on the wrong file.
-void blame_unstored_config(Rollout& rollout, const kube::Object& config_map);
+void hint_at_unstored_config(Rollout& rollout, const kube::Object& config_map);
 
 }  // namespace tempo_admission::admission

@@ -278,7 +278,7 @@ bool check_with_files(Rollout& rollout, const Change& change) {
     rollout.add(pod_field, would_not_start(reason, after, command), {.only_warns = only_warns});
   if (swaps_large_file(change, stored, verdict)) rollout.add_uncompared(pod_field);
   check_losses(rollout, stored, verdict, after, files.for_comparing());
-  if (config && unknown_flags_in(after).empty()) blame_unstored_config(rollout, *config);
+  if (config && unknown_flags_in(after).empty()) hint_at_unstored_config(rollout, *config);
   add_new_warnings(rollout, files, after, stored, verdict);
   return may_read && verdict.loads_all_files();
 }

@@ -5,7 +5,6 @@
 
 #include "policy/answer/finding_text.hpp"
 #include "tempo_admission/base/words.hpp"
-#include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -76,9 +75,9 @@ std::string lines_of(const Finding& finding, const std::string& said) {
 
 std::string message_of(const Denying& denying, const Decision& decision,
                        const kube::AdmissionRequest& request) {
-  // Every workload of a release repeats this, and the client names the workload itself.
+  // Every stored workload of a release repeats this, and the client names the workload itself.
   if (const Finding& first = *denying.front();
-      first.what.code == code::manifest_config_not_stored.code)
+      first.waits_for_config_map && request.operation == kube::Operation::update)
     return "it " + describe_after_field(field_of(first, request), first, max_line_bytes);
   std::string message = headline(denying.size(), decision, request);
   for (std::size_t i = 0; i < std::min(denying.size(), max_lines); ++i)
