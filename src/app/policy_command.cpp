@@ -30,7 +30,8 @@ std::string without_rollouts(const policy::Policy& policy,
 int print_unsent(const policy::Policy& policy, const std::string& file,
                  const RegisteredConfigurations& registered) {
   const auto unsent = policy::unsent_requests(policy, registered.webhooks);
-  for (const auto& one : unsent) print_line(file + ": not everything is sent to " + describe(one));
+  for (const std::string& line : describe_by_reason(unsent))
+    print_line(file + ": not everything is sent to " + line);
   if (unsent.empty())
     print_line(file + ": sends everything that the policy judges" +
                without_rollouts(policy, registered));

@@ -53,6 +53,9 @@ struct RegisteredConfigurations {
 // One line: "tenants/overrides is not sent to be validated: no webhook ...".
 [[nodiscard]] std::string describe(const policy::Unsent& unsent);
 
+// The same with one line for each reason, which names all its rules and phases.
+[[nodiscard]] std::vector<std::string> describe_by_reason(const std::vector<policy::Unsent>& all);
+
 // The names of the webhooks for workloads and the operator that the policy needs, and that are not
 // registered.
 [[nodiscard]] std::vector<std::string> missing_rollout_webhooks(

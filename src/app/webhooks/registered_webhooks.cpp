@@ -119,8 +119,25 @@ Result<RegisteredConfigurations> read_registered_webhooks(const std::string& fil
 }
 
 std::string describe(const policy::Unsent& unsent) {
-  return std::string(unsent.section) + '/' + unsent.rule + " (" +
-         std::string(to_string(unsent.phase)) + "): " + unsent.why;
+  return describe_by_reason({unsent}).front();
+}
+
+std::vector<std::string> describe_by_reason(const std::vector<policy::Unsent>& all) {
+  const auto add_once = [](std::vector<std::string>& words, std::string word) {
+    if (!is_one_of(word, words)) words.push_back(std::move(word));
+  };
+  std::vector<std::string> lines;
+  for (const policy::Unsent& first : all) {
+    std::vector<std::string> rules;
+    std::vector<std::string> phases;
+    for (const policy::Unsent& one : all) {
+      if (one.why != first.why) continue;
+      add_once(rules, std::string(one.section) + '/' + one.rule);
+      add_once(phases, std::string(to_string(one.phase)));
+    }
+    add_once(lines, joined(rules) + " (" + joined(phases) + "): " + first.why);
+  }
+  return lines;
 }
 
 std::vector<std::string> missing_rollout_webhooks(const policy::Policy& policy,

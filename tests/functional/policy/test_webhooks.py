@@ -140,11 +140,22 @@ def test_what_is_never_sent_is_reported_rule_by_rule(policy, tmp_path):
     assert b"registered.yaml: not everything is sent to tenants/limits (validate): " in done.stdout
 
 
+def test_a_reason_that_many_rules_share_is_said_once(tmp_path):
+    configurations = printed()
+    for configuration in configurations:
+        for webhook in configuration["webhooks"]:
+            webhook["namespaceSelector"] = {"matchLabels": {"team": "a"}}
+    done = run("policy", "validate", "--webhooks", write(tmp_path / "registered.yaml", configurations), "preset:default")
+    lines = [line for line in done.stdout.decode().splitlines() if "not everything is sent" in line]
+    assert len({line.split("): ")[1] for line in lines}) == len(lines)
+    assert all(rule in lines[0] for rule in ("services/discovery", "services/gossip-ring", "(mutate, validate)"))
+
+
 def test_a_missing_webhook_is_named(tmp_path):
     configurations = printed()
     configurations[1]["webhooks"].pop(7)
     done = run("policy", "validate", "--webhooks", write(tmp_path / "registered.yaml", configurations), "preset:default")
-    assert b"tenants/overrides (validate): webhook 'unlabelled.tempo-admission.io' is missing" in done.stdout
+    assert b"tenants/overrides, configs/config (validate): webhook 'unlabelled.tempo-admission.io' is missing" in done.stdout
 
 
 def test_a_registration_from_before_workloads_were_sent_works_and_is_reported(serve, tmp_path):
