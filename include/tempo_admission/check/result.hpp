@@ -172,6 +172,7 @@ struct NotJudgedObject {
   std::string reason;
   Written written = Written::object;
   std::string installation = {};  // the place of the one that it makes partial; may be empty
+  bool lacks_rule = false;        // it would be judged if a rule selected it
 };
 
 // A Service with Tempo's labels that no rule selects. That is no finding, and no gap.

@@ -141,7 +141,7 @@ void put_not_judged(TerminalText& text, std::span<const NotJudgedObject> objects
   if (objects.size() > shown)
     text.put("  and " + std::to_string(objects.size() - shown) + " more, in --format json")
         .end_line();
-  if (std::ranges::count(objects, Written::object, &NotJudgedObject::written) > 0)
+  if (std::ranges::any_of(objects, &NotJudgedObject::lacks_rule))
     put_hint(text,
              "give the object the labels of a rule, or the policy a rule for its name and key; "
              "--all-configmaps ignores labels");
@@ -244,7 +244,10 @@ void put_answer(TerminalText& text, const CheckResult& result) {
   else
     text.put(result.patch.empty() ? "allowed" : "patched", Style::green);
   if (result.allowed() && !result.keys.empty()) text.put(" (" + joined(result.keys) + ')');
-  if (!result.tempo_version.empty()) text.put(", ");
+  if (result.tempo_version.empty()) return;
+  const bool is_denied_by_policy = !result.allowed() && result.tempo_accepts == true &&
+                                   result.tempo_runs != false && !only_some_load(result);
+  text.put(is_denied_by_policy ? ", although " : ", ");
 }
 
 // One resource can give Tempo two files, so the title says which one the verdict is about.

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "check/input/entry.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/json_conversion.hpp"
 #include "tempo_admission/yaml/scalar_edit.hpp"
@@ -32,13 +33,14 @@ const char* truth_of(const Value& value) {
 }
 
 // What is wrong with the value of `key`, and how to write it.
-Diagnostic fault_of(const std::string& path, const std::string& key, const Value& value) {
+Diagnostic fault_of(const std::string& path, const std::string& key, const Value& value,
+                    const char* truth) {
   Diagnostic fault =
       diagnostic(code::manifest_not_a_string, {},
                  path + " is not a string: the API server refuses the object", {}, path);
   if (is_structured(value))
     fault.hint = "write '" + key + ": |' and indent the text below it";
-  else if (const char* const truth = truth_of(value))
+  else if (truth != nullptr)
     fault.hint = std::string("write \"") + truth + "\", in quotes";
   else
     fault.hint = "put the value in quotes";  // a number may be a password
@@ -55,15 +57,30 @@ std::optional<Edit> add_block_sign(const yaml::Entry& entry, const LineIndex& li
   return Edit{end, end, " |"};
 }
 
-std::optional<Edit> edit_of(const yaml::Entry& entry, const Value& value, const LineIndex& lines) {
+std::optional<Edit> edit_of(const yaml::Entry& entry, const Value& value, const char* truth,
+                            const LineIndex& lines) {
   if (!entry.value || entry.value.is_alias()) return std::nullopt;
   if (is_structured(value)) return add_block_sign(entry, lines);
   const std::string written(entry.value.text());
-  const char* const truth = truth_of(value);
   const auto meant = truth != nullptr ? truth : written;
   auto edit = yaml::replace_scalar(lines, entry.value.position(), {written, '"' + meant + '"'});
   if (edit) edit->may_have_secrets = truth == nullptr;  // a number may be a password
   return edit;
+}
+
+// Of a member of the map that is `map_node` in the file. Without `truth`, it is meant as written.
+void make_string(yaml::Member& member, const char* truth, const yaml::Node& map_node,
+                 const std::string& path, const LineIndex& lines, std::vector<Diagnostic>& faults) {
+  Value& value = member.value;
+  const auto entry = find_entry(map_node, member.key);
+  std::string text;
+  if (!is_structured(value))
+    text = entry.value ? std::string(entry.value.text()) : json_text(value);
+  auto fault = fault_of(path, member.key, value, truth);
+  if (entry.key) fault.position = entry.key.written_at();
+  if (auto edit = edit_of(entry, value, truth, lines)) fault.edits.push_back(*std::move(edit));
+  faults.push_back(std::move(fault));
+  value = {.scalar = std::move(text), .members = {}};
 }
 
 // Of the map `name` in `parent`, which is `node` in the file.
@@ -73,19 +90,21 @@ void make_strings_in(Value& parent, const yaml::Node& node, const char* name,
   Value* const map = find_member(parent, name);
   if (map == nullptr) return;
   const auto map_node = find_value(node, name);
-  for (yaml::Member& member : map->members) {
-    Value& value = member.value;
-    if (is_string_or_null(value)) continue;
-    const auto entry = find_entry(map_node, member.key);
-    std::string text;
-    if (!is_structured(value))
-      text = entry.value ? std::string(entry.value.text()) : json_text(value);
-    auto fault = fault_of(path + '[' + member.key + ']', member.key, value);
-    if (entry.key) fault.position = entry.key.written_at();
-    if (auto edit = edit_of(entry, value, lines)) fault.edits.push_back(*std::move(edit));
-    faults.push_back(std::move(fault));
-    value = {.scalar = std::move(text), .members = {}};
-  }
+  for (yaml::Member& member : map->members)
+    if (!is_string_or_null(member.value))
+      make_string(member, truth_of(member.value), map_node, path + '[' + member.key + ']', lines,
+                  faults);
+}
+
+// A name that is a map is an unrendered placeholder, such as {{ name }}, and is left alone.
+void make_strings_in_metadata(Value& metadata, const yaml::Node& node, const LineIndex& lines,
+                              std::vector<Diagnostic>& faults) {
+  for (yaml::Member& member : metadata.members)
+    if (is_one_of(member.key, {"name", "namespace"}) && !is_structured(member.value) &&
+        !is_string_or_null(member.value))
+      make_string(member, nullptr, node, "metadata." + member.key, lines, faults);
+  for (const char* const name : {"labels", "annotations"})
+    make_strings_in(metadata, node, name, std::string("metadata.") + name, lines, faults);
 }
 
 }  // namespace
@@ -96,9 +115,7 @@ std::vector<Diagnostic> make_strings(Value& object, const yaml::Node& node,
   if (kind != "ConfigMap" && kind != "Secret" && kind != "Service") return {};
   std::vector<Diagnostic> faults;
   if (Value* const metadata = find_member(object, "metadata"))
-    for (const char* const name : {"labels", "annotations"})
-      make_strings_in(*metadata, find_value(node, "metadata"), name,
-                      std::string("metadata.") + name, lines, faults);
+    make_strings_in_metadata(*metadata, find_value(node, "metadata"), lines, faults);
   const char* const data = kind == "Secret" ? "stringData" : "data";
   if (kind != "Service") make_strings_in(object, node, data, data, lines, faults);
   return faults;

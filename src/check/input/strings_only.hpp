@@ -1,5 +1,5 @@
-// The values of a manifest that Kubernetes wants to be strings: data, labels, annotations. Knows
-// nothing of rules.
+// The values of a manifest that Kubernetes wants to be strings: names, data, labels, annotations.
+// Knows nothing of rules.
 #pragma once
 
 #include <vector>

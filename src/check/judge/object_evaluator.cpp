@@ -18,6 +18,7 @@
 #include "check/resolve/loose_file.hpp"
 #include "check/resolve/resolved.hpp"
 #include "check/resolve/unjudged_parts.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/endpoints.hpp"
@@ -32,6 +33,7 @@
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/finding_identity.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
+#include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/fixing.hpp"
@@ -74,7 +76,6 @@ InputResult empty_result(const CheckInput& input, const kube::AdmissionRequest& 
 }
 
 void describe_verdict(CheckResult& result, const policy::Decision& decision) {
-  if (result.patch.empty()) result.patch = decision.patch;
   if (!decision.tempo_version) return;
   result.tempo_accepts = decision.tempo_accepts;
   result.tempo_runs = decision.tempo_runs;
@@ -86,15 +87,25 @@ void describe_verdict(CheckResult& result, const policy::Decision& decision) {
   result.judged_as = is_fixed ? tempo::exact_name(*decision.tempo_version) : "";
 }
 
+// A missing annotation that both phases report is said once, as an error if either has one. A
+// denial sends no patch, so what an enforced rule would have added is not the writer's to add.
+void merge_missing_annotations(CheckResult& result, std::vector<policy::Finding>& later) {
+  const bool was_denied = !result.allowed();
+  std::erase_if(later, [&](const policy::Finding& one) {
+    if (one.missing.empty()) return false;
+    const auto earlier = std::ranges::find_if(result.findings, [&](const ReportedFinding& found) {
+      return found.finding.missing == one.missing;
+    });
+    if (earlier == result.findings.end()) return was_denied && one.mode == policy::Mode::enforce;
+    if (one.what.severity == Severity::error && earlier->finding.what.severity != Severity::error)
+      earlier->finding = one;
+    return true;
+  });
+}
+
 // What both phases find about a Service is reported once.
 void add_findings(CheckResult& result, policy::Decision decision) {
-  std::erase_if(decision.findings, [&](const policy::Finding& later) {
-    const auto says_the_same = [&](const ReportedFinding& found) {
-      return found.finding.missing == later.missing &&
-             found.finding.what.severity == later.what.severity;
-    };
-    return !later.missing.empty() && std::ranges::any_of(result.findings, says_the_same);
-  });
+  merge_missing_annotations(result, decision.findings);
   // `known` borrows from these, so they must not move.
   result.findings.reserve(result.findings.size() + decision.findings.size());
   std::set<decltype(policy::identity_in_text({}))> known;
@@ -168,7 +179,10 @@ void ObjectEvaluator::evaluate(const CheckInput& input, const policy::Question& 
     checked->result.upgraded_from = start.version;
     checked->result.older_release = std::move(start.older_release);
   }
-  describe_verdict(checked->result, decision);
+  if (request.object.present()) describe_verdict(checked->result, decision);
+  // The only patch of a ConfigMap is the webhook's own record of the change.
+  if (checked->result.patch.empty() && !holds_files(request))
+    checked->result.patch = decision.patch;
   if (checked->would_patch.empty()) checked->would_patch = decision.would_patch;
   add_findings(checked->result, std::move(decision));
   keep_texts(request.object, *checked);

@@ -89,8 +89,10 @@ UnjudgedParts unjudged_parts(const policy::Policy& policy, const CheckInput& inp
     if (auto parts = encrypted_parts_of(policy, question, subject.line); !parts.empty())
       return {.parts = std::move(parts), .is_encrypted = true};
   UnjudgedParts found;
-  for (const policy::NotJudged& part : policy::not_judged(policy, question))
+  for (const policy::NotJudged& part : policy::not_judged(policy, question)) {
     found.parts.push_back(part_of(*request, subject.line, part.key, part.reason));
+    found.parts.back().lacks_rule = !part.is_exempt;
+  }
   if (auto why = policy::why_no_rule_selects(policy, question))
     found.unselected = {.file = {},
                         .line = subject.line,

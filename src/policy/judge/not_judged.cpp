@@ -100,7 +100,9 @@ std::vector<NotJudged> not_judged(const Policy& policy, const Question& question
       if (!is_file || holds_data_source(request.object, key)) continue;
       if (!is_tempos && is_foreign_file(value.string_or_empty(), "overrides:")) continue;
       if (auto why = why_unjudged(review, name))
-        found.push_back({std::string(key), *std::move(why)});
+        found.push_back({.key = std::string(key),
+                         .reason = *std::move(why),
+                         .is_exempt = is_exempt(model.exempt, request)});
     }
   }
   return found;

@@ -28,6 +28,51 @@ def test_a_required_value_that_cannot_be_filled_in_is_one_error_with_its_cause(t
     assert not result["allowed"] and "owner is missing and cannot be added" in message and "team" in message
 
 
+@pytest.mark.parametrize("mode", ["audit", "warn", "enforce"])
+@pytest.mark.parametrize("demands", ["required: false", "required: true", "exact: true", "exact: true, required: true"])
+@pytest.mark.parametrize("written", [{}, {"team": "other"}])
+def test_an_annotation_is_reported_once_and_never_if_the_webhook_would_add_it(mode, demands, written, tmp_path):
+    policy = Policy(tmp_path, f"services: [{{name: own, {TEMPO}, mode: {mode}, {demands}, annotations: {{team: a, tier: b}}}}]")
+    paths = [finding["path"] for finding in policy.result(service(with_annotations(written)))["findings"]]
+    assert len(paths) == len(set(paths))
+    assert ("metadata.annotations[tier]" in paths) == (mode != "enforce")
+    assert not any("prometheus.io" in path for path in paths)
+
+
+def test_a_required_annotation_stays_an_error_under_a_rule_that_warns(tmp_path):
+    policy = Policy(tmp_path, f"services: [{{name: own, {TEMPO}, mode: warn, required: true, annotations: {{team: a}}}}]")
+    assert [(one["code"], one["severity"]) for one in policy.result(service())["findings"]] == [("service/missing-annotation", "error")]
+
+
+def test_the_record_of_a_change_is_no_patch_for_the_writer(tmp_path):
+    result = Policy(tmp_path, "").result(tenants({"shop": 6}), tenants({"shop": 5}))
+    assert (result["allowed"], result["patch"], result["tempoAccepts"]) == (True, [], True)
+
+
+def test_a_deletion_has_no_file_for_tempo_to_load(tmp_path):
+    result = Policy(tmp_path, "tenants: [{name: overrides, deleteProtection: true}]").result(None, tenants({"shop": 5}))
+    assert not result["allowed"] and not result["tempoVersion"]
+
+
+@pytest.mark.parametrize(("place", "has_hint"), [("elsewhere", True), ("kube-system", False)])
+def test_labels_are_suggested_only_where_they_would_help(place, has_hint, tmp_path):
+    flags = ("--policy", Policy(tmp_path, "tenants: [{name: overrides, namespaces: [prod]}]").file, "-")
+    printed = run("check", *flags, stdin=json.dumps(tenants({"shop": 5}, in_namespace(place)))).stdout.decode()
+    assert "not judged" in printed and ("the labels of a rule" in printed) == has_hint
+
+
+@pytest.mark.parametrize("key", ["name", "namespace"])
+@pytest.mark.parametrize("word", ["y", "123", "off"])
+def test_a_name_that_yaml_reads_as_no_string_is_refused_and_quoted_as_written(key, word, tmp_path):
+    file = tmp_path / "service.yaml"
+    written = yaml.safe_dump(service(lambda one: one["metadata"].update({key: "WORD"}), with_spec(ports=[{"name": "web", "port": 80}])))
+    file.write_text(written.replace("WORD", word))
+    _, report = check_json(file)
+    assert [(one["code"], one["path"]) for one in report["results"][0]["findings"]] == [("manifest/not-a-string", f"metadata.{key}")]
+    run("check", "--fix", file)
+    assert yaml.safe_load(file.read_text())["metadata"][key] == word
+
+
 def test_large_annotations_do_not_get_around_required(tmp_path):
     padded = service(with_labels({"team": "a"}), with_annotations({"notes": "x" * 262130}))
     assert Policy(tmp_path, OWNER).refusals(padded) == {"service/missing-annotation"}
