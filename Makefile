@@ -111,7 +111,7 @@ tsan: ## The tests of the libraries with threads under ThreadSanitizer
 FUZZ_SECONDS ?= 600
 fuzz: ## Every fuzzer for FUZZ_SECONDS (600), and the proof that each finds a planted bug
 	@scripts/setup.sh build test lint
-	@$(MAKE) --no-print-directory build PRESET=fuzz
+	@$(MAKE) --no-print-directory build PRESET=fuzz TARGETS=fuzzers
 	@JOBS=$(JOBS) scripts/fuzz.sh build/fuzz $(FUZZ_SECONDS)
 
 SOAK_SECONDS ?= 1800
