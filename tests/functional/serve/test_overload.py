@@ -170,22 +170,17 @@ def besiege(server, name, over):
 
 
 def test_costly_reviews_in_parallel_leave_services_answered_and_readiness_alone(serve):
-    """A review of a Service waits for the one that its worker has begun, and for no other: a second on an idle
-    machine. Callers and server share two cores here, so the bound is at least eight times what one costly review takes."""
+    """That a Service waits for one costly review only is shown without a clock, in tests/server/http/turns_test.cpp."""
     server = serve()
-    bodies = [worst(name) for name in COSTLY]
-    start = time.perf_counter()
-    assert server.post("validate", bodies[0]).status == 200
-    bound = max(1.0, 8 * (time.perf_counter() - start))
+    for name in COSTLY:
+        worst(name)  # so that the callers do not spend the siege on writing them
     small, over = review(service()), threading.Event()
-    seconds, statuses, ready = [], set(), set()
+    statuses, ready = set(), set()
     with ThreadPoolExecutor(CALLERS) as callers:
         siege = [callers.submit(besiege, server, COSTLY[n % len(COSTLY)], over) for n in range(CALLERS)]
         end = time.monotonic() + SIEGE_SECONDS
         while time.monotonic() < end:
-            begin = time.perf_counter()
             statuses.add(server.post("mutate", small).status)
-            seconds.append(time.perf_counter() - begin)
             ready.add(server.get("/readyz").status)
             time.sleep(0.05)
         over.set()
@@ -196,6 +191,5 @@ def test_costly_reviews_in_parallel_leave_services_answered_and_readiness_alone(
     else:
         assert ready == {200}
     assert besieged <= {200, 503} and 200 in besieged
-    assert max(seconds) < bound
     assert not server.exited()
     assert server.post("mutate", small).status == 200
