@@ -136,12 +136,15 @@ class EffectList {
   void add_service_rule(const ServiceRule& rule) {
     const std::string name = "services/" + rule.name;
     const Globs& namespaces = rule.filter.namespaces;
-    const std::size_t count = rule.annotations.size() + model_.common_annotations.size();
+    std::vector<std::string> keys;
+    for (const auto* annotations : {&rule.annotations, &model_.common_annotations})
+      for (const AnnotationRule& one : *annotations)
+        if (!is_one_of(one.key, keys)) keys.push_back(one.key);
     const std::string when = by_operations(writes, rule.filter).words;
-    if (count == 0)
+    if (keys.empty())
       return add(name, rule.mode, namespaces, {"ignores", "checks", "checks", "checks"},
                  "well-known annotations" + when);
-    add(name, rule.mode, namespaces, adding, counted(count, "annotation") + when);
+    add(name, rule.mode, namespaces, adding, first_few(keys, shown_names) + when);
     std::vector<Refusal> refusals = refusals_of(rule);
     if (!rule.is_exact && is_error(code::service_different_value))
       refusals.push_back({&code::service_different_value, "a Service with another value", writes});

@@ -44,7 +44,8 @@ std::vector<Refusal> refusals_of(const Limit& limit) {
   if (!limit.allowed.empty())
     all.push_back(of_content(code::tenants_value_not_allowed, "with a value that is not allowed"));
   if (limit.pattern)
-    all.push_back(of_content(code::tenants_pattern_mismatch, "with a value that does not match"));
+    all.push_back(of_content(code::tenants_pattern_mismatch,
+                             "with a value that does not match " + limit.pattern->pattern()));
   if (limit.required) all.push_back(of_content(code::tenants_required_field, "if it is missing"));
   if (limit.forbidden) all.push_back(of_content(code::tenants_forbidden_field, "if it is set"));
   return all;
@@ -74,7 +75,9 @@ std::vector<Refusal> refusals_of_names(const TextRule& rule) {
          "a tenant name with other characters");
   add_if(names.min_length > 0 || names.max_length, code::tenants_name_length,
          "a tenant name of another length");
-  add_if(names.pattern != nullptr, code::tenants_name_pattern, "a tenant name that does not match");
+  if (names.pattern)
+    all.push_back(of_content(code::tenants_name_pattern,
+                             "a tenant name that does not match " + names.pattern->pattern()));
   add_if(!names.reserved.empty(), code::tenants_name_reserved, "a reserved tenant name");
   add_if(!names.allow.empty(), code::tenants_name_not_allowed, "a tenant name that is not allowed");
   add_if(!names.deny.empty(), code::tenants_name_denied, "a denied tenant name");
