@@ -272,7 +272,7 @@ void put_result(TerminalText& text, const CheckResult& result) {
   text.end_line();
   put_patch(text, result);
   if (!result.patch_edits.empty())
-    text.put("  the policy wants these annotations; check --fix writes them", Style::dim)
+    text.put("  the webhook would add these; without it, check --fix writes them", Style::dim)
         .end_line();
   for (const ReportedFinding& reported : result.findings)
     put_finding(text, result, reported, is_object ? Rule::named : Rule::left_out);
