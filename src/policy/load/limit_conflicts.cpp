@@ -15,6 +15,7 @@
 
 #include "policy/load/glob_sets.hpp"
 #include "policy/load/policy_reader.hpp"
+#include "policy/model/limit_bounds.hpp"
 #include "policy/model/limit_exceptions.hpp"
 #include "policy/model/limit_value.hpp"
 #include "policy/model/model.hpp"
@@ -32,8 +33,6 @@ namespace {
 
 // Each limit is compared with this many on its path, the widest first, which bounds the work.
 constexpr std::size_t max_compared_limits = 200;
-
-using Bound = std::optional<tempo::FieldValue> Limit::*;
 
 struct PlacedLimit {
   const Limit& limit;
@@ -158,12 +157,6 @@ std::optional<Objection> contradicts_another(const PlacedLimit& own, Peers peers
                      "tenants, except or namespaces"};
   }
   return std::nullopt;
-}
-
-bool is_stricter(const Limit& one, const Limit& than, Bound bound) {
-  if (!(one.*bound) || !(than.*bound)) return false;
-  const auto order = compare(*(one.*bound), *(than.*bound));
-  return bound == &Limit::max ? order < 0 : order > 0;
 }
 
 // A dated exception overrules nothing, because it ends.

@@ -8,10 +8,10 @@
 #include <utility>
 #include <vector>
 
+#include "policy/model/limit_bounds.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/policy/suppression.hpp"
-#include "tempo_admission/tempo/field.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -23,8 +23,6 @@ Precedence precedence_of(const Limit& limit) {
   if (!limit.is_exception) return Precedence::plain;
   return limit.tenants.empty() ? Precedence::for_namespaces : Precedence::for_tenants;
 }
-
-using Bound = std::optional<tempo::FieldValue> Limit::*;
 
 // Moves the bound into a limit of its own, so that the other demands stay on the excepted tenants.
 Limit split_off(Bound bound, Limit& general, const Globs& excepted) {

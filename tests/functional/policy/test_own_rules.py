@@ -1,5 +1,6 @@
 """What test_promise.py does not draw: the words of a refusal, both of Tempo's files, and why a Service is left alone."""
 
+import itertools
 import json
 
 import pytest
@@ -42,6 +43,26 @@ def test_an_annotation_is_reported_once_and_never_if_the_webhook_would_add_it(mo
 def test_a_required_annotation_stays_an_error_under_a_rule_that_warns(tmp_path):
     policy = Policy(tmp_path, f"services: [{{name: own, {TEMPO}, mode: warn, required: true, annotations: {{team: a}}}}]")
     assert [(one["code"], one["severity"]) for one in policy.result(service())["findings"]] == [("service/missing-annotation", "error")]
+
+
+@pytest.mark.parametrize("bounds", list(itertools.permutations(["max: 50MB", "max: 5MB, tenants: [dev]", "max: 20MB"])))
+def test_a_value_beyond_several_bounds_is_told_the_one_that_it_must_meet(bounds, tmp_path):
+    limits = ", ".join(f"{{{RATE}, {one}}}" for one in (*bounds, "min: 1MB", "min: 3MB, tenants: [low]"))
+    policy = Policy(tmp_path, f"tenants: [{{name: overrides, limits: [{limits}]}}]")
+    found = messages(policy.result(tenants({"dev": 60, "shop": 60, "low": rate(0)})))
+    assert [one.split("; ")[1] for one in found if "; at " in one] == [
+        "at most 5MB is allowed", "at least 3MB is required", "at most 20MB is allowed"]
+
+
+def test_a_stricter_bound_with_another_finding_does_not_hide_the_wider_one(tmp_path):
+    path = "path: ingestion.max_traces_per_user"
+    policy = Policy(tmp_path, f"tenants: [{{name: overrides, limits: [{{{path}, max: 50}}, {{{path}, max: 5, required: true}}]}}]")
+    assert policy.refusals(tenants({"shop": 5})) == {"tenants/unlimited", "tenants/required-field"}
+
+
+def test_validate_names_the_annotations_and_the_pattern(tmp_path):
+    rows = "\n".join(Policy(tmp_path, OWNER + "\ntenants: [{name: overrides, tenantIds: {pattern: 'team-.*'}}]").validated())
+    assert "adds owner" in rows and "does not match team-.*" in rows
 
 
 def test_the_record_of_a_change_is_no_patch_for_the_writer(tmp_path):
