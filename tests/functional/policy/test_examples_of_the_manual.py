@@ -11,7 +11,8 @@ from support.writes import Policy, rate, tenants
 
 PAGES = ["policy.md", "policy-services.md", "policy-tenants.md", "policy-modes.md", "ignoring.md"]
 SCHEME = "service.beta.kubernetes.io/aws-load-balancer-scheme"
-BALANCER = (with_spec(type="LoadBalancer", ports=[{"name": "otlp", "port": 4317}]),)
+BALANCER = (with_labels({"app.kubernetes.io/component": "distributor"}),
+            with_spec(type="LoadBalancer", ports=[{"name": "otlp", "port": 4317}]))
 TYPO = {"a": {"ingestion": {"rate_limit_byte": 1}}}
 HEADER = {"metrics_generator": {"remote_write_headers": {"Authorization": "${TOKEN}"}}}
 SIZE = {"global": {"max_bytes_per_trace": 5000000}}
