@@ -100,7 +100,6 @@ add_room(tempo
     strict/types/type_reader.cpp
     values/names.cpp
     values/quantity.cpp
-    values/secret.cpp
     values/tenant_regexes.cpp
   HOT
     overrides/decoded_file.cpp
@@ -118,6 +117,7 @@ add_room(tempo
     strict/strict_reader.cpp
     values/duration.cpp
     values/go_number.cpp
+    values/secret.cpp
     values/tenant_id.cpp
   PUBLIC base yaml
   PRIVATE PkgConfig::re2)
