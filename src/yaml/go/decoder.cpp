@@ -22,6 +22,15 @@ constexpr std::uint64_t for_key = 2000;  // looked up in, or added to, a Go map
 constexpr std::uint64_t for_node = 300;  // in decode_as_written()
 // Any value but a string or a short number: a time, for example, is parsed and formatted again.
 constexpr std::uint64_t for_other_value = 2000;
+constexpr std::uint64_t for_numeral_byte = 140;  // tried as an integer, a float and in other bases
+
+// Finding out that such a text is only a string costs more than reading it. Durations are shorter.
+bool is_long_numeral(const ScalarSource& scalar) {
+  constexpr std::size_t longest_short = 8;
+  const bool is_resolved = scalar.style == ScalarStyle::plain || !scalar.tag.empty();
+  return scalar.text.size() > longest_short && is_resolved &&
+         std::string_view("0123456789+-.").find(scalar.text.front()) != std::string_view::npos;
+}
 
 // Of a scalar without a tag: nearly all are names or decimal numbers. `none` for any other.
 inline Rewriting obvious_rewriting(ScalarStyle style, std::string_view text) {
@@ -354,6 +363,7 @@ void Decoder::decode_scalar(std::uint32_t record) {
   const ScalarSource source = source_of(tree_, record);
   if (source.tag.empty()) node.rewriting = obvious_rewriting(source.style, source.text);
   if (node.rewriting != Rewriting::none) return;
+  if (is_long_numeral(source)) charge(source.text.size() * for_numeral_byte);
   const auto resolved = resolve_unless_string(source);
   if (!resolved) return note_string(record, source.text);
   charge(for_other_value);
