@@ -257,6 +257,8 @@ UNDER_POLICIES = {
         "tenants.yaml", rules(DECLARED), lambda size: f"tenants: [{{name: team, display_name: '{'://' * (size // 3)}'}}]\n"),
     "colons in a declared name": (
         "tenants.yaml", rules(DECLARED + ", tenantIds: {charset: dns-label}"), lambda size: f"tenants: [{{name: '{'://' * (size // 3)}'}}]\n"),
+    "blank lines after a declared error": (
+        "tenants.yaml", rules(DECLARED), lambda size: "tenants: [{name: team}, {name: team}]" + "\n" * size),
     "removed tenants": (
         "tenants.yaml", rules(DECLARED + ", changes: {removalAnnotation: example.com/remove}"), short_declared),
     "tenants under limits": ("overrides.yaml", rules(OVERRIDES + ", " + MANY_LIMITS), ORDINARY),

@@ -374,6 +374,8 @@ bool redact_urls(std::string& text) {
 }
 
 std::optional<std::size_t> find_secret(std::string_view text) {
+  constexpr std::string_view shortest = "://:a@";
+  if (text.size() < shortest.size()) return std::nullopt;  // a text may have millions of such lines
   if (const auto key = find_private_key(text)) return key;
   if (const auto password = find_url_password(text)) return password;
   return find_word(
