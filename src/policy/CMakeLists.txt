@@ -105,6 +105,7 @@ add_room(policy
     shared_storage.cpp
     stored_declaration.cpp
     tenants/announced_removals.cpp
+    tenants/broken_bounds.cpp
     tenants/change_control.cpp
     tenants/field_limits.cpp
     tenants/limits_cost.cpp

@@ -262,6 +262,8 @@ UNDER_POLICIES = {
     "removed tenants": (
         "tenants.yaml", rules(DECLARED + ", changes: {removalAnnotation: example.com/remove}"), short_declared),
     "tenants under limits": ("overrides.yaml", rules(OVERRIDES + ", " + MANY_LIMITS), ORDINARY),
+    "tenants above many bounds": ("overrides.yaml", rules(OVERRIDES + ", " + MANY_LIMITS),
+        of_lines("  t{n}: {ingestion: {rate_limit_bytes: 30000000, burst_size_bytes: 30000000}}\n")),
     "tenants under many rules": ("overrides.yaml", rules(*[OVERRIDES] * 20), ORDINARY),
     "tenants under rules of each version": (
         "overrides.yaml", rules(*[OVERRIDES + f", tempoVersion: '{v}'" for v in ("2.9", "2.10", "3.0")]), ORDINARY),

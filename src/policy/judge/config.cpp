@@ -171,7 +171,7 @@ class ConfigJudge {
         report(yaml::too_costly(effort, {}), is_same_text_ && config_map_.keeps_version());
         return;
       }
-      policy::check_limits({limit}, one, [&](Diagnostic what) {
+      policy::check_limits({limit}, one, effort, [&](Diagnostic what) {
         what.path.erase(0, one.name.size() + 1);
         return report(what, is_old(what));
       });

@@ -244,7 +244,7 @@ class OverridesJudge {
     };
     for (const auto& tenant : judgement.tenants) {
       judged = &tenant;
-      if (!check_limits(limits, tenant, report)) return;
+      if (!check_limits(limits, tenant, after_.effort(), report)) return;
     }
   }
 
@@ -256,7 +256,7 @@ class OverridesJudge {
     Effort effort = config_map_.spare_effort();
     bool goes_on = effort.spend(steps_for_limits(limits, judgement.tenants), "checking the limits");
     for (const tempo::Tenant& tenant : judgement.tenants)
-      goes_on = goes_on && check_limits(limits, tenant, [&](Diagnostic what) {
+      goes_on = goes_on && check_limits(limits, tenant, effort, [&](Diagnostic what) {
                   what.tenant_name = tenant.name;
                   const bool is_old = ratchet.is_old(what, &tenant);
                   return findings_.note_in_mode(mode, is_old, text.key, std::move(what)) &&

@@ -85,7 +85,7 @@ void warn_in_mode(Mode mode, ConfigMapUnderRule& config_map, const FileDiff& dif
   for (const TenantPair& pair : diff.pairs) {
     if (!is_removed_tenant(pair)) continue;
     entry.name = pair.before->name;
-    if (!effort.spend(steps, comparing) || !check_limits(limits, entry, warn)) return;
+    if (!effort.spend(steps, comparing) || !check_limits(limits, entry, effort, warn)) return;
   }
 }
 

@@ -4,12 +4,11 @@
 #include <array>
 #include <compare>
 #include <optional>
-#include <span>
 #include <utility>
 #include <variant>
 
-#include "policy/model/limit_bounds.hpp"
 #include "policy/model/limit_value.hpp"
+#include "policy/tenants/broken_bounds.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "policy/tenants/tenant_findings.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -154,20 +153,12 @@ bool is_for(const Limit& limit, const tempo::Tenant& tenant) {
   return is_chosen && !matches_any(limit.except, tenant.name);
 }
 
-// The bound of a limit that the finding is about; null if it is about neither.
-Bound bound_broken_by(const FindingInfo& info) {
-  if (info.code == code::tenants_below_minimum.code) return &Limit::min;
-  const bool is_too_high =
-      is_one_of(info.code, {code::tenants_above_maximum.code, code::tenants_unlimited.code});
-  return is_too_high ? &Limit::max : nullptr;
-}
-
-// Judges one tenant by one of `all` the limits.
+// Judges one tenant by one limit.
 class LimitCheck {
  public:
-  LimitCheck(const Limit& limit, std::span<const Limit> all, const tempo::Tenant& tenant,
-             const TenantFields& fields, const LimitReport& report)
-      : limit_(limit), all_(all), tenant_(tenant), fields_(fields), report_(report) {}
+  LimitCheck(const Limit& limit, const tempo::Tenant& tenant, const TenantFields& fields,
+             const LimitReport& report)
+      : limit_(limit), tenant_(tenant), fields_(fields), report_(report) {}
 
   // Returns false if no more findings are wanted.
   bool run() {
@@ -248,22 +239,10 @@ class LimitCheck {
       note(limit_.path, fields_.nearest_key(limit_.path), info, what);
   }
 
-  // Whether a stricter limit gives this finding too. A value that met only the wider one would be
-  // refused again.
-  [[nodiscard]] bool is_left_to_stricter_limit(const FindingInfo& info) const {
-    const Bound bound = bound_broken_by(info);
-    if (bound == nullptr) return false;
-    const LimitReport is_another = [&](const Diagnostic& what) { return what.code != info.code; };
-    return std::ranges::any_of(all_, [&](const Limit& other) {
-      return other.path == limit_.path && is_stricter(other, limit_, bound) &&
-             is_for(other, tenant_) && !LimitCheck(other, {}, tenant_, fields_, is_another).run();
-    });
-  }
-
   void note(const std::string& path, Position position, const FindingInfo& info,
             const std::string& what) {
     constexpr std::size_t max_compared_bytes = 1024;
-    if (!goes_on_ || is_left_to_stricter_limit(info)) return;
+    if (!goes_on_) return;
     Diagnostic fault =
         tenant_fault(info, path + " " + what, tenant_.name + "." + path, position, limit_.reason);
     if (const auto* field = fields_.find(path); field != nullptr && !field->value.secret)
@@ -272,7 +251,6 @@ class LimitCheck {
   }
 
   const Limit& limit_;
-  std::span<const Limit> all_;
   const tempo::Tenant& tenant_;
   const TenantFields& fields_;
   const LimitReport& report_;
@@ -314,13 +292,21 @@ Diagnostics check_hidden_tenants(const TextRule& rule, const std::vector<Limit>&
       "overrides", {})};
 }
 
-bool check_limits(const std::vector<Limit>& limits, const tempo::Tenant& tenant,
+bool check_limits(const std::vector<Limit>& limits, const tempo::Tenant& tenant, Effort& effort,
                   const LimitReport& report) {
   if (tenant.is_null || limits.empty()) return true;  // already reported as empty
   const TenantFields fields(tenant);
-  return std::ranges::all_of(limits, [&](const Limit& limit) {
-    return !is_for(limit, tenant) || LimitCheck(limit, limits, tenant, fields, report).run();
-  });
+  BrokenBounds bounds(effort);
+  for (const Limit& limit : limits) {
+    if (!is_for(limit, tenant)) continue;
+    const LimitReport report_unless_bound = [&](Diagnostic fault) {
+      if (!is_about_bound(fault)) return report(std::move(fault));
+      bounds.add(limit, std::move(fault));
+      return true;
+    };
+    if (!LimitCheck(limit, tenant, fields, report_unless_bound).run()) return false;
+  }
+  return std::ranges::all_of(bounds.strictest(), report, &BrokenBound::fault);
 }
 
 }  // namespace tempo_admission::policy

@@ -7,6 +7,7 @@
 
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/effort.hpp"
 
 namespace tempo_admission::policy {
 
@@ -34,7 +35,8 @@ using LimitReport = std::function<bool(Diagnostic)>;
 
 // Judges what Tempo's decoder ends with. Negative numbers are judged as numbers; where Tempo takes
 // them for "no limit" they also exceed every maximum. Returns false if `report` wanted no more.
-bool check_limits(const std::vector<Limit>& limits, const tempo::Tenant& tenant,
+// The caller pays for the findings that are reported, and `effort` for those that give way to them.
+bool check_limits(const std::vector<Limit>& limits, const tempo::Tenant& tenant, Effort& effort,
                   const LimitReport& report);
 
 // What check_limits() takes for all of these tenants, without its findings.

@@ -23,8 +23,9 @@ Diagnostics check(const std::string& limit, const std::string& tenants,
   const std::string text = "overrides: {" + tenants + "}\n";
   const auto judgement = tempo::judge_overrides(text, settings);
   Diagnostics faults;
+  Effort effort(policy.model().text_steps);
   for (const auto& tenant : judgement.tenants)
-    check_limits(policy.model().texts.front().limits, tenant, [&](Diagnostic fault) {
+    check_limits(policy.model().texts.front().limits, tenant, effort, [&](Diagnostic fault) {
       faults.push_back(std::move(fault));
       return true;
     });

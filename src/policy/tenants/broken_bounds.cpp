@@ -1,0 +1,38 @@
+#include "policy/tenants/broken_bounds.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "policy/model/limit_bounds.hpp"
+#include "policy/tenants/comparison_cost.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// Null if the finding is about neither bound.
+Bound bound_broken_by(const Diagnostic& fault) {
+  if (fault.code == code::tenants_below_minimum.code) return &Limit::min;
+  const bool is_too_high =
+      is_one_of(fault.code, {code::tenants_above_maximum.code, code::tenants_unlimited.code});
+  return is_too_high ? &Limit::max : nullptr;
+}
+
+}  // namespace
+
+bool is_about_bound(const Diagnostic& fault) {
+  return bound_broken_by(fault) != nullptr;
+}
+
+void BrokenBounds::add(const Limit& limit, Diagnostic fault) {
+  const auto rival = std::ranges::find_if(strictest_, [&](const BrokenBound& one) {
+    return one.limit->path == limit.path && one.fault.code == fault.code;
+  });
+  if (rival == strictest_.end()) return strictest_.push_back({&limit, std::move(fault)});
+  effort_.spend(steps_of(for_finding), "describing what is wrong");
+  if (is_stricter(limit, *rival->limit, bound_broken_by(fault)))
+    *rival = {&limit, std::move(fault)};
+}
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,37 @@
+// Chooses among the findings about the `min` and `max` of one tenant's fields. A value beyond
+// several bounds is told only the strictest: one that met a wider bound would be refused again.
+#pragma once
+
+#include <vector>
+
+#include "policy/model/text_rule.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/effort.hpp"
+
+namespace tempo_admission::policy {
+
+[[nodiscard]] bool is_about_bound(const Diagnostic& fault);
+
+struct BrokenBound {
+  const Limit* limit;
+  Diagnostic fault;
+};
+
+// Borrows the effort and the limits.
+class BrokenBounds {
+ public:
+  explicit BrokenBounds(Effort& effort) : effort_(effort) {}
+
+  // Requires is_about_bound(fault). The effort pays for each finding that gives way to another.
+  // Whoever pays for the other one learns whether the effort is spent.
+  void add(const Limit& limit, Diagnostic fault);
+
+  // One finding for each field and code; of equal bounds, the first.
+  [[nodiscard]] const std::vector<BrokenBound>& strictest() const { return strictest_; }
+
+ private:
+  Effort& effort_;
+  std::vector<BrokenBound> strictest_;
+};
+
+}  // namespace tempo_admission::policy
