@@ -200,6 +200,7 @@ SHAPES = {
     "no ASCII": lambda size: overrides(repeat(size // 2, "\u00e4,", "  a: [", "]\n")),
     "numbers": lambda size: overrides(repeat(size, "0x1_0,1e9,", "  a: [", "]\n")),
     "keys that look like numbers": lambda size: overrides(repeat(size, "1" * 28 + "x : 1,\n", "  a: {", "}\n")),
+    "keys with a tilde that look like numbers": lambda size: overrides(repeat(size, "~" + "1" * 28 + " : 1,\n", "  a: {", "}\n")),
     "timestamps": lambda size: overrides(repeat(size, "2024-01-01,", "  a: [", "]\n")),
     "a gap, then words": blank_gap,
     "a gap in a literal": literal_gap,

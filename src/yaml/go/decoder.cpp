@@ -23,14 +23,7 @@ constexpr std::uint64_t for_node = 300;  // in decode_as_written()
 // Any value but a string or a short number: a time, for example, is parsed and formatted again.
 constexpr std::uint64_t for_other_value = 2000;
 constexpr std::uint64_t for_numeral_byte = 140;  // tried as an integer, a float and in other bases
-
-// Finding out that such a text is only a string costs more than reading it. Durations are shorter.
-bool is_long_numeral(const ScalarSource& scalar) {
-  constexpr std::size_t longest_short = 8;
-  const bool is_resolved = scalar.style == ScalarStyle::plain || !scalar.tag.empty();
-  return scalar.text.size() > longest_short && is_resolved &&
-         std::string_view("0123456789+-.").find(scalar.text.front()) != std::string_view::npos;
-}
+constexpr std::size_t free_numeral_bytes = 8;    // trying so few is included in the node's price
 
 // Of a scalar without a tag: nearly all are names or decimal numbers. `none` for any other.
 inline Rewriting obvious_rewriting(ScalarStyle style, std::string_view text) {
@@ -363,7 +356,8 @@ void Decoder::decode_scalar(std::uint32_t record) {
   const ScalarSource source = source_of(tree_, record);
   if (source.tag.empty()) node.rewriting = obvious_rewriting(source.style, source.text);
   if (node.rewriting != Rewriting::none) return;
-  if (is_long_numeral(source)) charge(source.text.size() * for_numeral_byte);
+  if (source.text.size() > free_numeral_bytes && may_be_tried_as_number(source))
+    charge(source.text.size() * for_numeral_byte);
   const auto resolved = resolve_unless_string(source);
   if (!resolved) return note_string(record, source.text);
   charge(for_other_value);

@@ -94,18 +94,23 @@ bool ends_like_duration(std::string_view text) {
   return std::string_view("hmswy").find(text.back()) != std::string_view::npos;
 }
 
+bool may_be_number_or_time(std::string_view text) {
+  if (text.empty()) return false;
+  if (is_digit(text.front())) return !ends_like_duration(text);
+  return std::string_view("+-.").find(text.front()) != std::string_view::npos;
+}
+
 // The first character says what a plain scalar may be besides a string.
 std::optional<Scalar> resolve_hinted(std::string_view text, Asked asked, Dialect dialect) {
-  constexpr std::string_view other_starts = "+-.yYnNtTfFoO~";
+  constexpr std::string_view word_starts = "+-.yYnNtTfFoO~";
   if (text.empty()) return Null{};
   if (is_digit(text.front())) {
     if (const auto number = short_decimal(text)) return Scalar(*number);
-    if (ends_like_duration(text)) return std::nullopt;
-  } else {
-    if (other_starts.find(text.front()) == other_starts.npos) return std::nullopt;
-    if (auto word = resolve_word(text, dialect); word || is_letter(text.front())) return word;
-    if (text.front() == '.') return parse_go_float(text);
+  } else if (word_starts.find(text.front()) != std::string_view::npos) {
+    if (auto word = resolve_word(text, dialect)) return word;
   }
+  if (!may_be_number_or_time(text)) return std::nullopt;
+  if (text.front() == '.') return parse_go_float(text);
   const bool may_be_time = asked == Asked::nothing || asked == Asked::timestamp;
   if (may_be_time && rewrite_go_timestamp(text)) return Timestamp{std::string(text)};
   return resolve_number(text, dialect);
@@ -150,6 +155,11 @@ std::optional<Result<Scalar>> resolve_unless_string(const ScalarSource& scalar) 
   auto resolved = resolve_hinted(scalar.text, asked, Dialect::go_yaml_v3);
   if (!resolved) return std::nullopt;
   return std::move(*resolved);
+}
+
+bool may_be_tried_as_number(const ScalarSource& scalar) {
+  const bool is_resolved = scalar.style == ScalarStyle::plain || !scalar.tag.empty();
+  return is_resolved && may_be_number_or_time(scalar.text);
 }
 
 bool is_merge_key_for_v3(const ScalarSource& scalar) {
