@@ -23,6 +23,7 @@ SIZES = (104_000, 416_000, 1_664_000)
 OTHER_SIZES = {"four nests": (20_000, 80_000, 320_000), "as deep as may be": SIZES, "nest": (2_500, 10_000, 40_000),
                "colons in": (256_000, 1_024_000, 4_096_000),  # as large as gzip lets a text be
                "look like numbers": (256_000, 1_024_000, 4_096_000), "blank lines after": (256_000, 1_024_000, 4_096_000),
+               "one long tag": (256_000, 1_024_000, 4_096_000),
                "much in the deep": (5_000, 20_000, 80_000),
                "tempo.yaml:": (52_000, 208_000, 832_000)}  # with more, the limit of nodes ends the reading early
 CAPPED = 300_000_000  # the budget stops a text; whatever takes more may be one of those

@@ -93,6 +93,11 @@ def directives(size):
     return repeat(size, "%TAG !a{n}! b\n", "", "---\n") + GOOD
 
 
+def read_again(tenant):
+    """libyaml starts again after each comma in a tag, which only go-yaml allows."""
+    return overrides(tenant + "  z: [" + "!a,b c, " * 3000 + "]\n")
+
+
 def tagged(size):
     return "".join(f"%TAG !a{n}! b\n" for n in range(200)) + "---\n" + overrides(
         repeat(size, "!a199!x y,", "  a: [", "]\n"))
@@ -208,6 +213,11 @@ SHAPES = {
     "comments": of_lines("  # c\n"),
     "directives": directives,
     "tags of many directives": tagged,
+    "commas in one long tag": lambda size: overrides("  a: [!!str" + ",!" * (size // 2) + " a]\n"),
+    "brackets in one long tag": lambda size: overrides("  a: !!str" + "[]" * (size // 2) + " a\n"),
+    "commas in many tags": lambda size: overrides(repeat(size, "!a,b c, ", "  a: [", "]\n")),
+    "signs of a tag that are read again": lambda size: read_again("  a: [!" + ";~'()" * (size // 5) + " a]\n"),
+    "colons that are read again": lambda size: read_again("  a: [x" + ":x" * (size // 2) + "]\n"),
     "tags": lambda size: overrides(repeat(size, "!!str a,", "  a: [", "]\n")),
     "documents": lambda size: overrides("---\na: 1\n" * (size // 9)),
     "question marks": of_lines("  ? t{n}\n  : {}\n"),

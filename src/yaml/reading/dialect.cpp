@@ -74,8 +74,13 @@ std::optional<Repair> repair_tab(std::string_view text, const ReaderFault& fault
 
 // Apart from those that end a tag in a flow collection.
 bool is_tag_character(char c) {
-  constexpr std::string_view others = "_-;/?:@&=+$.!~*'()%";
-  return is_letter_or_digit(c) || others.find(c) != std::string_view::npos;
+  static constexpr auto is_sign = [] {
+    std::array<bool, 256> signs{};
+    for (const char sign : std::string_view("_-;/?:@&=+$.!~*'()%"))
+      signs[static_cast<unsigned char>(sign)] = true;
+    return signs;
+  }();
+  return is_sign[static_cast<unsigned char>(c)] || is_letter_or_digit(c);
 }
 
 // `from` and `to` must have the same length.

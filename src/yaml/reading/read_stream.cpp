@@ -17,6 +17,9 @@ constexpr std::size_t go_yaml_block = 512;
 
 // Instructions per byte: its encoding, line index, and the plain reader.
 constexpr std::uint64_t for_plain_byte = 20;
+// In addition to the event reader's price. Tags and colons cost more than that, which adds up only
+// in a text that is read again after each of many repairs.
+constexpr std::uint64_t for_byte_read_again = 25;
 
 // How many bytes of UTF-8 go-yaml has decoded by the time it needs the byte at `needed`.
 std::size_t decoded_by(std::string_view raw, std::size_t needed) {
@@ -203,6 +206,8 @@ bool StreamReading::apply(const Repair& repair) {
     if (!patched_text_.placeholder) return false;
     with = *patched_text_.placeholder;
   }
+  // If this is refused, the next attempt ends at once and says so.
+  (void)effort_.spend(steps_of(repair.offset * for_byte_read_again), "reading the YAML");
   copy_text();
   for (std::size_t at = repair.offset; at < repair.offset + repair.length; ++at)
     if (repair.with != Repair::With::space || patched_[at] == '\t') patched_[at] = with;

@@ -280,12 +280,14 @@ bool TreeBuilder::add_properties(const NodeProperties& properties,
 std::size_t TreeBuilder::content_of(const NodeProperties& properties) const {
   std::size_t at = properties.start;
   if (!properties.are_written()) return at;
-  while (at < properties.end) {
-    const std::size_t next = past_property(patched_text_.text, at);
+  // What follows the node has not been paid for, and may be one word as long as the file.
+  const std::string_view text = patched_text_.text.substr(0, properties.end);
+  while (at < text.size()) {
+    const std::size_t next = past_property(text, at);
     if (next == at) break;
     at = next;
   }
-  return std::min(at, properties.end);
+  return at;
 }
 
 bool TreeBuilder::refuse(const ReaderFault& fault) {
