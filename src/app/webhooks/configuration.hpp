@@ -50,10 +50,10 @@ struct RegisteredConfigurations {
 // The same from text; errors name no file.
 [[nodiscard]] Result<RegisteredConfigurations> parse_registered_webhooks(const std::string& text);
 
-// One line: "tenants/overrides is not sent to be validated: no webhook ...".
+// One line: "tenants/overrides (validate): no webhook ...".
 [[nodiscard]] std::string describe(const policy::Unsent& unsent);
 
-// The same with one line for each reason, which names all its rules and phases.
+// The same, but rules that have a reason in the same phases share a line.
 [[nodiscard]] std::vector<std::string> describe_by_reason(const std::vector<policy::Unsent>& all);
 
 // The names of the webhooks for workloads and the operator that the policy needs, and that are not

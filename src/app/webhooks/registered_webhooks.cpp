@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
+#include <span>
 #include <string_view>
 
 #include "app/input_file.hpp"
@@ -75,6 +77,23 @@ bool add_configuration(JsonValue object, RegisteredConfigurations& found) {
   return true;
 }
 
+void add_once(std::vector<std::string>& words, std::string word) {
+  if (!is_one_of(word, words)) words.push_back(std::move(word));
+}
+
+std::string rule_of(const policy::Unsent& unsent) {
+  return std::string(unsent.section) + '/' + unsent.rule;
+}
+
+// "(mutate, validate): why", with each phase in which the rule has this reason.
+std::string phases_and_reason(const policy::Unsent& unsent, std::span<const policy::Unsent> all) {
+  std::vector<std::string> phases;
+  for (const policy::Unsent& one : all)
+    if (one.why == unsent.why && rule_of(one) == rule_of(unsent))
+      add_once(phases, std::string(to_string(one.phase)));
+  return '(' + joined(phases) + "): " + unsent.why;
+}
+
 }  // namespace
 
 std::vector<policy::Webhook> webhooks_of(JsonValue configuration) {
@@ -119,24 +138,21 @@ Result<RegisteredConfigurations> read_registered_webhooks(const std::string& fil
 }
 
 std::string describe(const policy::Unsent& unsent) {
-  return describe_by_reason({unsent}).front();
+  return rule_of(unsent) + ' ' + phases_and_reason(unsent, {&unsent, 1});
 }
 
 std::vector<std::string> describe_by_reason(const std::vector<policy::Unsent>& all) {
-  const auto add_once = [](std::vector<std::string>& words, std::string word) {
-    if (!is_one_of(word, words)) words.push_back(std::move(word));
-  };
-  std::vector<std::string> lines;
-  for (const policy::Unsent& first : all) {
-    std::vector<std::string> rules;
-    std::vector<std::string> phases;
-    for (const policy::Unsent& one : all) {
-      if (one.why != first.why) continue;
-      add_once(rules, std::string(one.section) + '/' + one.rule);
-      add_once(phases, std::string(to_string(one.phase)));
-    }
-    add_once(lines, joined(rules) + " (" + joined(phases) + "): " + first.why);
+  std::vector<std::string> reasons;  // in the policy's order
+  std::map<std::string, std::vector<std::string>> rules_with;
+  for (const policy::Unsent& one : all) {
+    const std::string reason = phases_and_reason(one, all);
+    add_once(reasons, reason);
+    add_once(rules_with[reason], rule_of(one));
   }
+  std::vector<std::string> lines;
+  lines.reserve(reasons.size());
+  for (const std::string& reason : reasons)
+    lines.push_back(joined(rules_with[reason]) + ' ' + reason);
   return lines;
 }
 

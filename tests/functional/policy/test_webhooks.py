@@ -151,6 +151,19 @@ def test_a_reason_that_many_rules_share_is_said_once(tmp_path):
     assert all(rule in lines[0] for rule in ("services/discovery", "services/gossip-ring", "(mutate, validate)"))
 
 
+def test_a_rule_is_named_only_with_the_phases_that_miss_it(policy, tmp_path):
+    file = policy("services: [{name: a, selector: {matchLabels: {team: a}}, annotations: {x: z}},\n"
+                  "           {name: b, selector: {matchLabels: {team: b}}, annotations: {x: z}}]\n")
+    mutating, validating = printed("--policy", file)
+    for_a = validating["webhooks"][0]
+    mutating["webhooks"] = [dict(for_a)]
+    for_a["objectSelector"] = {"matchLabels": {"team": "c"}}
+    done = run("policy", "validate", "--webhooks", write(tmp_path / "registered.yaml", [mutating, validating]), file)
+    reason = "the objectSelector of webhook 'a.rule.tempo-admission.io' leaves out objects that the rule selects"
+    assert [line.split(" is sent to ")[1] for line in done.stdout.decode().splitlines() if " is sent to " in line] == [
+        f"services/a (validate): {reason}", f"services/b (mutate): {reason}"]
+
+
 def test_a_missing_webhook_is_named(tmp_path):
     configurations = printed()
     configurations[1]["webhooks"].pop(7)
