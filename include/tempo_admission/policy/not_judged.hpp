@@ -15,7 +15,7 @@ struct NotJudged {
   std::string key;          // of a ConfigMap or Secret
   std::string reason;       // "rule 'overrides' needs the label app.kubernetes.io/name: tempo"
   std::string labels = {};  // of unguarded(): those that it lacks, as " KEY=VALUE" each
-  bool is_exempt = false;   // so neither a label nor a rule would get it judged
+  bool lacks_rule = false;  // of not_judged(): it would be judged if a rule selected it
 };
 
 // Whether the object only stands for another ConfigMap, and no container is known to read it. It is

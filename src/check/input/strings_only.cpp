@@ -25,23 +25,25 @@ bool is_string_or_null(const Value& value) {
                                    std::holds_alternative<yaml::Null>(value.scalar));
 }
 
-// "true" of "yes"; nullptr if the value is not a boolean.
-const char* truth_of(const Value& value) {
+// The text to write in quotes if it is not the one in the file, as "true" for `yes`.
+using Respelling = std::optional<std::string>;
+
+Respelling respelling_of(const Value& value) {
   const auto* const truth = std::get_if<bool>(&value.scalar);
-  if (truth == nullptr) return nullptr;
+  if (truth == nullptr) return std::nullopt;
   return *truth ? "true" : "false";
 }
 
 // What is wrong with the value of `key`, and how to write it.
 Diagnostic fault_of(const std::string& path, const std::string& key, const Value& value,
-                    const char* truth) {
+                    const Respelling& respelling) {
   Diagnostic fault =
       diagnostic(code::manifest_not_a_string, {},
                  path + " is not a string: the API server refuses the object", {}, path);
   if (is_structured(value))
     fault.hint = "write '" + key + ": |' and indent the text below it";
-  else if (truth != nullptr)
-    fault.hint = std::string("write \"") + truth + "\", in quotes";
+  else if (respelling)
+    fault.hint = "write \"" + *respelling + "\", in quotes";
   else
     fault.hint = "put the value in quotes";  // a number may be a password
   return fault;
@@ -57,28 +59,28 @@ std::optional<Edit> add_block_sign(const yaml::Entry& entry, const LineIndex& li
   return Edit{end, end, " |"};
 }
 
-std::optional<Edit> edit_of(const yaml::Entry& entry, const Value& value, const char* truth,
-                            const LineIndex& lines) {
+std::optional<Edit> edit_of(const yaml::Entry& entry, const Value& value,
+                            const Respelling& respelling, const LineIndex& lines) {
   if (!entry.value || entry.value.is_alias()) return std::nullopt;
   if (is_structured(value)) return add_block_sign(entry, lines);
   const std::string written(entry.value.text());
-  const auto meant = truth != nullptr ? truth : written;
+  const auto meant = respelling.value_or(written);
   auto edit = yaml::replace_scalar(lines, entry.value.position(), {written, '"' + meant + '"'});
-  if (edit) edit->may_have_secrets = truth == nullptr;  // a number may be a password
+  if (edit) edit->may_have_secrets = !respelling;  // a number may be a password
   return edit;
 }
 
-// Of a member of the map that is `map_node` in the file. Without `truth`, it is meant as written.
-void make_string(yaml::Member& member, const char* truth, const yaml::Node& map_node,
+// Of a member of the map that is `map_node` in the file.
+void make_string(yaml::Member& member, const Respelling& respelling, const yaml::Node& map_node,
                  const std::string& path, const LineIndex& lines, std::vector<Diagnostic>& faults) {
   Value& value = member.value;
   const auto entry = find_entry(map_node, member.key);
   std::string text;
   if (!is_structured(value))
     text = entry.value ? std::string(entry.value.text()) : json_text(value);
-  auto fault = fault_of(path, member.key, value, truth);
+  auto fault = fault_of(path, member.key, value, respelling);
   if (entry.key) fault.position = entry.key.written_at();
-  if (auto edit = edit_of(entry, value, truth, lines)) fault.edits.push_back(*std::move(edit));
+  if (auto edit = edit_of(entry, value, respelling, lines)) fault.edits.push_back(*std::move(edit));
   faults.push_back(std::move(fault));
   value = {.scalar = std::move(text), .members = {}};
 }
@@ -92,17 +94,18 @@ void make_strings_in(Value& parent, const yaml::Node& node, const char* name,
   const auto map_node = find_value(node, name);
   for (yaml::Member& member : map->members)
     if (!is_string_or_null(member.value))
-      make_string(member, truth_of(member.value), map_node, path + '[' + member.key + ']', lines,
-                  faults);
+      make_string(member, respelling_of(member.value), map_node, path + '[' + member.key + ']',
+                  lines, faults);
 }
 
-// A name that is a map is an unrendered placeholder, such as {{ name }}, and is left alone.
+// A name such as `y` is meant as written. One that is a map is an unrendered placeholder, such as
+// {{ name }}, and is left alone.
 void make_strings_in_metadata(Value& metadata, const yaml::Node& node, const LineIndex& lines,
                               std::vector<Diagnostic>& faults) {
   for (yaml::Member& member : metadata.members)
     if (is_one_of(member.key, {"name", "namespace"}) && !is_structured(member.value) &&
         !is_string_or_null(member.value))
-      make_string(member, nullptr, node, "metadata." + member.key, lines, faults);
+      make_string(member, std::nullopt, node, "metadata." + member.key, lines, faults);
   for (const char* const name : {"labels", "annotations"})
     make_strings_in(metadata, node, name, std::string("metadata.") + name, lines, faults);
 }

@@ -87,25 +87,40 @@ void describe_verdict(CheckResult& result, const policy::Decision& decision) {
   result.judged_as = is_fixed ? tempo::exact_name(*decision.tempo_version) : "";
 }
 
-// A missing annotation that both phases report is said once, as an error if either has one. A
-// denial sends no patch, so what an enforced rule would have added is not the writer's to add.
-void merge_missing_annotations(CheckResult& result, std::vector<policy::Finding>& later) {
+// Null if the result has none, or `annotation` is empty.
+policy::Finding* finding_about_missing(CheckResult& result, const std::string& annotation) {
+  if (annotation.empty()) return nullptr;
+  for (ReportedFinding& found : result.findings)
+    if (found.finding.missing == annotation) return &found.finding;
+  return nullptr;
+}
+
+// Returns the `later` findings that add something to the result. A missing annotation that both
+// phases report is said once, as an error if either has one. A denial sends no patch, so what an
+// enforced rule would have added is not the writer's to add.
+std::vector<policy::Finding> merge_missing_annotations(CheckResult& result,
+                                                       std::vector<policy::Finding> later) {
   const bool was_denied = !result.allowed();
-  std::erase_if(later, [&](const policy::Finding& one) {
-    if (one.missing.empty()) return false;
-    const auto earlier = std::ranges::find_if(result.findings, [&](const ReportedFinding& found) {
-      return found.finding.missing == one.missing;
-    });
-    if (earlier == result.findings.end()) return was_denied && one.mode == policy::Mode::enforce;
-    if (one.what.severity == Severity::error && earlier->finding.what.severity != Severity::error)
-      earlier->finding = one;
-    return true;
-  });
+  const auto is_error = [](const policy::Finding& one) {
+    return one.what.severity == Severity::error;
+  };
+  std::vector<policy::Finding> rest;
+  rest.reserve(later.size());
+  for (policy::Finding& one : later) {
+    policy::Finding* const earlier = finding_about_missing(result, one.missing);
+    const bool would_be_added =
+        was_denied && !one.missing.empty() && one.mode == policy::Mode::enforce;
+    if (earlier == nullptr && !would_be_added)
+      rest.push_back(std::move(one));
+    else if (earlier != nullptr && is_error(one) && !is_error(*earlier))
+      *earlier = std::move(one);
+  }
+  return rest;
 }
 
 // What both phases find about a Service is reported once.
 void add_findings(CheckResult& result, policy::Decision decision) {
-  merge_missing_annotations(result, decision.findings);
+  decision.findings = merge_missing_annotations(result, std::move(decision.findings));
   // `known` borrows from these, so they must not move.
   result.findings.reserve(result.findings.size() + decision.findings.size());
   std::set<decltype(policy::identity_in_text({}))> known;

@@ -91,7 +91,7 @@ UnjudgedParts unjudged_parts(const policy::Policy& policy, const CheckInput& inp
   UnjudgedParts found;
   for (const policy::NotJudged& part : policy::not_judged(policy, question)) {
     found.parts.push_back(part_of(*request, subject.line, part.key, part.reason));
-    found.parts.back().lacks_rule = !part.is_exempt;
+    found.parts.back().lacks_rule = part.lacks_rule;
   }
   if (auto why = policy::why_no_rule_selects(policy, question))
     found.unselected = {.file = {},

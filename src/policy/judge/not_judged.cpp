@@ -102,7 +102,7 @@ std::vector<NotJudged> not_judged(const Policy& policy, const Question& question
       if (auto why = why_unjudged(review, name))
         found.push_back({.key = std::string(key),
                          .reason = *std::move(why),
-                         .is_exempt = is_exempt(model.exempt, request)});
+                         .lacks_rule = !is_exempt(model.exempt, request)});
     }
   }
   return found;
