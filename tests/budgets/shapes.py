@@ -218,6 +218,7 @@ SHAPES = {
     "commas in many tags": lambda size: overrides(repeat(size, "!a,b c, ", "  a: [", "]\n")),
     "signs of a tag that are read again": lambda size: read_again("  a: [!" + ";~'()" * (size // 5) + " a]\n"),
     "colons that are read again": lambda size: read_again("  a: [x" + ":x" * (size // 2) + "]\n"),
+    "colons that are read ahead again": lambda size: overrides("  a: [[" + "!a," * 300 + "x" + ":x" * (size // 2) + "]]\n"),
     "tags": lambda size: overrides(repeat(size, "!!str a,", "  a: [", "]\n")),
     "documents": lambda size: overrides("---\na: 1\n" * (size // 9)),
     "question marks": of_lines("  ? t{n}\n  : {}\n"),

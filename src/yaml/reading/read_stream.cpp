@@ -56,7 +56,7 @@ class StreamReading {
   bool is_marked_twice_wrongly();
   void take_lone_root(const LoneRoot& root);
   bool finish_lone_root();
-  bool apply(const Repair& repair);
+  bool apply(const Repair& repair, std::size_t scanned);
   void copy_text();
   [[nodiscard]] bool go_yaml_meets_unreadable(std::size_t end) const;
   [[nodiscard]] Diagnostic unreadable() const;
@@ -129,7 +129,7 @@ bool StreamReading::attempt() {
   while (true) {
     switch (builder.build(reader)) {
       case TreeBuilder::Outcome::repair:
-        if (apply(builder.repair())) return false;
+        if (apply(builder.repair(), reader.scanned_offset())) return false;
         result_.fault = diagnostic(code::yaml_too_costly, position(builder.repair().offset),
                                    "the file uses too many different characters to be read here");
         return true;
@@ -185,11 +185,11 @@ bool StreamReading::finish_first(const LookAhead& ahead, std::size_t scanned) {
     result_.fault = too_costly(effort_, position(ahead.end));
   } else if (patched_text_.dialect == Dialect::go_yaml_v2) {  // which has not looked further
     if (go_yaml_meets_unreadable(scanned)) result_.fault = unreadable();
-  } else if (ahead.tag && apply(*repair_for_tag(patched_text_.text, *ahead.tag))) {
+  } else if (ahead.tag && apply(*repair_for_tag(patched_text_.text, *ahead.tag), ahead.end)) {
     return false;
   } else if (ahead.fault) {
     const auto repair = repair_for(*ahead.fault, patched_text_.text);
-    if (repair && apply(*repair)) return false;
+    if (repair && apply(*repair, ahead.end)) return false;
     result_.fault = syntax_fault(*ahead.fault, patched_text_.text, position(ahead.fault->offset));
   } else if (go_yaml_meets_unreadable(ahead.end)) {
     result_.fault = unreadable();
@@ -197,8 +197,9 @@ bool StreamReading::finish_first(const LookAhead& ahead, std::size_t scanned) {
   return true;
 }
 
-// Returns false if no character is free to serve as the placeholder.
-bool StreamReading::apply(const Repair& repair) {
+// Returns false if no character is free to serve as the placeholder. The `scanned` bytes will be
+// read again.
+bool StreamReading::apply(const Repair& repair, std::size_t scanned) {
   char with = repair.with == Repair::With::semicolon ? ';' : ' ';
   if (repair.with == Repair::With::placeholder) {
     if (!patched_text_.placeholder)
@@ -207,7 +208,7 @@ bool StreamReading::apply(const Repair& repair) {
     with = *patched_text_.placeholder;
   }
   // If this is refused, the next attempt ends at once and says so.
-  (void)effort_.spend(steps_of(repair.offset * for_byte_read_again), "reading the YAML");
+  (void)effort_.spend(steps_of(scanned * for_byte_read_again), "reading the YAML");
   copy_text();
   for (std::size_t at = repair.offset; at < repair.offset + repair.length; ++at)
     if (repair.with != Repair::With::space || patched_[at] == '\t') patched_[at] = with;
