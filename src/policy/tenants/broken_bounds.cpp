@@ -4,7 +4,10 @@
 #include <utility>
 
 #include "policy/model/limit_bounds.hpp"
+#include "policy/model/text_rule.hpp"
 #include "policy/tenants/comparison_cost.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
