@@ -9,6 +9,7 @@
 #include "tempo/values/values.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"
+#include "tempo_admission/base/byte_set.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/tempo/secret.hpp"
 
@@ -107,18 +108,10 @@ constexpr std::size_t shortest_with_prefix = [] {
 constexpr std::size_t shortest_random = 20;
 constexpr std::size_t shortest_telling_name = 5;  // "basic", "token"
 
-using Characters = std::array<bool, 256>;
-
-constexpr Characters set_of(std::string_view characters) {
-  Characters set{};
-  for (const char c : characters) set[static_cast<unsigned char>(c)] = true;
-  return set;
-}
-
-constexpr Characters separators = set_of(" \t\r\n\"'=:,;{}[]()<>|");
+constexpr ByteSet separators(" \t\r\n\"'=:,;{}[]()<>|");
 
 bool is_separator(char c) {
-  return separators[static_cast<unsigned char>(c)];
+  return separators.contains(c);
 }
 
 constexpr std::string_view start_of_key_header = "-----BEGIN";
@@ -142,16 +135,14 @@ bool is_prose_after_bearer(std::string_view word) {
                      [&](std::string_view known) { return equals_ignoring_case(word, known); });
 }
 
-constexpr Characters starts_of_prefixes = [] {
-  Characters starts{};
-  for (const auto& known : known_prefixes)
-    starts[static_cast<unsigned char>(known.prefix.front())] = true;
+constexpr ByteSet starts_of_prefixes = [] {
+  ByteSet starts;
+  for (const auto& known : known_prefixes) starts.add(known.prefix.front());
   return starts;
 }();
 
 bool has_known_prefix(std::string_view word) {
-  if (word.size() < shortest_with_prefix ||
-      !starts_of_prefixes[static_cast<unsigned char>(word.front())])
+  if (word.size() < shortest_with_prefix || !starts_of_prefixes.contains(word.front()))
     return false;
   return std::any_of(known_prefixes.begin(), known_prefixes.end(), [&](const KnownPrefix& known) {
     return word.starts_with(known.prefix) &&

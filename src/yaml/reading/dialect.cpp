@@ -4,6 +4,7 @@
 #include <array>
 
 #include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/byte_set.hpp"
 #include "tempo_admission/base/utf8.hpp"
 
 namespace tempo_admission::yaml {
@@ -74,13 +75,8 @@ std::optional<Repair> repair_tab(std::string_view text, const ReaderFault& fault
 
 // Apart from those that end a tag in a flow collection.
 bool is_tag_character(char c) {
-  static constexpr auto is_sign = [] {
-    std::array<bool, 256> signs{};
-    for (const char sign : std::string_view("_-;/?:@&=+$.!~*'()%"))
-      signs[static_cast<unsigned char>(sign)] = true;
-    return signs;
-  }();
-  return is_sign[static_cast<unsigned char>(c)] || is_letter_or_digit(c);
+  static constexpr ByteSet signs("_-;/?:@&=+$.!~*'()%");
+  return signs.contains(c) || is_letter_or_digit(c);
 }
 
 // `from` and `to` must have the same length.
