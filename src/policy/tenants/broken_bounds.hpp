@@ -22,8 +22,8 @@ class BrokenBounds {
  public:
   explicit BrokenBounds(Effort& effort) : effort_(effort) {}
 
-  // Requires is_about_bound(fault). The effort pays for each finding that gives way to another.
-  // Whoever pays for the other one learns whether the effort is spent.
+  // Requires is_about_bound(fault). A finding that is dropped is charged to the effort. The caller
+  // notices a spent effort when it charges for the finding that is kept.
   void add(const Limit& limit, Diagnostic fault);
 
   // One finding for each field and code; of equal bounds, the first.

@@ -35,7 +35,7 @@ using LimitReport = std::function<bool(Diagnostic)>;
 
 // Judges what Tempo's decoder ends with. Negative numbers are judged as numbers; where Tempo takes
 // them for "no limit" they also exceed every maximum. Returns false if `report` wanted no more.
-// The caller pays for the findings that are reported, and `effort` for those that give way to them.
+// The caller charges for each finding that it gets. Those that are dropped are charged to `effort`.
 bool check_limits(const std::vector<Limit>& limits, const tempo::Tenant& tenant, Effort& effort,
                   const LimitReport& report);
 

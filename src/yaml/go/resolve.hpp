@@ -46,7 +46,7 @@ struct ScalarSource {
 // nullopt if go-yaml v3 treats the scalar as a string as written (its ShortTag() is "!!str").
 [[nodiscard]] std::optional<Result<Scalar>> resolve_unless_string(const ScalarSource& scalar);
 
-// False only if resolving does not parse the text as a number, which costs for each of its bytes.
+// True if resolving may parse the text as a number. That work grows with the length of the text.
 [[nodiscard]] bool may_be_tried_as_number(const ScalarSource& scalar);
 
 // True for the merge key: "<<" tagged !!merge, or neither quoted nor tagged.
