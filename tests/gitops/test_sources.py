@@ -76,7 +76,7 @@ def test_uninstall_leaves_only_the_secrets_that_cert_manager_keeps(cluster, rele
 def test_helm_4_takes_the_ca_over_from_cert_manager_if_forced_to(release):
     release.upgrade("--install", "--set", "certificates.source=cert-manager")
     wait_until(lambda: None not in release.ca_bundles(), "cainjector to write the caBundle")
-    with pytest.raises(AssertionError, match='conflicts with "cert-manager"'):
+    with pytest.raises(AssertionError, match='conflicts with "cert-manager-cainjector"'):
         release.upgrade()
     release.upgrade("--force-conflicts")
     assert release.ca_bundles() == {release.secret("helm-tls")["data"]["ca.crt"]}

@@ -8,22 +8,22 @@ cd "$(dirname "$0")"
 cache=$(realpath ../e2e)/.cache
 readonly cache
 readonly bin=$cache/bin built=$cache/gitops
-readonly go_needed=25
+readonly go_needed=26
 go=
 
 main() {
     ../e2e/tools.sh
     local stamp
-    stamp=$({ command -v micromamba || true; cat go.mod go.sum ./*/*.go tools.sh; } | sha256sum | cut -c1-40)
+    stamp=$({ command -v micromamba || true; cat go.mod go.sum ./*/go.* ./*/*.go tools.sh; } | sha256sum | cut -c1-40)
     if [[ -f $bin/gitops-built-from && $(<"$bin/gitops-built-from") == "$stamp" ]]; then return; fi
     export GOTOOLCHAIN=local GOFLAGS="-buildvcs=false -p=${JOBS:-$(nproc)}"
     go=$(../../scripts/find-go.sh "$go_needed" "$cache/go")
-    local packages=(./cert-manager ./flux sigs.k8s.io/kwok/cmd/kwok)
+    local packages=(./flux sigs.k8s.io/kwok/cmd/kwok)
     fetch_argo_cd || echo "gitops: Argo CD needs micromamba and conda-forge; its tests will fail"
     fetch_helm || packages+=(helm.sh/helm/v4/cmd/helm)
     [[ -x $bin/kube-scheduler ]] || packages+=(k8s.io/kubernetes/cmd/kube-{controller-manager,scheduler})
     build "${packages[@]}"
-    install -m 644 "$(module github.com/cert-manager/cert-manager)"/deploy/crds/cert-manager.io_*.yaml -Dt "$built/crds"
+    build_cert_manager
     echo "$stamp" >"$bin/gitops-built-from"
 }
 
@@ -51,6 +51,14 @@ build() {
     [[ ! -f $built/bin/helm ]] || mv "$built/bin/helm" "$built/bin/helm4"
     mv "$built"/bin/* "$bin"
 }
+
+# It has a module of its own, because it needs newer libraries of Kubernetes than the other programs.
+build_cert_manager() (
+    cd cert-manager
+    echo "gitops: building cert-manager"
+    "$go" build "-gcflags=all=-dwarf=false -l" -ldflags "-s -w" -o "$bin/cert-manager" .
+    install -m 644 "$(module github.com/cert-manager/cert-manager)"/deploy/crds/cert-manager.io_*.yaml -Dt "$built/crds"
+)
 
 # kwok 0.7 names a constant that Kubernetes 1.34 no longer has, and kwok 0.8 needs 1.36.
 patch_kwok() {
