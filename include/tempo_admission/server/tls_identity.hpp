@@ -29,11 +29,14 @@ class TlsIdentity {
  public:
   // Error: one line that names the PEM and the problem. The leaf must have a DNS name or address in
   // subjectAltName, as the API server requires, and one of `ca` must have signed the chain. An
-  // expired certificate is accepted, because the old one would be no better: check not_after().
+  // expired certificate is accepted, because there may be no better one: check is_valid_at().
   [[nodiscard]] static Result<TlsIdentity> from_pem(const TlsPem& pem);
 
   [[nodiscard]] std::chrono::system_clock::time_point not_before() const { return not_before_; }
   [[nodiscard]] std::chrono::system_clock::time_point not_after() const { return not_after_; }
+  [[nodiscard]] bool is_valid_at(std::chrono::system_clock::time_point time) const {
+    return not_before_ <= time && time < not_after_;
+  }
   [[nodiscard]] bool asks_for_client_certificate() const { return !pem_->client_ca.empty(); }
   // Each worker decodes a copy of its own, so that they share nothing.
   [[nodiscard]] const TlsPem& pem() const { return *pem_; }

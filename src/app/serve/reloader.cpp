@@ -1,5 +1,6 @@
 #include "app/serve/reloader.hpp"
 
+#include <chrono>
 #include <ranges>
 #include <utility>
 
@@ -51,11 +52,13 @@ void log_in_force(JsonWriter& line, const ReadyPolicy& ready) {
 }
 
 Reloader::Reloader(const ServeCommand& command, Parts parts, policy::Policy policy,
-                   std::string policy_fingerprint, std::string certificate_fingerprint)
+                   std::string policy_fingerprint, server::TlsIdentity identity,
+                   std::string certificate_fingerprint)
     : command_(command),
       parts_(parts),
       policy_(std::move(policy)),
       policy_seen_(std::move(policy_fingerprint)),
+      identity_(std::move(identity)),
       certificate_seen_(std::move(certificate_fingerprint)) {
   report_expired_suppressions();
 }
@@ -66,6 +69,9 @@ void Reloader::reload_if_changed() {
   const auto certificate = read_certificate_content(command_, FileKind::regular);
   if (is_new(certificate, certificate_seen_))
     report(Reloadable::certificate, try_certificate(certificate), *certificate_seen_);
+  else if (postponed_ && postponed_->is_valid_at(std::chrono::system_clock::now()))
+    report(Reloadable::certificate, use_certificate(*std::exchange(postponed_, std::nullopt)),
+           *certificate_seen_);
   parts_.registration.compare_if_changed(policy_);
   report_expired_suppressions();
 }
@@ -107,12 +113,23 @@ Result<void> Reloader::try_policy(const Result<PolicyContent>& content) {
 }
 
 Result<void> Reloader::try_certificate(const Result<CertificateContent>& content) {
+  postponed_.reset();
   if (!content) return tl::unexpected(content.error());
   const auto identity = server::TlsIdentity::from_pem(content->pem);
   if (!identity) return tl::unexpected(identity.error());
-  if (auto used = parts_.server.use(*identity); !used) return used;
-  parts_.readiness.set_certificate_end(identity->not_after());
-  parts_.metrics.set_certificate(identity->not_before(), identity->not_after());
+  const auto now = std::chrono::system_clock::now();
+  if (identity->is_valid_at(now) || !identity_.is_valid_at(now)) return use_certificate(*identity);
+  postponed_ = *identity;
+  return failure(now < identity->not_before()
+                     ? "the new certificate is not valid yet; it is loaded as soon as it is"
+                     : "the new certificate has expired");
+}
+
+Result<void> Reloader::use_certificate(const server::TlsIdentity& identity) {
+  if (auto used = parts_.server.use(identity); !used) return used;
+  identity_ = identity;
+  parts_.readiness.set_certificate_end(identity.not_after());
+  parts_.metrics.set_certificate(identity.not_before(), identity.not_after());
   return {};
 }
 

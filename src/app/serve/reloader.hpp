@@ -29,12 +29,14 @@ class Reloader {
     Log& log;
   };
 
-  // The policy and the fingerprints are those in use.
+  // The policy, the identity and the fingerprints are those in use.
   Reloader(const ServeCommand& command, Parts parts, policy::Policy policy,
-           std::string policy_fingerprint, std::string certificate_fingerprint);
+           std::string policy_fingerprint, server::TlsIdentity identity,
+           std::string certificate_fingerprint);
 
   // Compares the files with what was seen last and tries new content once. If it is valid it is
-  // used; otherwise the old content stays in use, and the log and a metric report the error.
+  // used; otherwise the old content stays in use, and the log and a metric report the error. A
+  // certificate that is only refused for its dates is used as soon as they fit.
   void reload_if_changed();
   // The same, but also retries content that was already seen (SIGHUP).
   void force_reload();
@@ -42,6 +44,7 @@ class Reloader {
  private:
   [[nodiscard]] Result<void> try_policy(const Result<PolicyContent>& content);
   [[nodiscard]] Result<void> try_certificate(const Result<CertificateContent>& content);
+  [[nodiscard]] Result<void> use_certificate(const server::TlsIdentity& identity);
   // Each one once for a policy.
   void report_expired_suppressions();
   void report(Reloadable what, const Result<void>& tried, const std::string& fingerprint);
@@ -51,6 +54,8 @@ class Reloader {
   policy::Policy policy_;
   std::set<std::string> expired_;  // suppressions that were reported
   std::optional<std::string> policy_seen_;
+  server::TlsIdentity identity_;
+  std::optional<server::TlsIdentity> postponed_;  // in the files, but refused for its dates
   std::optional<std::string> certificate_seen_;
 };
 

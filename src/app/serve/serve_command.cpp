@@ -191,7 +191,7 @@ int serve(const ServeCommand& command, const Prepared& prepared, Signals& signal
   RegistrationCheck registration(command.webhooks, metrics, log);
   registration.compare(prepared.policy.policy);
   Reloader reloader(command, {server, metrics, readiness, registration, log},
-                    prepared.policy.policy, prepared.policy_fingerprint,
+                    prepared.policy.policy, prepared.policy_fingerprint, prepared.identity,
                     prepared.certificate_fingerprint);
   const int code = run_control_loop({signals, watch, events, reloader, server, readiness, log},
                                     command.poll_interval);

@@ -5,6 +5,7 @@ import shutil
 import socket
 import subprocess
 import threading
+import time
 
 import pytest
 from program import make_certificates, run, wait_until
@@ -194,6 +195,45 @@ def test_case_078_an_encrypted_key_is_refused_at_start(certs, tmp_path):
     done = run("serve", "--tls-cert", certs / "tls.crt", "--tls-key", tmp_path / "tls.key")
     assert done.returncode == 2
     assert "encrypted" in done.stderr.decode()
+
+
+def dated_pair(certs, directory, start_seconds, end_seconds):
+    """A pair from the same CA, which is valid between these times from now."""
+    def at(seconds):
+        return time.strftime("%y%m%d%H%M%SZ", time.gmtime(time.time() + seconds))
+
+    directory.mkdir()
+    (directory / "index").touch()
+    (directory / "ca.cnf").write_text("[ca]\ndefault_ca = own\n[own]\ndatabase = index\nserial = serial\nnew_certs_dir = .\n"
+                                      "default_md = sha256\npolicy = names\ncopy_extensions = copy\n[names]\ncommonName = supplied\n")
+    for command in ("req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=localhost -addext subjectAltName=DNS:localhost "
+                    "-keyout tls.key -out request",
+                    f"ca -batch -notext -rand_serial -config ca.cnf -cert {certs}/ca.crt -keyfile {certs}/ca.key -in request -out tls.crt "
+                    f"-startdate {at(start_seconds)} -enddate {at(end_seconds)}"):
+        subprocess.run(["openssl", *command.split()], cwd=directory, check=True, capture_output=True)
+    return pair(directory)
+
+
+@pytest.mark.parametrize("start,end,why", [(-7200, -3600, "has expired"), (3600, 7200, "is not valid yet")])
+def test_a_certificate_outside_its_dates_does_not_replace_a_valid_one(serve, certs, next_certs, tmp_path, start, end, why):
+    volume = volume_of_certs(certs, tmp_path)
+    server = serve("--poll-interval", "100ms", certs=volume.directory)
+    before = serial_seen(server)
+    volume.swap(dated_pair(certs, tmp_path / "dated", start, end))
+    assert why in wait_until(lambda: server.lines(NOT_RELOADED), "it is refused")[0]["detail"]
+    assert serial_seen(server) == before and server.get("/readyz").status == 200
+    volume.swap(pair(next_certs))
+    wait_until(lambda: serial_seen(server) != before, "a valid one is in use")
+    assert len(server.lines(NOT_RELOADED)) == 1
+
+
+def test_a_certificate_that_came_early_is_loaded_when_its_time_has_come(serve, certs, tmp_path):
+    volume = volume_of_certs(certs, tmp_path)
+    server = serve("--poll-interval", "100ms", certs=volume.directory)
+    before = serial_seen(server)
+    volume.swap(dated_pair(certs, tmp_path / "dated", 3, 3600))
+    wait_until(lambda: serial_seen(server) != before, "it is in use")  # A handshake would fail if it were served too early.
+    wait_until(lambda: server.metric("tempo_admission_last_reload_successful", what="certificate") == 1, "the alert ends")
 
 
 @pytest.fixture
