@@ -29,6 +29,18 @@ bool can_only_mean_none(const std::string& path) {
                          "neighbours", "extensions", "adminPolicies", "wildcardPolicies"});
 }
 
+// The chart reads policy.inline as we do, but has no say in how Helm reads values.
+void warn_if_boolean_for_helm(const Location& word) {
+  const auto value = yaml::resolve(word.node, yaml::Dialect::go_yaml_v2);
+  const bool* flag = value ? std::get_if<bool>(&*value) : nullptr;
+  if (flag == nullptr) return;
+  const std::string_view text = word.node.text();
+  if (const char* read_as = *flag ? "true" : "false"; text != read_as)
+    word.warning(code::policy_no_effect,
+                 "in Helm's values, an unquoted " + in_quotes(text) + " means " + read_as,
+                 "quote it: " + in_quotes(text, '"'));
+}
+
 }  // namespace
 
 bool is_left_empty(const yaml::Node& node) {
@@ -86,7 +98,10 @@ void Section::warn_if_empty(std::string_view key, std::string_view consequence) 
 std::optional<std::string> read_string(const Location& location) {
   const auto value = scalar_of(location, "a string");
   if (!value) return std::nullopt;
-  if (const auto* text = std::get_if<std::string>(&*value)) return *text;
+  if (const auto* text = std::get_if<std::string>(&*value)) {
+    warn_if_boolean_for_helm(location);
+    return *text;
+  }
   const auto text = location.node.text();
   return location.error(code::policy_wrong_type,
                         "must be a string, but YAML does not read " + in_quotes(text) + " as one",
@@ -167,6 +182,7 @@ std::vector<MapEntry> read_map(const Location& location, const Words& settings) 
       at.error(code::policy_missing_value, "key " + in_quotes(key) + " has no value",
                "add a value, or remove the key");
   }
+  for (const MapEntry& entry : entries) warn_if_boolean_for_helm(entry.key_location);
   return entries;
 }
 

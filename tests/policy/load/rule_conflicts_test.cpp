@@ -16,7 +16,7 @@ Diagnostics warnings_of(const std::string& first, const std::string& second) {
 
 TEST(RuleConflicts, AreTwoLiteralValuesForOneKeyThatBothCanMatch) {
   const auto warnings =
-      warnings_of("selector: {}, annotations: {a: x}", "selector: {}, annotations: {a: y}");
+      warnings_of("selector: {}, annotations: {a: x}", "selector: {}, annotations: {a: z}");
   ASSERT_THAT(warnings, testing::SizeIs(1));
   EXPECT_EQ(warnings[0].code, "policy/conflict");
   EXPECT_EQ(warnings[0].position, (Position{6, 3}));
@@ -39,17 +39,17 @@ INSTANTIATE_TEST_SUITE_P(
     Pairs, NoConflict,
     testing::Values(
         Case{"SameValue", "selector: {}, annotations: {a: x}", "selector: {}, annotations: {a: x}"},
-        Case{"OtherKeys", "selector: {}, annotations: {a: x}", "selector: {}, annotations: {b: y}"},
+        Case{"OtherKeys", "selector: {}, annotations: {a: x}", "selector: {}, annotations: {b: z}"},
         Case{"Template", "selector: {}, annotations: {a: x}",
              "selector: {}, annotations: {a: '{{ name }}'}"},
         Case{"OtherLabels", "selector: {matchLabels: {l: a}}, annotations: {a: x}",
-             "selector: {matchLabels: {l: b}}, annotations: {a: y}"},
+             "selector: {matchLabels: {l: b}}, annotations: {a: z}"},
         Case{"OtherOperations", "selector: {}, operations: [CREATE], annotations: {a: x}",
-             "selector: {}, operations: [UPDATE], annotations: {a: y}"},
+             "selector: {}, operations: [UPDATE], annotations: {a: z}"},
         Case{"OtherPorts", "selector: {}, withoutPorts: [p], annotations: {a: x}",
-             "selector: {}, ports: [p], annotations: {a: y}"},
+             "selector: {}, ports: [p], annotations: {a: z}"},
         Case{"Off", "selector: {}, mode: off, annotations: {a: x}",
-             "selector: {}, annotations: {a: y}"}),
+             "selector: {}, annotations: {a: z}"}),
     [](const auto& test) { return std::string(test.param.why); });
 
 }  // namespace
