@@ -40,12 +40,18 @@ std::vector<std::string> leftover_annotations(const Policy& policy, const Questi
                                 [&](const Claim& one) { return one.annotation->key == key; }) &&
            author_of_annotation(service, key) == kube::Author::webhook;
   };
-  // The built-in rules keep no record.
+  // The built-in rules keep no record. Their values matter if they cause scrapes, or if the user
+  // has turned every rule off, as before cleaning up.
   const bool is_still_scraped = service.annotations().find(kube::scrape_annotation) == "true" &&
-                                is_recognized(policy, service) && is_left(kube::scrape_annotation);
+                                is_left(kube::scrape_annotation);
+  const bool annotates_nothing = std::ranges::all_of(
+      policy.model().services, [](const ServiceRule& rule) { return rule.mode == Mode::off; });
+  const auto is_built_in = [&](std::string_view key) {
+    return (is_still_scraped || annotates_nothing) && key.starts_with("prometheus.io/") &&
+           is_recognized(policy, service);
+  };
   for (const auto& [key, value] : service.annotations().entries()) {
-    const bool is_ours = !record.rule_of(key, value.string_or_empty()).empty() ||
-                         (is_still_scraped && key.starts_with("prometheus.io/"));
+    const bool is_ours = !record.rule_of(key, value.string_or_empty()).empty() || is_built_in(key);
     if (is_ours && is_left(key)) keys.emplace_back(key);
   }
   return keys;
