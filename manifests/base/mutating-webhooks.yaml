@@ -64,16 +64,8 @@ webhooks:
   matchConditions:
   - name: has-overrides
     expression: |-
-      (object != null && (
-        'overrides.yaml' in object.?data.orValue({}) ||
-        'overrides.yaml.gz' in object.?data.orValue({}) ||
-        'overrides.yaml' in object.?binaryData.orValue({}) ||
-        'overrides.yaml.gz' in object.?binaryData.orValue({}))) ||
-      (oldObject != null && (
-        'overrides.yaml' in oldObject.?data.orValue({}) ||
-        'overrides.yaml.gz' in oldObject.?data.orValue({}) ||
-        'overrides.yaml' in oldObject.?binaryData.orValue({}) ||
-        'overrides.yaml.gz' in oldObject.?binaryData.orValue({})))
+      ['overrides.yaml', 'overrides.yaml.gz'].exists(k, [object, oldObject].exists(o, o != null &&
+        (k in o.?data.orValue({}) || k in o.?binaryData.orValue({}))))
 - name: tenants.tempo-admission.io
   clientConfig:
     service:
@@ -104,16 +96,8 @@ webhooks:
   matchConditions:
   - name: has-tenants
     expression: |-
-      (object != null && (
-        'tenants.yaml' in object.?data.orValue({}) ||
-        'tenants.yaml.gz' in object.?data.orValue({}) ||
-        'tenants.yaml' in object.?binaryData.orValue({}) ||
-        'tenants.yaml.gz' in object.?binaryData.orValue({}))) ||
-      (oldObject != null && (
-        'tenants.yaml' in oldObject.?data.orValue({}) ||
-        'tenants.yaml.gz' in oldObject.?data.orValue({}) ||
-        'tenants.yaml' in oldObject.?binaryData.orValue({}) ||
-        'tenants.yaml.gz' in oldObject.?binaryData.orValue({})))
+      ['tenants.yaml', 'tenants.yaml.gz'].exists(k, [object, oldObject].exists(o, o != null &&
+        (k in o.?data.orValue({}) || k in o.?binaryData.orValue({}))))
 - name: config.tempo-admission.io
   clientConfig:
     service:
@@ -144,16 +128,8 @@ webhooks:
   matchConditions:
   - name: has-config
     expression: |-
-      (object != null && (
-        'tempo.yaml' in object.?data.orValue({}) ||
-        'tempo.yaml.gz' in object.?data.orValue({}) ||
-        'tempo.yaml' in object.?binaryData.orValue({}) ||
-        'tempo.yaml.gz' in object.?binaryData.orValue({}))) ||
-      (oldObject != null && (
-        'tempo.yaml' in oldObject.?data.orValue({}) ||
-        'tempo.yaml.gz' in oldObject.?data.orValue({}) ||
-        'tempo.yaml' in oldObject.?binaryData.orValue({}) ||
-        'tempo.yaml.gz' in oldObject.?binaryData.orValue({})))
+      ['tempo.yaml', 'tempo.yaml.gz'].exists(k, [object, oldObject].exists(o, o != null &&
+        (k in o.?data.orValue({}) || k in o.?binaryData.orValue({}))))
 - name: services-by-chart.tempo-admission.io
   clientConfig:
     service:
@@ -232,16 +208,8 @@ webhooks:
         .matches('^(grafana-tempo|tempo|tempo-distributed)-v?[0-9]+([._]|$)'))
   - name: has-overrides
     expression: |-
-      (object != null && (
-        'overrides.yaml' in object.?data.orValue({}) ||
-        'overrides.yaml.gz' in object.?data.orValue({}) ||
-        'overrides.yaml' in object.?binaryData.orValue({}) ||
-        'overrides.yaml.gz' in object.?binaryData.orValue({}))) ||
-      (oldObject != null && (
-        'overrides.yaml' in oldObject.?data.orValue({}) ||
-        'overrides.yaml.gz' in oldObject.?data.orValue({}) ||
-        'overrides.yaml' in oldObject.?binaryData.orValue({}) ||
-        'overrides.yaml.gz' in oldObject.?binaryData.orValue({})))
+      ['overrides.yaml', 'overrides.yaml.gz'].exists(k, [object, oldObject].exists(o, o != null &&
+        (k in o.?data.orValue({}) || k in o.?binaryData.orValue({}))))
 - name: config-by-chart.tempo-admission.io
   clientConfig:
     service:
@@ -282,13 +250,5 @@ webhooks:
         .matches('^(grafana-tempo|tempo|tempo-distributed)-v?[0-9]+([._]|$)'))
   - name: has-config
     expression: |-
-      (object != null && (
-        'tempo.yaml' in object.?data.orValue({}) ||
-        'tempo.yaml.gz' in object.?data.orValue({}) ||
-        'tempo.yaml' in object.?binaryData.orValue({}) ||
-        'tempo.yaml.gz' in object.?binaryData.orValue({}))) ||
-      (oldObject != null && (
-        'tempo.yaml' in oldObject.?data.orValue({}) ||
-        'tempo.yaml.gz' in oldObject.?data.orValue({}) ||
-        'tempo.yaml' in oldObject.?binaryData.orValue({}) ||
-        'tempo.yaml.gz' in oldObject.?binaryData.orValue({})))
+      ['tempo.yaml', 'tempo.yaml.gz'].exists(k, [object, oldObject].exists(o, o != null &&
+        (k in o.?data.orValue({}) || k in o.?binaryData.orValue({}))))

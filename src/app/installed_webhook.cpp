@@ -39,6 +39,7 @@ bool is_our_registration(const kube::Object& configuration) {
 kube::LabelSelector common_selector(const kube::Object& configuration, const char* field) {
   std::optional<kube::LabelSelector> common;
   for (const auto& [i, webhook] : configuration.json()["webhooks"]) {
+    if (webhook["rules"].size_hint() == 0) continue;  // The chart has retired it.
     const kube::LabelSelector own = kube::read_label_selector(webhook[field]);
     if (!common) common = own;
     std::erase_if(common->requirements, [&](const kube::SelectorRequirement& one) {

@@ -94,6 +94,10 @@ int run(const PolicyValidateCommand& command) {
   for (const std::string& warning : compiled->warnings) print_line("warning: " + warning);
   for (const std::string& line : policy::expired_suppressions(compiled->policy, now_in_seconds()))
     print_line("warning: " + line);
+  const WebhookTarget usual{"tempo-admission", "tempo-admission", {}};
+  if (const auto warning = too_large_to_apply(policy::webhooks_for(compiled->policy), usual,
+                                              compiled->merged.size()))
+    print_line("warning: " + *warning);
   for (const std::string& note : compiled->notes) print_line("note: " + note);
   print_line(text.name + ": valid, " + counted(compiled->policy.rules().size(), "rule"));
   print_effects(*compiled);

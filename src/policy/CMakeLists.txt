@@ -119,7 +119,10 @@ add_room(policy
     unknown_values.cpp
     webhooks/key_condition.cpp
     webhooks/label_domain.cpp
+    webhooks/merged_condition.cpp
     webhooks/rule_needs.cpp
+    webhooks/selection.cpp
+    webhooks/shared_webhooks.cpp
     webhooks/unsent_requests.cpp
     webhooks/webhooks_for.cpp
     workload_change.cpp

@@ -64,6 +64,8 @@ add_room_test(policy
     judge/secret_test.cpp
     model/text_rule_test.cpp
     webhooks/rule_needs_test.cpp
+    webhooks/merged_condition_test.cpp
+    webhooks/shared_webhooks_test.cpp
   LINK admission nlohmann_json::nlohmann_json PkgConfig::zlib PkgConfig::re2 yaml)
 
 file(GLOB_RECURSE cases CONFIGURE_DEPENDS load/*.yaml load/*.out)

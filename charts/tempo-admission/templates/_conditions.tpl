@@ -1,25 +1,34 @@
-{{/* The CEL of the match conditions, as src/policy/webhooks/key_condition.cpp writes it. An @ stands for the object. */}}
+{{/* The CEL of the match conditions, as src/policy/webhooks writes it. An @ stands for the object. */}}
 
-{{/* Takes a list of keys. */}}
-{{- define "tempo-admission.hasFile" -}}
+{{/* Takes a test of the variable o. */}}
+{{- define "tempo-admission.forEitherObject" -}}
+[object, oldObject].exists(o, o != null &&
+  {{ . }})
+{{- end }}
+
+{{/* Takes a rule's keys, and returns as JSON the keys under which it finds its files. */}}
+{{- define "tempo-admission.dataKeys" -}}
 {{- $keys := list }}
-{{- range . }}
-{{- $keys = concat $keys (list (trimSuffix ".gz" .) (trimSuffix ".gz" . | printf "%s.gz")) }}
+{{- range toStrings . }}
+{{- $keys = concat $keys (list . (trimSuffix ".gz" . | printf "%s.gz")) }}
 {{- end }}
-{{- $tests := list }}
-{{- range $map := list "data" "binaryData" }}
-{{- range uniq $keys | sortAlpha }}
-{{- $tests = append $tests (printf "'%s' in @.?%s.orValue({})" . $map) }}
-{{- end }}
-{{- end }}
-{{- join " ||\n  " $tests | printf "(@ != null && (\n  %s))" }}
+{{- uniq $keys | sortAlpha | toJson }}
 {{- end }}
 
-{{/* Takes [name, keys], and returns a list as JSON. It is empty without keys, and if they are too many for one expression. */}}
-{{- define "tempo-admission.keyConditions" -}}
-{{- $hasFile := include "tempo-admission.hasFile" (last .) }}
-{{- $expression := printf "%s ||\n%s" (replace "@" "object" $hasFile) (replace "@" "oldObject" $hasFile) }}
-{{- ternary list (list (dict "name" (first .) "expression" $expression)) (or (empty (last .)) (gt (len $expression) 16384)) | toJson }}
+{{/* Takes a list of data keys. Empty without keys, and if they are too many for one expression. */}}
+{{- define "tempo-admission.hasKey" -}}
+{{- $expression := printf "['%s'].exists(k, %s)" (uniq . | sortAlpha | join "', '")
+      (include "tempo-admission.forEitherObject" "(k in o.?data.orValue({}) || k in o.?binaryData.orValue({}))") }}
+{{- if and . (le (len $expression) 16384) }}{{ $expression }}{{ end }}
+{{- end }}
+
+{{- define "tempo-admission.mayBeTempos" -}}
+(object != null && object.metadata.?name.orValue('').contains('tempo')) ||
+(object != null && (
+  'tempo.yaml' in object.?data.orValue({}) ||
+  'tempo.yaml.gz' in object.?data.orValue({}) ||
+  'tempo.yaml' in object.?binaryData.orValue({}) ||
+  'tempo.yaml.gz' in object.?binaryData.orValue({})))
 {{- end }}
 
 {{/* Takes a list of charts. */}}
@@ -36,24 +45,71 @@
 {{- join "|" $patterns | printf ".matches('^(%s)$')" }}
 {{- end }}
 
-{{/* What a webhook of _rule-webhooks.tpl lets through, as one expression. */}}
-{{- define "tempo-admission.asExpression" -}}
-{{- $all := list }}
-{{- with .namespaces }}
-{{- $all = append $all (join "', '" . | printf "request.namespace in ['%s']") }}
+{{/* Takes [resource, globs]. The name of a Service may be generated after its mutation. */}}
+{{- define "tempo-admission.hasName" -}}
+{{- if eq (first .) "services" }}object.metadata.?name.orValue('') == '' ||{{ "\n" }}{{ end -}}
+(object != null ? object : oldObject).metadata.?name.orValue(''){{ include "tempo-admission.matchesOneOf" (last .) }}
+{{- end }}
+
+{{/* Takes a list of globs. */}}
+{{- define "tempo-admission.isInNamespace" -}}
+request.namespace{{ include "tempo-admission.matchesOneOf" . }}
+{{- end }}
+
+{{/*
+The coarse condition of the one mutating webhook for a resource, as merged_condition.cpp writes it. Each selection of
+_rule-webhooks.tpl adds one of its demands. Takes {selections, resource, charts}.
+*/}}
+{{- define "tempo-admission.mergedCondition" -}}
+{{- $labels := list }}
+{{- $names := list }}
+{{- $namespaces := list }}
+{{- $keys := list }}
+{{- $isEverything := false }}
+{{- range .selections }}
+{{- $keys = concat $keys .dataKeys }}
+{{- $label := "" }}
+{{- range .labels }}
+{{- $label = $label | default (regexFind "^\\S+ (In|Exists) .*" .) }}
+{{- end }}
+{{- if .nameLabel }}
+{{- $labels = append $labels .nameLabel }}
+{{- range $.charts }}
+{{- $labels = append $labels (printf "helm.sh/chart In %s-*" .) }}
+{{- end }}
+{{- else if .chart }}
+{{- $labels = append $labels (printf "helm.sh/chart In %s-*" .chart) }}
+{{- else if $label }}
+{{- $labels = append $labels (replace " Exists " " In *" $label) }}
+{{- else if .names }}
+{{- $names = concat $names .names }}
+{{- else if .namespaces }}
+{{- $namespaces = concat $namespaces .namespaces }}
+{{- else }}
+{{- $isEverything = true }}
+{{- end }}
+{{- end }}
+
+{{- $globsOfLabel := dict }}
+{{- range uniq $labels }}
+{{- $part := splitn " " 3 . }}
+{{- $_ := set $globsOfLabel $part._0 (concat (get $globsOfLabel $part._0 | default list) (splitList "," $part._2)) }}
 {{- end }}
 {{- $tests := list }}
-{{- range .labels }}
-{{- $part := splitn " " 3 . }}
-{{- $test := printf "o.metadata.?labels[?'%s']%s" $part._0
-      (ternary (replace "," "', '" $part._2 | printf ".orValue('?') in ['%s']") ".hasValue()" (hasSuffix "In" $part._1)) }}
-{{- $tests = append $tests (ternary $test (printf "!(%s)" $test) (has $part._1 (list "In" "Exists"))) }}
+{{- range $key, $globs := $globsOfLabel }}
+{{- $value := printf "o.metadata.?labels[?'%s']" $key }}
+{{- $tests = append $tests (uniq $globs | sortAlpha | include "tempo-admission.matchesOneOf" | printf "%s.hasValue() && %s.value()%s" $value $value
+      | include "tempo-admission.forEitherObject") }}
 {{- end }}
-{{- with $tests }}
-{{- $all = append $all (sortAlpha . | join " &&\n  " | printf "[object, oldObject].exists(o, o != null &&\n  %s)") }}
+{{- with $names }}
+{{- $tests = append $tests (include "tempo-admission.hasName" (list $.resource (uniq . | sortAlpha))) }}
 {{- end }}
-{{- range .conditions }}
-{{- $all = append $all (printf "(%s)" .expression) }}
+{{- with $namespaces }}
+{{- $tests = append $tests (uniq . | sortAlpha | include "tempo-admission.isInNamespace") }}
 {{- end }}
-{{- join " &&\n" $all | default "true" | printf "(%s)" }}
+{{- $expression := ternary "true" (join ") ||\n(" $tests) $isEverything | printf "(%s)" }}
+{{- with include "tempo-admission.hasKey" $keys }}
+{{- $expression = printf "(%s) &&\n%s" $expression . }}
+{{- end }}
+{{- $expression }}
 {{- end }}

@@ -6,7 +6,7 @@ where no entry matches. The program reports what is malformed.
 {{- $entries := list }}
 {{- range .entries }}
 {{- if and (kindIs "map" .) (kindIs "slice" .namespaces) }}
-{{- $mode := include "tempo-admission.lowerMode" (list (toString .mode | replace "false" "off") $.strictest) }}
+{{- $mode := include "tempo-admission.lowerMode" (list (toString .mode) $.strictest) }}
 {{- $entries = append $entries (dict "globs" (toStrings .namespaces) "mode" $mode) }}
 {{- end }}
 {{- end }}

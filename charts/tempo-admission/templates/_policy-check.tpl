@@ -4,8 +4,8 @@ ownersConfirm, or the pods have it already. Otherwise:
   skipped     why nothing can be checked
   isHook      Helm sees the cluster, and so knows that the policy has changed
   withValues  the files that fromFile names are those that the pods will get
-  withWebhooks  it also fails if the value `webhooks` omits what a rule selects. Only a hook does, so that a sync of an
-              unchanged installation still passes
+  withWebhooks  it also fails if the webhooks, derived or from the value, omit what a rule selects. Only a hook does, so that a
+              sync of an unchanged installation still passes
 */}}
 {{- define "tempo-admission.policyCheck" -}}
 {{- $policy := .Values.policy }}
@@ -24,7 +24,7 @@ ownersConfirm, or the pods have it already. Otherwise:
 {{- else }}
 {{- $_ := set $check "withValues" (empty .Values.extraVolumeMounts) }}{{/* One of them may hold the values. */}}
 {{- end }}
-{{- $_ := set $check "withWebhooks" (and $check.isHook $check.withValues (include "tempo-admission.hasOwnWebhooks" .)) }}
+{{- $_ := set $check "withWebhooks" (and $check.isHook $check.withValues) }}
 {{- if and $policy.existingConfigMap (not (include "tempo-admission.isSettled" (list . "ConfigMap" $policy.existingConfigMap))) }}
 {{- $check = dict "skipped" (printf "the ConfigMap %s does not exist yet, or this release writes it" $policy.existingConfigMap) }}
 {{- end }}

@@ -21,16 +21,25 @@
 {{- toJson $changes }}
 {{- end }}
 
+{{/*
+A policy file as the program reads it, as JSON. Helm takes yes, no, on and off for booleans, and the program for words. So they get a
+suffix while Helm parses them, which is harmless inside quotes, comments and longer words too.
+*/}}
+{{- define "tempo-admission.readPolicy" -}}
+{{- $suffix := "StaysAWord" }}
+{{- regexReplaceAll "(?i)\\b(y|yes|n|no|on|off)\\b" . (printf "${1}%s" $suffix) | fromYaml | toJson | replace $suffix "" }}
+{{- end }}
+
 {{/* The policy file that the chart writes; empty if it writes none. */}}
 {{- define "tempo-admission.policyText" -}}
 {{- $changes := include "tempo-admission.policyChanges" . | fromJson }}
 {{- $text := .Values.policy.inline | default "" }}
-{{- $file := fromYaml $text }}
+{{- $file := include "tempo-admission.readPolicy" $text | fromJson }}
 {{- with $file.Error }}
 {{- fail (printf "policy.inline is not a valid policy: %s; it takes the text of a file, as --set-file gives it" .) }}
 {{- end }}
 {{- range $key, $value := $changes }}
-{{- if eq (toJson $value) (get $file $key | toJson | replace `"mode":false` `"mode":"off"`) }}
+{{- if eq (toJson $value) (get $file $key | toJson) }}
 {{- $_ := unset $changes $key }}
 {{- else if or $.Values.policy.existingConfigMap (hasKey $file $key) }}
 {{- /* Under --reuse-values, Helm fills an emptied mapping from the last release again. */}}
@@ -123,9 +132,9 @@ The rules are merged as the program merges them, without those that are off, and
 The chart cannot read policy.existingConfigMap.
 */}}
 {{- define "tempo-admission.policy" -}}
-{{- $own := include "tempo-admission.policyText" . | default (printf "extends: %s" .Values.policy.preset) | fromYaml }}
+{{- $own := include "tempo-admission.policyText" . | default (printf "extends: %s" .Values.policy.preset) | include "tempo-admission.readPolicy" | fromJson }}
 {{- $preset := ternary (include "tempo-admission.preset" (dict "root" . "name" $own.extends) | fromYaml) (dict "mode" "audit") (hasKey $own "extends") }}
-{{- $mode := dig "mode" $preset.mode $own | toString | replace "false" "off" }}
+{{- $mode := dig "mode" $preset.mode $own | toString }}
 {{- $rules := list }}
 {{- range $section := list "services" "tenants" "configs" }}
 {{- $merged := dict }}
@@ -142,7 +151,7 @@ The chart cannot read policy.existingConfigMap.
 {{- $inherited = omit $inherited "key" "keys" }}
 {{- end }}
 {{- $_ := set $merged $name (mergeOverwrite $inherited .) }}
-{{- $_ := set (get $merged $name) "mode" (dig "mode" (dig $name "mode" $mode $merged) . | toString | replace "false" "off") }}
+{{- $_ := set (get $merged $name) "mode" (dig "mode" (dig $name "mode" $mode $merged) . | toString) }}
 {{- end }}
 {{- range $merged }}
 {{- if ne .mode "off" }}
@@ -165,8 +174,8 @@ The chart cannot read policy.existingConfigMap.
 {{- end }}
 {{- end }}
 {{- $operator := ternary (list $mode $preset.operatorMode) (list $inherited "warn") (hasKey $preset "operatorMode") }}
-{{- $rollouts := dict "workloads" (dig "workloadMode" $inherited $own | toString | replace "false" "off")
-      "operator" (dig "operatorMode" (include "tempo-admission.lowerMode" $operator) $own | toString | replace "false" "off") }}
+{{- $rollouts := dict "workloads" (dig "workloadMode" $inherited $own | toString)
+      "operator" (dig "operatorMode" (include "tempo-admission.lowerMode" $operator) $own | toString) }}
 {{- $severity := merge (ternary $own.severity dict (kindIs "map" $own.severity)) ($preset.severity | default dict) }}
 {{- $refusesLosses := and (eq (get $severity "change/loses-traces" | toString) "error") (eq (dig "lossMode" $mode $own | toString) "enforce") }}
 {{- toJson (dict "strictUpdates" (dig "strictUpdates" $preset.strictUpdates $own) "refusesLosses" $refusesLosses

@@ -2,11 +2,12 @@
 Derives the webhooks from the policy's rules. src/policy/webhooks is the model, and tests/e2e/test_derived_webhooks.py holds the two
 equal.
 
-Here a webhook is {name, resource, operations, labels, namespaces, conditions, closed}. A requirement of its `labels` is the string
-"KEY OPERATOR VALUE,VALUE", which Helm can sort and compare. Empty `namespaces` stands for all that are not exempt.
+Here a selection is {name, form, operations, labels, nameLabel, namespaces, names, chart, dataKeys, closed}, and a webhook is {name,
+resource, operations, labels, namespaces, conditions, closed}. A requirement of `labels` is the string "KEY OPERATOR VALUE,VALUE",
+which Helm can sort and compare. `nameLabel` is the requirement for Tempo's name label, or "". An empty list restricts nothing.
 */}}
 
-{{/* What the presets' webhooks select, by name. */}}
+{{/* The presets' webhooks, by name. */}}
 {{- define "tempo-admission.forms" -}}
 services: {resource: services, label: app.kubernetes.io/name In tempo, files: []}
 overrides: {resource: configmaps, label: app.kubernetes.io/name In tempo, files: [overrides.yaml], condition: has-overrides, closes: true}
@@ -15,111 +16,150 @@ config: {resource: configmaps, label: app.kubernetes.io/name In tempo, files: [t
 config-secrets: {resource: secrets, label: app.kubernetes.io/name In tempo, files: [tempo.yaml], condition: has-config}
 {{- end }}
 
-{{/* Takes the policy, and returns {name: webhook} as JSON for its rules about Services, ConfigMaps and Secrets. */}}
-{{- define "tempo-admission.webhooksOfRules" -}}
+{{/* Takes the policy, and returns as JSON a selection for each resource of each rule that selects anything. */}}
+{{- define "tempo-admission.selections" -}}
 {{- $policy := . }}
 {{- $forms := include "tempo-admission.forms" . | fromYaml }}
-{{- $charts := $policy.recognize.charts | default list }}
-{{- $writes := list "CREATE" "UPDATE" }}
-{{- $needs := list }}
-{{- $closedForms := dict }}
-{{- range $rule := $policy.rules }}
+{{- $stems := include "tempo-admission.webhookStems" .rules | fromJson }}
+{{- $all := list }}
+{{- range $rule := .rules }}
 {{- $name := get (dict "services" "services" "tenants" .format "configs" "config") .section }}
 {{- if not (has $name (list "services" "overrides" "tenants" "config")) }}
 {{- fail (printf "the rule '%s' needs a format: overrides or tenants" (toString .name)) }}
 {{- end }}
+{{- $selector := include "tempo-admission.requirementsOfRule" . | fromJson }}
+{{- $selection := dict "operations" (include "tempo-admission.operationsOfRule" . | fromJsonArray) "labels" $selector.all "nameLabel" $selector.nameLabel
+      "chart" (.chart | default "" | toString | trim | splitList " " | first)
+      "dataKeys" (ternary list (get . "keys" | default (list .key)) (eq $name "services") | include "tempo-admission.dataKeys" | fromJsonArray) }}
+{{- range list "namespaces" "names" }}
+{{- $globs := get $rule . | default list | toStrings }}
+{{- $_ := set $selection . (ternary list $globs (has "*" $globs)) }}
+{{- end }}
+{{- $judged := include "tempo-admission.unlessExempt" (list $selection.namespaces $policy.exempt) | fromJsonArray }}
+{{- $isOnlyExempt := and (include "tempo-admission.arePlainNamespaces" $selection.namespaces) (not $judged) }}
+{{- if and $selection.operations (not $isOnlyExempt) }}
 {{- range ternary (list $name "config-secrets") (list $name) (and (eq $name "config") (eq (toString $rule.secrets) "true")) }}
-{{- $need := include "tempo-admission.needOfRule" (dict "rule" $rule "form" (get $forms .) "policy" $policy) | fromJson }}
-{{- if $need.exact.operations }}
-{{- $needs = append $needs (set $need "form" .) }}
-{{- if and $need.exact.closed $need.selectsAllOfPreset }}
-{{- $_ := set $closedForms . true }}
+{{- $form := get $forms . }}
+{{- $suffix := ternary "secrets" (ternary "rule" "by-name" (hasKey $rule "selector")) (eq $form.resource "secrets") }}
+{{- $closes := and (eq $form.resource "configmaps") (or $form.closes $policy.strictUpdates) (eq $rule.mode "enforce") }}
+{{- $all = append $all (merge (dict "name" (printf "%s.%s" (get $stems (toString $rule.name)) $suffix) "form" . "closed" (not (not $closes))) $selection) }}
 {{- end }}
 {{- end }}
-{{- end }}
-{{- end }}
-
-{{- $all := dict }}
-{{- $unlabelledFiles := list }}
-{{- range $needs }}
-{{- $form := get $forms .form }}
-{{- $webhook := .exact }}
-{{- $nameLabel := .nameLabel }}
-{{- if and .isWithinPreset (or (hasKey $closedForms .form) (not .exact.closed)) }}
-{{- $webhook = dict "name" .form "resource" $form.resource "operations" $writes "labels" (list $form.label) "namespaces" list
-      "conditions" (include "tempo-admission.keyConditions" (list $form.condition $form.files) | fromJsonArray) "closed" (hasKey $closedForms .form) }}
-{{- $nameLabel = ternary "" $form.label (eq .form "tenants") }}
-{{- end }}
-{{- $_ := set $all $webhook.name $webhook }}
-{{- if and $nameLabel $charts }}
-{{- $_ := set $all (printf "%s-by-chart" $webhook.name) (include "tempo-admission.byChart" (list $webhook $nameLabel $charts) | fromJson) }}
-{{- end }}
-{{- if and $policy.recognize.unlabelled .nameLabel (has .form (list "overrides" "config")) (without .exact.operations "DELETE") }}
-{{- $unlabelledFiles = concat $unlabelledFiles .files }}
-{{- end }}
-{{- end }}
-
-{{- with $unlabelledFiles }}
-{{- $conditions := list (dict "name" "may-be-tempos" "expression" (printf "(object != null && object.metadata.?name.orValue('').contains('tempo')) ||\n%s"
-      (include "tempo-admission.hasFile" (list "tempo.yaml") | replace "@" "object"))) }}
-{{- with $charts }}
-{{- $conditions = append $conditions (dict "name" "is-of-no-tempo-chart" "expression" (include "tempo-admission.isOfCharts" . | replace "@" "object" | printf "!%s")) }}
-{{- end }}
-{{- $_ := set $all "unlabelled" (dict "name" "unlabelled" "resource" "configmaps" "operations" $writes "labels" (list "app.kubernetes.io/name NotIn tempo")
-      "namespaces" list "conditions" (concat $conditions (include "tempo-admission.keyConditions" (list "has-files" .) | fromJsonArray))) }}
 {{- end }}
 {{- toJson $all }}
 {{- end }}
 
+{{/* Takes the rules, and returns as JSON how the name of each one's own webhook starts. Of a--b and a_b, the second gets a--b.2. */}}
+{{- define "tempo-admission.webhookStems" -}}
+{{- $stems := dict }}
+{{- range . }}
+{{- $_ := set $stems (toString .name) (toString .name | replace "_" "--" | replace "." "---") }}
+{{- end }}
+{{- $uses := dict }}
+{{- range $name, $stem := $stems }}
+{{- $use := add1 (get $uses $stem | default 0) }}
+{{- $_ := set $uses $stem $use }}
+{{- $_ = set $stems $name (ternary $stem (printf "%s.%d" $stem $use) (eq $use 1)) }}
+{{- end }}
+{{- toJson $stems }}
+{{- end }}
+
+{{/* Takes the name of a form, and returns as JSON what that webhook of the presets selects. */}}
+{{- define "tempo-admission.selectionOfPresets" -}}
+{{- $form := get (include "tempo-admission.forms" . | fromYaml) . }}
+{{- toJson (dict "name" . "form" . "operations" (list "CREATE" "UPDATE") "labels" (list $form.label) "nameLabel" (ternary "" $form.label (eq . "tenants"))
+      "namespaces" list "names" list "chart" "" "dataKeys" (include "tempo-admission.dataKeys" $form.files | fromJsonArray) "closed" false) }}
+{{- end }}
+
 {{/*
-Takes {rule, form, policy}, and returns as JSON:
-  exact               the webhook that sends what the rule selects; it has no operations if that is nothing
-  files               the rule's keys
-  nameLabel           the requirement that the rule has for Tempo's name label, or ""
-  isWithinPreset      the presets' webhook sends all that the rule selects
-  selectsAllOfPreset  and nothing else
+Takes the rules' selections, and returns {name: selection} as JSON for the webhooks that send them. A webhook of the presets may fail
+closed only if one enforcing rule selects all that it sends.
 */}}
-{{- define "tempo-admission.needOfRule" -}}
-{{- $rule := .rule }}
-{{- $form := .form }}
-{{- $isForServices := eq $form.resource "services" }}
-{{- $files := ternary list (get $rule "keys" | default (list $rule.key) | toStrings) $isForServices }}
-{{- $selector := include "tempo-admission.requirementsOfRule" $rule | fromJson }}
-{{- $operations := include "tempo-admission.operationsOfRule" $rule | fromJsonArray }}
+{{- define "tempo-admission.sentSelections" -}}
+{{- $presets := dict }}
+{{- range $name, $_ := include "tempo-admission.forms" . | fromYaml }}
+{{- $_ := set $presets $name (include "tempo-admission.selectionOfPresets" $name | fromJson) }}
+{{- end }}
+{{- range . }}
+{{- $preset := get $presets .form }}
+{{- if and .closed (deepEqual (omit . "name" "closed") (omit $preset "name" "closed")) }}
+{{- $_ := set $preset "closed" true }}
+{{- end }}
+{{- end }}
+{{- $used := dict }}
+{{- $uncovered := dict }}
+{{- range . }}
+{{- $preset := get $presets .form }}
+{{- $isWithin := and (has (first $preset.labels) .labels) (not (has "DELETE" .operations)) }}
+{{- range .dataKeys }}
+{{- $isWithin = and $isWithin (has . $preset.dataKeys) }}
+{{- end }}
+{{- if and $isWithin (or $preset.closed (not .closed)) }}
+{{- $_ := set $used .form $preset }}
+{{- else }}
+{{- $_ := set $uncovered .name . }}
+{{- end }}
+{{- end }}
+{{- merge $used (include "tempo-admission.sharedSelections" $uncovered | fromJson) | toJson }}
+{{- end }}
 
+{{/* Takes [policy, its selections], and returns {name: webhook} as JSON for its rules about Services, ConfigMaps and Secrets. */}}
+{{- define "tempo-admission.webhooksOfRules" -}}
+{{- $policy := first . }}
+{{- $forms := include "tempo-admission.forms" . | fromYaml }}
+{{- $charts := $policy.recognize.charts | default list }}
+{{- $all := dict }}
+{{- range include "tempo-admission.sentSelections" (last .) | fromJson }}
+{{- $webhook := include "tempo-admission.webhookOfSelection" (list . (get $forms .form) $policy.exempt) | fromJson }}
+{{- $_ := set $all .name $webhook }}
+{{- if and .nameLabel $charts }}
+{{- $_ := set $all (printf "%s-by-chart" .name) (include "tempo-admission.byChart" (list $webhook .nameLabel $charts) | fromJson) }}
+{{- end }}
+{{- end }}
+
+{{- $unlabelledKeys := list }}
+{{- range last . }}
+{{- if and $policy.recognize.unlabelled .nameLabel (has .form (list "overrides" "config")) (without .operations "DELETE") }}
+{{- $unlabelledKeys = concat $unlabelledKeys .dataKeys }}
+{{- end }}
+{{- end }}
+{{- if $unlabelledKeys }}
+{{- $conditions := list (dict "name" "may-be-tempos" "expression" (include "tempo-admission.mayBeTempos" .)) }}
+{{- with $charts }}
+{{- $conditions = append $conditions (dict "name" "is-of-no-tempo-chart" "expression" (include "tempo-admission.isOfCharts" . | replace "@" "object" | printf "!%s")) }}
+{{- end }}
+{{- with include "tempo-admission.hasKey" $unlabelledKeys }}
+{{- $conditions = append $conditions (dict "name" "has-files" "expression" .) }}
+{{- end }}
+{{- $_ := set $all "unlabelled" (dict "name" "unlabelled" "resource" "configmaps" "operations" (list "CREATE" "UPDATE")
+      "labels" (list "app.kubernetes.io/name NotIn tempo") "namespaces" list "conditions" $conditions) }}
+{{- end }}
+{{- toJson $all }}
+{{- end }}
+
+{{/* Takes [selection, its form, exempt namespaces], and returns the webhook that sends just that, as JSON. */}}
+{{- define "tempo-admission.webhookOfSelection" -}}
+{{- $selection := first . }}
+{{- $form := index . 1 }}
 {{- $conditions := list }}
-{{- $names := ternary list $rule.names (or (empty $rule.names) (has "*" $rule.names)) }}
-{{- with $names }}
-{{- $conditions = append $conditions (dict "name" "has-the-name" "expression" (printf "%s(object != null ? object : oldObject).metadata.?name.orValue('')%s"
-      (ternary "object.metadata.?name.orValue('') == '' ||\n" "" $isForServices) (include "tempo-admission.matchesOneOf" .))) }}
+{{- with $selection.names }}
+{{- $conditions = append $conditions (dict "name" "has-the-name" "expression" (include "tempo-admission.hasName" (list $form.resource .))) }}
 {{- end }}
-{{- $wanted := ternary list $rule.namespaces (or (empty $rule.namespaces) (has "*" $rule.namespaces)) | toStrings }}
-{{- $namespaces := include "tempo-admission.plainNamespaces" $wanted | fromJsonArray }}
-{{- if ne (len $namespaces) (len (uniq $wanted)) }}
-{{- $namespaces = list }}
-{{- $conditions = append $conditions (dict "name" "is-in-the-namespace" "expression" (printf "request.namespace%s" (include "tempo-admission.matchesOneOf" $wanted))) }}
-{{- else if $namespaces }}
-{{- range .policy.exempt }}
-{{- $namespaces = without $namespaces . }}
+{{- $namespaces := list }}
+{{- if include "tempo-admission.arePlainNamespaces" $selection.namespaces }}
+{{- $namespaces = include "tempo-admission.unlessExempt" (list $selection.namespaces (last .)) | fromJsonArray }}
+{{- else if $selection.namespaces }}
+{{- $conditions = append $conditions (dict "name" "is-in-the-namespace" "expression" (include "tempo-admission.isInNamespace" $selection.namespaces)) }}
 {{- end }}
-{{- $operations = ternary list $operations (empty $namespaces) }}
+{{- with $selection.chart }}
+{{- $conditions = append $conditions (dict "name" "is-of-the-chart" "expression" (printf "%s-*" . | list | include "tempo-admission.matchesOneOf"
+      | printf "o.metadata.?labels[?'helm.sh/chart'].orValue('')%s" | include "tempo-admission.forEitherObject")) }}
 {{- end }}
-{{- with $rule.chart }}
-{{- $conditions = append $conditions (dict "name" "is-of-the-chart" "expression" (printf "[object, oldObject].exists(o, o != null &&\n  o.metadata.?labels[?'helm.sh/chart'].orValue('')%s)"
-      (toString . | trim | splitList " " | first | printf "%s-*" | list | include "tempo-admission.matchesOneOf"))) }}
+{{- with include "tempo-admission.hasKey" $selection.dataKeys }}
+{{- $conditions = append $conditions (dict "name" $form.condition "expression" .) }}
 {{- end }}
-
-{{- $suffix := ternary "secrets" (ternary "rule" "by-name" (hasKey $rule "selector")) (eq $form.resource "secrets") }}
-{{- $closes := and (eq $form.resource "configmaps") (or $form.closes .policy.strictUpdates) (eq $rule.mode "enforce") }}
-{{- $exact := dict "name" (printf "%s.%s" (toString $rule.name | replace "_" "--" | replace "." "---") $suffix) "resource" $form.resource
-      "operations" $operations "labels" $selector.all "namespaces" $namespaces "closed" (not (not $closes))
-      "conditions" (concat $conditions (include "tempo-admission.keyConditions" (list $form.condition $files) | fromJsonArray)) }}
-{{- $isWithin := and (has $form.label $selector.all) (not (has "DELETE" $operations)) }}
-{{- range $files }}
-{{- $isWithin = and $isWithin (has (trimSuffix ".gz" .) $form.files) }}
-{{- end }}
-{{- toJson (dict "exact" $exact "files" $files "nameLabel" $selector.nameLabel "isWithinPreset" $isWithin
-      "selectsAllOfPreset" (and $isWithin (eq (len $selector.all) 1) (eq (len $operations) 2) (not (or $names $wanted $rule.chart)))) }}
+{{- toJson (dict "name" $selection.name "resource" $form.resource "operations" $selection.operations "labels" $selection.labels
+      "namespaces" $namespaces "conditions" $conditions "closed" $selection.closed) }}
 {{- end }}
 
 {{/* Takes a rule, and returns {all, nameLabel} as JSON. A skipped value that is no glob is left out by a requirement too. */}}
@@ -213,4 +253,18 @@ Takes {rule, form, policy}, and returns as JSON:
 {{- end }}
 {{- end }}
 {{- uniq $plain | sortAlpha | toJson }}
+{{- end }}
+
+{{/* Not empty if there are globs, and a selector can list them all. */}}
+{{- define "tempo-admission.arePlainNamespaces" -}}
+{{- if and . (eq (include "tempo-admission.plainNamespaces" . | fromJsonArray | len) (uniq . | len)) }}plain{{ end }}
+{{- end }}
+
+{{/* Takes [namespaces, exempt namespaces], and returns the others, sorted, as JSON. */}}
+{{- define "tempo-admission.unlessExempt" -}}
+{{- $namespaces := first . }}
+{{- range last . }}
+{{- $namespaces = without $namespaces . }}
+{{- end }}
+{{- uniq $namespaces | sortAlpha | toJson }}
 {{- end }}

@@ -25,21 +25,27 @@ takes the place of all for a resource as soon as a rule has a webhook of its own
 {{- fail (printf "the chart cannot read policy.existingConfigMap, so it needs the value 'webhooks', which tells the API server what to send: %s" (include "tempo-admission.printWebhooks" .)) }}
 {{- end }}
 {{- $_ := set $policy "exempt" (append $policy.exempt (include "tempo-admission.namespace" .)) }}
-{{- $validating := include "tempo-admission.webhooksOfRules" $policy | fromJson }}
+{{- $selections := include "tempo-admission.selections" $policy | fromJsonArray }}
+{{- $validating := include "tempo-admission.webhooksOfRules" (list $policy $selections) | fromJson }}
+{{- $forms := include "tempo-admission.forms" . | fromYaml }}
 {{- $mutating := dict }}
 {{- range $resource := list "services" "configmaps" }}
 {{- $plain := dict }}
-{{- $alternatives := list }}
 {{- range $name, $webhook := omit $validating "unlabelled" }}
 {{- if eq .resource $resource }}
 {{- $_ := set $plain $name $webhook }}
-{{- $alternatives = append $alternatives (include "tempo-admission.asExpression" $webhook) }}
 {{- end }}
 {{- end }}
 {{- if keys $plain | join "" | contains "." }}
-{{- $expression := uniq $alternatives | sortAlpha | join " ||\n" }}
+{{- $merged := list }}
+{{- range $selections }}
+{{- if eq (get $forms .form).resource $resource }}
+{{- $merged = append $merged . }}
+{{- end }}
+{{- end }}
+{{- $expression := include "tempo-admission.mergedCondition" (dict "selections" $merged "resource" $resource "charts" $policy.recognize.charts) }}
 {{- $plain = dict $resource (dict "name" $resource "resource" $resource "operations" (list "CREATE" "UPDATE")
-      "conditions" (ternary list (list (dict "name" "is-selected" "expression" $expression)) (gt (len $expression) 65536))) }}
+      "conditions" (list (dict "name" "is-selected" "expression" $expression))) }}
 {{- end }}
 {{- $mutating = merge $mutating $plain }}
 {{- end }}
@@ -137,36 +143,77 @@ run `tempo-admission policy webhooks --policy policy.yaml --namespace {{ include
 {{- end }}
 
 {{/*
-The list `webhooks` of a configuration. Takes {root, webhooks, caBundle}. Which of them may fail closed is what the program
-printed. The API server gives a write 34 s in all, and may call several mutating webhooks twice each, so those wait at most 3 s.
+The list `webhooks` of a configuration. Takes {root, kind, webhooks, caBundle}. Which of them may fail closed is what the program
+printed. Neither `mode` nor `failurePolicy` changes which names it has, so the way back to audit drops no webhook.
+
+The API server gives a write 34 s in all. It may call three mutating webhooks twice each, so those wait at most 3 s. That leaves 15 s
+for a validating webhook that fails open: any longer wait would fail the write after all.
 */}}
 {{- define "tempo-admission.webhookList" -}}
 {{- $values := .root.Values }}
-{{- $closesRollouts := include "tempo-admission.closesRollouts" .root }}
-{{- $list := list }}
+{{- $webhooks := list }}
 {{- range .webhooks }}
-{{- $webhook := deepCopy . }}
-{{- $_ := set $webhook.clientConfig.service "port" $values.service.port }}
-{{- with $.caBundle }}
-{{- $_ := set $webhook.clientConfig "caBundle" . }}
+{{- if and $values.rolloutsFailClosed (has .name (list "workloads.tempo-admission.io" "workloads-by-chart.tempo-admission.io")) }}
+{{- $webhooks = concat $webhooks (include "tempo-admission.splitByNewConfig" (list $.root .) | fromYamlArray) }}
+{{- else }}
+{{- $webhooks = append $webhooks (deepCopy .) }}
 {{- end }}
+{{- end }}
+{{- range $webhook := $webhooks }}
 {{- if eq $values.failurePolicy "Ignore" }}
-{{- $_ := set $webhook "failurePolicy" "Ignore" }}
+{{- $_ := set . "failurePolicy" "Ignore" }}
 {{- end }}
 {{- if ($values.events).enabled }}
-{{- $_ := set $webhook "sideEffects" "NoneOnDryRun" }}
+{{- $_ := set . "sideEffects" "NoneOnDryRun" }}
 {{- end }}
-{{- $_ := set $webhook "timeoutSeconds" (min $values.timeoutSeconds (ternary 3 30 (eq .clientConfig.service.path "/mutate"))) }}
+{{- $longest := ternary 3 (ternary 15 30 (eq .failurePolicy "Ignore")) (eq .clientConfig.service.path "/mutate") }}
+{{- $_ := set . "timeoutSeconds" (min $values.timeoutSeconds $longest) }}
 {{- range $field := list "namespaceSelector" "objectSelector" }}
 {{- $_ := set $webhook $field (include "tempo-admission.narrowed" (dict "selector" (get $webhook $field) "by" (get $values $field)) | fromYaml) }}
 {{- end }}
-{{- if and $closesRollouts (has .name (list "workloads.tempo-admission.io" "workloads-by-chart.tempo-admission.io")) }}
-{{- $list = concat $list (include "tempo-admission.splitByNewConfig" $webhook | fromYamlArray) }}
-{{- else }}
-{{- $list = append $list $webhook }}
+{{- end }}
+{{- $webhooks = concat $webhooks (include "tempo-admission.retiredWebhooks" (list .root .kind $webhooks) | fromJsonArray) }}
+{{- range $webhook := $webhooks }}
+{{- $_ := set .clientConfig.service "port" $values.service.port }}
+{{- with $.caBundle }}
+{{- $_ := set $webhook.clientConfig "caBundle" . }}
 {{- end }}
 {{- end }}
-{{- toYaml $list }}
+{{- toYaml $webhooks }}
+{{- end }}
+
+{{/*
+The installed webhooks that this release no longer needs and cannot drop, as JSON. They stay, but send nothing. Takes [root, kind,
+the webhooks that it needs].
+
+Since cert-manager 1.21, cainjector applies each webhook's name and caBundle on the server. A webhook that Helm 4 then leaves out keeps
+those two fields, and the API server refuses the configuration as incomplete. Helm 3 patches, and so can drop any webhook.
+*/}}
+{{- define "tempo-admission.retiredWebhooks" -}}
+{{- $root := first . }}
+{{- $name := include "tempo-admission.fullname" $root }}
+{{- $installed := dict }}
+{{- if not (hasPrefix "v3." $root.Capabilities.HelmVersion.Version) }}
+{{- $installed = lookup "admissionregistration.k8s.io/v1" (index . 1) "" $name }}
+{{- end }}
+{{- $retired := dict }}
+{{- range $webhook := $installed.webhooks }}
+{{- range $installed.metadata.managedFields }}
+{{- $owned := dig "fieldsV1" "f:webhooks" (printf `k:{"name":"%s"}` $webhook.name) dict . }}
+{{- if and (eq .operation "Apply") $owned (not (hasKey $owned "f:sideEffects")) (eq $name (dig "clientConfig" "service" "name" "" $webhook)) }}
+{{- $_ := set $retired $webhook.name (merge (dict "rules" list "failurePolicy" "Ignore" "clientConfig" (pick $webhook.clientConfig "service"))
+      (pick $webhook "name" "admissionReviewVersions" "sideEffects")) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- range last . }}
+{{- $_ := unset $retired .name }}
+{{- end }}
+{{- $sorted := list }}
+{{- range $retired }}
+{{- $sorted = append $sorted . }}
+{{- end }}
+{{- toJson $sorted }}
 {{- end }}
 
 {{/* Not empty if rollouts fail closed. They do not where the policy is known to refuse no workload. */}}
@@ -177,17 +224,19 @@ printed. The API server gives a write 34 s in all, and may call several mutating
 {{- end }}
 
 {{/*
-Makes two webhooks of one for workloads, and each write goes to one of them. The second fails closed, and gets the writes that come
-with a tempo.yaml: a creation, or a new checksum.
+Makes two webhooks of one for workloads, and each write goes to one of them. The second can fail closed, and gets the writes that come
+with a tempo.yaml: a creation, or a new checksum. Takes [root, webhook].
 */}}
 {{- define "tempo-admission.splitByNewConfig" -}}
+{{- $webhook := last . }}
 {{- $newConfig := `oldObject == null || ['checksum/config', 'tempo.grafana.com/config.hash'].exists(k,
   object.spec.template.?metadata.?annotations[?k].orValue('') != oldObject.spec.template.?metadata.?annotations[?k].orValue(''))` }}
-{{- $open := deepCopy . }}
-{{- $_ := set $open "matchConditions" (append .matchConditions (dict "name" "same-config" "expression" (printf "!(%s)" $newConfig))) }}
-{{- $closed := merge (dict "name" (replace "workloads" "rollouts" .name) "failurePolicy" "Fail") . }}
-{{- $_ = set $closed "matchConditions" (append (initial .matchConditions) (dict "name" "new-config" "expression" $newConfig)) }}
-{{- list $open $closed | toYaml }}
+{{- $sameConfig := deepCopy $webhook }}
+{{- $_ := set $sameConfig "matchConditions" (append $webhook.matchConditions (dict "name" "same-config" "expression" (printf "!(%s)" $newConfig))) }}
+{{- $failurePolicy := ternary "Ignore" "Fail" (include "tempo-admission.closesRollouts" (first .) | empty) }}
+{{- $rollouts := merge (dict "name" (replace "workloads" "rollouts" $webhook.name) "failurePolicy" $failurePolicy) $webhook }}
+{{- $_ = set $rollouts "matchConditions" (append (initial $webhook.matchConditions) (dict "name" "new-config" "expression" $newConfig)) }}
+{{- list $sameConfig $rollouts | toYaml }}
 {{- end }}
 
 {{/*
@@ -229,7 +278,11 @@ namespaceSelector and objectSelector leave out on purpose is not in it.
 apiVersion: admissionregistration.k8s.io/v1
 kind: {{ $kind }}
 metadata: {name: {{ include "tempo-admission.fullname" $ | quote }}}
+{{- $sent := list }}
+{{- range get $webhooks $phase }}{{/* The ConfigMap also has the policy, and must stay small enough for kubectl apply. */}}
+{{- $sent = append $sent (pick . "name" "clientConfig" "rules" "namespaceSelector" "objectSelector" "matchConditions") }}
+{{- end }}
 webhooks:
-  {{- get $webhooks $phase | toYaml | nindent 2 }}
+  {{- toYaml $sent | nindent 2 }}
 {{- end }}
 {{- end }}

@@ -1,4 +1,10 @@
 {{- /* One file, because the CA that Helm makes goes into both Secrets and both configurations. */ -}}
+{{- /* Helm renders this file first. It drops a key that is left empty, and the schema could only say that it is missing. */ -}}
+{{- if not .Values.mode }}
+{{- fail "mode is empty: write audit, warn, enforce or \"off\", or remove the key" }}
+{{- else if not .Values.failurePolicy }}
+{{- fail "failurePolicy is empty: write Ignore or Fail, or remove the key" }}
+{{- end }}
 {{- $caBundle := "" }}
 {{- if eq .Values.certificates.source "secret" }}
 {{- $caBundle = include "tempo-admission.givenCa" . | b64enc }}
@@ -36,5 +42,5 @@ metadata:
     {{- . | nindent 4 }}
   {{- end }}
 webhooks:
-  {{- include "tempo-admission.webhookList" (dict "root" $ "webhooks" (get $webhooks $phase) "caBundle" $caBundle) | nindent 2 }}
+  {{- include "tempo-admission.webhookList" (dict "root" $ "kind" $kind "webhooks" (get $webhooks $phase) "caBundle" $caBundle) | nindent 2 }}
 {{- end }}

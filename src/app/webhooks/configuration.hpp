@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -27,6 +28,12 @@ struct WebhookTarget {
 [[nodiscard]] nlohmann::ordered_json webhook_list(const std::vector<policy::Webhook>& webhooks,
                                                   kube::Phase phase, const WebhookTarget& target);
 
+// A warning if client-side apply may refuse the configurations for a policy of this size in bytes,
+// or the chart's ConfigMap, which holds both.
+[[nodiscard]] std::optional<std::string> too_large_to_apply(
+    const policy::RegisteredWebhooks& webhooks, const WebhookTarget& target,
+    std::size_t policy_bytes);
+
 // JSON as YAML in block style, as people write manifests. `value` is an object. Strings that YAML
 // could read as something else are quoted.
 [[nodiscard]] std::string yaml_text(const nlohmann::ordered_json& value);
@@ -36,7 +43,7 @@ inline constexpr std::size_t registered_limit_bytes = 4U << 20;
 struct RegisteredConfigurations {
   policy::RegisteredWebhooks webhooks;
   std::string own_namespace;    // of the Service that they call; empty: they name none
-  std::set<std::string> names;  // of all webhooks, whatever they send
+  std::set<std::string> names;  // of all webhooks that have rules, whatever they send
 };
 
 // Ours in one configuration, as far as they send Services, ConfigMaps or Secrets.

@@ -1,7 +1,9 @@
 #include "app/webhooks/configuration.hpp"
 
+#include <algorithm>
 #include <string_view>
 
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 
 namespace tempo_admission::app {
@@ -90,6 +92,22 @@ OrderedJson webhook_list(const std::vector<policy::Webhook>& webhooks, kube::Pha
   OrderedJson list = OrderedJson::array();
   for (const auto& webhook : webhooks) list.push_back(webhook_json(webhook, phase, target));
   return list;
+}
+
+// Client-side apply copies the whole object into an annotation, and Go escapes each & as \u0026.
+std::optional<std::string> too_large_to_apply(const policy::RegisteredWebhooks& webhooks,
+                                              const WebhookTarget& target,
+                                              std::size_t policy_bytes) {
+  constexpr std::size_t annotations_limit_bytes = 256U << 10;
+  const std::string json = webhook_list(webhooks.validating, kube::Phase::validate, target).dump() +
+                           webhook_list(webhooks.mutating, kube::Phase::mutate, target).dump();
+  const auto ampersands = static_cast<std::size_t>(std::ranges::count(json, '&'));
+  const std::size_t bytes = json.size() + 5 * ampersands + policy_bytes;
+  if (bytes <= annotations_limit_bytes) return std::nullopt;
+  return "the policy and its " + counted(webhooks.validating.size(), "webhook") + " take " +
+         std::to_string(bytes >> 10U) +
+         " KiB, and kubectl apply and Argo CD may refuse more than 256 KiB; let rules differ only "
+         "in their namespaces, names or one label, so that they share a webhook";
 }
 
 }  // namespace tempo_admission::app

@@ -69,7 +69,7 @@ bool add_configuration(JsonValue object, RegisteredConfigurations& found) {
   auto& webhooks = is_mutating ? found.webhooks.mutating : found.webhooks.validating;
   for (const auto& [index, json] : object["webhooks"]) {
     if (!is_ours(json)) continue;
-    found.names.insert(text_at(json, "name"));
+    if (json["rules"].size_hint() > 0) found.names.insert(text_at(json, "name"));
     if (found.own_namespace.empty())
       found.own_namespace = text_at(json["clientConfig"]["service"], "namespace");
   }

@@ -74,7 +74,10 @@ int run(const PolicyWebhooksCommand& command) {
   choice.values = ValueFiles::left_out;
   const auto ready = load_chosen_policy(choice);
   if (!ready) return report_failure(ready.error());
-  print_document(print(policy::webhooks_for(ready->policy), *target, command.output));
+  const policy::RegisteredWebhooks webhooks = policy::webhooks_for(ready->policy);
+  if (const auto warning = too_large_to_apply(webhooks, *target, ready->merged.size()))
+    print_warnings({*warning});
+  print_document(print(webhooks, *target, command.output));
   return exit_ok;
 }
 

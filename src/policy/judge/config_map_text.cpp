@@ -107,7 +107,7 @@ std::vector<std::string> with_twins(const std::vector<std::string>& keys) {
   std::vector<std::string> all;
   for (const auto& key : keys) {
     all.push_back(key);
-    all.push_back(key + std::string(packed_suffix));
+    if (!key.ends_with(packed_suffix)) all.push_back(key + std::string(packed_suffix));
   }
   return all;
 }

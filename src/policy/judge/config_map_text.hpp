@@ -29,7 +29,7 @@ struct ConfigMapText {
   [[nodiscard]] bool is_same(const ConfigMapText& other) const;
 };
 
-// The keys, each followed by the key of its gzipped twin: `key`.gz.
+// The keys, each followed by the key of its gzipped twin, `key`.gz, unless it ends in .gz.
 [[nodiscard]] std::vector<std::string> with_twins(const std::vector<std::string>& keys);
 
 // Returns the values of `key` and of `key`.gz, which Tempo unpacks; for each, data takes precedence

@@ -157,9 +157,6 @@ Section read_rule(const Location& location, const Words& own_keys, const Inherit
                            NameOf::object);
   filter.is_by_name =
       is_one_of("key", own_keys) && !filter.names.empty() && !section.find("selector");
-  if (filter.is_by_name && rule.name.find_first_of("_.") != std::string::npos)
-    section.find("name")->bad_value(
-        "must have no _ and no ., because a rule without a selector gives its name to a webhook");
   if (const auto* selector = filter.is_by_name ? nullptr : section.require("selector"))
     filter.selector = read_selector(*selector);
   ask_for_tempo_last(filter);

@@ -12,6 +12,8 @@ namespace tempo_admission::policy {
 namespace {
 
 constexpr std::size_t max_expression = 16U << 10;
+constexpr std::string_view pattern_opening = ".matches('^(";
+constexpr std::string_view pattern_closing = ")$')";
 
 // On DELETE `object` is null, on CREATE `oldObject` is.
 std::string has_any(std::string_view object, const DataKeys& keys) {
@@ -25,7 +27,8 @@ std::string has_any(std::string_view object, const DataKeys& keys) {
   return "(" + std::string(object) + " != null && (\n  " + any + "))";
 }
 
-std::string written(const DataKeys& keys) {
+// Releases up to a05ec20c wrote this.
+std::string one_test_for_each_key(const DataKeys& keys) {
   return has_any("object", keys) + " ||\n" + has_any("oldObject", keys);
 }
 
@@ -39,15 +42,15 @@ std::string is_of_charts(const std::string& object, const std::vector<kube::Char
 }
 
 std::string matches_one_of(const std::vector<std::string>& globs) {
-  std::string pattern;
+  std::vector<std::string> patterns;
   for (const std::string& glob : globs) {
-    if (!pattern.empty()) pattern += '|';
+    std::string& pattern = patterns.emplace_back();
     for (const char c : glob) {
       pattern += is_letter_or_digit(c) || c == '-' ? c : '.';
       if (c == '*') pattern += c;
     }
   }
-  return ".matches('^(" + pattern + ")$')";
+  return std::string(pattern_opening) + joined(patterns, "|") + std::string(pattern_closing);
 }
 
 // `test` is about the variable o.
@@ -60,8 +63,13 @@ std::string label_of(std::string_view key) {
 }
 
 // The keys and values of labels have no character that needs an escape.
-std::string list_literal(const std::vector<std::string>& values) {
+std::string list_literal(const auto& values) {
   return "['" + joined(values, "', '") + "']";
+}
+
+std::string has_one_of(const DataKeys& keys) {
+  return list_literal(keys) + ".exists(k, " +
+         for_either_object("(k in o.?data.orValue({}) || k in o.?binaryData.orValue({}))") + ')';
 }
 
 // No label has the value '?', so that stands for an absent one.
@@ -80,6 +88,31 @@ std::string without_spaces(std::string_view text) {
   return rest;
 }
 
+bool is_same_expression(std::string_view a, std::string_view b) {
+  return without_spaces(a) == without_spaces(b);
+}
+
+// An expression, apart from the alternatives of the pattern that matches_one_of() has written.
+struct AroundPattern {
+  std::string rest;
+  std::set<std::string> alternatives = {};
+};
+
+AroundPattern split_at_pattern(std::string_view expression) {
+  AroundPattern parts{without_spaces(expression)};
+  const auto opening = parts.rest.find(pattern_opening);
+  const auto end = parts.rest.find(pattern_closing, opening);
+  if (end == std::string::npos) return parts;
+  const auto start = opening + pattern_opening.size();
+  for (auto at = start; at <= end;) {
+    const auto bar = std::min(parts.rest.find('|', at), end);
+    parts.alternatives.insert(parts.rest.substr(at, bar - at));
+    at = bar + 1;
+  }
+  parts.rest.erase(start, end - start);
+  return parts;
+}
+
 }  // namespace
 
 DataKeys data_keys_for(const std::vector<std::string>& keys) {
@@ -88,8 +121,8 @@ DataKeys data_keys_for(const std::vector<std::string>& keys) {
 }
 
 std::optional<std::string> key_condition(const DataKeys& keys) {
-  auto expression = written(keys);
-  if (expression.size() > max_expression) return std::nullopt;
+  auto expression = has_one_of(keys);
+  if (keys.empty() || expression.size() > max_expression) return std::nullopt;
   return expression;
 }
 
@@ -105,7 +138,9 @@ std::optional<DataKeys> keys_of_condition(std::string_view expression) {
     keys.emplace(rest.substr(open + 1, close - open - 1));
     rest.remove_prefix(close + 1);
   }
-  if (keys.empty() || !is_same_expression(written(keys), expression)) return std::nullopt;
+  if (keys.empty() || (!is_same_expression(has_one_of(keys), expression) &&
+                       !is_same_expression(one_test_for_each_key(keys), expression)))
+    return std::nullopt;
   return keys;
 }
 
@@ -124,8 +159,11 @@ std::vector<MatchCondition> unlabelled_conditions(const std::vector<kube::ChartR
   return conditions;
 }
 
-MatchCondition name_condition(const std::vector<std::string>& globs) {
-  return {"has-the-name", "(object != null ? object : oldObject).metadata.?name.orValue('')" +
+MatchCondition name_condition(std::string_view resource, const std::vector<std::string>& globs) {
+  const std::string has_no_name =
+      resource == "services" ? "object.metadata.?name.orValue('') == '' ||\n" : "";
+  return {"has-the-name", has_no_name +
+                              "(object != null ? object : oldObject).metadata.?name.orValue('')" +
                               matches_one_of(globs)};
 }
 
@@ -133,15 +171,14 @@ MatchCondition namespace_condition(const std::vector<std::string>& globs) {
   return {"is-in-the-namespace", "request.namespace" + matches_one_of(globs)};
 }
 
-MatchCondition service_name_condition(const std::vector<std::string>& globs) {
-  MatchCondition condition = name_condition(globs);
-  condition.expression.insert(0, "object.metadata.?name.orValue('') == '' ||\n");
-  return condition;
+MatchCondition own_chart_condition(const std::string& chart) {
+  return {"is-of-the-chart", for_either_object(label_of(helm_chart_label) + ".orValue('')" +
+                                               matches_one_of({chart + "-*"}))};
 }
 
-MatchCondition own_chart_condition(const kube::ChartRange& chart) {
-  return {"is-of-the-chart", for_either_object(label_of(helm_chart_label) + ".orValue('')" +
-                                               matches_one_of({chart.chart + "-*"}))};
+std::string label_test(const std::string& key, const std::vector<std::string>& globs) {
+  return for_either_object(label_of(key) + ".hasValue() && " + label_of(key) + ".value()" +
+                           matches_one_of(globs));
 }
 
 std::string as_expression(const Webhook& webhook) {
@@ -159,24 +196,10 @@ std::string as_expression(const Webhook& webhook) {
   return '(' + (all.empty() ? "true" : joined(all, " &&\n")) + ')';
 }
 
-MatchCondition any_of_condition(const std::vector<Webhook>& webhooks) {
-  std::set<std::string> alternatives;
-  for (const Webhook& webhook : webhooks) alternatives.insert(as_expression(webhook));
-  return {"is-selected", joined(alternatives, " ||\n")};
-}
-
-// Only an alternative at the top level counts, so the parentheses before it must be balanced. No
-// string in our expressions has an unbalanced one.
-bool has_alternative(std::string_view expression, const Webhook& webhook) {
-  const std::string all = "||" + without_spaces(expression) + "||";
-  const std::string wanted = "||" + without_spaces(as_expression(webhook)) + "||";
-  const std::size_t start = all.find(wanted);
-  const std::string_view before = std::string_view(all).substr(0, start);
-  return start != all.npos && std::ranges::count(before, '(') == std::ranges::count(before, ')');
-}
-
-bool is_same_expression(std::string_view a, std::string_view b) {
-  return without_spaces(a) == without_spaces(b);
+bool includes_expression(std::string_view wider, std::string_view narrower) {
+  const AroundPattern all = split_at_pattern(wider);
+  const AroundPattern some = split_at_pattern(narrower);
+  return all.rest == some.rest && std::ranges::includes(all.alternatives, some.alternatives);
 }
 
 }  // namespace tempo_admission::policy

@@ -19,11 +19,11 @@ using DataKeys = std::set<std::string, std::less<>>;
 [[nodiscard]] DataKeys data_keys_for(const std::vector<std::string>& keys);
 
 // The new or the stored ConfigMap has one of the keys.
-// nullopt: too many keys for one expression; send every ConfigMap instead.
+// nullopt: no keys, or too many for one expression; send every object instead.
 [[nodiscard]] std::optional<std::string> key_condition(const DataKeys& keys);
 
-// The keys of an expression that key_condition() wrote, however it was wrapped since; nullopt for
-// any other expression.
+// The keys of an expression that key_condition() of any release wrote, however it was wrapped
+// since; nullopt for any other expression.
 [[nodiscard]] std::optional<DataKeys> keys_of_condition(std::string_view expression);
 
 // The new or the stored object is of one of these charts, in any version.
@@ -33,24 +33,21 @@ using DataKeys = std::set<std::string, std::less<>>;
 [[nodiscard]] std::vector<MatchCondition> unlabelled_conditions(
     const std::vector<kube::ChartRange>& charts);
 
-// Compares two expressions, however they were wrapped.
-[[nodiscard]] bool is_same_expression(std::string_view a, std::string_view b);
-
-// These are true for whatever matches one of the globs, and perhaps for a few others.
-[[nodiscard]] MatchCondition name_condition(const std::vector<std::string>& globs);
+// These are true for whatever matches one of the globs, and perhaps for a few others. The name of a
+// Service may be generated after its mutation, so the first is also true for one without a name.
+[[nodiscard]] MatchCondition name_condition(std::string_view resource,
+                                            const std::vector<std::string>& globs);
 [[nodiscard]] MatchCondition namespace_condition(const std::vector<std::string>& globs);
-// The name of a Service may be generated after its mutation, so this is also true without a name.
-[[nodiscard]] MatchCondition service_name_condition(const std::vector<std::string>& globs);
-// For the new or the stored object, in any version of the chart.
-[[nodiscard]] MatchCondition own_chart_condition(const kube::ChartRange& chart);
+// These two are about the new or the stored object. The chart may have any version.
+[[nodiscard]] MatchCondition own_chart_condition(const std::string& chart);
+[[nodiscard]] std::string label_test(const std::string& key, const std::vector<std::string>& globs);
 
-// An expression for what the webhook's selectors and conditions let through, in parentheses.
-// Exempt namespaces are not in it.
+// Whether two expressions are the same, however they were wrapped, except that the first may have
+// been written for more globs.
+[[nodiscard]] bool includes_expression(std::string_view wider, std::string_view narrower);
+
+// What the webhook's selectors and conditions let through, in parentheses and without exempt
+// namespaces. The release a05ec20c wrote its merged conditions as a list of these.
 [[nodiscard]] std::string as_expression(const Webhook& webhook);
-
-// The one condition of a webhook that stands for all of these.
-[[nodiscard]] MatchCondition any_of_condition(const std::vector<Webhook>& webhooks);
-// True if any_of_condition() has written the expression for this webhook, among others.
-[[nodiscard]] bool has_alternative(std::string_view expression, const Webhook& webhook);
 
 }  // namespace tempo_admission::policy

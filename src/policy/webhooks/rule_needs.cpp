@@ -1,15 +1,13 @@
 #include "policy/webhooks/rule_needs.hpp"
 
 #include <algorithm>
-#include <functional>
 #include <map>
 #include <set>
 #include <utility>
 
 #include "policy/judge/unlabelled.hpp"
 #include "policy/model/service_rule.hpp"
-#include "tempo_admission/base/ascii.hpp"
-#include "tempo_admission/base/words.hpp"
+#include "policy/webhooks/shared_webhooks.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 
 namespace tempo_admission::policy {
@@ -45,10 +43,6 @@ constexpr const char* restarts_pods =
     "(object.spec.?replicas.orValue(1) < oldObject.spec.?replicas.orValue(1) &&\n"
     "  object.spec.?persistentVolumeClaimRetentionPolicy.?whenScaled.orValue('') == 'Delete')";
 
-using Operations = std::bitset<kube::operation_count>;
-using kube::SelectorOperator;
-using kube::SelectorRequirement;
-
 constexpr Operations only_operation(kube::Operation operation) {
   return 1U << static_cast<unsigned>(operation);
 }
@@ -56,81 +50,34 @@ constexpr Operations only_operation(kube::Operation operation) {
 const Operations creates_and_updates =
     only_operation(kube::Operation::create) | only_operation(kube::Operation::update);
 
-std::string by_chart_name(std::string name) {
-  return name.insert(name.rfind(".tempo-admission.io"), "-by-chart");
+// A rule's name may have characters that a webhook's may not.
+std::string escaped_name(const std::string& rule) {
+  std::string name;
+  for (const char c : rule) name += c == '_' ? "--" : c == '.' ? "---" : std::string(1, c);
+  return name;
 }
 
-// A rule's name may have characters that a webhook's may not.
-std::string own_webhook_name(const Rule& rule, const WebhookForm& form) {
-  std::string name;
-  for (const char c : rule.name) name += c == '_' ? "--" : c == '.' ? "---" : std::string(1, c);
+// How the name of each rule's own webhook starts. Of the rules a--b and a_b, the second gets
+// a--b.2.
+std::map<std::string, std::string> webhook_stems(const Model& model) {
+  std::map<std::string, std::string> stems;
+  for (const auto& rule : model.services)
+    if (rule.mode != Mode::off) stems[rule.name] = escaped_name(rule.name);
+  for (const auto& rule : model.texts)
+    if (rule.mode != Mode::off) stems[rule.name] = escaped_name(rule.name);
+  std::map<std::string, int> uses;
+  for (auto& [rule, stem] : stems)
+    if (const int use = ++uses[stem]; use > 1) stem += '.' + std::to_string(use);
+  return stems;
+}
+
+std::string own_webhook_name(const std::string& stem, const Rule& rule, const WebhookForm& form) {
   const bool is_for_secrets = form.resource == std::string_view("secrets");
-  return name +
+  return stem +
          (is_for_secrets           ? ".secrets"
           : rule.filter.is_by_name ? ".by-name"
                                    : ".rule") +
          ".tempo-admission.io";
-}
-
-bool restricts(const Globs& globs) {
-  return !globs.empty() && !is_one_of("*", globs);
-}
-
-bool is_plain_namespace(const std::string& glob) {
-  return glob.size() <= 63 && has_dns_label_form(glob);
-}
-
-std::vector<std::string> sorted_set(const std::vector<std::string>& values) {
-  const std::set<std::string> all(values.begin(), values.end());
-  return {all.begin(), all.end()};
-}
-
-// The order in which the chart can write them too.
-kube::LabelSelector in_order(std::vector<SelectorRequirement> requirements) {
-  std::map<std::string, SelectorRequirement> by_text;
-  for (SelectorRequirement& one : requirements) {
-    one.values = sorted_set(one.values);
-    by_text.emplace(
-        one.key + ' ' + std::string(operator_name(one.op)) + ' ' + joined(one.values, ","), one);
-  }
-  kube::LabelSelector selector;
-  for (auto& [text, one] : by_text) selector.requirements.push_back(std::move(one));
-  return selector;
-}
-
-// A skipped value that is no glob can be left out by the selector.
-std::vector<SelectorRequirement> labels_of(const ObjectFilter& filter) {
-  std::vector<SelectorRequirement> all = filter.selector.requirements;
-  for (const auto& [key, globs] : filter.skip_when_label) {
-    SelectorRequirement not_skipped{key, SelectorOperator::not_in, {}};
-    for (const std::string& glob : globs)
-      if (kube::check_label_value(glob)) not_skipped.values.push_back(glob);
-    if (!not_skipped.values.empty()) all.push_back(std::move(not_skipped));
-  }
-  return all;
-}
-
-// The same webhook for the objects that lack the name label, of which `wanted` is the requirement.
-Webhook without_the_name_label(Webhook webhook, SelectorRequirement wanted) {
-  wanted.values = sorted_set(wanted.values);
-  std::ranges::find(webhook.objects.requirements, wanted)->op = SelectorOperator::not_in;
-  webhook.objects = in_order(std::move(webhook.objects.requirements));
-  return webhook;
-}
-
-// A selector cannot say "this label or that one", so these objects get a webhook of their own.
-Webhook by_chart(Webhook webhook, const SelectorRequirement& wanted,
-                 const std::vector<kube::ChartRange>& charts) {
-  webhook.name = by_chart_name(webhook.name);
-  webhook.objects.requirements.push_back(
-      {std::string(helm_chart_label), SelectorOperator::exists, {}});
-  webhook.conditions.insert(webhook.conditions.begin(), chart_condition(charts));
-  return without_the_name_label(std::move(webhook), wanted);
-}
-
-void ask_for_keys(const DataKeys& keys, const WebhookForm& form, Webhook& webhook) {
-  if (auto expression = keys.empty() ? std::nullopt : key_condition(keys))
-    webhook.conditions.push_back({form.condition, *std::move(expression)});
 }
 
 // `exact` and `required` judge every write, and a rule for new Services puts back what an update
@@ -145,151 +92,116 @@ Operations operations_of(const TextRule& rule) {
                                : rule.filter.operations & creates_and_updates;
 }
 
-// One rule, as far as one resource is concerned.
-struct Selection {
-  const Rule& rule;
-  std::string_view section;
-  const WebhookForm& form;
-  Operations operations;
-  DataKeys keys = {};
-  bool may_fail_closed = false;
-};
-
-std::vector<Selection> selections_of(const Model& model) {
-  std::vector<Selection> all;
+// One for each resource of each rule, still without `sent_by`.
+std::vector<RuleNeeds> exact_needs(const Model& model) {
+  const std::map<std::string, std::string> stems = webhook_stems(model);
+  std::vector<RuleNeeds> all;
+  const auto add = [&](const auto& rule, std::string_view section, const WebhookForm& form,
+                       const DataKeys& keys, bool may_fail_closed) {
+    const Selection selection =
+        narrowed({.webhook = own_webhook_name(stems.at(rule.name), rule, form),
+                  .form = &form,
+                  .operations = operations_of(rule),
+                  .keys = keys,
+                  .may_fail_closed = may_fail_closed},
+                 rule.filter);
+    if (Webhook exact = webhook_for(model, selection); exact.operations.any())
+      all.push_back({rule.name, section, selection, std::move(exact), {}});
+  };
   for (const ServiceRule& rule : model.services)
-    if (rule.mode != Mode::off)
-      all.push_back({rule, "services", for_services, operations_of(rule)});
+    if (rule.mode != Mode::off) add(rule, "services", for_services, {}, false);
   for (const TextRule& rule : model.texts) {
     if (rule.mode == Mode::off) continue;
     const TextKind& kind = kind_of(rule.format);
     const DataKeys keys = data_keys_for(rule.keys);
     const bool may_close = kind.webhook.may_fail_closed || model.has_strict_updates;
-    all.push_back({rule, kind.section, kind.webhook, operations_of(rule), keys,
-                   may_close && rule.mode == Mode::enforce});
-    if (rule.wants_secrets)
-      all.push_back({rule, kind.section, kind.secrets_webhook, operations_of(rule), keys});
+    add(rule, kind.section, kind.webhook, keys, may_close && rule.mode == Mode::enforce);
+    if (rule.wants_secrets) add(rule, kind.section, kind.secrets_webhook, keys, false);
   }
   return all;
 }
 
-SelectorRequirement label_of_form(const WebhookForm& form) {
-  return {form.label, SelectorOperator::in, {form.label_value}};
+Selection selection_of_presets(const WebhookForm& form) {
+  Selection selection{.webhook = form.name,
+                      .form = &form,
+                      .operations = creates_and_updates,
+                      .labels = {{form.label, kube::SelectorOperator::in, {form.label_value}}}};
+  if (form.key != nullptr) selection.keys = data_keys_for({form.key});
+  if (form.label == name_label) selection.name_requirement = selection.labels.front();
+  return selection;
 }
 
-DataKeys keys_of_form(const WebhookForm& form) {
-  return form.key == nullptr ? DataKeys() : data_keys_for({form.key});
+bool is_within_presets(const Selection& selection) {
+  const Selection presets = selection_of_presets(*selection.form);
+  return std::ranges::count(selection.labels, presets.labels.front()) > 0 &&
+         std::ranges::includes(presets.keys, selection.keys) &&
+         (selection.operations & ~presets.operations).none();
 }
 
-Webhook webhook_of_presets(const Model& model, const WebhookForm& form) {
-  Webhook webhook{.name = form.name,
-                  .resource = form.resource,
-                  .operations = creates_and_updates,
-                  .namespaces = judged_namespaces(model),
-                  .objects = {{label_of_form(form)}},
-                  .conditions = {}};
-  ask_for_keys(keys_of_form(form), form, webhook);
-  return webhook;
+bool selects_all_of_presets(const Selection& selection) {
+  const Selection presets = selection_of_presets(*selection.form);
+  return selection.labels == presets.labels && selection.keys == presets.keys &&
+         selection.operations == presets.operations && selection.namespaces.empty() &&
+         selection.names.empty() && selection.chart.empty();
 }
 
-// Namespaces go into the selector if they are plain names, and into a condition otherwise.
-void ask_for_namespaces(const Model& model, const Globs& wanted, Webhook& webhook) {
-  if (!restricts(wanted)) return;
-  if (!std::ranges::all_of(wanted, is_plain_namespace))
-    return webhook.conditions.push_back(namespace_condition(wanted));
-  std::vector<std::string> names = sorted_set(wanted);
-  std::erase_if(names, [&](const auto& name) { return is_one_of(name, model.exempt.namespaces); });
-  if (names.empty()) webhook.operations.reset();
-  webhook.namespaces = {{{namespace_name_label, SelectorOperator::in, std::move(names)}}};
-}
-
-// It has no operations if it would send nothing.
-Webhook exact_webhook(const Model& model, const Selection& selection) {
-  const ObjectFilter& filter = selection.rule.filter;
-  Webhook webhook{.name = own_webhook_name(selection.rule, selection.form),
-                  .resource = selection.form.resource,
-                  .operations = selection.operations,
-                  .namespaces = judged_namespaces(model),
-                  .objects = in_order(labels_of(filter)),
-                  .conditions = {},
-                  .may_fail_closed = selection.may_fail_closed};
-  if (restricts(filter.names))
-    webhook.conditions.push_back(selection.keys.empty() ? service_name_condition(filter.names)
-                                                        : name_condition(filter.names));
-  ask_for_namespaces(model, filter.namespaces, webhook);
-  if (filter.chart) webhook.conditions.push_back(own_chart_condition(*filter.chart));
-  ask_for_keys(selection.keys, selection.form, webhook);
-  return webhook;
-}
-
-bool is_within_presets(const Selection& selection, const Webhook& exact) {
-  return std::ranges::count(exact.objects.requirements, label_of_form(selection.form)) > 0 &&
-         std::ranges::includes(keys_of_form(selection.form), selection.keys) &&
-         (exact.operations & ~creates_and_updates).none();
-}
-
-bool selects_all_of_presets(const Selection& selection, const Webhook& exact) {
-  const ObjectFilter& filter = selection.rule.filter;
-  return is_within_presets(selection, exact) && exact.objects.requirements.size() == 1 &&
-         exact.operations == creates_and_updates && !restricts(filter.namespaces) &&
-         !restricts(filter.names) && !filter.chart;
-}
-
-// Adds the needs of one selection, given the forms of the presets' webhooks that may fail closed.
-void add_needs(const Model& model, const Selection& selection,
-               const std::set<const WebhookForm*>& closed, std::vector<RuleNeeds>& all) {
-  const ObjectFilter& filter = selection.rule.filter;
-  const Webhook exact = exact_webhook(model, selection);
-  if (exact.operations.none()) return;
-  RuleNeeds needs{selection.rule.name,
-                  selection.section,
-                  &selection.form,
-                  filter.namespaces,
-                  selection.keys,
-                  exact,
-                  exact};
-  const bool is_closed = closed.contains(&selection.form);
-  const bool is_covered =
-      is_within_presets(selection, exact) && (is_closed || !exact.may_fail_closed);
-  if (is_covered) {
-    needs.sent_by = webhook_of_presets(model, selection.form);
-    needs.sent_by.may_fail_closed = is_closed;
+// What is sent for each rule that gets no webhook of its own, by the name which that would have.
+// A webhook of the presets may fail closed only if one enforcing rule selects all that it sends.
+std::map<std::string, Selection> wider_selections(const std::vector<RuleNeeds>& all) {
+  std::set<const WebhookForm*> closed;
+  for (const RuleNeeds& needs : all)
+    if (needs.selection.may_fail_closed && selects_all_of_presets(needs.selection))
+      closed.insert(needs.selection.form);
+  std::map<std::string, Selection> wider;
+  std::vector<Selection> uncovered;
+  for (const RuleNeeds& needs : all) {
+    const Selection& own = needs.selection;
+    Selection presets = selection_of_presets(*own.form);
+    presets.may_fail_closed = closed.contains(own.form);
+    if (is_within_presets(own) && (presets.may_fail_closed || !own.may_fail_closed))
+      wider.emplace(own.webhook, std::move(presets));
+    else
+      uncovered.push_back(own);
   }
+  wider.merge(shared_selections(std::move(uncovered)));
+  return wider;
+}
+
+void add_needs(const Model& model, RuleNeeds needs, const Selection& sent,
+               std::vector<RuleNeeds>& all) {
+  const Selection& own = needs.selection;
+  needs.sent_by = webhook_for(model, sent);
   all.push_back(needs);
-  if (filter.tempo_charts.empty()) return;
-  needs.exact = by_chart(exact, filter.selector.requirements.back(), filter.tempo_charts);
-  if (!is_covered)
-    needs.sent_by = needs.exact;
-  else if (selection.form.label == name_label)
-    needs.sent_by = by_chart(needs.sent_by, label_of_form(selection.form), filter.tempo_charts);
+  if (own.tempo_charts.empty()) return;
+  needs.exact = by_chart(needs.exact, *own.name_requirement, own.tempo_charts);
+  if (sent.name_requirement)
+    needs.sent_by = by_chart(needs.sent_by, *sent.name_requirement, own.tempo_charts);
   all.push_back(std::move(needs));
 }
 
 // All rules share one webhook for the ConfigMaps without Tempo's labels, which are only warned of.
 void add_needs_of_unlabelled(const Model& model, std::vector<RuleNeeds>& all) {
   const std::size_t first = all.size();
-  Webhook shared = without_the_name_label(webhook_of_presets(model, for_unlabelled),
-                                          label_of_form(for_unlabelled));
+  const Selection presets = selection_of_presets(for_unlabelled);
+  Webhook shared = without_the_name_label(webhook_for(model, presets), presets.labels.front());
   DataKeys all_keys;
   for (const TextRule& rule : model.texts) {
     if (rule.mode == Mode::off || !takes_unlabelled(model, rule)) continue;
-    const Selection selection{rule, kind_of(rule.format).section, for_unlabelled,
-                              rule.filter.operations & creates_and_updates,
-                              data_keys_for(rule.keys)};
-    Webhook exact = without_the_name_label(exact_webhook(model, selection),
-                                           rule.filter.selector.requirements.back());
+    const Selection selection =
+        narrowed({.webhook = for_unlabelled.name,
+                  .form = &for_unlabelled,
+                  .operations = rule.filter.operations & creates_and_updates,
+                  .keys = data_keys_for(rule.keys)},
+                 rule.filter);
+    Webhook exact =
+        without_the_name_label(webhook_for(model, selection), *selection.name_requirement);
     if (exact.operations.none()) continue;
     exact.conditions = shared.conditions = unlabelled_conditions(rule.filter.tempo_charts);
     all_keys.insert(selection.keys.begin(), selection.keys.end());
-    all.push_back({rule.name,
-                   selection.section,
-                   &for_unlabelled,
-                   rule.filter.namespaces,
-                   selection.keys,
-                   std::move(exact),
-                   {}});
+    all.push_back({rule.name, kind_of(rule.format).section, selection, std::move(exact), {}});
   }
-  ask_for_keys(all_keys, for_unlabelled, shared);
+  if (auto has_files = key_condition(all_keys))
+    shared.conditions.push_back({for_unlabelled.condition, *std::move(has_files)});
   for (std::size_t i = first; i < all.size(); ++i) all[i].sent_by = shared;
 }
 
@@ -307,22 +219,14 @@ std::vector<std::string> webhook_names() {
   return all;
 }
 
-kube::LabelSelector judged_namespaces(const Model& model) {
-  std::vector<std::string> exempt = sorted_set(model.exempt.namespaces);
-  std::erase_if(exempt, std::not_fn(is_plain_namespace));
-  if (exempt.empty()) return {};
-  return {{{namespace_name_label, SelectorOperator::not_in, std::move(exempt)}}};
-}
-
-// A webhook of the presets may fail closed only if one enforcing rule selects all that it sends.
 std::vector<RuleNeeds> needs_of(const Model& model) {
-  const std::vector<Selection> selections = selections_of(model);
-  std::set<const WebhookForm*> closed;
-  for (const Selection& one : selections)
-    if (one.may_fail_closed && selects_all_of_presets(one, exact_webhook(model, one)))
-      closed.insert(&one.form);
+  const std::vector<RuleNeeds> exact = exact_needs(model);
+  const std::map<std::string, Selection> wider = wider_selections(exact);
   std::vector<RuleNeeds> all;
-  for (const Selection& one : selections) add_needs(model, one, closed, all);
+  for (const RuleNeeds& needs : exact) {
+    const auto found = wider.find(needs.selection.webhook);
+    add_needs(model, needs, found == wider.end() ? needs.selection : found->second, all);
+  }
   add_needs_of_unlabelled(model, all);
   return all;
 }

@@ -1,13 +1,12 @@
 #include <algorithm>
 
 #include "policy/webhooks/label_domain.hpp"
+#include "policy/webhooks/merged_condition.hpp"
 #include "policy/webhooks/rule_needs.hpp"
 #include "tempo_admission/policy/webhooks.hpp"
 
 namespace tempo_admission::policy {
 namespace {
-
-using Operations = std::bitset<kube::operation_count>;
 
 std::string list_of(const Operations& operations) {
   std::string list;
@@ -23,7 +22,7 @@ std::string list_of(const Operations& operations) {
 bool sends_namespaces(const Model& model, const RuleNeeds& needs, const Webhook& webhook) {
   const auto is_judged = [&](const std::string& name) {
     return !matches_any(model.exempt.namespaces, name) &&
-           (needs.namespace_globs.empty() || matches_any(needs.namespace_globs, name));
+           (needs.selection.namespaces.empty() || matches_any(needs.selection.namespaces, name));
   };
   for (const auto& [key, domain] : domains_of(webhook.namespaces)) {
     if (key != namespace_name_label) return false;
@@ -46,19 +45,20 @@ bool sends_labels(const RuleNeeds& needs, const Webhook& webhook) {
 // Empty if the conditions hide nothing of what the rule judges.
 std::string hidden_by_conditions(const RuleNeeds& needs, const Webhook& webhook) {
   for (const auto& [name, expression] : webhook.conditions) {
-    const auto is_same = [&text = expression](const MatchCondition& needed) {
-      return is_same_expression(needed.expression, text);
+    const auto is_included = [&text = expression](const MatchCondition& needed) {
+      return includes_expression(text, needed.expression);
     };
-    if (std::ranges::any_of(needs.exact.conditions, is_same) ||
-        has_alternative(expression, needs.sent_by))
-      continue;
+    if (std::ranges::any_of(needs.exact.conditions, is_included)) continue;
     const std::string condition =
         "match condition '" + name + "' of webhook '" + webhook.name + "' ";
-    if (name == any_of_condition({}).name) return condition + "lacks the objects of this rule";
+    if (name == merged_condition_name) {
+      if (merged_condition_sends(expression, needs)) continue;
+      return condition + "lacks the objects of this rule";
+    }
     const auto keys = keys_of_condition(expression);
-    if (!keys || needs.keys.empty())
+    if (!keys || needs.selection.keys.empty())
       return condition + "is not one that this program writes: it may hide objects";
-    for (const auto& key : needs.keys)
+    for (const auto& key : needs.selection.keys)
       if (!keys->contains(key)) return condition + "does not test the key '" + key + "'";
   }
   return {};
@@ -96,7 +96,7 @@ std::vector<std::string> reasons(const Operations& unsent, std::vector<Partly> p
 
 std::vector<std::string> reasons(const Model& model, const RuleNeeds& needs, kube::Phase phase,
                                  const std::vector<Webhook>& webhooks) {
-  const auto& form = *needs.form;
+  const auto& form = *needs.selection.form;
   Operations sent;
   Operations called;
   std::vector<Partly> parts;
@@ -130,7 +130,7 @@ std::vector<Unsent> unsent_requests(const Policy& policy, const RegisteredWebhoo
       for (auto& why : reasons(policy.model(), needs, phase, webhooks))
         unsent.push_back({needs.rule, needs.section, phase, std::move(why)});
     };
-    if (needs.form->needs_both_phases) add(kube::Phase::mutate, registered.mutating);
+    if (needs.selection.form->needs_both_phases) add(kube::Phase::mutate, registered.mutating);
     add(kube::Phase::validate, registered.validating);
   }
   return unsent;

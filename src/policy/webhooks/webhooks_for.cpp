@@ -5,17 +5,14 @@
 #include <utility>
 #include <vector>
 
-#include "policy/webhooks/key_condition.hpp"
+#include "policy/webhooks/merged_condition.hpp"
 #include "policy/webhooks/rule_needs.hpp"
+#include "policy/webhooks/selection.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/policy/webhooks.hpp"
 
 namespace tempo_admission::policy {
 namespace {
-
-// The API server parses at most 100,000 characters of CEL. Without the condition it sends more,
-// which does no harm, because no mutating webhook fails closed.
-constexpr std::size_t max_merged_bytes = 64U << 10;
 
 // Those of the presets come first, and then the rules' own by their names.
 std::vector<Webhook> in_written_order(std::map<std::string, Webhook> by_name) {
@@ -29,26 +26,26 @@ std::vector<Webhook> in_written_order(std::map<std::string, Webhook> by_name) {
 // The API server calls mutating webhooks one after the other, and again if one has changed the
 // object. So that the waits for a hanging server do not add up with each rule, one webhook takes
 // the place of all for a resource as soon as a rule has one of its own.
-void merge_if_any_is_own(const Model& model, const std::string& resource,
-                         std::map<std::string, Webhook>& mutating) {
+void add_mutating(const Model& model, const std::string& resource, std::vector<RuleNeeds> all,
+                  std::map<std::string, Webhook>& mutating) {
+  std::erase_if(all, [&](const RuleNeeds& needs) {
+    return needs.exact.resource != resource || needs.selection.form->only_validates;
+  });
   const std::vector<std::string> of_presets = webhook_names();
-  std::vector<Webhook> merged;
-  for (const auto& [name, webhook] : mutating)
-    if (webhook.resource == resource) merged.push_back(webhook);
-  if (std::ranges::all_of(merged,
-                          [&](const Webhook& one) { return is_one_of(one.name, of_presets); }))
+  if (std::ranges::all_of(
+          all, [&](const RuleNeeds& needs) { return is_one_of(needs.sent_by.name, of_presets); })) {
+    for (const RuleNeeds& needs : all) mutating.emplace(needs.sent_by.name, needs.sent_by);
     return;
-  for (const Webhook& one : merged) mutating.erase(one.name);
-  Webhook& all = mutating[resource + ".tempo-admission.io"];
-  all = {.name = resource + ".tempo-admission.io",
-         .resource = resource,
-         .operations = {},
-         .namespaces = judged_namespaces(model),
-         .objects = {},
-         .conditions = {any_of_condition(merged)}};
-  if (all.conditions.front().expression.size() > max_merged_bytes) all.conditions.clear();
+  }
+  Webhook& merged = mutating[resource + ".tempo-admission.io"];
+  merged = {.name = resource + ".tempo-admission.io",
+            .resource = resource,
+            .operations = {},
+            .namespaces = judged_namespaces(model),
+            .objects = {},
+            .conditions = {merged_condition(all)}};
   for (const auto operation : {kube::Operation::create, kube::Operation::update})
-    all.operations.set(static_cast<std::size_t>(operation));
+    merged.operations.set(static_cast<std::size_t>(operation));
 }
 
 }  // namespace
@@ -56,14 +53,12 @@ void merge_if_any_is_own(const Model& model, const std::string& resource,
 RegisteredWebhooks webhooks_for(const Policy& policy) {
   std::map<std::string, Webhook> mutating;
   std::map<std::string, Webhook> validating;
-  for (const RuleNeeds& needs : needs_of(policy.model())) {
-    validating.emplace(needs.sent_by.name, needs.sent_by);
-    if (!needs.form->only_validates) mutating.emplace(needs.sent_by.name, needs.sent_by);
-  }
+  const std::vector<RuleNeeds> all = needs_of(policy.model());
+  for (const RuleNeeds& needs : all) validating.emplace(needs.sent_by.name, needs.sent_by);
   for (const Webhook& webhook : webhooks_for_rollouts(policy.model()))
     validating.emplace(webhook.name, webhook);
   for (const char* resource : {"services", "configmaps"})
-    merge_if_any_is_own(policy.model(), resource, mutating);
+    add_mutating(policy.model(), resource, all, mutating);
   return {in_written_order(std::move(mutating)), in_written_order(std::move(validating))};
 }
 

@@ -9,21 +9,28 @@ using testing::ElementsAre;
 
 TEST(KeyCondition, TestsBothMapsOfBothObjectsAndNothingElse) {
   EXPECT_EQ(key_condition({"a.yaml"}),
-            "(object != null && (\n"
-            "  'a.yaml' in object.?data.orValue({}) ||\n"
-            "  'a.yaml' in object.?binaryData.orValue({}))) ||\n"
-            "(oldObject != null && (\n"
-            "  'a.yaml' in oldObject.?data.orValue({}) ||\n"
-            "  'a.yaml' in oldObject.?binaryData.orValue({})))");
+            "['a.yaml'].exists(k, [object, oldObject].exists(o, o != null &&\n"
+            "  (k in o.?data.orValue({}) || k in o.?binaryData.orValue({}))))");
+}
+
+TEST(KeyCondition, OfEarlierReleasesIsUnderstood) {
+  EXPECT_EQ(keys_of_condition("(object != null && (\n"
+                              "  'a.yaml' in object.?data.orValue({}) ||\n"
+                              "  'a.yaml' in object.?binaryData.orValue({}))) ||\n"
+                              "(oldObject != null && (\n"
+                              "  'a.yaml' in oldObject.?data.orValue({}) ||\n"
+                              "  'a.yaml' in oldObject.?binaryData.orValue({})))"),
+            DataKeys{"a.yaml"});
 }
 
 TEST(KeyCondition, IsAboutThePackedKeyToo) {
   EXPECT_THAT(data_keys_for({"b", "a"}), ElementsAre("a", "a.gz", "b", "b.gz"));
+  EXPECT_THAT(data_keys_for({"a", "a.gz", "b.gz"}), ElementsAre("a", "a.gz", "b.gz"));
 }
 
 TEST(KeyCondition, IsLeftOutWhenItWouldBeTooLong) {
   DataKeys keys;
-  for (int i = 0; i < 1000; ++i) keys.insert("key-" + std::to_string(i));
+  for (int i = 0; i < 2000; ++i) keys.insert("key-" + std::to_string(i));
   EXPECT_EQ(key_condition(keys), std::nullopt);
 }
 
@@ -41,7 +48,7 @@ TEST(KeyCondition, OfAnybodyElseIsNotUnderstood) {
   for (const std::string& other :
        {std::string(), std::string("true"), std::string("'a"), std::string("'a' in object.data"),
         expression + " && object.metadata.name != 'a'", "!" + expression,
-        expression.substr(0, expression.find(" ||\n("))})
+        expression.substr(0, expression.find(" ||"))})
     EXPECT_EQ(keys_of_condition(other), std::nullopt) << other;
 }
 

@@ -24,8 +24,8 @@ TEST(RuleNeeds, AreTheKeysOfTheRulePackedOrNot) {
   ASSERT_EQ(needs.size(), 1U);
   EXPECT_EQ(needs.front().rule, "r");
   EXPECT_EQ(needs.front().section, "tenants");
-  EXPECT_STREQ(needs.front().form->name, "overrides.tempo-admission.io");
-  EXPECT_THAT(needs.front().keys, ElementsAre("k", "k.gz"));
+  EXPECT_STREQ(needs.front().selection.form->name, "overrides.tempo-admission.io");
+  EXPECT_THAT(needs.front().selection.keys, ElementsAre("k", "k.gz"));
 }
 
 TEST(RuleNeeds, AreEveryNamespaceButTheExemptUnlessTheRuleNamesSome) {

@@ -1,0 +1,42 @@
+{{/*
+What this install or upgrade changes, as JSON, so that the notes repeat nothing: {effect, reading, webhooks, outage, certificate}.
+Where Helm sees no installed release, everything is new.
+*/}}
+{{- define "tempo-admission.changes" -}}
+{{- $name := include "tempo-admission.fullname" . }}
+{{- $pod := dig "spec" "template" "spec" dict (lookup "apps/v1" "Deployment" (include "tempo-admission.namespace" .) $name) }}
+{{- $args := list }}
+{{- range $pod.containers }}
+{{- $args = concat $args (.args | default list) }}
+{{- end }}
+{{- $secrets := list }}
+{{- range $pod.volumes }}
+{{- $secrets = append $secrets (.secret).secretName }}
+{{- end }}
+{{- $kind := "ValidatingWebhookConfiguration" }}
+{{- $before := (lookup "admissionregistration.k8s.io/v1" $kind "" $name).webhooks | include "tempo-admission.reachOfWebhooks" | fromJson }}
+{{- $after := include "tempo-admission.webhookList" (dict "root" . "kind" $kind "webhooks" (include "tempo-admission.webhooks" . | fromYaml).validating)
+      | fromYamlArray | include "tempo-admission.reachOfWebhooks" | fromJson }}
+{{- $policy := printf "--policy=%s" (include "tempo-admission.ownPolicy" . | default (printf "preset:%s" .Values.policy.preset)) }}
+{{- toJson (dict
+      "effect" (or (include "tempo-admission.policyDiffers" .) (not (has $policy $args)) (not (has (printf "--mode=%s" .Values.mode) $args)))
+      "reading" (or (not $args) (eq (has "--read-configmaps" $args) (include "tempo-admission.readsConfigMaps" . | empty)))
+      "webhooks" (not (deepEqual $before.selectors $after.selectors))
+      "outage" (not (deepEqual $before.closed $after.closed))
+      "certificate" (not (has (include "tempo-admission.tlsSecret" .) $secrets))) }}
+{{- end }}
+
+{{/* Takes a list of webhooks, and returns as JSON the selectors of each, and the names of those that fail closed. */}}
+{{- define "tempo-admission.reachOfWebhooks" -}}
+{{- $selectors := dict }}
+{{- $closed := list }}
+{{- range . }}
+{{- if .rules }}
+{{- $_ := set $selectors .name (list .namespaceSelector .objectSelector) }}
+{{- end }}
+{{- if eq .failurePolicy "Fail" }}
+{{- $closed = append $closed .name }}
+{{- end }}
+{{- end }}
+{{- toJson (dict "selectors" $selectors "closed" (sortAlpha $closed)) }}
+{{- end }}

@@ -1,0 +1,142 @@
+#include "policy/webhooks/selection.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "policy/model/model.hpp"
+#include "policy/model/object_filter.hpp"
+#include "policy/webhooks/key_condition.hpp"
+#include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/kube/chart_range.hpp"
+#include "tempo_admission/kube/label_selector.hpp"
+#include "tempo_admission/policy/webhooks.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+using kube::SelectorOperator;
+using kube::SelectorRequirement;
+
+bool is_plain_namespace(const std::string& glob) {
+  return glob.size() <= 63 && has_dns_label_form(glob);
+}
+
+std::vector<std::string> sorted_set(const std::vector<std::string>& values) {
+  const std::set<std::string> all(values.begin(), values.end());
+  return {all.begin(), all.end()};
+}
+
+Globs unless_all(const Globs& globs) {
+  return is_one_of("*", globs) ? Globs() : globs;
+}
+
+// A skipped value that is no glob can be left out by the selector.
+std::vector<SelectorRequirement> labels_of(const ObjectFilter& filter) {
+  std::vector<SelectorRequirement> all = filter.selector.requirements;
+  for (const auto& [key, globs] : filter.skip_when_label) {
+    SelectorRequirement not_skipped{.key = key, .op = SelectorOperator::not_in, .values = {}};
+    for (const std::string& glob : globs)
+      if (kube::check_label_value(glob)) not_skipped.values.push_back(glob);
+    if (!not_skipped.values.empty()) all.push_back(std::move(not_skipped));
+  }
+  return all;
+}
+
+void ask_for_namespaces(const Model& model, const Globs& wanted, Webhook& webhook) {
+  if (wanted.empty()) return;
+  if (!are_plain_namespaces(wanted)) {
+    webhook.conditions.push_back(namespace_condition(wanted));
+    return;
+  }
+  std::vector<std::string> names = sorted_set(wanted);
+  std::erase_if(names, [&](const auto& name) { return is_one_of(name, model.exempt.namespaces); });
+  if (names.empty()) webhook.operations.reset();
+  webhook.namespaces.requirements = {
+      {.key = namespace_name_label, .op = SelectorOperator::in, .values = std::move(names)}};
+}
+
+}  // namespace
+
+Selection narrowed(Selection selection, const ObjectFilter& filter) {
+  selection.labels = in_order(labels_of(filter));
+  selection.namespaces = unless_all(filter.namespaces);
+  selection.names = unless_all(filter.names);
+  if (filter.chart) selection.chart = filter.chart->chart;
+  if (filter.asks_for_tempo)
+    selection.name_requirement = in_order({filter.selector.requirements.back()}).front();
+  selection.tempo_charts = filter.tempo_charts;
+  return selection;
+}
+
+std::string requirement_text(const SelectorRequirement& requirement) {
+  return requirement.key + ' ' + std::string(operator_name(requirement.op)) + ' ' +
+         joined(requirement.values, ",");
+}
+
+std::vector<SelectorRequirement> in_order(std::vector<SelectorRequirement> requirements) {
+  std::map<std::string, SelectorRequirement> by_text;
+  for (SelectorRequirement& requirement : requirements) {
+    requirement.values = sorted_set(requirement.values);
+    by_text.emplace(requirement_text(requirement), requirement);
+  }
+  requirements.clear();
+  for (auto& [text, requirement] : by_text) requirements.push_back(std::move(requirement));
+  return requirements;
+}
+
+bool are_plain_namespaces(const Globs& globs) {
+  return std::ranges::all_of(globs, is_plain_namespace);
+}
+
+kube::LabelSelector judged_namespaces(const Model& model) {
+  std::vector<std::string> exempt = sorted_set(model.exempt.namespaces);
+  std::erase_if(exempt, std::not_fn(is_plain_namespace));
+  if (exempt.empty()) return {};
+  return {
+      {{.key = namespace_name_label, .op = SelectorOperator::not_in, .values = std::move(exempt)}}};
+}
+
+Webhook webhook_for(const Model& model, const Selection& selection) {
+  Webhook webhook{.name = selection.webhook,
+                  .resource = selection.form->resource,
+                  .operations = selection.operations,
+                  .namespaces = judged_namespaces(model),
+                  .objects = {selection.labels},
+                  .conditions = {},
+                  .may_fail_closed = selection.may_fail_closed};
+  if (!selection.names.empty())
+    webhook.conditions.push_back(name_condition(webhook.resource, selection.names));
+  ask_for_namespaces(model, selection.namespaces, webhook);
+  if (!selection.chart.empty()) webhook.conditions.push_back(own_chart_condition(selection.chart));
+  if (auto expression = key_condition(selection.keys))
+    webhook.conditions.push_back(
+        {.name = selection.form->condition, .expression = *std::move(expression)});
+  return webhook;
+}
+
+Webhook without_the_name_label(Webhook webhook, const SelectorRequirement& wanted) {
+  std::ranges::find(webhook.objects.requirements, wanted)->op = SelectorOperator::not_in;
+  webhook.objects.requirements = in_order(std::move(webhook.objects.requirements));
+  return webhook;
+}
+
+Webhook by_chart(Webhook webhook, const SelectorRequirement& wanted,
+                 const std::vector<kube::ChartRange>& charts) {
+  webhook.name = by_chart_name(webhook.name);
+  webhook.objects.requirements.push_back(
+      {.key = std::string(helm_chart_label), .op = SelectorOperator::exists, .values = {}});
+  webhook.conditions.insert(webhook.conditions.begin(), chart_condition(charts));
+  return without_the_name_label(std::move(webhook), wanted);
+}
+
+std::string by_chart_name(std::string name) {
+  return name.insert(name.rfind(".tempo-admission.io"), "-by-chart");
+}
+
+}  // namespace tempo_admission::policy

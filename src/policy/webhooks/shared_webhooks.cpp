@@ -1,0 +1,99 @@
+#include "policy/webhooks/shared_webhooks.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "policy/webhooks/selection.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/kube/label_selector.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// One of the lists of a selection, and a text that is equal where all else is.
+struct VaryingList {
+  std::vector<std::string>* items;
+  std::string all_else;
+};
+
+std::string selection_text(const Selection& selection) {
+  std::set<std::string> labels;
+  for (const auto& requirement : selection.labels) labels.insert(requirement_text(requirement));
+  return joined(
+      std::vector<std::string>{selection.form->name, selection.operations.to_string(),
+                               selection.may_fail_closed ? "closed" : "open", joined(labels, ";"),
+                               joined(selection.namespaces), joined(selection.names),
+                               selection.chart, joined(selection.keys)},
+      "\n");
+}
+
+// Returns them in the order in which they are tried. They point into the selection.
+std::vector<VaryingList> varying_lists(Selection& selection) {
+  std::vector<VaryingList> all;
+  const auto add = [&](std::vector<std::string>& items, const std::string& kind) {
+    if (items.empty()) return;
+    auto kept = std::exchange(items, {});
+    all.push_back({.items = &items, .all_else = kind + '\n' + selection_text(selection)});
+    items = std::move(kept);
+  };
+  // One glob among them would turn the selector of all into a costlier condition.
+  add(selection.namespaces, are_plain_namespaces(selection.namespaces) ? "namespaces" : "globs");
+  add(selection.names, "names");
+  for (kube::SelectorRequirement& label : selection.labels)
+    if (label.op == kube::SelectorOperator::in && label != selection.name_requirement)
+      add(label.values, "label");
+  return all;
+}
+
+// The selections that share a webhook.
+struct Group {
+  Selection* first;
+  std::vector<std::string>* list_of_first;
+  std::set<std::string> items = {};
+  std::vector<std::string> webhooks = {};
+};
+
+// Each selection joins the first group for which enough of them qualify.
+std::vector<Group> groups_of(std::vector<Selection>& selections) {
+  std::map<std::string, std::size_t> qualified;
+  for (Selection& selection : selections)
+    for (const VaryingList& list : varying_lists(selection)) ++qualified[list.all_else];
+  std::vector<Group> groups;
+  std::map<std::string, std::size_t> index_of;
+  for (Selection& selection : selections) {
+    const std::vector<VaryingList> lists = varying_lists(selection);
+    const auto list = std::ranges::find_if(lists, [&](const VaryingList& candidate) {
+      return qualified[candidate.all_else] >= min_sharing_rules;
+    });
+    if (list == lists.end()) continue;
+    const auto [index, is_new] = index_of.emplace(list->all_else, groups.size());
+    if (is_new) groups.push_back({.first = &selection, .list_of_first = list->items});
+    groups[index->second].items.insert(list->items->begin(), list->items->end());
+    groups[index->second].webhooks.push_back(selection.webhook);
+  }
+  return groups;
+}
+
+}  // namespace
+
+// A group is named by its number, so that a team can come and go without a webhook losing its CA.
+std::map<std::string, Selection> shared_selections(std::vector<Selection> selections) {
+  std::ranges::sort(selections, {}, &Selection::webhook);
+  std::map<std::string, Selection> shared;
+  std::size_t number = 0;
+  for (const Group& group : groups_of(selections)) {
+    group.list_of_first->assign(group.items.begin(), group.items.end());
+    Selection& united = *group.first;
+    united.webhook = "rules-" + std::to_string(++number) + ".shared.tempo-admission.io";
+    united.labels = in_order(std::move(united.labels));
+    for (const std::string& webhook : group.webhooks) shared.emplace(webhook, united);
+  }
+  return shared;
+}
+
+}  // namespace tempo_admission::policy
