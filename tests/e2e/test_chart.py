@@ -166,6 +166,18 @@ def test_a_port_that_is_taken_is_refused(value, why):
     assert why in refusal(*GIVEN, "--set", value)
 
 
+@pytest.mark.parametrize("key", yaml.safe_load((CHART / "values.yaml").read_text()))
+def test_a_value_that_is_left_empty_does_no_harm_or_is_named(key):
+    done = template(*([] if key == "certificates" else GIVEN), "--set", f"{key}=null")
+    assert "executing" not in done.stderr and "error calling" not in done.stderr and (done.returncode == 0 or key in done.stderr), done.stderr
+    assert "<nil>" not in done.stdout and "<no value>" not in done.stdout and "timeoutSeconds: 0" not in done.stdout
+
+
+@pytest.mark.parametrize("key,words", [("mode", "audit, warn, enforce or"), ("failurePolicy", "Ignore or Fail")])
+def test_an_empty_mode_or_failure_policy_is_refused_with_its_choices(key, words):
+    assert f"{key} is empty: write {words}" in refusal(*GIVEN, "--set", f"{key}=null")
+
+
 @pytest.mark.parametrize("suffix", ["helm-tls", "helm-ca"])
 def test_a_secret_that_helm_deletes_cannot_be_ones_own(suffix):
     assert "give yours another name" in refusal(*GIVEN, "--set", f"certificates.secret.name={NAME}-{suffix}")

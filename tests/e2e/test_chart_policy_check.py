@@ -150,6 +150,32 @@ def test_a_copy_of_the_webhooks_cannot_go_stale_unseen(cluster, release):
     assert scanned().endswith(" ready\n")
 
 
+def test_the_hook_fails_if_the_chart_derives_too_little(release):
+    chart = shutil.copytree(CHART, release.folder / "chart")
+    template = chart / "templates" / "_rule-webhooks.tpl"
+    template.write_text(template.read_text().replace("$.deleteProtection ", ""))
+    protected = policy(tenants=[{"name": "overrides", "deleteProtection": True}])
+    assert release.change(*protected, chart=chart).returncode == 1
+    assert "no webhook is called for DELETE" in release.runs[0].output
+    release.passes(*protected, checks=1)
+
+
+def test_the_notes_of_an_upgrade_say_only_what_changes_or_needs_action(release):
+    def paragraphs(*arguments, checks=0):
+        return release.passes(*arguments, checks=checks).split("NOTES:\n")[1].strip().split("\n\n")[1:]
+
+    assert len(paragraphs("--values", CHART / "recommended-values.yaml")) > 8
+    assert paragraphs("--set", "replicaCount=3") == []
+    enforcing = "\n".join(paragraphs(*TO_ENFORCE))
+    assert "In force:" in enforcing and "the API server refuses" in enforcing and "kubectl delete" in enforcing
+    assert "certificate" not in enforcing and "NOT guarded" not in enforcing and "may get ConfigMaps" not in enforcing
+    limited = "\n".join(paragraphs(*GOOD, checks=1))
+    assert "In force:" in limited and "While no pod answers" not in limited
+    assert paragraphs("--set", "mode=audit")[-1].startswith("WARNING: an outage still refuses writes")
+    assert [text[:39] for text in paragraphs()] == ["WARNING: an outage still refuses writes"]
+    assert paragraphs("--set", "failurePolicy=Ignore") == ["While no pod answers, the API server now stores every write unchecked."]
+
+
 def test_check_says_why_the_installed_policy_leaves_a_live_service_alone(cluster, release):
     rule = {"name": "owner", "namespaces": ["prod-*"], "selector": {"matchLabels": objects.tempo_labels()}, "annotations": {"a": "b"}}
     release.passes(*policy(services=[rule]), checks=1)

@@ -2,13 +2,14 @@
 
 import concurrent.futures
 import json
+import os
 import socket
 import subprocess
 
 import pytest
 import yaml
 from harness.chart_output import GIVEN, NAME, printed, rendered, webhooks
-from harness.drawn_rules import PLACES, TEMPO, drawn_policy
+from harness.drawn_rules import PLACES, TEMPO, drawn_policy, handwritten
 from harness.objects import BAD_OVERRIDES, service, tenants
 from harness.processes import wait_until
 from harness.random_writes import RandomWrites
@@ -38,12 +39,29 @@ def by_name(lists):
     return [sorted(each, key=lambda webhook: webhook["name"]) for each in lists]
 
 
-@pytest.mark.parametrize("seed", range(60))
+@pytest.mark.parametrize("seed", range(int(os.environ.get("DRAWN_POLICIES", "80"))))
 def test_the_chart_and_the_program_derive_the_same_webhooks(tmp_path, seed):
-    policy = drawn_policy(seed)
-    file = merged(policy, tmp_path / "policy.yaml")
-    objects = rendered(*GIVEN, *CLOSED, *(("--set-file", f"policy.inline={file}") if seed % 4 == 3 else as_values(policy)))
+    policy, file = drawn_policy(seed), tmp_path / "policy.yaml"
+    if seed % 2:
+        file.write_bytes(handwritten(policy, seed).encode())
+        objects = rendered(*GIVEN, *CLOSED, "--set-file", f"policy.inline={file}")
+    else:
+        merged(policy, file)
+        objects = rendered(*GIVEN, *CLOSED, *as_values(policy))
     assert by_name(webhooks(objects)) == by_name(printed("--policy", file, "--fail-closed"))
+    if registered := objects["ConfigMap", NAME]["data"].get("webhooks.yaml"):
+        hook = subprocess.run([binary(), "policy", "validate", file, "--webhooks=-"], input=registered, text=True, capture_output=True,
+                              check=False)
+        assert hook.returncode == 0, hook.stdout
+
+
+@pytest.mark.parametrize("seed", range(6))
+def test_mode_and_failure_policy_change_no_name(seed):
+    def names(modes):
+        objects = rendered(*GIVEN, *as_values(drawn_policy(seed)), "--set", f"rolloutsFailClosed=true,{modes}")
+        return [[webhook["name"] for webhook in objects[kind, NAME]["webhooks"]] for kind in KINDS.values()]
+
+    assert names("mode=enforce,failurePolicy=Fail") == names("mode=audit,failurePolicy=Ignore") == names("mode=off,failurePolicy=Fail")
 
 
 def installed_webhooks(cluster, folder):
@@ -133,7 +151,7 @@ GOLD = {**TEMPO, "tier": "gold"}
 
 @pytest.fixture(scope="module")
 def overlapping(cluster, folder):
-    values = "mode=enforce,events.enabled=true,policyCheck.enabled=false,timeoutSeconds=5"
+    values = "mode=enforce,events.enabled=true,policyCheck.enabled=false,timeoutSeconds=30"
     with Release(cluster, folder / "overlapping", "--set", values, *as_values(OVERLAPPING)) as release:
         yield release
 

@@ -17,7 +17,7 @@ FOLDER = "my-tempo-admission"
 TYPED = {"1. An image", "2. Install in audit mode", "4. Enforce", "A certificate of your own",
          "Overlays", "Certificates", "Changing the policy", "Webhook configurations of your own",
          "A policy of your own"}
-TYPED_IN_GITOPS = {"A refused helm upgrade", "A stuck helm uninstall"}  # with both Helms
+TYPED_IN_GITOPS = {"A refused helm upgrade", "A stuck helm uninstall", "Remove what is left"}
 TYPED_IN_TUTORIAL = {"Try it"}
 TYPED_IN_PROVISIONING = {"A release of tempo-tenants is locked"}
 TYPED_IN_DOCUMENTED_VALUES = {"Who changed a limit", "Alerts and dashboard"}

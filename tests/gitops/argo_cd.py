@@ -82,7 +82,7 @@ class ArgoCluster(ControlPlane):
         with running_jobs(self, tenants.namespace, tenants.folder / "hook"):
             return self.sync_source(tenants.namespace, {"path": "chart", "targetRevision": "HEAD", "helm": helm})
 
-    def sync_source(self, name, source):
+    def sync_source(self, name, source, options=()):
         """`name` is that of the Application and of its namespace."""
         spec = {"project": "default", "destination": {"server": "https://kubernetes.default.svc", "namespace": name},
                 "source": {"repoURL": self.repository.as_uri(), **source}}
@@ -91,6 +91,6 @@ class ArgoCluster(ControlPlane):
             application = self.api.request("GET", f"/apis/{API}/namespaces/default/applications/{name}").body
             return "operation" not in application and application["status"]["operationState"]
 
-        self._apply(own_object(API, "Application", name, spec=spec, operation={"sync": {"prune": True}}))
+        self._apply(own_object(API, "Application", name, spec=spec, operation={"sync": {"prune": True, "syncOptions": options}}))
         state = wait_until(result, "the end of the sync", timeout=60, interval=0.2)
         return state["phase"], state["message"]

@@ -20,6 +20,7 @@ import (
 func main() {
 	options := ssa.DefaultApplyOptions()
 	options.Force = len(os.Args) > 2 && os.Args[2] == "force"
+	options.ForceSelector = map[string]string{"kustomize.toolkit.fluxcd.io/force": "enabled"}
 	actions, err := apply(os.Args[1], options)
 	if err != nil {
 		log.Fatal(err)
