@@ -73,6 +73,7 @@ bench: ## Measure the pure path, and load over TLS next to the limit server (BEN
 	@bench/run.py build/bench
 	@tests/e2e/tools.sh
 	@bench/burst.py build/bench/tempo-admission
+	@bench/unrelated.py build/bench/tempo-admission
 	@bench/scan.py build/bench/tempo-admission
 	@bench/provision.py build/bench/tempo-admission
 
