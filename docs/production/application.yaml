@@ -13,7 +13,7 @@ spec:
   destination: {server: "https://kubernetes.default.svc", namespace: tempo-admission}
   syncPolicy:
     automated: {prune: true}
-    syncOptions: [CreateNamespace=true]
+    syncOptions: [CreateNamespace=true]  # not ServerSideApply=true, which cannot drop a webhook beside cert-manager
   ignoreDifferences:  # cert-manager writes the caBundle
   - group: admissionregistration.k8s.io
     kind: MutatingWebhookConfiguration
