@@ -179,7 +179,7 @@ for a validating webhook that fails open: any longer wait would fail the write a
 {{- $_ := set $webhook.clientConfig "caBundle" . }}
 {{- end }}
 {{- end }}
-{{- toYaml $webhooks }}
+{{- $webhooks | default list | toYaml }}
 {{- end }}
 
 {{/*
