@@ -6,6 +6,7 @@ import pytest
 from harness.documented import Reader, sections, shell_blocks
 from harness.documented_steps import INSTALL, follow, uninstall
 from harness.installation import NAMESPACE
+from harness.objects import service
 from harness.policy_check import checking_policies
 from harness.processes import wait_until
 
@@ -38,14 +39,17 @@ def test_the_trial_of_the_install_page_prints_what_it_shows(cluster, reader, ins
     cluster.finalize_namespace("tempo-trial")
 
 
-def test_the_first_policy_is_audited_and_then_enforced(cluster, reader, installation):
+def test_the_first_policy_is_audited_enforced_and_reaches_existing_services(cluster, reader, installation):
     reader.type(*shell_blocks(FIRST_POLICY["1. Write the policy"]))
     reader.type(*shell_blocks(FIRST_POLICY["2. Test it"]), exit_codes=(1,))
-    install, upgrade, look = shell_blocks(FIRST_POLICY["3. Audit"])
+    existing = cluster.create_namespace("existing-services")
+    for component in ("distributor", "querier"):
+        assert cluster.api.create(service(existing, f"tempo-{component}")).ok
+    install, look = shell_blocks(FIRST_POLICY["3. Audit"])
     with checking_policies(cluster, NAMESPACE, reader.folder / "hook"):
         reader.type(install)
     installation.run_pods()
-    reader.type(upgrade)
+    reader.type(*shell_blocks(FIRST_POLICY["If the webhook is installed already"]))
 
     namespace = cluster.create_namespace("first-policy")
     create = f"kubectl create --namespace {namespace} -f objects.yaml -o yaml"
@@ -58,3 +62,12 @@ def test_the_first_policy_is_audited_and_then_enforced(cluster, reader, installa
     follow(FIRST_POLICY["4. Enforce"], reader, installation)
     printed = reader.type(f"{create} --dry-run=server", exit_codes=(1,))
     assert "example.com/owner: tracing" in printed and "tenants/above-maximum" in printed
+
+    last_step = FIRST_POLICY["5. Annotate the existing Services"]
+    annotate, show = shell_blocks(last_step)[0].split("\n", 1)
+    only_ours = f" --namespace {existing}"  # Other tests leave their Services.
+    show = show.replace(" -A", only_ours)
+    assert "tracing" not in reader.type(show)
+    reader.type(annotate + only_ours)
+    assert f"```console\n{reader.type(show)}```" in last_step
+    reader.type(f"kubectl delete services --all{only_ours}")
