@@ -75,6 +75,8 @@ WRITES = {
         tenants({"a": 5}, OLD), tenants({"a": rate(5, metrics_generator={"max_cardinality_per_label": 1})}, OLD),
         "overrides/field-of-other-version"),
     "policy-services.md: The policy: Services": (service(with_spec(ports=[{"name": "otlp", "port": 4317}])), service(), "patched"),
+    "policy-services.md: Values that the webhook fills in": (
+        service(with_spec(ports=[{"name": "otlp", "port": 4317}])), service(), "patched"),
     "policy-services.md: Insisting on a value": (
         service(*BALANCER, with_annotations({SCHEME: "internal"})),
         (service(*BALANCER, with_annotations({SCHEME: "internet-facing"})), service(*BALANCER, with_annotations({SCHEME: "internal"}))),
