@@ -83,6 +83,7 @@ WRITES = {
         "service/different-value"),
     "policy-services.md: Releases with ServiceMonitors": (service(with_labels({"app.kubernetes.io/instance": "my-tempo"})), service(),
                                                           "patched"),
+    "policy-tenants.md: The policy: tenants and tempo.yaml": (tenants({"shop": 20}), tenants({"shop": 30}), "tenants/above-maximum"),
     "policy-tenants.md: Tenants": (tenants({"*": 5, "team-a": 5}), tenants({"*": 5, "team-test-a": 5}), "tenants/name-denied"),
     "policy-tenants.md: limits": (tenants({"shop": rate(100, **HEADER)}), tenants({"search": 51}), "tenants/above-maximum"),
     "policy-tenants.md: Who may change what": (
