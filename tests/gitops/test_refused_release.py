@@ -11,7 +11,7 @@ from harness.documented import Reader, sections, shell_blocks
 from harness.tools import binary, tool
 
 PAGE = sections("troubleshooting.md")
-CHECK_FIRST, ROLL_BACK, LIST_LEFTOVERS = shell_blocks(PAGE["A refused helm upgrade"])
+ROLL_BACK, LIST_LEFTOVERS, CHECK_FIRST = shell_blocks(PAGE["A refused helm upgrade"])
 SHOW_REASON, GIVE_UP_TENANTS = shell_blocks(PAGE["A stuck helm uninstall"])
 POLICY = """\
 apiVersion: tempo-admission.io/v1alpha1
