@@ -1,11 +1,14 @@
 """A release of the chart from install to uninstall: the API server calls what the installed Deployment starts."""
 
 import base64
+import os
 import secrets
+import signal
 
 import pytest
 
 from harness.installation import CONFIGURATIONS, NAME
+from harness.objects import BAD_OVERRIDES, tenants
 from harness.release import CHART, Release
 from harness.sources import by_hand, by_openshift, patches_and_refuses
 from harness.tools import make_certs
@@ -109,3 +112,14 @@ def test_uninstall_leaves_nothing_behind(cluster, release):
 def test_an_installer_without_the_right_to_look_is_told_which_it_is(release):
     with pytest.raises(AssertionError, match='cannot get resource "services" in API group "" in the namespace "default"'):
         release.helm("install", str(CHART), "--dry-run=server", "--kube-as-user=installer")
+
+
+def test_a_webhook_that_stops_answering_blocks_no_write_with_the_longest_timeout(cluster, folder):
+    """On a connection that is open already, no shorter timeout of the handshake ends the wait."""
+    with Release(cluster, folder / "stopped", "--set", "mode=enforce,timeoutSeconds=30", replicas=1) as release:
+        both_files = tenants(cluster.create_namespace("stopped"), BAD_OVERRIDES)
+        both_files["data"]["tempo.yaml"] = "storage: {trace: {backend: local}}\n"
+        harmless = both_files | {"data": both_files["data"] | {"overrides.yaml": "overrides: {}\n"}}
+        assert cluster.api.create(harmless, dry_run=True).ok
+        os.kill(release.replicas[0].process.pid, signal.SIGSTOP)
+        assert cluster.api.create(both_files).code == 201

@@ -151,7 +151,7 @@ GOLD = {**TEMPO, "tier": "gold"}
 
 @pytest.fixture(scope="module")
 def overlapping(cluster, folder):
-    values = "mode=enforce,events.enabled=true,policyCheck.enabled=false,timeoutSeconds=30"
+    values = "mode=enforce,events.enabled=true,policyCheck.enabled=false,timeoutSeconds=5"
     with Release(cluster, folder / "overlapping", "--set", values, *as_values(OVERLAPPING)) as release:
         yield release
 

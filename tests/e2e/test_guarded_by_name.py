@@ -8,13 +8,15 @@ from harness.objects import BAD_OVERRIDES, tenants
 from harness.release import Release
 from harness.tools import binary
 
+SELECTING = ("rules", "namespaceSelector", "objectSelector", "matchConditions")
+
 
 def test_the_chart_registers_what_the_program_prints_and_only_that_name_fails_closed(cluster, folder):
     def write(name):
         return cluster.api.create(tenants(namespace, "", name, labels={}) | {"data": {"caps.yml": BAD_OVERRIDES}}, dry_run=True)
 
     def by_name(text):
-        return {(one["kind"], hook["name"]): {key: value for key, value in hook.items() if value}
+        return {(one["kind"], hook["name"]): {key: value for key, value in hook.items() if value and key in SELECTING}
                 for one in yaml.safe_load_all(text) for hook in one["webhooks"] if ".by-name." in hook["name"]}
 
     namespace = cluster.create_namespace("by-hand")

@@ -38,8 +38,8 @@ POLICIES = {
            "  selector: {matchExpressions: [{key: tier, operator: Exists}, {key: team, operator: NotIn, values: [y]}]}\n")
     + rule("c", "  operations: [CREATE]\n", "  selector: {matchExpressions: [{key: team, operator: DoesNotExist}]}\n",
            "tenants.yaml", "tenants"),
-    "longest": HEAD + "tenants:\n" + rule("a", "  deleteProtection: true\n", keys=many_keys(42)),
-    "unconditional": HEAD + "tenants:\n" + rule("a", "  deleteProtection: true\n", keys=many_keys(500)),
+    "longest": HEAD + "tenants:\n" + rule("a", "  deleteProtection: true\n", keys=many_keys(640)),
+    "unconditional": HEAD + "tenants:\n" + rule("a", "  deleteProtection: true\n", keys=many_keys(1000)),
     "some-namespaces": HEAD + "exempt: {namespaces: ['kube-*', reach-exempt]}\ntenants:\n"
     + rule("a", "  namespaces: [reach-a, kube-system]\n  deleteProtection: true\n")
     + rule("b", "  namespaces: [reach-b]\n", keys="limits.yaml"),

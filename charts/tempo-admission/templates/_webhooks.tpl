@@ -268,7 +268,7 @@ refuses each upgrade as a conflict. That default is here, not in values.yaml, wh
 {{- end }}
 
 {{/*
-Configurations with the webhooks as they were printed, for `serve --webhooks`: it reports a policy that needs more. What
+Configurations with what the printed webhooks select, for `serve --webhooks`: it reports a policy that needs more. What
 namespaceSelector and objectSelector leave out on purpose is not in it.
 */}}
 {{- define "tempo-admission.registered" -}}
@@ -280,9 +280,10 @@ kind: {{ $kind }}
 metadata: {name: {{ include "tempo-admission.fullname" $ | quote }}}
 {{- $sent := list }}
 {{- range get $webhooks $phase }}{{/* The ConfigMap also has the policy, and must stay small enough for kubectl apply. */}}
-{{- $sent = append $sent (pick . "name" "clientConfig" "rules" "namespaceSelector" "objectSelector" "matchConditions") }}
+{{- $sent = append $sent (pick . "name" "rules" "namespaceSelector" "objectSelector" "matchConditions"
+      | merge (dict "clientConfig" (dict "service" (pick .clientConfig.service "namespace")))) }}
 {{- end }}
 webhooks:
-  {{- toYaml $sent | nindent 2 }}
+{{- toYaml $sent | nindent (ternary 2 0 (empty $sent)) }}
 {{- end }}
 {{- end }}
