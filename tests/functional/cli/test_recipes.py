@@ -24,7 +24,7 @@ from support.program import BINARY, ROOT, clean_environment
 
 DOCS = ROOT / "docs"
 OTHER_PAGES = ("first-run.md", "first-policy.md", "fixing.md", "tenants.md", "keeping-traces.md", "team-limits.md", "settings.md",
-               "ignoring.md")
+               "ignoring.md", "check.md")
 PAGES = [*(DOCS / name for name in OTHER_PAGES), *sorted((DOCS / "recipes").glob("*.md"))]
 NOW = "2026-12-27T00:00:00Z"  # the hint that confirms a loss has a date
 BLOCK = re.compile(r"^(?:<!-- (?P<note>[^\n]*) -->\n)?```(?P<language>\w*)\n(?P<body>.*?)^```$", re.DOTALL | re.MULTILINE)
