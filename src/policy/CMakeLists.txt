@@ -16,7 +16,6 @@ add_room(policy
     assumptions.cpp
     change/confirmations.cpp
     change/endpoints.cpp
-    change/evidence.cpp
     change/loss_causes.cpp
     change/loss_messages.cpp
     change/losses.cpp
@@ -24,37 +23,36 @@ add_room(policy
     decide.cpp
     decide_change.cpp
     finding_identity.cpp
-    judge/both_files.cpp
-    judge/change_record.cpp
-    judge/chart_upgrade.cpp
-    judge/config.cpp
-    judge/config_beside.cpp
     judge/config_map.cpp
-    judge/config_map_text.cpp
     judge/config_map_under_rule.cpp
-    judge/copies.cpp
-    judge/declared_tenants.cpp
+    judge/config_rules/config.cpp
     judge/either_reading.cpp
-    judge/fetched_object.cpp
-    judge/gzip.cpp
-    judge/held_files.cpp
-    judge/kept_elsewhere.cpp
-    judge/legacy_setting.cpp
-    judge/lost_traces.cpp
-    judge/neighbour.cpp
-    judge/neighbour_warnings.cpp
-    judge/not_judged.cpp
-    judge/overrides.cpp
-    judge/readings.cpp
-    judge/removed_entries.cpp
-    judge/retention.cpp
-    judge/retention_limits.cpp
+    judge/files/change_record.cpp
+    judge/files/chart_upgrade.cpp
+    judge/files/config_map_text.cpp
+    judge/files/copies.cpp
+    judge/files/fetched_object.cpp
+    judge/files/gzip.cpp
+    judge/files/held_files.cpp
+    judge/files/legacy_setting.cpp
+    judge/files/neighbour.cpp
+    judge/files/not_judged.cpp
+    judge/files/readings.cpp
+    judge/files/tempo_version.cpp
+    judge/files/unlabelled.cpp
+    judge/files/wanted_config_maps.cpp
+    judge/rules_for_both/both_files.cpp
+    judge/rules_for_both/config_beside.cpp
+    judge/rules_for_both/lost_traces.cpp
+    judge/rules_for_both/neighbour_warnings.cpp
+    judge/rules_for_both/retention.cpp
+    judge/rules_for_both/retention_limits.cpp
     judge/secret.cpp
-    judge/tempo_version.cpp
-    judge/tenant_diff.cpp
-    judge/unjudged.cpp
-    judge/unlabelled.cpp
-    judge/wanted_config_maps.cpp
+    judge/tenant_rules/declared_tenants.cpp
+    judge/tenant_rules/kept_elsewhere.cpp
+    judge/tenant_rules/overrides.cpp
+    judge/tenant_rules/removed_entries.cpp
+    judge/tenant_rules/tenant_diff.cpp
     lint/annotation_lint.cpp
     lint/known_annotations.cpp
     lint/value_grammar.cpp
@@ -83,7 +81,6 @@ add_room(policy
     load/users.cpp
     load/weakened_preset.cpp
     load/weakening.cpp
-    model/finding_collector.cpp
     model/limit_exceptions.cpp
     model/limit_value.cpp
     model/modes.cpp
@@ -114,9 +111,11 @@ add_room(policy
     tenants/revocation.cpp
     tenants/tenant_changes.cpp
     tenants/tenant_fields.cpp
-    tenants/tenant_findings.cpp
     tenants/tenant_names.cpp
     unknown_values.cpp
+    verdict/evidence.cpp
+    verdict/finding_collector.cpp
+    verdict/tenant_findings.cpp
     webhooks/key_condition.cpp
     webhooks/label_domain.cpp
     webhooks/merged_condition.cpp

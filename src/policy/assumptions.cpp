@@ -7,9 +7,9 @@
 
 #include <algorithm>
 #include <cstddef>
-#include "policy/judge/held_files.hpp"
+#include "policy/judge/files/held_files.hpp"
+#include "policy/judge/files/tempo_version.hpp"
 #include "policy/judge/review.hpp"
-#include "policy/judge/tempo_version.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"

@@ -6,7 +6,7 @@
 #include "policy/answer/answer.hpp"
 #include "policy/answer/refusal_note.hpp"
 #include "policy/answer/writer_warnings.hpp"
-#include "policy/judge/held_files.hpp"
+#include "policy/judge/files/held_files.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/model/model.hpp"
 #include "tempo_admission/kube/object.hpp"

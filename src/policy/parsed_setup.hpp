@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 #include "policy/change/retention_and_storage.hpp"
-#include "policy/judge/readings.hpp"
+#include "policy/judge/files/readings.hpp"
 #include "policy/model/model.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "policy/judge/config_map_text.hpp"
-#include "policy/judge/copies.hpp"
-#include "policy/judge/readings.hpp"
+#include "policy/judge/files/config_map_text.hpp"
+#include "policy/judge/files/copies.hpp"
+#include "policy/judge/files/readings.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"

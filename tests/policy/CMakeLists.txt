@@ -5,26 +5,26 @@ add_room_test(policy
     answer/caller_warnings_test.cpp
     tenants/announced_removals_test.cpp
     tenants/change_control_test.cpp
-    judge/config_map_text_test.cpp
+    judge/files/config_map_text_test.cpp
     answer/denial_test.cpp
     env_references_test.cpp
     tenants/field_limits_test.cpp
     finding_examples_test.cpp
-    judge/gzip_test.cpp
-    judge/kept_elsewhere_test.cpp
-    judge/both_files_test.cpp
-    judge/config_test.cpp
-    judge/config_beside_test.cpp
+    judge/files/gzip_test.cpp
+    judge/tenant_rules/kept_elsewhere_test.cpp
+    judge/rules_for_both/both_files_test.cpp
+    judge/config_rules/config_test.cpp
+    judge/rules_for_both/config_beside_test.cpp
     judge/config_map_test.cpp
-    judge/declared_tenants_test.cpp
-    judge/not_judged_test.cpp
-    judge/overrides_test.cpp
+    judge/tenant_rules/declared_tenants_test.cpp
+    judge/files/not_judged_test.cpp
+    judge/tenant_rules/overrides_test.cpp
     leaving_a_rule_test.cpp
     moved_tenants_test.cpp
     ordinary_updates_test.cpp
     padded_files_test.cpp
-    judge/service_test.cpp
-    model/finding_collector_test.cpp
+    services/service_test.cpp
+    verdict/finding_collector_test.cpp
     model/limit_value_test.cpp
     load/load_policy_test.cpp
     model/policy_test.cpp
@@ -35,21 +35,21 @@ add_room_test(policy
     tenants/ratchet_test.cpp
     recorded_reviews_test.cpp
     load/rule_conflicts_test.cpp
-    judge/tempo_version_test.cpp
+    judge/files/tempo_version_test.cpp
     lint/annotation_lint_test.cpp
     lint/known_annotations_test.cpp
     lint/value_grammar_test.cpp
     load/findings_test.cpp
     model/suppression_test.cpp
     tenants/tenant_changes_test.cpp
-    tenants/tenant_findings_test.cpp
+    verdict/tenant_findings_test.cpp
     tenants/tenant_names_test.cpp
     model/text_effort_test.cpp
     model/value_template_test.cpp
     load/cases_test.cpp
     answer/finding_text_test.cpp
     answer/warning_examples_test.cpp
-    change/evidence_test.cpp
+    verdict/evidence_test.cpp
     change/loss_causes_test.cpp
     webhooks/key_condition_test.cpp
     webhooks/label_domain_test.cpp
@@ -59,8 +59,8 @@ add_room_test(policy
     decide_test.cpp
     decision_test.cpp
     judge/config_map_under_rule_test.cpp
-    judge/new_owner_test.cpp
-    judge/readings_test.cpp
+    judge/tenant_rules/new_owner_test.cpp
+    judge/files/readings_test.cpp
     judge/secret_test.cpp
     model/text_rule_test.cpp
     webhooks/rule_needs_test.cpp

@@ -1,5 +1,5 @@
 #include "policy/judge/config_map_under_rule.hpp"
-#include "policy/judge/neighbour.hpp"
+#include "policy/judge/files/neighbour.hpp"
 #include "policy/model/limit_exceptions.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/tempo/version.hpp"

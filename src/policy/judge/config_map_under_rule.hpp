@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "policy/judge/readings.hpp"
+#include "policy/judge/files/readings.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/model/model.hpp"
-#include "policy/tenants/tenant_findings.hpp"
+#include "policy/verdict/tenant_findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 

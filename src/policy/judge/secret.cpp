@@ -1,6 +1,6 @@
 // Secrets: judged as ConfigMaps are, and then nothing of what is in them is left.
-#include "policy/judge/both_files.hpp"
 #include "policy/judge/review.hpp"
+#include "policy/judge/rules_for_both/both_files.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/tempo/field_tree.hpp"
 

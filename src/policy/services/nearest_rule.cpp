@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "policy/judge/files/not_judged.hpp"
 #include "policy/judge/review.hpp"
-#include "policy/judge/unjudged.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/service_rule.hpp"

@@ -9,7 +9,7 @@
 #include "policy/model/text_rule.hpp"
 #include "policy/tenants/announced_removals.hpp"
 #include "policy/tenants/tenant_changes.hpp"
-#include "policy/tenants/tenant_findings.hpp"
+#include "policy/verdict/tenant_findings.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/kube/admission_review.hpp"

@@ -10,7 +10,7 @@
 #include "policy/model/limit_value.hpp"
 #include "policy/tenants/broken_bounds.hpp"
 #include "policy/tenants/tenant_fields.hpp"
-#include "policy/tenants/tenant_findings.hpp"
+#include "policy/verdict/tenant_findings.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 

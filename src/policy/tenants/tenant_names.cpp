@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "policy/tenants/tenant_findings.hpp"
+#include "policy/verdict/tenant_findings.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/catalog/findings.hpp"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "policy/judge/config_map_text.hpp"
+#include "policy/judge/files/config_map_text.hpp"
 #include "policy/model/object_filter.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/blanks.hpp"

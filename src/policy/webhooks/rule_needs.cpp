@@ -5,7 +5,7 @@
 #include <set>
 #include <utility>
 
-#include "policy/judge/unlabelled.hpp"
+#include "policy/judge/files/unlabelled.hpp"
 #include "policy/model/service_rule.hpp"
 #include "policy/webhooks/shared_webhooks.hpp"
 #include "tempo_admission/policy/rollouts.hpp"

@@ -1,5 +1,5 @@
 // The work budget of one review: new and stored files, all keys, all rules.
-#include "policy/judge/readings.hpp"
+#include "policy/judge/files/readings.hpp"
 
 #include <gmock/gmock.h>
 

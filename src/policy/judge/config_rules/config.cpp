@@ -1,0 +1,272 @@
+#include "policy/judge/config_map_under_rule.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "policy/judge/files/config_map_text.hpp"
+#include "policy/tenants/comparison_cost.hpp"
+#include "policy/tenants/field_limits.hpp"
+#include "policy/tenants/tenant_changes.hpp"
+#include "policy/tenants/tenant_fields.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/tempo/config_contents.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// Instructions to judge by one limit, rounded up.
+constexpr std::uint64_t for_config_limit = 50'000;
+
+using Fields = std::vector<const tempo::Field*>;
+
+// Of a field, or of a section all that is set in it.
+Fields fields_at(const tempo::Tenant& contents, std::string_view path) {
+  Fields found;
+  for (const auto& field : contents.fields)
+    if (is_at_or_below(field.path, path)) found.push_back(&field);
+  return found;
+}
+
+// Where the environment may set the field, or any field of the section.
+Fields open_places_at(const tempo::Tenant& contents, std::string_view path) {
+  Fields found;
+  for (const auto& open : contents.placeholders)
+    if (open.path.empty() || is_at_or_below(path, open.path) || is_at_or_below(open.path, path))
+      found.push_back(&open);
+  return found;
+}
+
+bool are_same(const Fields& old, const Fields& now) {
+  return std::ranges::equal(old, now, [](const auto* a, const auto* b) {
+    return a->path == b->path && a->value.value == b->value.value;
+  });
+}
+
+bool is_unchanged(const tempo::Tenant& before, const tempo::Tenant& after, std::string_view path) {
+  return are_same(fields_at(before, path), fields_at(after, path)) &&
+         are_same(open_places_at(before, path), open_places_at(after, path));
+}
+
+// What Tempo holds where the file sets no value: zero after a null, else the default.
+std::optional<tempo::Field> implied_field(const tempo::ConfigContents& contents,
+                                          std::string_view path) {
+  for (const auto& field : contents.zeroed)
+    if (field.path == path) return tempo::Field{field.path, shown_as_null(field.value)};
+  auto field = tempo::config_default(path, contents.version);
+  if (!field) return field;
+  auto& text = field->value.text;
+  text = text.empty() ? "not set" : text + " (the default)";
+  return field;
+}
+
+bool asks_whether_set(const Limit& limit) {
+  return limit.is_section || limit.required || limit.forbidden;
+}
+
+// tempo-operator writes its file for the Tempo that it runs, and nobody can change the form.
+bool is_operators_choice(const Diagnostic& what, const kube::Object& config_map) {
+  return what.severity == Severity::warning &&
+         is_one_of(what.code, {code::config_unknown_field.code, code::config_legacy_overrides.code,
+                               code::config_legacy_overrides_disabled.code}) &&
+         config_map.labels().find("app.kubernetes.io/managed-by") == "tempo-operator";
+}
+
+class ConfigJudge {
+ public:
+  explicit ConfigJudge(ConfigMapUnderRule& config_map) : config_map_(config_map) {}
+
+  void judge() {
+    config_map_.choose_versions();
+    bool is_changed = false;
+    for (const auto& key : config_map_.rule.keys) {
+      text_ = config_map_.judges_new() ? after_.plain_text(key) : nullptr;
+      old_ = config_map_.was_selected ? before_.plain_text(key) : nullptr;
+      is_same_text_ = text_ && old_ && old_->is_same(*text_);
+      if (text_) judge_text();
+      if (!is_same_text_) record_change();
+      if (leaves_rule()) note_leaving();
+      is_changed = is_changed || (text_ && !is_same_text_);
+    }
+    if (is_changed) config_map_.note_lowered();
+  }
+
+ private:
+  void judge_text() {
+    if (text_->fault) {
+      verdict_.add(std::nullopt, std::nullopt);
+      verdict_.loaded_by = {};
+      return note(*text_->fault, is_same_text_);
+    }
+    const auto& judgement = after_.config(*text_, version_);
+    // Of a build that is not known here nothing is said, but what the policy limits it has as well.
+    const auto accepts = accepted_by_tempo(judgement);
+    verdict_.add(accepts, accepts == judgement.tempo_accepts ? judgement.tempo_runs : std::nullopt);
+    verdict_.note_versions(judgement);
+    for (const auto& what : judgement.diagnostics)
+      if (!is_operators_choice(what, config_map_.request.object)) note(what, is_old(what));
+    // Without a path, a finding is old only while the text is.
+    const bool are_old = config_map_.has_ratchet() && is_same_text_ && config_map_.keeps_version();
+    findings_.note_unlisted(text_->key, judgement, after_.effort(),
+                            [&](const auto&) { return are_old; });
+    if (accepts != false) check_limits();
+    if (config_map_.is_readable_by_many()) check_credentials();
+  }
+
+  void note(const Diagnostic& what, bool is_old) {
+    findings_.note_old_if(is_old && config_map_.has_ratchet(), text_->key, what);
+  }
+
+  // What stops Tempo is old only while the text is; anything else while what it is about is.
+  bool is_old(const Diagnostic& what) {
+    if (!old_ || (!is_same_text_ && what.stops_tempo())) return false;
+    if (is_same_text_ && config_map_.keeps_version()) return true;
+    if (what.from_policy && !implies_same(what.path)) return false;
+    const auto& stored = before_.config(*old_, config_map_.stored_version).diagnostics;
+    const bool was_there =
+        what.from_policy || std::ranges::any_of(stored, [&](const Diagnostic& old) {
+          return old.code == what.code && old.path == what.path;
+        });
+    return was_there && (is_same_text_ || is_unchanged(stored_contents(), contents(), what.path));
+  }
+
+  // What the file does not set is up to its nulls and to the version.
+  bool implies_same(std::string_view path) {
+    if (!fields_at(contents(), path).empty()) return true;
+    const auto now = implied_field(new_config().contents, path);
+    const auto before = implied_field(stored_config().contents, path);
+    return now ? before && now->value.value == before->value.value : !before;
+  }
+
+  const ReadConfig& new_config() { return after_.config_contents(*text_, version_); }
+  const ReadConfig& stored_config() {
+    return before_.config_contents(*old_, config_map_.stored_version);
+  }
+  const tempo::Tenant& contents() { return new_config().as_tenant; }
+  const tempo::Tenant& stored_contents() { return stored_config().as_tenant; }
+
+  void check_limits() {
+    check_limits_in(config_map_.rule.mode, after_.effort());
+    Effort spare = config_map_.spare_effort();
+    for (const Mode mode : {Mode::warn, Mode::audit})
+      if (mode < config_map_.rule.mode) check_limits_in(mode, spare);
+  }
+
+  void check_limits_in(Mode mode, Effort& effort) {
+    // Returns whether there is room for more.
+    const auto report = [&](const Diagnostic& what, bool was_there) {
+      if (mode < config_map_.rule.mode)
+        return findings_.note_in_mode(mode, was_there && config_map_.has_ratchet(), text_->key,
+                                      what);
+      note(what, was_there);
+      return !findings_.is_full();
+    };
+    for (const auto& limit : config_map_.limits_in(mode)) {
+      if (!limit.versions.contains(new_config().contents.version)) continue;
+      const auto one = asked_by(limit);
+      if (!effort.spend(steps_of(for_config_limit) + steps_for_limits({limit}, {one}),
+                        "checking the limits")) {
+        report(yaml::too_costly(effort, {}), is_same_text_ && config_map_.keeps_version());
+        return;
+      }
+      policy::check_limits({limit}, one, effort, [&](Diagnostic what) {
+        what.path.erase(0, one.name.size() + 1);
+        return report(what, is_old(what));
+      });
+    }
+  }
+
+  void check_credentials() {
+    for (const auto& credential : new_config().contents.credentials) {
+      auto what = credential.in_config_map();
+      what.from_policy = true;
+      note(what, is_old(what));
+    }
+  }
+
+  // The part of the file that the limit is about.
+  tempo::Tenant asked_by(const Limit& limit) {
+    tempo::Tenant one;
+    one.name = text_->key;
+    for (const auto* field : fields_at(contents(), limit.path)) {
+      const bool is_from_env = field->value.has_placeholder && after_.expands_variables();
+      auto& found = (is_from_env ? one.placeholders : one.fields).emplace_back(*field);
+      found.value.has_placeholder = is_from_env;
+    }
+    if (const auto open = open_places_at(contents(), limit.path); !open.empty())
+      one.placeholders.push_back(*open.front());
+    // Sections of tenants have other names: what is in this one counts as the section itself.
+    for (auto& found : one.placeholders)
+      if (limit.is_section && is_at_or_below(found.path, limit.path)) found.path = limit.path;
+    if (one.fields.empty() && one.placeholders.empty() && !asks_whether_set(limit))
+      if (auto field = implied_field(new_config().contents, limit.path))
+        one.fields.push_back(*std::move(field));
+    return one;
+  }
+
+  // Several rules may compare the same files.
+  void record_change() {
+    const auto* before = old_ ? &stored_contents() : nullptr;
+    const auto* after = text_ ? &contents() : nullptr;
+    const auto fields = (before ? before->fields.size() : 0) + (after ? after->fields.size() : 0);
+    if (fields == 0 || !before_.effort().spend(steps_of(fields * for_field), "comparing the files"))
+      return;
+    if (!config_map_.readings.recorded.emplace(before, after).second) return;
+    for (auto& change : changes_between({{before, after}}))
+      config_map_.decision.changes.push_back(std::move(change));
+  }
+
+  // Tempo mounts a ConfigMap by name, and a pod can mount any key of it. So the next update of a
+  // file that loses its labels or its key would not be judged.
+  bool leaves_rule() {
+    if (!old_ || config_map_.request.operation != kube::Operation::update) return false;
+    if (text_ && config_map_.is_left()) return true;
+    const bool is_gone = !text_ || (!is_same_text_ && sets_nothing());
+    return is_gone && is_kept_elsewhere();
+  }
+
+  // Unknown, and so false, if the file was not read to its end.
+  bool sets_nothing() { return contents().fields.empty() && !after_.effort().is_spent(); }
+
+  // What cannot be read may be the file, but not what cannot be unpacked: Tempo does not unpack its
+  // configuration.
+  bool is_kept_elsewhere() {
+    for (const auto& other : after_.other_texts(config_map_.rule.keys)) {
+      if (old_->is_same(other)) return true;
+      if (other.fault && other.key.ends_with(".gz")) continue;
+      if (other.fault) return true;
+      const bool may_load = accepted_by_tempo(after_.config(other, version_)) != false;
+      if (may_load && !after_.config_contents(other, version_).as_tenant.fields.empty())
+        return true;
+    }
+    return after_.effort().is_spent();
+  }
+
+  void note_leaving() {
+    findings_.note(old_->key,
+                   caller_fault(code::configmap_leaves_rule,
+                                "rule '" + config_map_.rule.name +
+                                    "' would no longer check this file, but the ConfigMap keeps it",
+                                "keep the labels and the key, or remove the file"));
+  }
+
+  ConfigMapUnderRule& config_map_;
+  TenantFindings& findings_ = config_map_.findings;
+  TempoVerdict& verdict_ = config_map_.verdict;
+  Readings& after_ = config_map_.readings.after;
+  Readings& before_ = config_map_.readings.before;
+  const ChosenVersion& version_ = config_map_.new_version;
+  const ConfigMapText* text_ = nullptr;  // of the key that is being judged; null if there is none
+  const ConfigMapText* old_ = nullptr;   // the stored one
+  bool is_same_text_ = false;
+};
+
+}  // namespace
+
+void judge_config_rule(ConfigMapUnderRule& config_map) {
+  ConfigJudge(config_map).judge();
+}
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,95 @@
+#include "policy/judge/files/legacy_setting.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "policy/judge/config_map_under_rule.hpp"
+#include "policy/judge/files/config_map_text.hpp"
+#include "policy/judge/files/neighbour.hpp"
+#include "policy/judge/review.hpp"
+#include "policy/model/text_rule.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/policy/setup.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/config_contents.hpp"
+#include "tempo_admission/tempo/effective_config.hpp"
+#include "tempo_admission/tempo/settings.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// Most files need not be read.
+bool mentions_legacy(std::string_view config) {
+  return config.find("enable_legacy_overrides") != std::string_view::npos;
+}
+
+bool is_enabled_by_setup(const ConfigMapUnderRule& config_map) {
+  const Setup& setup = config_map.review.setup;
+  tempo::ConfigSettings settings{
+      config_map.review.terms.work.given_to(config_map.new_version.process())};
+  settings.expand_env = config_map.readings.after.expands_variables();
+  tempo::ConfigSources sources{.version = settings.version, .containers = setup.containers};
+  tempo::ConfigContents contents;
+  if (const Text* config = setup.text(TextFormat::config);
+      config && mentions_legacy(config->bytes)) {
+    contents = tempo::config_contents(config->bytes, settings);
+    sources.layers = {layer_of(contents)};
+  }
+  return tempo::EffectiveConfig(std::move(sources)).allows_flat_tenants();
+}
+
+bool is_enabled_by_neighbour(const ConfigMapUnderRule& config_map) {
+  if (config_map.review.neighbour == nullptr) return false;
+  // Helm writes the tenants before their tempo.yaml, and a dry run stores neither. The review of
+  // the workload then decides.
+  const kube::AdmissionRequest& request = config_map.request;
+  const bool comes_first = request.operation == kube::Operation::create &&
+                           config_map.review.neighbour->stored.is_absent();
+  if (config_map.model.has_strict_updates && (comes_first || request.dry_run)) return true;
+  NeighbourFile config(config_map.review, config_map.readings.after);
+  if (config.text == nullptr || !mentions_legacy(config.text->text())) return false;
+  return config.readings.config_contents(*config.text, config_map.new_version)
+      .effective()
+      .allows_flat_tenants();
+}
+
+bool has_own_config(const Review& review) {
+  const auto is_held = [&](const std::string& key) {
+    return holds_key(review.request.object, key);
+  };
+  return std::ranges::any_of(review.rules, [&](const TextRule& rule) {
+    return rule.format == TextFormat::config && std::ranges::any_of(rule.keys, is_held);
+  });
+}
+
+}  // namespace
+
+bool is_legacy_enabled_elsewhere(const ConfigMapUnderRule& config_map) {
+  return is_enabled_by_setup(config_map) || is_enabled_by_neighbour(config_map);
+}
+
+std::optional<Diagnostic> with_way_out(const ConfigMapUnderRule& config_map,
+                                       const Diagnostic& what) {
+  const Review& review = config_map.review;
+  // Only the API server names a user. `check` can be given both files.
+  if (what.code != code::overrides_legacy_format.code || review.request.username.empty() ||
+      review.model.tempo.legacy_overrides.has_value() || has_own_config(review))
+    return std::nullopt;
+  if (review.neighbour != nullptr) {
+    Neighbour& neighbour = *review.neighbour;
+    neighbour.is_missed |= neighbour.is_unread || neighbour.effort.is_spent();
+  }
+  Diagnostic advised = what;
+  advised.hint.insert(0,
+                      "if Tempo runs with enable_legacy_overrides, set tempo.legacyOverrides: true "
+                      "in the webhook's policy; otherwise ");
+  return advised;
+}
+
+}  // namespace tempo_admission::policy

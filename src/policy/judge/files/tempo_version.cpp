@@ -1,0 +1,239 @@
+#include "policy/judge/files/tempo_version.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <utility>
+
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/pinned_version.hpp"
+#include "tempo_admission/tempo/later_release.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+constexpr std::size_t max_label = 63;
+
+Diagnostic doubt_of(const FindingInfo& info, std::string message) {
+  return diagnostic(info, {}, std::move(message),
+                    "set tempoVersion in the rule, or --tempo-version, to the version that runs");
+}
+
+std::string label_text(std::string_view value) {
+  return "the label " + std::string(kube::version_label) + " is \"" +
+         std::string(value.substr(0, max_label)) + "\"";
+}
+
+std::string judged_as(const ChosenVersion& chosen) {
+  return chosen.others.empty() ? "judged as Tempo " + std::string(tempo::to_string(chosen.version))
+                               : "judged as every Tempo that may run";
+}
+
+Diagnostic unreadable_label(std::string_view value, const ChosenVersion& chosen) {
+  return doubt_of(code::tempo_version_unreadable,
+                  label_text(value) + ", which is not a version: " + judged_as(chosen));
+}
+
+Diagnostic not_allowed(const TempoSettings& settings, std::string_view value,
+                       const ChosenVersion& chosen) {
+  return diagnostic(code::tempo_version_not_allowed, {},
+                    label_text(value) + ", which is not in the policy's tempo.versions (" +
+                        joined(settings.releases) + "): " + judged_as(chosen),
+                    "write the version of the Tempo that reads this ConfigMap");
+}
+
+// `source` says where the version is from: "the label ... is "2.3.0"".
+std::optional<Diagnostic> doubt_about(const tempo::ParsedVersion& parsed,
+                                      const std::string& source) {
+  if (const auto remark = tempo::remark_if_later(parsed))
+    return diagnostic(code::tempo_version_newer, {}, source + ", " + *remark,
+                      "update tempo-admission for a full verdict");
+  if (parsed.fit != tempo::ParsedVersion::Fit::older) return std::nullopt;
+  return doubt_of(code::tempo_version_older,
+                  source + ", older than any known version: judged as Tempo " +
+                      std::string(tempo::to_string(parsed.version)));
+}
+
+// No object has such a label: it stands for the one that an unknown chart will write.
+bool is_of_unknown_chart(std::string_view label) {
+  return label.ends_with(tempo::or_later);
+}
+
+Diagnostic unknown_chart(std::string_view label) {
+  return diagnostic(code::tempo_version_newer, {},
+                    "the chart is newer than any known one, and runs Tempo " +
+                        std::string(label.substr(0, max_label)) +
+                        ": fields that a later Tempo may have added are only warnings",
+                    "for a full verdict, pass --render, which runs Helm on the real chart");
+}
+
+// The newer of two that are equally near, whose rules are stricter.
+tempo::Version nearest(const std::vector<tempo::Version>& versions, tempo::Version wanted) {
+  const auto place = [](tempo::Version version) {
+    return std::ranges::find(tempo::known_versions, minor_of(version));
+  };
+  const auto distance = [&](tempo::Version version) {
+    return std::abs(place(version) - place(wanted));
+  };
+  return *std::ranges::min_element(versions.rbegin(), versions.rend(), {}, distance);
+}
+
+ChosenVersion chosen_from(VersionSource from, const tempo::ParsedVersion& release) {
+  ChosenVersion chosen{release.version, from, {}, {}};
+  chosen.is_newer = release.fit == tempo::ParsedVersion::Fit::newer;
+  chosen.is_older = release.fit == tempo::ParsedVersion::Fit::older;
+  chosen.later = release.later;
+  chosen.is_foreign = release.fit != tempo::ParsedVersion::Fit::known;
+  return chosen;
+}
+
+// True if tempo.versions has a release that is judged as `version`, but is newer.
+bool lists_newer(const TempoSettings& settings, tempo::Version version) {
+  return std::any_of(settings.releases.begin(), settings.releases.end(), [&](const auto& release) {
+    const auto parsed = tempo::parse_version(release);
+    return parsed && parsed->version == version && parsed->fit == tempo::ParsedVersion::Fit::newer;
+  });
+}
+
+ChosenVersion without_label(const TempoSettings& settings) {
+  if (settings.fallback) return chosen_from(VersionSource::fallback, *settings.fallback);
+  std::vector<tempo::Version> may_run = settings.versions;
+  if (may_run.empty()) may_run.assign(tempo::known_versions.begin(), tempo::known_versions.end());
+  const auto newest = may_run.back();
+  may_run.pop_back();
+  const auto from = may_run.empty() ? VersionSource::fallback : VersionSource::unknown;
+  ChosenVersion chosen{newest, from, {}, std::move(may_run)};
+  chosen.is_newer = lists_newer(settings, newest);
+  chosen.later = settings.later;
+  chosen.is_foreign = std::ranges::any_of(settings.releases, [](const auto& release) {
+    const auto parsed = tempo::parse_version(release);
+    return parsed && parsed->fit != tempo::ParsedVersion::Fit::known;
+  });
+  return chosen;
+}
+
+// What a label has chosen, held to tempo.versions.
+ChosenVersion among_listed(const TempoSettings& settings, std::string_view label,
+                           ChosenVersion chosen) {
+  const auto listed = nearest(settings.versions, chosen.version);
+  const bool names_the_patch =
+      minor_of(listed) == minor_of(chosen.version) && chosen.version != minor_of(listed);
+  if (!names_the_patch) {
+    chosen.version = listed;
+    chosen.later = listed == settings.versions.back() ? settings.later : tempo::Later::no;
+    chosen.doubt.reset();  // the policy's own warning says it
+  }
+  chosen.is_newer = chosen.is_newer && lists_newer(settings, chosen.version);
+  const auto& releases = settings.releases;
+  if (std::find(releases.begin(), releases.end(), tempo::release_of(label)) == releases.end()) {
+    chosen.is_older = false;
+    chosen.doubt = not_allowed(settings, label, chosen);
+  }
+  return chosen;
+}
+
+ChosenVersion by_label(const TempoSettings& settings, std::string_view label) {
+  const auto parsed = tempo::parse_version(label);
+  if (!parsed) {
+    auto chosen = without_label(settings);
+    if (chosen.from == VersionSource::unknown && settings.versions.empty())
+      chosen.is_foreign = true;
+    chosen.doubt = settings.versions.empty() ? unreadable_label(label, chosen)
+                                             : not_allowed(settings, label, chosen);
+    return chosen;
+  }
+  auto chosen = chosen_from(VersionSource::label, *parsed);
+  chosen.doubt =
+      is_of_unknown_chart(label) ? unknown_chart(label) : doubt_about(*parsed, label_text(label));
+  if (settings.versions.empty() || is_of_unknown_chart(label)) return chosen;
+  return among_listed(settings, label, std::move(chosen));
+}
+
+// The image reads the file. The label still matters, for the webhook sees nothing else.
+ChosenVersion by_image(const TempoSettings& settings, const tempo::ParsedVersion& image,
+                       const std::string& tag, std::optional<std::string_view> label) {
+  auto chosen = chosen_from(VersionSource::image, image);
+  chosen.doubt = doubt_about(image, "the image is Tempo " + tag);
+  if (!label || is_of_unknown_chart(*label)) return chosen;
+  auto labelled = by_label(settings, *label);
+  const bool is_same =
+      labelled.from == VersionSource::label && tempo::release_of(*label) == tempo::release_of(tag);
+  if (is_same) {
+    if (chosen.version == minor_of(chosen.version)) return labelled;
+    labelled.version = chosen.version;
+    labelled.later = chosen.later;
+    if (!labelled.doubt || labelled.doubt->severity != Severity::error)
+      labelled.doubt = chosen.doubt;
+    return labelled;
+  }
+  const auto remark = tempo::remark_if_later(image);
+  if (labelled.doubt && labelled.doubt->severity == Severity::error)
+    chosen.doubt = not_allowed(settings, *label, chosen);
+  else if (labelled.from == VersionSource::label)
+    chosen.doubt = diagnostic(code::manifest_version_differs, {},
+                              "the image is Tempo " + tag + ", but " + label_text(*label) + ": " +
+                                  (remark ? "the image is " + *remark : judged_as(chosen)),
+                              "the webhook goes by the label; set tempoVersion in its rule, or use "
+                              "the chart for this Tempo");
+  else
+    chosen.doubt = unreadable_label(*label, chosen);
+  return chosen;
+}
+
+// What the operator has fixed.
+std::optional<ChosenVersion> fixed_version(const VersionFacts& facts, const TextRule& rule) {
+  const TempoSettings& settings = facts.settings;
+  if (facts.terms.version) return chosen_from(VersionSource::flag, *facts.terms.version);
+  if (settings.from_flag) return chosen_from(VersionSource::flag, *settings.from_flag);
+  if (rule.tempo_version) return chosen_from(VersionSource::rule, *rule.tempo_version);
+  if (settings.from_policy) return chosen_from(VersionSource::rule, *settings.from_policy);
+  return std::nullopt;
+}
+
+std::optional<tempo::ParsedVersion> image_of(const Setup& setup) {
+  if (setup.image_tag.empty()) return std::nullopt;
+  const auto parsed = tempo::parse_version(setup.image_tag);
+  return parsed ? std::optional(*parsed) : std::nullopt;
+}
+
+void take_patch(const tempo::ParsedVersion& release, const std::string& source,
+                ChosenVersion& chosen) {
+  const bool are_known = release.fit == tempo::ParsedVersion::Fit::known && !chosen.is_foreign;
+  if (!are_known || minor_of(release.version) != chosen.version) return;
+  chosen.version = release.version;
+  if (release.later != tempo::Later::patch) return;
+  chosen.later = release.later;
+  chosen.doubt = doubt_about(release, source);
+}
+
+}  // namespace
+
+ChosenVersion choose_version(const VersionFacts& facts, const TextRule& rule,
+                             const kube::Object& config_map) {
+  const auto& [settings, setup, terms] = facts;
+  if (setup.version) return *setup.version;
+  auto label = config_map.labels().find(pinned_version_label);
+  if (!label) label = config_map.labels().find(kube::version_label);
+  if (!label && !setup.version_label.empty()) label = setup.version_label;
+  const auto image = image_of(setup);
+  auto fixed = fixed_version(facts, rule);
+  if (!fixed && image) return by_image(settings, *image, setup.image_tag, label);
+  if (!fixed) return label ? by_label(settings, *label) : without_label(settings);
+  if (image) take_patch(*image, "the image is Tempo " + setup.image_tag, *fixed);
+  if (const auto parsed = tempo::parse_version(label.value_or("")))
+    take_patch(*parsed, label_text(label.value_or("")), *fixed);
+  return *std::move(fixed);
+}
+
+Diagnostics check_lowered(const TempoSettings& settings, const ChosenVersion& before,
+                          const ChosenVersion& after) {
+  const bool is_lower =
+      after.from != VersionSource::label || minor_of(after.version) < minor_of(before.version);
+  if (!settings.versions.empty() || before.from != VersionSource::label || !is_lower) return {};
+  return {diagnostic(code::tempo_version_lowered, {},
+                     "version label lowered from " + std::string(tempo::to_string(before.version)) +
+                         ": " + judged_as(after),
+                     "list the versions that run in tempo.versions of the policy")};
+}
+
+}  // namespace tempo_admission::policy

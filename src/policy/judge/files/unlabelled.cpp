@@ -1,0 +1,84 @@
+#include "policy/judge/files/unlabelled.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <string>
+#include <string_view>
+
+#include "policy/judge/files/config_map_text.hpp"
+#include "policy/judge/files/readings.hpp"
+#include "policy/model/model.hpp"
+#include "policy/model/object_filter.hpp"
+#include "policy/model/text_rule.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/recognition.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+using FileKind = tempo::Recognition::Kind;
+
+bool names_other_product(std::string_view name) {
+  constexpr auto others = std::to_array<std::string_view>(
+      {"loki", "mimir", "cortex", "pyroscope", "temporal", "tempo-admission"});
+  return std::ranges::any_of(others,
+                             [&](std::string_view other) { return name.find(other) != name.npos; });
+}
+
+// A file that only has the right form may be that of a product in the ConfigMap's name.
+bool has_file(FileKind kind, const std::string& key, std::string_view name, Readings& readings) {
+  constexpr std::size_t steps_for_byte = 8;  // of a file with nothing but short keys
+  return std::ranges::any_of(readings.texts(key), [&](const ConfigMapText& file) {
+    const auto bytes = std::min(file.text().size(), tempo::recognized_bytes);
+    if (!readings.effort().spend(bytes * steps_for_byte, "recognizing a file")) return false;
+    const auto found = tempo::recognize(std::string_view(file.text()).substr(0, bytes), kind);
+    return found.kind == kind && (found.is_evident || !names_other_product(name));
+  });
+}
+
+}  // namespace
+
+bool is_of_other_product(const kube::Object& object) {
+  const auto& labels = object.labels();
+  return labels.find("app.kubernetes.io/component").value_or("").starts_with("memcached") ||
+         names_other_product(labels.find(name_label).value_or(""));
+}
+
+// The webhook does not charge for this, so only the start of the file is read.
+bool is_foreign_file(std::string_view text, std::string_view block) {
+  text = text.substr(0, 2048);
+  const bool has_block =
+      text.starts_with(block) || text.find('\n' + std::string(block)) != text.npos;
+  return has_block && tempo::recognize(text).kind == FileKind::other;
+}
+
+bool holds_data_source(const kube::Object& object, std::string_view key) {
+  return key.starts_with("tempo.y") && object.labels().find(name_label) != "tempo" &&
+         is_foreign_file(object.data().find(key).value_or(""), "datasources:");
+}
+
+bool takes_unlabelled(const Model& model, const TextRule& rule) {
+  return model.recognizes_unlabelled && rule.filter.asks_for_tempo &&
+         (rule.format == TextFormat::overrides || rule.format == TextFormat::config);
+}
+
+bool is_unlabelled_under(const Model& model, const TextRule& rule,
+                         const kube::AdmissionRequest& request, Readings& readings) {
+  const auto& object = request.object;
+  if (!takes_unlabelled(model, rule) || !request.is_core("ConfigMap") || !object.present() ||
+      !lacks_only_the_name_label(rule.filter, object, request) || is_of_other_product(object))
+    return false;
+  const auto name = object.name().empty() ? object.generate_name() : object.name();
+  const auto kind = rule.format == TextFormat::config ? FileKind::config : FileKind::overrides;
+  const auto is_tempos = [&](const std::string& key) {
+    return has_file(kind, key, name, readings);
+  };
+  const bool is_in_its_place =
+      name.find("tempo") != name.npos || has_file(FileKind::config, "tempo.yaml", name, readings);
+  return is_in_its_place && std::ranges::any_of(rule.keys, is_tempos);
+}
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,35 @@
+#include "tempo_admission/policy/wanted_config_maps.hpp"
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "policy/judge/files/copies.hpp"
+#include "policy/judge/files/neighbour.hpp"
+#include "policy/judge/review.hpp"
+#include "policy/model/model.hpp"
+#include "policy/model/object_filter.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/policy/modes.hpp"
+#include "tempo_admission/policy/policy.hpp"
+
+namespace tempo_admission::policy {
+
+std::vector<std::string> wanted_config_maps(const Policy& policy,
+                                            const kube::AdmissionRequest& request) {
+  const Model& model = in_namespace(policy, request.namespace_name).model();
+  if (!request.is_core("ConfigMap") || !request.sub_resource.empty() ||
+      is_exempt(model.exempt, request))
+    return {};
+  const Review review{{.request = request}, model};
+  const bool creates_copy =
+      request.operation == kube::Operation::create && !original_of(review, request.object).empty();
+  const auto judged = creates_copy ? for_original(review, kube::Operation::update) : request;
+  std::vector<std::string> names;
+  if (creates_copy) names.emplace_back(judged.name);
+  if (auto neighbour = neighbour_of({{.request = judged}, model}))
+    names.push_back(std::move(neighbour->name));
+  return names;
+}
+
+}  // namespace tempo_admission::policy

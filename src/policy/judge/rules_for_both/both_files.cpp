@@ -1,0 +1,338 @@
+#include "policy/judge/rules_for_both/both_files.hpp"
+
+#include <algorithm>
+#include <array>
+#include <bit>
+#include <cstdint>
+#include <string>
+#include <utility>
+
+#include <limits>
+#include "policy/tenants/comparison_cost.hpp"
+#include "policy/tenants/tenant_fields.hpp"
+#include "tempo_admission/base/tempo_container.hpp"
+#include "tempo_admission/base/words.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/tempo/message_size.hpp"
+#include "tempo_admission/tempo/version.hpp"
+#include "tempo_admission/yaml/limits.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+constexpr std::string_view defaults = "overrides.defaults.";
+constexpr std::string_view only_tenant = "single-tenant";
+constexpr std::string_view wildcard_tenant = "*";
+
+constexpr std::uint64_t for_compared_name = 50;  // instructions
+constexpr std::uint64_t findings_of_tenant = 3;  // at most
+constexpr std::uint64_t config_searches = 4;     // passes over what tempo.yaml sets
+
+// A zero value is what a tenant without the field has.
+bool is_zero(const tempo::FieldValue& value) {
+  return std::visit(
+      [](const auto& held) {
+        using Held = std::decay_t<decltype(held)>;
+        if constexpr (std::is_arithmetic_v<Held>)
+          return held == Held{};
+        else
+          return held.empty();
+      },
+      value.value);
+}
+
+Diagnostic warning_of(const FindingInfo& info, std::string message, const tempo::Tenant* tenant,
+                      std::string hint) {
+  Diagnostic what = diagnostic(info, {}, std::move(message), std::move(hint));
+  if (tenant == nullptr) return what;
+  what.position = tenant->position;
+  what.path = what.tenant_name = tenant->name;
+  return what;
+}
+
+void check_multitenancy(const BothFiles& files, Diagnostics& found) {
+  const tempo::EffectiveConfig config = files.config.effective(files.containers);
+  const tempo::Setting multitenancy = config.multitenancy();
+  if (multitenancy.may_be_on() || config.has_unknown_flags()) return;
+  const bool has_flag = multitenancy.origin == tempo::Setting::Origin::flag;
+  const std::string turn_on =
+      has_flag ? "set the flag -multitenancy.enabled=true" : "set 'multitenancy_enabled' to true";
+  // The cause is one, so the first tenant that is not suppressed stands for the rest.
+  std::optional<Diagnostic> what;
+  for (const tempo::Tenant& tenant : files.tenants) {
+    if (is_one_of(tenant.name, {only_tenant, wildcard_tenant})) continue;
+    Diagnostic unused =
+        warning_of(code::configmap_single_tenant,
+                   "this tenant is never used, because multitenancy is off: every span "
+                   "belongs to the tenant 'single-tenant'",
+                   &tenant, turn_on + ", or name it single-tenant");
+    if (files.collector.follows_from_name(unused)) continue;
+    what = std::move(unused);
+    if (!files.collector.suppresses(*what)) break;
+  }
+  if (!what) return;
+  if (!has_flag) what->hint_paths = {"multitenancy_enabled"};
+  found.push_back(*std::move(what));
+}
+
+void check_file_name(const BothFiles& files, Diagnostics& found) {
+  const tempo::Setting path =
+      files.config.effective(files.containers).value(tempo::overrides_path_field);
+  if (!path.is_known() || path.text.substr(path.text.rfind('/') + 1) == files.key) return;
+  const std::string key(files.key);
+  found.push_back(warning_of(
+      code::configmap_overrides_not_read,
+      !path.text.empty()
+          ? "tempo.yaml names another file in overrides.per_tenant_override_config: Tempo does not "
+            "read these tenants"
+          : "tempo.yaml does not set overrides.per_tenant_override_config: Tempo does not read "
+            "these tenants",
+      nullptr,
+      "set 'overrides.per_tenant_override_config' to the path at which " + key + " is mounted"));
+  found.back().hint_paths = {std::string(path.field)};
+}
+
+const std::vector<std::string>* items_of(const tempo::Field* list) {
+  return list ? std::get_if<std::vector<std::string>>(&list->value.value) : nullptr;
+}
+
+bool may_have_items(const tempo::Field* list) {
+  const auto* items = items_of(list);
+  return list != nullptr && (items == nullptr || !items->empty());
+}
+
+// tempo.yaml alone does not show this, if it names a file of tenants. The charts always do.
+void check_processors(const BothFiles& files, Diagnostics& found) {
+  constexpr std::string_view processors = "metrics_generator.processors";
+  const auto& config = files.config.as_tenant;
+  const auto* directory = config.field("metrics_generator.storage.path");
+  if (directory == nullptr || is_zero(directory->value) || !config.placeholders.empty()) return;
+  const auto has_some = [&](const tempo::Tenant& tenant) {
+    return may_have_items(tenant.field(processors)) || !tenant.placeholders.empty();
+  };
+  if (may_have_items(config.field(std::string(defaults).append(processors))) ||
+      files.config.effective().value("overrides.user_configurable_overrides.enabled").may_be_on() ||
+      std::ranges::any_of(files.tenants, has_some))
+    return;
+  found.push_back(warning_of(
+      code::config_idle_generator,
+      "the metrics-generator makes no metrics: neither the defaults nor a tenant has processors",
+      nullptr,
+      "set metrics_generator.processors to [service-graphs, span-metrics] in each tenant, and in "
+      "'overrides.defaults'"));
+  found.back().hint_paths = {"overrides.defaults"};
+}
+
+// The tenant with the largest traces stands for the rest.
+void check_trace_sizes(const BothFiles& files, Diagnostics& found) {
+  const tempo::Field* largest = nullptr;
+  std::int64_t most = 0;
+  for (const tempo::Tenant& tenant : files.tenants) {
+    const tempo::Field* limit = tenant.field("global.max_bytes_per_trace");
+    const auto* bytes = limit ? std::get_if<std::int64_t>(&limit->value.value) : nullptr;
+    if (bytes == nullptr || *bytes <= most) continue;
+    most = *bytes;
+    largest = limit;
+  }
+  const auto size_of = [&](std::string_view field) {
+    const tempo::Setting size = files.config.effective().value(field);
+    return size.is_on() ? std::optional(size.number) : std::nullopt;
+  };
+  if (largest == nullptr) return;
+  if (auto what = tempo::check_message_sizes(most, size_of))
+    found.emplace_back(*std::move(what)).position = largest->value.position;
+}
+
+bool are_forwarders_known(const ReadConfig& config) {
+  return !config.contents.hides_forwarders &&
+         !may_be_set(config.as_tenant, "distributor.forwarders");
+}
+
+void check_forwarders(const BothFiles& files, const tempo::Tenant& tenant, Diagnostics& found) {
+  const auto* field = tenant.field("forwarders");
+  const auto* names = items_of(field);
+  if (names == nullptr) return;
+  for (const auto& name : *names) {
+    const bool is_from_env = field->value.has_placeholder && name.find("${") != name.npos;
+    if (is_from_env || files.config.contents.forwarders.contains(name)) continue;
+    auto what = warning_of(code::configmap_missing_forwarder,
+                           "distributor.forwarders in tempo.yaml has no '" + name + "'", &tenant,
+                           "add it to 'distributor.forwarders', or remove it here");
+    what.hint_paths = {"distributor.forwarders"};
+    what.path += ".forwarders";
+    what.offending_value = name;
+    what.position = field->value.position;
+    return found.push_back(std::move(what));
+  }
+}
+
+// The scoped paths of what the defaults set and a tenant can lose. A missing rate has a finding of
+// its own, so it counts only where the defaults are to be copied.
+std::vector<std::string_view> set_by_defaults(const ReadConfig& config) {
+  const tempo::EffectiveConfig effective = config.effective();
+  const bool are_copied = !config.contents.defaults.empty();
+  std::vector<std::string_view> paths;
+  for (const auto& field : config.as_tenant.fields) {
+    if (!field.path.starts_with(defaults) || is_zero(field.value)) continue;
+    const auto path = std::string_view(field.path).substr(defaults.size());
+    const bool is_rate =
+        is_one_of(path, {"ingestion.burst_size_bytes", "ingestion.rate_limit_bytes"});
+    if ((are_copied || !is_rate) && !effective.inherits_default(path)) paths.push_back(path);
+  }
+  return paths;
+}
+
+// Entries of a map are fields of their own. A reference may bring those of the block it is in.
+bool sets(const tempo::Tenant& tenant, std::string_view path) {
+  const auto is_it = [&](const tempo::Field& field) { return is_at_or_below(field.path, path); };
+  return std::ranges::any_of(tenant.fields, is_it) ||
+         std::ranges::any_of(tenant.placeholders, is_it) || may_be_set(tenant, path);
+}
+
+// The innermost key around the path that is written; the tenant's own has an empty path.
+tempo::WrittenKey key_around(const tempo::Tenant& tenant, std::string_view path) {
+  tempo::WrittenKey around{{}, tenant.position};
+  for (const auto& key : tenant.written_keys)
+    if (is_at_or_below(path, key.path) && key.path.size() >= around.path.size()) around = key;
+  return around;
+}
+
+bool is_flat(const tempo::Tenant& tenant) {
+  return std::ranges::any_of(tenant.fields, [&tenant](const tempo::Field& field) {
+    const auto section = std::string_view(field.path).substr(0, field.path.find('.'));
+    return key_around(tenant, section).path.empty();
+  });
+}
+
+// Whether a block without a retention keeps traces longer than the defaults do, or may.
+bool may_outlast_defaults(const BothFiles& files) {
+  const tempo::EffectiveConfig config = files.config.effective(files.containers);
+  const tempo::Setting of_process = config.retentions().of_process;
+  const tempo::Setting of_defaults = config.value("overrides.defaults.compaction.block_retention");
+  return !of_process.is_known() || !of_defaults.is_known() ||
+         of_defaults.number < of_process.number;
+}
+
+// Empty if this default may be written into a tenant's block.
+std::string_view why_not_copied(const BothFiles& files, std::string_view path) {
+  const std::string in_config = std::string(defaults).append(path);
+  for (const tempo::PlainCredential& credential : files.config.contents.credentials)
+    if (is_at_or_below(credential.path, in_config)) return "a credential is never copied";
+
+  if (path == "compaction.block_retention" && may_outlast_defaults(files))
+    return "the retention of the defaults may be shorter than the tenant's, and delete its traces";
+  return {};
+}
+
+// Each edit is only a request, "PATH: VALUE" below the key at its position: the user's file may be
+// written otherwise than this text. A null that is written there stays.
+void check_defaults(const BothFiles& files, const std::vector<std::string_view>& set,
+                    const tempo::Tenant& tenant, Diagnostics& found) {
+  std::vector<std::string_view> lost;
+  for (const auto path : set)
+    if (!sets(tenant, path)) lost.push_back(path);
+  if (lost.empty()) return;
+  found.push_back(warning_of(code::configmap_defaults_lost,
+                             "the defaults in tempo.yaml have " + first_few(lost, files.max_named) +
+                                 "; this tenant gets none: tenants do not inherit defaults",
+                             &tenant,
+                             "repeat them in the tenant, or run check --fix --keep-defaults"));
+  if (is_one_of("compaction.compaction_disabled", lost)) {
+    found.back().message = escapes_disabled_compaction;
+    found.back().detail = Detail::escapes_disabled_compaction;
+    found.back().hint = "set compaction.compaction_disabled: true in the tenant";
+  }
+  found.back().offending_value = first_few(lost, files.max_named);
+  for (const auto& [path, written] : files.config.contents.defaults) {
+    const auto& [flat_name, text] = written;
+    const auto [section, at] = key_around(tenant, path);
+    if (section == path || !is_one_of(path, lost)) continue;
+    if (const auto why = why_not_copied(files, path); !why.empty()) {
+      found.back().no_edits_because = why;
+      continue;
+    }
+    const bool takes_flat = !flat_name.empty() && is_flat(tenant);
+    const auto name =
+        takes_flat ? flat_name : path.substr(section.empty() ? 0 : section.size() + 1);
+    found.back().edits.push_back({at, at, name + ": " + text, true});
+  }
+}
+
+// Instructions to look up the tenant's forwarders.
+std::uint64_t for_forwarders(const BothFiles& files, const tempo::Tenant& tenant) {
+  const auto* field = tenant.field("forwarders");
+  const auto* names = items_of(field);
+  if (names == nullptr) return 0;
+  const std::uint64_t comparisons = std::bit_width(files.config.contents.forwarders.size()) + 1U;
+  return comparisons * (names->size() * for_compared_name + field->value.text.size());
+}
+
+// At most, to compare the tenants with tempo.yaml, which sets this many fields of the defaults.
+std::uint64_t steps_for(const BothFiles& files, std::size_t defaults_set) {
+  const auto& config = files.config.as_tenant;
+  std::uint64_t instructions =
+      (config.fields.size() + config.placeholders.size()) * config_searches * for_compared_name;
+  const std::uint64_t for_suppressions = findings_of_tenant * files.collector.instructions();
+  for (const auto& tenant : files.tenants)
+    instructions += for_tenant + for_suppressions + defaults_set * for_field +
+                    for_forwarders(files, tenant) +
+                    tenant.fields.size() * (defaults_set + 1) * for_compared_name;
+  return steps_of(instructions);
+}
+
+}  // namespace
+
+Diagnostics check_both_files(const BothFiles& files, Effort& effort) {
+  Diagnostics found;
+  const auto set = set_by_defaults(files.config);
+  if (!effort.spend(steps_for(files, set.size()), "comparing the tenants with tempo.yaml"))
+    return {yaml::too_costly(effort, {})};
+  if (!files.is_mounted) check_file_name(files, found);
+  const bool is_read = found.empty();
+  if (!is_read && files.tenants.empty()) return {};
+  if (is_read) check_processors(files, found);
+  if (is_read) check_trace_sizes(files, found);
+  check_multitenancy(files, found);
+  const bool knows_forwarders = are_forwarders_known(files.config);
+  for (const auto& tenant : files.tenants) {
+    if (tenant.is_null) continue;  // an error of its own
+    if (knows_forwarders) check_forwarders(files, tenant, found);
+    check_defaults(files, set, tenant, found);
+  }
+  return found;
+}
+
+Diagnostics check_against_setup(const ConfigMapUnderRule& config_map, std::string_view key,
+                                const std::vector<tempo::Tenant>& tenants) {
+  const Review& review = config_map.review;
+  const Text* text = review.setup.text(TextFormat::config);
+  if (text == nullptr) return {};
+  const ChosenVersion& version = config_map.new_version;
+  tempo::ConfigSettings settings{review.terms.work.given_to(version.process())};
+  settings.expand_env = config_map.readings.after.expands_variables();
+  settings.keeps_defaults = review.terms.keeps_defaults && !text->is_secret;
+  ReadConfig config{{}, config_contents(text->bytes, settings, version.others)};
+  config.as_tenant.fields = std::move(config.contents.fields);
+  config.as_tenant.placeholders = std::move(config.contents.placeholders);
+  const BothFiles files{.collector = config_map.findings.collector(),
+                        .config = config,
+                        .tenants = tenants,
+                        .key = key,
+                        .containers = review.setup.containers,
+                        .is_mounted = review.holder.is_mounted,
+                        .max_named = config.as_tenant.fields.size()};
+  Effort unbounded(std::numeric_limits<std::uint64_t>::max());
+  Effort& effort = settings.yaml.effort != nullptr ? *settings.yaml.effort : unbounded;
+  if (text->is_whole &&
+      tempo::judge_config_of_any(text->bytes, settings, version.others).tempo_accepts != false)
+    return check_both_files(files, effort);
+  Diagnostics found;
+  const auto set = set_by_defaults(config);
+  if (!effort.spend(steps_for(files, set.size()), "comparing the tenants with tempo.yaml"))
+    return found;
+  for (const tempo::Tenant& tenant : tenants)
+    if (!tenant.is_null) check_defaults(files, set, tenant, found);
+  return found;
+}
+
+}  // namespace tempo_admission::policy

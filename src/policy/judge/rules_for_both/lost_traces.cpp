@@ -1,0 +1,351 @@
+#include "policy/judge/rules_for_both/lost_traces.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+#include "policy/change/loss_causes.hpp"
+#include "policy/change/losses.hpp"
+#include "policy/change/retention_and_storage.hpp"
+#include "policy/judge/config_map_under_rule.hpp"
+#include "policy/judge/files/change_record.hpp"
+#include "policy/judge/files/neighbour.hpp"
+#include "policy/judge/files/object_files.hpp"
+#include "policy/judge/files/readings.hpp"
+#include "policy/judge/review.hpp"
+#include "policy/model/model.hpp"
+#include "policy/model/object_filter.hpp"
+#include "policy/model/text_rule.hpp"
+#include "policy/tenants/tenant_fields.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/loss.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/rollouts.hpp"
+#include "tempo_admission/policy/text_format.hpp"
+#include "tempo_admission/tempo/setting.hpp"
+#include "tempo_admission/tempo/version.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+ConfigMapUnderRule* first_for(TextFormat format, std::span<ConfigMapUnderRule* const> judged) {
+  const auto found = std::ranges::find_if(judged, [format](const ConfigMapUnderRule* one) {
+    return one->rule.format == format && (one->was_selected || one->is_unlabelled);
+  });
+  return found == judged.end() ? nullptr : *found;
+}
+
+// The name of the chart in "tempo-distributed-3.3.0".
+std::string_view chart_name_of(const kube::Object& object) {
+  const std::string_view label = object.labels().find(helm_chart_label).value_or("");
+  return label.substr(0, std::max<std::size_t>(label.find_first_of("0123456789"), 1) - 1);
+}
+
+// What keeps traces before and after the update. Causes borrow from it, so it stays where it is.
+struct ComparedStates {
+  ComparedStates(const ObjectFiles& stored, const ObjectFiles& updated)
+      : before(stored.state()), after(updated.state()) {}
+
+  RetentionAndStorage before;
+  RetentionAndStorage after;
+};
+
+std::uint64_t steps_to_compare_sides(const ObjectFiles& before, const ObjectFiles& after,
+                                     const Model& model) {
+  return steps_of(before.instructions(model) + after.instructions(model));
+}
+
+LossCause removed_config() {
+  static const Setting gone{.missing = "the next tempo.yaml cannot be compared with this one"};
+  LossCause cause = unknown_cause(LossCause::Kind::config_file, gone);
+  cause.evidence = {Evidence::unverifiable, Evidence::incomplete};
+  return cause;
+}
+
+// Finds the causes of an update, which borrow from it.
+class UpdateComparison {
+ public:
+  UpdateComparison(const ConfigMapUnderRule& judged, const ObjectFiles& before,
+                   const ObjectFiles& after)
+      : review_(judged.review), readings_(judged.readings), before_(before), after_(after) {}
+
+  [[nodiscard]] std::vector<LossCause> causes() {
+    if (before_.has_config() && !after_.has_config()) return {removed_config()};
+    const auto steps = steps_to_compare_sides(before_, after_, review_.model);
+    if (!readings_.before.effort().spend(steps, "looking for lost traces"))
+      return {too_large_to_compare()};
+    std::vector<LossCause> causes =
+        loss_causes_between(alone_.before, alone_.after, review_.request.namespace_name);
+    const bool changes_path = add_changed_path(causes);
+    if (review_.history != nullptr && std::ranges::none_of(causes, &LossCause::is_about_retention))
+      review_.history->note_that_nothing_is_shortened();
+    if (!changes_path && may_neighbour_decide(causes)) causes = with_neighbour(std::move(causes));
+    for (LossCause& cause : causes) {
+      cause.hidden = fetched_parts_of(cause);
+      if (replaces_known_retention(cause)) cause.evidence.add(Evidence::unread_neighbour);
+      if (only_takes_back(cause)) cause.evidence.add(Evidence::undo);
+    }
+    add_losses_until_restart(causes);
+    add_loss_if_still_tempo_2(causes);
+    return causes;
+  }
+
+ private:
+  // Running pods reload the tenants and keep their tempo.yaml, also if one ConfigMap has both.
+  void add_losses_until_restart(std::vector<LossCause>& causes) {
+    const ObjectFiles running = before_.with_tenants_of(after_);
+    if (!before_.has_config() || running.is_same(before_) || running.is_same(after_) ||
+        running.is_refused())
+      return;
+    std::map<LossCause::Subject, std::int64_t> in_the_end;
+    for (const LossCause& cause : causes) in_the_end[cause.subject()] = cause.after->number;
+    for (LossCause& cause :
+         loss_causes_between(alone_.before, until_restart_.emplace(running.state()))) {
+      const auto known = in_the_end.find(cause.subject());
+      if (known != in_the_end.end() &&
+          (!cause.is_certain() || known->second <= cause.after->number))
+        continue;
+      cause.lasts_until_restart = true;
+      cause.evidence.add(Evidence::incomplete);
+      if (review_.is_of_copy) cause.hidden = {.before = true, .after = true, .tenant = true};
+      causes.push_back(cause);
+    }
+  }
+
+  // Without a version label, a file for Tempo 3 may be read by the Tempo 2 that read the stored
+  // one.
+  void add_loss_if_still_tempo_2(std::vector<LossCause>& causes) {
+    const bool moves_retention = alone_.before.of_process.field.starts_with("compactor.") &&
+                                 !alone_.after.of_process.field.starts_with("compactor.");
+    if (!causes.empty() || !moves_retention || !after_.may_be_read_by(tempo::Version::v2_10))
+      return;
+    causes = loss_causes_between(alone_.before,
+                                 for_tempo_2_.emplace(after_.state(tempo::Version::v2_10)),
+                                 review_.request.namespace_name);
+    for (LossCause& cause : causes) {
+      cause.missing = "without a version label, Tempo 2 may still read this file";
+      cause.hidden = fetched_parts_of(cause);
+    }
+  }
+
+  // No review shows which file is at the new path, because only the workloads have the mounts.
+  bool add_changed_path(std::vector<LossCause>& causes) const {
+    const Setting& before = alone_.before.overrides_path;
+    const Setting& after = alone_.after.overrides_path;
+    const bool is_stored_path_known = before.is_known() || before.has_variable;
+    if (!after_.has_config() || !is_stored_path_known || before.is_same(after)) return false;
+    const auto is_unseen = [](const LossCause& cause) {
+      return cause.kind == LossCause::Kind::unseen_blocks;
+    };
+    const bool has_unseen_blocks = std::erase_if(causes, is_unseen) > 0;
+    const bool only_switches_own_file =
+        !has_unseen_blocks && (before.text.empty() || after.text.empty());
+    if (only_switches_own_file) return false;
+    causes.push_back({.kind = LossCause::Kind::overrides_path,
+                      .before = &before,
+                      .after = &after,
+                      .missing = "the tenants may get shorter retentions",
+                      .evidence = {Evidence::unverifiable}});
+    if (!has_unseen_blocks) causes.back().evidence.add(Evidence::incomplete);
+    return true;
+  }
+
+  [[nodiscard]] bool may_neighbour_decide(const std::vector<LossCause>& causes) const {
+    const bool may_refute = review_.model.has_strict_updates && after_.has_config();
+    return review_.neighbour != nullptr && std::ranges::any_of(causes, [&](const LossCause& cause) {
+             return cause.is_about_retention() && (may_refute || !cause.is_certain());
+           });
+  }
+
+  // A webhook that reads ConfigMaps should know what replaces a known retention. If the loss is
+  // still uncertain, it cannot be shown to be harmless.
+  [[nodiscard]] bool replaces_known_retention(const LossCause& cause) const {
+    return review_.fetched.is_allowed && cause.kind == LossCause::Kind::retention &&
+           cause.before->is_known();
+  }
+
+  // An undo is harmless for a tenant whose retention the object decides alone. For any other, the
+  // neighbour must not have taken something away since.
+  [[nodiscard]] bool only_takes_back(const LossCause& cause) const {
+    if (review_.history == nullptr || !review_.history->is_undo()) return false;
+    const bool has_all_files = after_.has_config() && alone_.after.more_blocks.is_known();
+    const bool is_in_own_block =
+        !after_.has_config() && cause.after->origin == Setting::Origin::tenant;
+    if (!cause.is_about_retention() || has_all_files || is_in_own_block) return true;
+    const Setting& path = (beside_ ? *beside_ : alone_).after.overrides_path;
+    return review_.history->is_neighbour_as_before() && review_.neighbour->is_paired_for(path);
+  }
+
+  std::vector<LossCause> with_neighbour(std::vector<LossCause> alone) {
+    Neighbour& neighbour = *review_.neighbour;
+    if (after_.has_config() && !neighbour.is_paired_for(alone_.after.overrides_path)) return alone;
+    neighbour.effort.take_rest_of(readings_.before.effort());  // every rule has had its turn
+    NeighbourFile& file = file_.emplace(review_, readings_.after);
+    const ObjectFile other{&neighbour.rule, &file.readings, &file.version, file.text};
+    const ObjectFiles before = before_.beside(other);
+    const ObjectFiles after = after_.beside(other);
+    if (file.text == nullptr || after.is_unreadable() ||
+        !neighbour.effort.spend(steps_to_compare_sides(before, after, review_.model),
+                                "looking for lost traces")) {
+      neighbour.is_missed = true;
+      return alone;
+    }
+    const ComparedStates& both = beside_.emplace(before, after);
+    if (!neighbour.is_paired_for(both.after.overrides_path)) return alone;
+    return joined_with_neighbour(
+        std::move(alone),
+        loss_causes_between(both.before, both.after, review_.request.namespace_name),
+        review_.model.has_strict_updates ? NeighbourIs::guarded : NeighbourIs::unguarded);
+  }
+
+  [[nodiscard]] LossCause::Hidden fetched_parts_of(const LossCause& cause) const {
+    if (!review_.is_of_copy && !cause.rests_on_neighbour()) return {};
+    const bool is_in_request =
+        alone_.after.block_of(cause.tenant) != nullptr ||
+        (!review_.is_of_copy && alone_.before.block_of(cause.tenant) != nullptr);
+    // Only the settings of tempo.yaml have a field.
+    const auto is_in_own_file = [&](const Setting* one) {
+      return one->field.empty() != after_.has_config();
+    };
+    return {.before = review_.is_of_copy || !is_in_own_file(cause.before),
+            .after = cause.rests_on_neighbour() && !is_in_own_file(cause.after),
+            .tenant = !cause.tenant.empty() && !is_in_request};
+  }
+
+  const Review& review_;
+  ReviewReadings& readings_;
+  const ObjectFiles& before_;
+  const ObjectFiles& after_;
+  const ComparedStates alone_{before_, after_};
+  std::optional<NeighbourFile> file_;
+  std::optional<ComparedStates> beside_;
+  std::optional<RetentionAndStorage> until_restart_;
+  std::optional<RetentionAndStorage> for_tempo_2_;
+};
+
+// If the new file cannot be read, running pods go on with what they have, and no new one starts.
+bool may_lose(const ObjectFiles& before, const ObjectFiles& after) {
+  return !before.is_same(after) && !after.is_unreadable() &&
+         (before.has_config() || !after.has_config());
+}
+
+bool is_about_store(std::string_view path) {
+  return std::ranges::any_of(std::array{"backend", "local", "s3", "gcs", "azure"}, [&](auto name) {
+    return is_at_or_below(path, std::string("storage.trace.") + name);
+  });
+}
+
+// The errors for which the write is refused whatever is confirmed.
+std::vector<const Diagnostic*> other_errors_in(std::span<ConfigMapUnderRule* const> judged) {
+  std::vector<const Diagnostic*> errors;
+  for (const ConfigMapUnderRule* one : judged)
+    for (const Finding& finding : one->decision.findings)
+      if (denies(finding)) errors.push_back(&finding.what);
+  return errors;
+}
+
+// A value that cannot be stored loses nothing, and its confirmation would not fit the corrected
+// one.
+void drop_refused_values(const std::vector<const Diagnostic*>& errors,
+                         std::vector<LossCause>& causes) {
+  const bool names_no_store = std::ranges::any_of(
+      errors, [](const Diagnostic* what) { return is_about_store(what->path); });
+  std::erase_if(causes, [&](const LossCause& one) {
+    const bool is_move =
+        one.kind == LossCause::Kind::storage || one.kind == LossCause::Kind::endpoint;
+    return (names_no_store && is_move) ||
+           (!errors.empty() && one.after->missing == tempo::unreadable_value);
+  });
+}
+
+// A write with other errors has no digest, because the corrected one has another.
+ChangeContext context_of(const Review& review, const std::vector<const Diagnostic*>& errors) {
+  const kube::AdmissionRequest& request = review.request;
+  return {.namespace_name = request.namespace_name,
+          .writer = chart_name_of(request.object),
+          .now = review.now,
+          .digest_of_write = errors.empty() ? digest_of_files(request.object) : "",
+          .neighbour = review.neighbour != nullptr ? std::string_view(review.neighbour->name) : "",
+          .write = review.write(),
+          .config_map = request.is_core("ConfigMap") ? request.name : "",
+          .release = release_of(request)};
+}
+
+void add_loss(Loss loss, std::string_view key, ConfigMapUnderRule& judged) {
+  Finding& finding = loss.finding;
+  finding.rule = judged.rule.name;
+  finding.key = key;
+  // A guess at whose object this is must not refuse anything.
+  if (judged.is_unlabelled) finding.mode = under_ceiling(finding.mode, Mode::warn);
+  finding.is_of_unlabelled = judged.is_unlabelled;
+  judged.findings.collector().add(std::move(finding), judged.decision, loss.handling);
+}
+
+}  // namespace
+
+void note_lost_traces(std::span<ConfigMapUnderRule* const> judged) {
+  ConfigMapUnderRule* of_config = first_for(TextFormat::config, judged);
+  ConfigMapUnderRule* of_tenants = first_for(TextFormat::overrides, judged);
+  ConfigMapUnderRule* any = of_config != nullptr ? of_config : of_tenants;
+  if (any == nullptr || any->request.operation != kube::Operation::update ||
+      any->model.loss_mode == Mode::off)
+    return;
+  ReviewReadings& readings = any->readings;
+  const auto side = [&](Readings& object, auto version) {
+    return ObjectFiles(file_under(of_config, object, version),
+                       file_under(of_tenants, object, version));
+  };
+  const ObjectFiles before = side(readings.before, &ConfigMapUnderRule::stored_version);
+  const ObjectFiles after = side(readings.after, &ConfigMapUnderRule::new_version);
+  if (!may_lose(before, after)) return;
+  UpdateComparison comparison(*any, before, after);
+  std::vector<LossCause> causes = comparison.causes();
+  const auto errors = other_errors_in(judged);
+  drop_refused_values(errors, causes);
+  if (causes.empty()) return;
+  if (after.is_refused()) downgrade_if_losses_only_warn(causes, any->model);
+  for (Loss& loss : losses_of(any->model, context_of(any->review, errors), std::move(causes))) {
+    ConfigMapUnderRule* own = loss.file == TextFormat::config ? of_config : of_tenants;
+    if (own == nullptr) loss.finding.what.position = {};  // it is in the neighbour
+    ConfigMapUnderRule& rule = own != nullptr ? *own : *any;
+    add_loss(std::move(loss), after.key_of(rule.rule.format), rule);
+  }
+}
+
+void warn_of_half_upgrade(const Review& review, Decision& decision) {
+  const kube::AdmissionRequest& request = review.request;
+  const auto refusal = std::ranges::find_if(decision.findings, denies);
+  if (refusal == decision.findings.end() || !has_config_elsewhere(review) || review.is_of_copy ||
+      request.dry_run)
+    return;
+  const auto version_of = [](const kube::Object& object) {
+    return tempo::parse_version(object.labels().find(kube::version_label).value_or(""));
+  };
+  const auto old = version_of(request.old_object);
+  const auto now = version_of(request.object);
+  const bool reaches_3 =
+      old && now && old->version < tempo::Version::v3_0 && now->version >= tempo::Version::v3_0;
+  if (!reaches_3) return;
+  Diagnostic what = diagnostic(
+      code::change_not_known, {},
+      "a 2.x compactor keeps 14 days on the tempo.yaml of this upgrade, once it restarts",
+      "roll back or finish the upgrade, or scale that workload to 0");
+  FindingCollector(review.model, review.now)
+      .add({refusal->rule, review.model.loss_mode, refusal->key, std::move(what)}, decision,
+           {.only_warns = true});
+}
+
+}  // namespace tempo_admission::policy
