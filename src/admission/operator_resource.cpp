@@ -27,6 +27,7 @@
 #include "tempo_admission/kube/json_value.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/finding_identity.hpp"
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -116,7 +117,8 @@ void take_findings(check::CheckReport report, const std::set<std::string>& old, 
     if (old.contains(policy::identity_across_states(found.what))) {
       found.what.is_old = true;
       found.what.is_tolerated = found.what.severity == Severity::error;
-      lower_to_warning(found.what);
+      found.evidence.add({policy::Evidence::old, policy::Evidence::protects_no_pod});
+      rollout.collector().weigh(found);
     }
     const policy::Mode mode = policy::is_about_loss(found.what) ? found.mode : rollout.rule.mode;
     policy::Finding own = rollout.as_own(resource_field, std::move(found));

@@ -11,7 +11,7 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/check/options.hpp"
 #include "tempo_admission/policy/decision.hpp"
-#include "tempo_admission/policy/finding_collector.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
@@ -46,25 +46,17 @@ policy::Finding Rollout::as_own(std::string_view field, policy::Finding found) c
   return found;
 }
 
-policy::Finding Rollout::finding(std::string_view field, Diagnostic what) const {
-  return as_own(field, {.rule = {}, .key = {}, .what = std::move(what)});
-}
-
-void Rollout::add(std::string_view field, Diagnostic what, const policy::Handling& handling) {
-  if (handling.only_warns) lower_to_warning(what);
-  add(finding(field, std::move(what)), handling);
-}
-
-void Rollout::add(policy::Finding found, const policy::Handling& handling) {
-  policy::FindingCollector(policy.model(), question.now, request.namespace_name)
-      .add(std::move(found), decision, handling);
+void Rollout::add(std::string_view field, Diagnostic what, policy::EvidenceSet evidence) {
+  collector().add(
+      as_own(field, {.rule = {}, .key = {}, .what = std::move(what), .evidence = evidence}),
+      decision);
 }
 
 void Rollout::add_loss(std::string_view field, policy::Loss loss) {
   const policy::Mode mode = under_ceiling(loss.finding.mode, rule.mode);
   policy::Finding found = as_own(field, std::move(loss.finding));
   found.mode = mode;
-  add(std::move(found), loss.handling);
+  collector().add(std::move(found), decision, loss.handling);
 }
 
 void Rollout::add_uncompared(std::string_view field) {
@@ -75,13 +67,13 @@ void Rollout::add_too_large(std::string_view field, bool may_lose) {
   if (may_lose) {
     // As a warning, the loss would only repeat the finding below.
     for (policy::Loss& loss : losses_if_too_large(policy, question))
-      if (policy::FindingCollector(policy.model(), {}).severity_of(loss.finding.what) ==
-          Severity::error)
+      if (collector().is_error(code::change_not_known) ||
+          collector().severity_of(loss.finding.what, loss.finding.evidence) == Severity::error)
         add_loss(field, std::move(loss));
   }
   Diagnostic what = diagnostic(code::yaml_too_large, {}, "is too large for the webhook to check",
                                "give its manifest to tempo-admission check");
-  add(field, std::move(what), {.only_warns = true});
+  add(field, std::move(what), {policy::Evidence::advice});
 }
 
 }  // namespace tempo_admission::admission

@@ -34,17 +34,17 @@ struct Rollout {
   [[nodiscard]] bool is_refused() const {
     return std::ranges::any_of(decision.findings, policy::denies);
   }
+  [[nodiscard]] policy::FindingCollector collector() const {
+    return {policy.model(), question.now, request.namespace_name, question.write()};
+  }
   // Whether a finding with this evidence is too weak to refuse the write.
   [[nodiscard]] bool only_warns(policy::EvidenceSet evidence) const {
-    return enforcement_of(evidence, policy.model(), question.write()) == policy::Enforcement::warn;
+    return collector().enforcement_of(evidence) == policy::Enforcement::warn;
   }
-  // A finding of the rule about this field of the object.
-  [[nodiscard]] policy::Finding finding(std::string_view field, Diagnostic what) const;
-  // The same for what another rule has found.
+  // Makes it a finding of the rule about this field of the object.
   [[nodiscard]] policy::Finding as_own(std::string_view field, policy::Finding found) const;
-  // Adds such a finding with the policy's severity, unless it is suppressed.
-  void add(std::string_view field, Diagnostic what, const policy::Handling& handling = {});
-  void add(policy::Finding found, const policy::Handling& handling);
+  // Adds such a finding, unless it is suppressed.
+  void add(std::string_view field, Diagnostic what, policy::EvidenceSet evidence = {});
   void add_loss(std::string_view field, policy::Loss loss);
   // Says that the update changes something that is too large to compare, and so may lose traces.
   void add_uncompared(std::string_view field);

@@ -83,15 +83,15 @@ void check_config_is_stored(Rollout& rollout, const kube::Object& config_map) {
     return;
   const auto stored = checksums_of(config_map, change.annotation);
   if (is_one_of(change.now, stored) || !is_one_of(change.old, stored)) return;
-  const bool only_warns = rollout.only_warns({policy::Evidence::incomplete});
+  const policy::EvidenceSet evidence{policy::Evidence::incomplete,
+                                     policy::Evidence::awaits_config_map};
   const std::string name = "ConfigMap " + in_quotes(config_map.name());
-  policy::Finding found = rollout.finding(
-      pod_field,
-      diagnostic(code::manifest_config_not_stored, {},
-                 only_warns ? name + " was not updated, so the pods restart on the old file"
-                            : "waits for the update of " + name));
-  found.waits_for_config_map = true;
-  rollout.add(std::move(found), {.only_warns = only_warns});
+  rollout.add(pod_field,
+              diagnostic(code::manifest_config_not_stored, {},
+                         rollout.only_warns(evidence)
+                             ? name + " was not updated, so the pods restart on the old file"
+                             : "waits for the update of " + name),
+              evidence);
 }
 
 void hint_at_unstored_config(Rollout& rollout, const kube::Object& config_map) {
@@ -105,7 +105,7 @@ void hint_at_unstored_config(Rollout& rollout, const kube::Object& config_map) {
   error->what.hint =
       "the update of ConfigMap " + in_quotes(config_map.name()) + " may not be stored yet";
   error->confirmation = error->owners_entry = {};
-  error->waits_for_config_map = true;
+  error->evidence.add(policy::Evidence::awaits_config_map);
 }
 
 }  // namespace tempo_admission::admission

@@ -217,7 +217,7 @@ void add_unread_files(Rollout& rollout, const Change& change, const MountedVerdi
       rollout.add(
           pod_field,
           diagnostic(code::configmap_not_read, {}, subject + " was not checked, because " + why),
-          {.only_warns = true});
+          {Evidence::advice});
   }
   if (!policy::has_strict_updates(rollout.policy) || policy::checks_secrets(rollout.policy)) return;
   for (const std::string& name : verdict.secrets)
@@ -225,7 +225,7 @@ void add_unread_files(Rollout& rollout, const Change& change, const MountedVerdi
                 diagnostic(code::configmap_not_read, {},
                            "Tempo's file in the Secret " + in_quotes(name) + " is not checked",
                            "set secrets: true in the policy's rule 'config'"),
-                {.only_warns = true});
+                {Evidence::advice});
 }
 
 Diagnostic would_not_start(const MountedFinding& reason, const Workload& after,
@@ -273,9 +273,9 @@ bool check_with_files(Rollout& rollout, const Change& change) {
       change.before.runs_like(after) ? verdict : verdict_on(change.before);
   add_unread_files(rollout, change, stored, verdict);
   const std::string command = command_for(rollout, change.before, after);
-  const bool only_warns = rollout.only_warns(evidence_against(rollout, change, stored, verdict));
+  const policy::EvidenceSet evidence = evidence_against(rollout, change, stored, verdict);
   for (const MountedFinding& reason : first_reasons(verdict.stop_tempo))
-    rollout.add(pod_field, would_not_start(reason, after, command), {.only_warns = only_warns});
+    rollout.add(pod_field, would_not_start(reason, after, command), evidence);
   if (swaps_large_file(change, stored, verdict)) rollout.add_uncompared(pod_field);
   check_losses(rollout, stored, verdict, after, files.for_comparing());
   if (config && unknown_flags_in(after).empty()) hint_at_unstored_config(rollout, *config);
@@ -301,13 +301,14 @@ void check_scrapes(Rollout& rollout) {
           code::manifest_scraped_twice, {},
           "the pods are scraped twice if their Service is annotated too",
           "remove prometheus.io/scrape from the pods, or set it to \"false\" on the Service"),
-      {.only_warns = true});
+      {Evidence::advice});
 }
 
 // All else was judged on files that are not those which the workload is meant for.
 bool keep_only_refusal_to_wait(std::vector<policy::Finding>& findings) {
-  const auto waiting = std::ranges::find_if(
-      findings, [](const policy::Finding& one) { return one.waits_for_config_map && denies(one); });
+  const auto waiting = std::ranges::find_if(findings, [](const policy::Finding& one) {
+    return one.evidence.has(Evidence::awaits_config_map) && denies(one);
+  });
   if (waiting == findings.end()) return false;
   findings = {*waiting};
   return true;

@@ -16,6 +16,7 @@
 #include "tempo_admission/policy/assumptions.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/setup.hpp"
@@ -55,7 +56,7 @@ void warn_of_old_compactor(Rollout& rollout, const MountedVerdict& stored,
   };
   if (std::ranges::any_of(rollout.decision.findings, is_same)) return;
   what->hint.insert(0, "if one runs, ");
-  rollout.add(pod_field, *std::move(what), {.only_warns = true});
+  rollout.add(pod_field, *std::move(what), {policy::Evidence::advice});
 }
 
 }  // namespace

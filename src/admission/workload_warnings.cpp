@@ -19,6 +19,7 @@
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 
 namespace tempo_admission::admission {
 namespace {
@@ -75,7 +76,7 @@ void add_new_warnings(Rollout& rollout, MountedFiles& files, const Workload& wor
       rollout.add(pod_field,
                   diagnostic(*find_finding(found.code), {},
                              "in " + found.place() + ": " + std::string(found.meaning), hint),
-                  {.only_warns = true});
+                  {policy::Evidence::advice});
 }
 
 }  // namespace tempo_admission::admission

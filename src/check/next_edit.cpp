@@ -15,6 +15,7 @@
 #include "tempo_admission/policy/assumptions.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/not_judged.hpp"
@@ -28,7 +29,7 @@ using enum policy::Mode;
 // A ratchet excuses what stops Tempo only while the file stays as it is.
 bool denies_edit(const policy::Decision& stored, policy::Mode enforced) {
   return std::ranges::any_of(stored.findings, [&](const policy::Finding& finding) {
-    return finding.mode == enforced && !finding.is_of_unlabelled &&
+    return finding.mode == enforced && !finding.evidence.has(policy::Evidence::unlabelled) &&
            (finding.what.severity == Severity::error || finding.what.stops_tempo());
   });
 }

@@ -113,7 +113,6 @@ add_room(policy
     tenants/tenant_fields.cpp
     tenants/tenant_names.cpp
     unknown_values.cpp
-    verdict/evidence.cpp
     verdict/finding_collector.cpp
     verdict/tenant_findings.cpp
     webhooks/key_condition.cpp

@@ -124,12 +124,11 @@ std::vector<Loss> losses_by_update(const Model& model, const ChangeContext& cont
 // and is named by its line.
 void add_lost_rate(const Model& model, const ChangeContext& context, const ParsedSetup& before,
                    const ParsedSetup& after, std::vector<Loss>& losses) {
+  const FindingCollector collector(model, context.now, context.namespace_name, context.write);
   if (before.tenants() == nullptr || after.tenants() == nullptr ||
       !after.runs(tempo::module::distributor) ||
-      enforcement_of({Evidence::outage, Evidence::workload}, model, context.write) !=
-          Enforcement::confirm)
+      collector.enforcement_of({Evidence::outage, Evidence::workload}) != Enforcement::confirm)
     return;
-  const FindingCollector collector(model, context.now, context.namespace_name);
   for (const tempo::Tenant* tenant :
        tenants_that_lose_their_rate(*before.tenants(), *after.tenants())) {
     Diagnostic what = lost_rate(*tenant);

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -33,6 +34,7 @@ struct ChosenVersion {
   tempo::Later later = tempo::Later::no;
   bool enables_legacy = false;  // its tempo.yaml has enable_legacy_overrides
   bool is_foreign = false;      // the release that is named is none of the known ones
+  std::string doubted = {};     // the label or the tag that the doubt is about
 
   // A process of this release, without flags.
   [[nodiscard]] tempo::TempoProcess process() const {

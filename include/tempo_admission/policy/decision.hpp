@@ -14,6 +14,7 @@
 #include "tempo_admission/kube/json_patch.hpp"
 #include "tempo_admission/kube/status.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/version.hpp"
@@ -39,18 +40,15 @@ struct Finding {
   Mode mode = Mode::off;  // the rule's, under the ceiling
   std::string key;        // of the ConfigMap's data, e.g. "overrides.yaml"; empty for Services
   Diagnostic what;        // its position is relative to the key's value
+  EvidenceSet evidence = {};
   std::optional<Omitted> omitted = {};  // only in the finding that ends a capped list
   std::string missing = {};  // "key=value", if the finding is that a Service lacks this annotation
-  bool is_of_unlabelled = false;  // no mode would deny the object, because no rule selects it
   std::optional<Step> step = {};
   // Of a loss: the entry for the policy's suppressions, and the same for the owners' ConfigMap,
   // which is empty if it has no such form.
   std::string confirmation = {};
   std::string owners_entry = {};
   std::size_t expired_confirmations = 0;  // the owners' entries that would have covered it
-  bool is_confirmed = false;              // an entry that names this change suppresses it
-  bool is_undo = false;                   // of a loss: it only takes back what the last change gave
-  bool waits_for_config_map = false;      // it may only follow from the refusal of that ConfigMap
 };
 
 inline constexpr const char* or_confirm = "; or confirm the change in the policy's suppressions";
@@ -62,14 +60,23 @@ inline constexpr const char* or_confirm = "; or confirm the change in the policy
   return hint + or_confirm + ":\n" + finding.confirmation;
 }
 
-// A request is denied if and only if one of its findings denies.
-[[nodiscard]] inline bool denies(const Finding& finding) {
-  return finding.mode == Mode::enforce && finding.what.severity == Severity::error;
+// What a finding does, once FindingCollector has weighed it. A suppressed one does nothing.
+enum class Action : std::uint8_t { refuse, warn, record };
+
+[[nodiscard]] inline Action action_of(const Finding& finding) {
+  if (finding.mode == Mode::enforce && finding.what.severity == Severity::error)
+    return Action::refuse;
+  return finding.mode >= Mode::warn ? Action::warn : Action::record;
 }
 
-// What audit and warn count as `would_deny`.
+// A request is denied if and only if one of its findings denies.
+[[nodiscard]] inline bool denies(const Finding& finding) {
+  return action_of(finding) == Action::refuse;
+}
+
+// What audit and warn count as `would_deny`. No mode would deny an object that no rule selects.
 [[nodiscard]] inline bool denies_if_enforced(const Finding& finding) {
-  return finding.what.severity == Severity::error && !finding.is_of_unlabelled;
+  return finding.what.severity == Severity::error && !finding.evidence.has(Evidence::unlabelled);
 }
 
 // A change to one tenant, for the audit record. Values of secret fields are "<redacted>".

@@ -1,24 +1,30 @@
-// What a finding about a write rests on, and whether that is enough to refuse the write. Rules
-// state their evidence, and do not ask for strictUpdates or for a dry run to weigh it.
+// What a rule knows about its finding. A rule only states it; FindingCollector weighs it against
+// the policy, by the table in src/policy/verdict/finding_collector.cpp.
 #pragma once
 
 #include <cstdint>
 #include <initializer_list>
 
-#include "tempo_admission/policy/policy.hpp"
-
 namespace tempo_admission::policy {
 
-// A finding without any of these follows from the request alone.
+// A finding without any of these is new and certain, and follows from the request alone.
 enum class Evidence : std::uint8_t {
+  // What it rests on.
   workload,          // a pod template, beside the ConfigMaps that are stored now
   neighbour,         // the other stored ConfigMap, which may be the next to change
   incomplete,        // an object that was not seen may make the write harmless
   unverifiable,      // a known value gives way to one that no review can show to be harmless
   unread_neighbour,  // the same, but only because the other ConfigMap was not read
-  outage,            // by the stored object, this write makes Tempo refuse all spans of a tenant
-  undo,              // the write only takes back what the last change gave
-  protects_no_pod    // the stored workload has the same fault, and needs a way out of it
+  one_reading,       // it holds only with -config.expand-env, or only without it
+  unlabelled,        // no rule selects the object, whose files only look like Tempo's
+  advice,            // it is worth knowing, but shows nothing that this write breaks
+  // What the write does.
+  old,               // it keeps what the stored object had, and the ratchet is on
+  outage,            // by the stored object, it makes Tempo refuse all spans of a tenant
+  undo,              // it only takes back what the last change gave
+  confirmed,         // an entry of the suppressions names this very change
+  protects_no_pod,   // the stored workload has the same fault, and needs a way out of it
+  awaits_config_map  // it may only follow from the refusal of a ConfigMap, which has the cause
 };
 
 class EvidenceSet {
@@ -29,7 +35,9 @@ class EvidenceSet {
   }
 
   constexpr void add(Evidence one) { bits_ |= bit_of(one); }
+  constexpr void add(EvidenceSet more) { bits_ |= more.bits_; }
   [[nodiscard]] constexpr bool has(Evidence one) const { return (bits_ & bit_of(one)) != 0; }
+  [[nodiscard]] constexpr bool empty() const { return bits_ == 0; }
 
  private:
   static constexpr unsigned bit_of(Evidence one) { return 1U << static_cast<unsigned>(one); }
@@ -37,15 +45,11 @@ class EvidenceSet {
   unsigned bits_ = 0;
 };
 
+[[nodiscard]] constexpr EvidenceSet evidence_if(bool holds, Evidence evidence) {
+  return holds ? EvidenceSet{evidence} : EvidenceSet();
+}
+
 // A dry run has not stored the other objects of the same change.
 enum class Write : bool { stored, dry_run };
-
-enum class Enforcement : std::uint8_t {
-  by_severity,  // the policy's severity for the code decides
-  confirm,      // it is an error, as a certain loss is
-  warn          // it is a warning, whatever its severity
-};
-
-[[nodiscard]] Enforcement enforcement_of(EvidenceSet evidence, const Model& model, Write write);
 
 }  // namespace tempo_admission::policy

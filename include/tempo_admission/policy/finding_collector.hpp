@@ -1,5 +1,5 @@
-// The one way by which a finding gets into a result. Only this class applies the policy's
-// severities and suppressions.
+// The one way by which a finding gets into a result. Only this class weighs evidence, and applies
+// the policy's severities and suppressions.
 #pragma once
 
 #include <chrono>
@@ -11,16 +11,23 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/suppression.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 
 namespace tempo_admission::policy {
 
-// What a rule knows about its finding besides the finding itself.
+// What evidence does to the severity of a finding.
+enum class Enforcement : std::uint8_t {
+  by_severity,  // that of its code counts
+  confirm,      // it is an error, as a certain loss is, unless the policy gives its code a severity
+  warn          // it is a warning, whatever the policy says
+};
+
+// How suppressions know a finding.
 struct Handling {
-  bool only_warns = false;     // whatever the policy says: it is old, or it is not certain
-  std::string_view path = {};  // by which suppressions know it, if not by its own
+  std::string_view path = {};  // if not by its own
   // A loss is suppressed only by the confirmation that its rule has found.
   const Suppression* confirmation = nullptr;
 };
@@ -33,8 +40,12 @@ class FindingCollector {
 
   // Without a time, a suppression with a last day has expired.
   FindingCollector(const Model& model, std::optional<std::chrono::sys_seconds> now,
-                   std::string_view namespace_name = {})
-      : model_(model), now_(now), namespace_name_(namespace_name) {}
+                   std::string_view namespace_name = {}, Write write = Write::stored)
+      : model_(model), now_(now), namespace_name_(namespace_name), write_(write) {}
+
+  // Gives the finding the severity and the mode that its evidence allows, and so decides its
+  // action_of(). add() calls this; so does whoever learns more about a finding that was added.
+  void weigh(Finding& finding) const;
 
   // Adds a Finding, or an entry with a `finding`. Returns false if it is suppressed instead. A
   // result that names its namespace needs none in the collector.
@@ -43,9 +54,9 @@ class FindingCollector {
            const Handling& handling = {}) const {
     std::string_view namespace_name = namespace_name_;
     if constexpr (requires { result.namespace_name; }) namespace_name = result.namespace_name;
-    Diagnostic& what = diagnostic_in(entry);
-    what.severity = handling.only_warns ? Severity::warning : severity_of(what);
-    const Suppression* suppression = suppression_of(what, namespace_name, handling);
+    Finding& finding = finding_in(entry);
+    weigh(finding);
+    const Suppression* suppression = suppression_of(finding.what, namespace_name, handling);
     if (suppression == nullptr) {
       result.findings.push_back(std::move(entry));
       return true;
@@ -56,8 +67,11 @@ class FindingCollector {
     return false;
   }
 
-  // These say what add() would do. What stops Tempo is always an error, and is never suppressed.
-  [[nodiscard]] Severity severity_of(const Diagnostic& what) const;
+  // These say what add() would do, for the caps and budgets of a search, and for a finding's words.
+  // No severity or suppression of the policy applies to what stops Tempo.
+  [[nodiscard]] Enforcement enforcement_of(EvidenceSet evidence) const;
+  [[nodiscard]] Mode mode_of(Mode of_rule, EvidenceSet evidence) const;
+  [[nodiscard]] Severity severity_of(const Diagnostic& what, EvidenceSet evidence = {}) const;
   [[nodiscard]] Severity severity_of(const tempo::UnlistedFinding& what) const;
   [[nodiscard]] bool is_error(const FindingInfo& info) const;
   [[nodiscard]] bool suppresses(const Diagnostic& what) const;
@@ -71,8 +85,8 @@ class FindingCollector {
   [[nodiscard]] std::uint64_t instructions() const;
 
  private:
-  static Diagnostic& diagnostic_in(Finding& finding) { return finding.what; }
-  static Diagnostic& diagnostic_in(auto& entry) { return entry.finding.what; }
+  static Finding& finding_in(Finding& finding) { return finding; }
+  static Finding& finding_in(auto& entry) { return entry.finding; }
   [[nodiscard]] const Suppression* suppression_of(const Diagnostic& what,
                                                   std::string_view namespace_name,
                                                   const Handling& handling) const;
@@ -80,6 +94,7 @@ class FindingCollector {
   const Model& model_;
   std::optional<std::chrono::sys_seconds> now_;
   std::string_view namespace_name_;
+  Write write_;
 };
 
 }  // namespace tempo_admission::policy

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
 
 namespace tempo_admission::app {
@@ -27,7 +28,7 @@ void count_losses(LabelledCounters<loss_labels>& losses, kube::Phase phase,
   if (decision.allowed && (phase == kube::Phase::mutate || decision.is_of_copy)) return;
   for (std::size_t index = 0; index < loss_codes.size(); ++index) {
     const auto has_code = [&](const auto& found) {
-      return found.what.code == loss_codes[index] && !found.is_undo;
+      return found.what.code == loss_codes[index] && !found.evidence.has(policy::Evidence::undo);
     };
     if (std::ranges::any_of(decision.findings, has_code)) losses.add(index, decision.allowed);
   }

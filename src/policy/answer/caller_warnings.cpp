@@ -9,6 +9,7 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/status.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -23,7 +24,8 @@ constexpr std::size_t max_name_characters = 48;  // where a name must give way t
 std::string_view prefix(const Finding& finding) {
   if (finding.mode != Mode::warn) return "";
   if (finding.what.severity != Severity::error) return "[warn] ";
-  return finding.is_of_unlabelled ? "[warn] error, not enforced: " : "[warn] would be denied: ";
+  return finding.evidence.has(Evidence::unlabelled) ? "[warn] error, not enforced: "
+                                                    : "[warn] would be denied: ";
 }
 
 // "Service a lacks b" has the word "a"; "in tempo.yaml" does not have "tempo".
@@ -152,7 +154,7 @@ Rank rank_of(const Diagnostic& what) {
 }
 
 bool is_warned_of(const Finding& finding) {
-  return finding.mode >= Mode::warn && !denies(finding);
+  return action_of(finding) == Action::warn;
 }
 
 // Of those that the ratchet lets pass, one that stops Tempo matters most: no pod can restart.
@@ -189,7 +191,7 @@ std::vector<std::string> denial_as_warnings(const std::vector<Finding>& findings
   // It comes first, and leaves the other warnings their room.
   constexpr std::size_t max_way_on_bytes = 900;
   const auto first = std::ranges::find_if(findings, denies);
-  if (first == findings.end() || first->waits_for_config_map) return {};
+  if (first == findings.end() || first->evidence.has(Evidence::awaits_config_map)) return {};
   Finding refusal = *first;
   refusal.what.message.insert(0, "refused: ");
   // The way on follows, and the error has the way back.
@@ -209,7 +211,8 @@ std::vector<std::string> confirmed_losses(const Decision& decision, std::string_
   constexpr std::size_t most = 3;  // the other warnings keep their room
   std::vector<std::string> warnings;
   for (const SuppressedFinding& one : decision.suppressed) {
-    if (!one.finding.is_confirmed || one.finding.mode < Mode::warn || warnings.size() == most)
+    if (!one.finding.evidence.has(Evidence::confirmed) || one.finding.mode < Mode::warn ||
+        warnings.size() == most)
       continue;
     Finding loss = one.finding;
     loss.what.severity = Severity::warning;

@@ -5,6 +5,7 @@
 
 #include "policy/answer/finding_text.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -76,8 +77,8 @@ std::string lines_of(const Finding& finding, const std::string& said) {
 std::string message_of(const Denying& denying, const Decision& decision,
                        const kube::AdmissionRequest& request) {
   // Every stored workload of a release repeats this, and the client names the workload itself.
-  if (const Finding& first = *denying.front();
-      first.waits_for_config_map && request.operation == kube::Operation::update)
+  if (const Finding& first = *denying.front(); first.evidence.has(Evidence::awaits_config_map) &&
+                                               request.operation == kube::Operation::update)
     return "it " + describe_after_field(field_of(first, request), first, max_line_bytes);
   std::string message = headline(denying.size(), decision, request);
   for (std::size_t i = 0; i < std::min(denying.size(), max_lines); ++i)

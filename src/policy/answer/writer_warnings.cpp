@@ -15,6 +15,7 @@
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/question.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
@@ -25,7 +26,7 @@ namespace {
 
 // The ratchet does not know these as old if it is off, or if no rule selects the object.
 bool is_said_once_for_a_file(const Finding& finding) {
-  return finding.is_of_unlabelled || finding.what.is_of_some_versions ||
+  return finding.evidence.has(Evidence::unlabelled) || finding.what.is_of_some_versions ||
          finding.what.code == code::configmap_plaintext_credential.code;
 }
 
@@ -41,7 +42,7 @@ bool stores_a_new_file(const kube::AdmissionRequest& request, const Decision& de
 // The workload's review knows the image. Tenants are reloaded without any such review.
 bool is_left_to_workload(const Model& model, const Question& question, const Finding& finding) {
   const auto rule = std::ranges::find(model.texts, finding.rule, &TextRule::name);
-  return finding.what.is_of_some_versions && !finding.is_of_unlabelled &&
+  return finding.what.is_of_some_versions && !finding.evidence.has(Evidence::unlabelled) &&
          rule != model.texts.end() && rule->format == TextFormat::config &&
          question.request.is_core("ConfigMap") && reviews_mounted_files(model, question);
 }

@@ -17,6 +17,7 @@
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/suppression.hpp"
 #include "tempo_admission/policy/text_format.hpp"
@@ -95,15 +96,17 @@ Diagnostic describe_group(const CauseGroup& group, const ChangeContext& context)
              : describe_loss(group.causes, context.writer);
 }
 
-// A finding is enforced as the strictest of its causes.
-Enforcement enforcement_of_group(const CauseGroup& group, const Model& model, Write write) {
-  Enforcement strictest = Enforcement::warn;
-  for (const LossCause& cause : group.causes) {
-    const Enforcement own = enforcement_of(cause.evidence, model, write);
-    if (own == Enforcement::confirm) return own;
-    if (own == Enforcement::by_severity) strictest = own;
-  }
-  return strictest;
+// A finding is enforced as the strictest of its causes, and is an undo only if all of them are.
+EvidenceSet evidence_of_group(const CauseGroup& group, const FindingCollector& collector) {
+  const auto strictness = [&](const LossCause& cause) {
+    const Enforcement enforcement = collector.enforcement_of(cause.evidence);
+    return std::tuple(enforcement == Enforcement::confirm, enforcement != Enforcement::warn,
+                      !cause.is_undo());
+  };
+  EvidenceSet evidence = std::ranges::max_element(group.causes, {}, strictness)->evidence;
+  if (group.confirmed_by != nullptr && !group.confirmed_by->new_value.empty())
+    evidence.add(Evidence::confirmed);
+  return evidence;
 }
 
 // nullopt if no entry can name the change.
@@ -120,9 +123,8 @@ std::optional<Naming> naming_of(const CauseGroup& group, const ChangeContext& co
 void add_ways_on(const CauseGroup& group, const ChangeContext& context, Finding& finding) {
   const LossCause& first = group.causes.front();
   std::string& hint = finding.what.hint;
-  if (std::ranges::all_of(group.causes, &LossCause::is_undo)) {
+  if (finding.evidence.has(Evidence::undo)) {
     hint = "this undoes the last change, so it needs no confirmation";
-    finding.is_undo = true;
     return;
   }
   if (first.rests_on_neighbour() && !context.neighbour.empty())
@@ -139,18 +141,14 @@ void add_ways_on(const CauseGroup& group, const ChangeContext& context, Finding&
 Loss loss_of(const CauseGroup& group, const Model& model, const ChangeContext& context) {
   const LossCause& first = group.causes.front();
   const bool is_secret = context.has_secret && first.kind == LossCause::Kind::retention;
-  const Enforcement enforcement = enforcement_of_group(group, model, context.write);
   Loss loss{.finding = {.rule = {},
                         .mode = model.loss_mode,
                         .key = {},
                         .what = is_secret ? describe_secret_retention(first)
-                                          : describe_group(group, context)},
-            .handling = {.only_warns = enforcement == Enforcement::warn,
-                         .confirmation = group.confirmed_by}};
-  if (enforcement == Enforcement::confirm) loss.finding.what.severity = Severity::error;
+                                          : describe_group(group, context),
+                        .evidence = evidence_of_group(group, {model, {}, {}, context.write})},
+            .handling = {.confirmation = group.confirmed_by}};
   loss.is_of_onboarded = std::ranges::all_of(group.causes, &LossCause::is_of_onboarded);
-  loss.finding.is_confirmed =
-      group.confirmed_by != nullptr && !group.confirmed_by->new_value.empty();
   loss.finding.expired_confirmations = expired_confirmations_of(first, model, context);
   locate_loss(first, loss);
   if (is_secret) return loss;

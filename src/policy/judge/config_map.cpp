@@ -146,8 +146,7 @@ void judge_new_owner(ConfigMapUnderRule& config_map) {
 // An immutable ConfigMap can never be changed again, so only allowed changers may make it
 // immutable.
 void judge_freeze(ConfigMapUnderRule& config_map) {
-  TenantFindings findings(config_map.model, config_map.rule, config_map.review.now, 0,
-                          config_map.request.namespace_name);
+  TenantFindings findings(config_map.review.collector(), config_map.rule);
   findings.note_all(config_map.rule.keys.front(),
                     check_changer(config_map.rule, config_map.request));
   add_unless_known(findings, "immutable: true blocks all later changes: ", config_map.decision);
@@ -168,7 +167,8 @@ void note_spent_effort(ConfigMapUnderRule& config_map) {
   const Effort& effort = config_map.readings.after.effort();
   if (!effort.is_spent() || findings.covers_spent_effort()) return;
   const bool is_old = config_map.has_ratchet() && keeps_its_files(config_map);
-  findings.note_old_if(is_old, config_map.rule.keys.front(), yaml::too_costly(effort, {}));
+  findings.note(config_map.rule.keys.front(), yaml::too_costly(effort, {}),
+                evidence_if(is_old, Evidence::old));
 }
 
 void add_verdicts(const JudgedByRule& by_rule, Decision& decision) {
@@ -230,14 +230,16 @@ void judge_unlabelled(const Review& review, ReviewReadings& readings, JudgedByRu
     if (judged_kinds.contains(rule.format) || !judges(rule, review) ||
         !is_unlabelled_under(review.model, rule, request, readings.after))
       continue;
-    ConfigMapUnderRule config_map{review, rule, request, readings};
-    config_map.is_selected = config_map.is_unlabelled = true;
-    Decision& part = judge_under_rule(std::move(config_map), by_rule);
+    Decision& part = judge_under_rule({.review = review,
+                                       .rule = rule,
+                                       .request = request,
+                                       .readings = readings,
+                                       .is_selected = true,
+                                       .is_unlabelled = true},
+                                      by_rule);
     part.changes.clear();  // nothing was compared with the stored object
-    const Mode mode = under_ceiling(rule.mode, Mode::warn);
-    part.rules.front().mode = mode;
-    for (auto& finding : part.findings) finding.mode = under_ceiling(finding.mode, Mode::warn);
-    for (auto& finding : part.findings) finding.is_of_unlabelled = true;
+    const Mode mode = part.rules.front().mode =
+        review.collector().mode_of(rule.mode, {Evidence::unlabelled});
     for (auto& suppressed : part.suppressed) suppressed.finding.mode = mode;
   }
 }
@@ -304,7 +306,7 @@ void judge_readings(const Review& review, TextEffort& effort, Decision& decision
   const bool is_cut_short = effort.for_new.is_spent() || effort.for_stored.is_spent();
   Decision losses = take_losses(expanded);
   if (!is_cut_short || !finds_an_error(decision))
-    decision = for_either_reading(std::move(decision), std::move(expanded));
+    decision = for_either_reading(std::move(decision), std::move(expanded), review.collector());
   std::ranges::move(losses.findings, std::back_inserter(decision.findings));
   std::ranges::move(losses.suppressed, std::back_inserter(decision.suppressed));
   decision.suppressed_count += losses.suppressed.size();
@@ -315,12 +317,9 @@ void note_for_object(const Review& review, std::optional<Diagnostic> what, Decis
   if (!what || decision.rules.empty()) return;
   const RuleHit& hit = *std::ranges::max_element(decision.rules, {}, &RuleHit::mode);
   const TextRule& rule = review.rules[hit.rule - review.model.services.size()];
-  TenantFindings findings(review.model, rule, review.now, 0, review.request.namespace_name);
-  findings.note(rule.keys.front(), *std::move(what));
-  for (Finding& finding : findings.take()) {
-    finding.mode = hit.mode;
-    decision.findings.push_back(std::move(finding));
-  }
+  TenantFindings findings(review.collector(), rule);
+  findings.note_in_mode(hit.mode, rule.keys.front(), *std::move(what));
+  std::ranges::move(findings.take(), std::back_inserter(decision.findings));
   findings.hand_over_suppressed(decision);
 }
 

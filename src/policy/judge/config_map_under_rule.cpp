@@ -30,11 +30,12 @@ void ConfigMapUnderRule::choose_versions() {
   const auto& doubt = new_version.doubt;
   if (!doubt || !is_selected) return;
   const bool is_old = was_selected && has_ratchet() && stored_version.doubt &&
-                      stored_version.doubt->message == doubt->message;
+                      stored_version.doubt->code == doubt->code &&
+                      stored_version.doubted == new_version.doubted;
   Diagnostic what = *doubt;
   what.is_old = is_old;
-  findings.note_old_if(is_old && doubt->severity == Severity::error, rule.keys.front(),
-                       std::move(what));
+  findings.note(rule.keys.front(), std::move(what),
+                evidence_if(is_old && doubt->severity == Severity::error, Evidence::old));
 }
 
 // A namespace that is only a guess excludes no limit, as it excludes no rule. Nor does it lift a

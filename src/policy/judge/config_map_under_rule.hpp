@@ -55,8 +55,8 @@ struct ConfigMapUnderRule {
   ChosenVersion new_version = {};
   ChosenVersion stored_version = {};  // the same if the rule did not select the stored object
   const Model& model = review.model;
-  TenantFindings findings{model, rule, review.now, review.terms.max_findings,
-                          request.namespace_name};
+  TenantFindings findings{review.collector(), rule, review.terms.max_findings,
+                          evidence_if(is_unlabelled, Evidence::unlabelled)};
   TempoVerdict verdict = {};
   Decision decision = {};  // the rule's part of it
 

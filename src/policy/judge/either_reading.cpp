@@ -12,6 +12,8 @@
 
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 
@@ -45,7 +47,7 @@ Mode strictest_error(const std::vector<Finding*>& findings) {
 // An error stays one if the other reading has its own, in a mode that is at least as strict: a rule
 // that only warns must not help another to refuse.
 void make_conditional(const std::vector<Finding*>& findings, std::string_view condition,
-                      Mode of_other_reading) {
+                      Mode of_other_reading, const FindingCollector& collector) {
   for (auto* finding : findings) {
     Diagnostic& what = finding->what;
     what.message.insert(0, condition);
@@ -53,7 +55,8 @@ void make_conditional(const std::vector<Finding*>& findings, std::string_view co
       what.no_edits_because = "it depends on -config.expand-env; pass --expand-env=true or false";
     what.edits.clear();
     if (what.severity == Severity::error && finding->mode <= of_other_reading) continue;
-    lower_to_warning(what);
+    finding->evidence.add(Evidence::one_reading);
+    collector.weigh(*finding);
   }
 }
 
@@ -71,13 +74,14 @@ void join_verdicts(Decision& joint, const Decision& other) {
 
 }  // namespace
 
-Decision for_either_reading(Decision literal, Decision expanded) {
+Decision for_either_reading(Decision literal, Decision expanded,
+                            const FindingCollector& collector) {
   const auto with_flag = only_in(expanded, literal);
   const auto without_flag = only_in(literal, expanded);
   const Mode refused_with = strictest_error(with_flag);
   const Mode refused_without = strictest_error(without_flag);
-  make_conditional(with_flag, "with -config.expand-env: ", refused_without);
-  make_conditional(without_flag, "without -config.expand-env: ", refused_with);
+  make_conditional(with_flag, "with -config.expand-env: ", refused_without, collector);
+  make_conditional(without_flag, "without -config.expand-env: ", refused_with, collector);
 
   // A denial lists only the first errors, and the literal reading has one for each reference.
   std::vector<Finding> findings;

@@ -8,6 +8,7 @@
 #include "policy/model/model.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/question.hpp"
 
 namespace tempo_admission::policy {
@@ -23,6 +24,10 @@ struct Review : Question {
   ChangeHistory* history = nullptr;  // null unless changes of the object are recorded
   // The request is the one that a copy stands for, so its stored object is a fetched one.
   bool is_of_copy = false;
+
+  [[nodiscard]] FindingCollector collector() const {
+    return {model, now, request.namespace_name, write()};
+  }
 
   // Whether the rule is for the operation of the request.
   [[nodiscard]] bool is_covered_by(const ObjectFilter& filter) const {
@@ -46,7 +51,8 @@ void judge_config_map(const Review& review, Decision& decision);
 // Joins what the same rules found in the same object with and without -config.expand-env. The
 // result has an error if and only if both have one, for the same reason or for different ones; any
 // other error becomes a warning. A finding of only one reading names that reading and has no edits.
-[[nodiscard]] Decision for_either_reading(Decision literal, Decision expanded);
+[[nodiscard]] Decision for_either_reading(Decision literal, Decision expanded,
+                                          const FindingCollector& collector);
 
 // A Secret with a file that Tempo reads its configuration from: the same, but no finding repeats or
 // quotes what is in it.

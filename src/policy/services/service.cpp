@@ -1,4 +1,4 @@
-// Decides which findings a write of a Service gets, and which of them refuse it.
+// Decides which findings a write of a Service gets.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -21,7 +21,7 @@
 #include "tempo_admission/kube/annotations.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
-#include "tempo_admission/policy/finding_collector.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::policy {
@@ -29,10 +29,6 @@ namespace {
 
 constexpr std::string_view memberlist_port = "7946";
 constexpr std::int64_t memberlist_port_number = 7946;
-
-FindingCollector collector_of(const Review& review) {
-  return {review.model, review.now, review.request.namespace_name};
-}
 
 Finding as_error(Finding finding) {
   finding.what.severity = Severity::error;
@@ -45,7 +41,7 @@ void note_malformed(const Review& review, const ServiceRule& rule, std::string m
   Finding finding = annotation_finding(rule, code::service_malformed_metadata, {},
                                        std::move(message), "nothing was changed");
   finding.what.path = "metadata";
-  collector_of(review).add(std::move(finding), decision);
+  review.collector().add(std::move(finding), decision);
 }
 
 // Without labels, nobody knows which rules select the Service, so the strictest one reports it.
@@ -198,16 +194,15 @@ class ServiceJudge {
     return *write_.wanted().hits().front();
   }
 
-  void note(Finding finding, const Handling& handling = {}) {
-    collector_of(write_.review()).add(std::move(finding), decision_, handling);
-  }
+  void note(Finding finding) { write_.review().collector().add(std::move(finding), decision_); }
 
   // A raised severity refuses only what the stored Service did not have.
   void note_with_ratchet(Finding finding, const Claim& claim,
                          std::optional<std::string_view> value) {
     const bool is_old =
         value ? write_.already_differed(claim, *value) : write_.already_lacked(claim);
-    note(std::move(finding), {.only_warns = is_old});
+    if (is_old) finding.evidence.add(Evidence::old);
+    note(std::move(finding));
   }
 
   ServiceWrite& write_;

@@ -1,22 +1,73 @@
 #include "tempo_admission/policy/finding_collector.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <string_view>
 #include "policy/model/model.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/loss.hpp"
+#include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/suppression.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 
 namespace tempo_admission::policy {
 namespace {
 
-Severity severity_in_policy(const Model& model, const auto& what) {
+enum class Outcome : std::uint8_t {
+  counts,      // with the severity of its code
+  as_loss,     // it is an error if the policy refuses change/loses-traces
+  as_unknown,  // it counts only if the policy refuses change/not-known, and else warns
+  warns,       // whatever that severity is, and it no longer says that Tempo would stop
+  tolerated,   // it warns, and still says whether Tempo would stop
+  unenforced   // it counts, in no higher mode than warn
+};
+
+struct EvidenceRow {
+  Evidence evidence;
+  Outcome lenient, lenient_dry_run, strict, strict_dry_run;
+};
+
+constexpr auto evidence_table = [] {
+  using enum Outcome;
+  // clang-format off
+  return std::to_array<EvidenceRow>({
+      //                            without strictUpdates   with strictUpdates
+      //                            stored      dry run     stored      dry run
+      {Evidence::workload,          counts,     warns,      counts,     warns},
+      {Evidence::neighbour,         as_unknown, as_unknown, counts,     warns},
+      {Evidence::incomplete,        warns,      warns,      counts,     counts},
+      {Evidence::unverifiable,      counts,     counts,     as_loss,    as_loss},
+      {Evidence::unread_neighbour,  counts,     counts,     as_loss,    counts},
+      {Evidence::one_reading,       warns,      warns,      warns,      warns},
+      {Evidence::unlabelled,        unenforced, unenforced, unenforced, unenforced},
+      {Evidence::advice,            warns,      warns,      warns,      warns},
+      {Evidence::old,               tolerated,  tolerated,  tolerated,  tolerated},
+      {Evidence::outage,            counts,     counts,     as_loss,    as_loss},
+      {Evidence::undo,              warns,      warns,      warns,      warns},
+      {Evidence::confirmed,         counts,     counts,     counts,     counts},
+      {Evidence::protects_no_pod,   warns,      warns,      warns,      warns},
+      {Evidence::awaits_config_map, counts,     counts,     counts,     counts},
+  });
+  // clang-format on
+}();
+
+// Whether the table has this outcome for any of the evidence.
+bool leads_to(Outcome wanted, EvidenceSet evidence, const Model& model, Write write) {
+  return !evidence.empty() && std::ranges::any_of(evidence_table, [&](const EvidenceRow& row) {
+    const Outcome stored = model.has_strict_updates ? row.strict : row.lenient;
+    const Outcome dry_run = model.has_strict_updates ? row.strict_dry_run : row.lenient_dry_run;
+    return evidence.has(row.evidence) && (write == Write::stored ? stored : dry_run) == wanted;
+  });
+}
+
+Severity severity_in_policy(const Model& model, const auto& what, Severity otherwise) {
   if (what.stops_tempo()) return Severity::error;
   const auto chosen = model.severities.find(what.code);
-  return chosen == model.severities.end() ? what.severity : chosen->second;
+  return chosen == model.severities.end() ? otherwise : chosen->second;
 }
 
 std::string_view path_without_tenant(const Diagnostic& what) {
@@ -28,12 +79,36 @@ std::string_view path_without_tenant(const Diagnostic& what) {
 
 }  // namespace
 
-Severity FindingCollector::severity_of(const Diagnostic& what) const {
-  return severity_in_policy(model_, what);
+void FindingCollector::weigh(Finding& finding) const {
+  finding.mode = mode_of(finding.mode, finding.evidence);
+  finding.what.severity = severity_of(finding.what, finding.evidence);
+  if (leads_to(Outcome::warns, finding.evidence, model_, write_)) lower_to_warning(finding.what);
+}
+
+// Any reason to only warn wins over a reason to confirm.
+Enforcement FindingCollector::enforcement_of(EvidenceSet evidence) const {
+  const auto has = [&](Outcome outcome) { return leads_to(outcome, evidence, model_, write_); };
+  if (has(Outcome::tolerated) || has(Outcome::warns) ||
+      (has(Outcome::as_unknown) && !is_error(code::change_not_known)))
+    return Enforcement::warn;
+  const bool needs_confirmation = has(Outcome::as_loss) && is_error(code::change_loses_traces);
+  return needs_confirmation ? Enforcement::confirm : Enforcement::by_severity;
+}
+
+Mode FindingCollector::mode_of(Mode of_rule, EvidenceSet evidence) const {
+  const bool is_unenforced = leads_to(Outcome::unenforced, evidence, model_, write_);
+  return is_unenforced ? under_ceiling(of_rule, Mode::warn) : of_rule;
+}
+
+Severity FindingCollector::severity_of(const Diagnostic& what, EvidenceSet evidence) const {
+  const Enforcement enforcement = enforcement_of(evidence);
+  if (enforcement == Enforcement::warn) return Severity::warning;
+  return severity_in_policy(model_, what,
+                            enforcement == Enforcement::confirm ? Severity::error : what.severity);
 }
 
 Severity FindingCollector::severity_of(const tempo::UnlistedFinding& what) const {
-  return severity_in_policy(model_, what);
+  return severity_in_policy(model_, what, what.severity);
 }
 
 bool FindingCollector::is_error(const FindingInfo& info) const {

@@ -41,8 +41,12 @@ std::size_t drop_over_cap(std::vector<Finding>& findings, std::size_t cap) {
 
 }  // namespace
 
-void TenantFindings::note(const std::string& key, Diagnostic what) {
-  keep(key, std::move(what), {});
+void TenantFindings::note(const std::string& key, Diagnostic what, EvidenceSet evidence) {
+  if (evidence.has(Evidence::old)) {
+    what.severity = collector_.severity_of(what);
+    mark_as_old(what);
+  }
+  keep(key, std::move(what), evidence);
 }
 
 void TenantFindings::note_all(const std::string& key, Diagnostics faults) {
@@ -52,38 +56,22 @@ void TenantFindings::note_all(const std::string& key, Diagnostics faults) {
 
 void TenantFindings::note_always(const std::string& key, Diagnostics faults) {
   for (auto& what : faults) {
-    if (!collector_.add({rule_.name, rule_.mode, key, std::move(what)}, noted_)) continue;
+    if (!collector_.add(finding(rule_.mode, key, std::move(what)), noted_)) continue;
     always_.push_back(std::move(noted_.findings.back()));
     noted_.findings.pop_back();
   }
 }
 
-bool TenantFindings::note_in_mode(Mode mode, bool is_old, const std::string& key, Diagnostic what) {
-  if (is_old) {
-    mark_as_old(what);
-    warn_in_mode(mode, key, std::move(what));
-  } else {
-    keep_apart({rule_.name, mode, key, std::move(what)}, {}, errors_apart_);
+bool TenantFindings::note_in_mode(Mode mode, const std::string& key, Diagnostic what,
+                                  EvidenceSet evidence) {
+  if (evidence.has(Evidence::old)) mark_as_old(what);
+  std::size_t& count = evidence.empty() ? errors_apart_ : warnings_apart_;
+  if (count < cap_ && collector_.add(finding(mode, key, std::move(what), evidence), noted_)) {
+    always_.push_back(std::move(noted_.findings.back()));
+    noted_.findings.pop_back();
+    ++count;
   }
-  return errors_apart_ < cap_;
-}
-
-bool TenantFindings::warn_in_mode(Mode mode, const std::string& key, Diagnostic what) {
-  keep_apart({rule_.name, mode, key, std::move(what)}, {.only_warns = true}, warnings_apart_);
-  return warnings_apart_ < cap_;
-}
-
-void TenantFindings::keep_apart(Finding finding, const Handling& handling, std::size_t& count) {
-  if (count >= cap_ || !collector_.add(std::move(finding), noted_, handling)) return;
-  always_.push_back(std::move(noted_.findings.back()));
-  noted_.findings.pop_back();
-  ++count;
-}
-
-void TenantFindings::note_old(const std::string& key, Diagnostic what) {
-  what.severity = collector_.severity_of(what);
-  mark_as_old(what);
-  keep(key, std::move(what), {.only_warns = true});
+  return (evidence.has(Evidence::advice) ? warnings_apart_ : errors_apart_) < cap_;
 }
 
 void TenantFindings::note_unlisted(
@@ -95,19 +83,19 @@ void TenantFindings::note_unlisted(
   std::size_t suppressed = 0;
   std::size_t errors = 0;
   std::size_t listed = 0;  // because old findings must not crowd out a new one
-  for (const auto& finding : result.unlisted) {
-    const auto tenant = tenant_name ? tenant_name(finding.tenant) : std::string_view();
-    const std::size_t count = finding.is_repeat ? 0 : 1;
-    if (is_affordable && collector_.suppresses(finding, tenant)) {
+  for (const auto& unlisted : result.unlisted) {
+    const auto tenant = tenant_name ? tenant_name(unlisted.tenant) : std::string_view();
+    const std::size_t count = unlisted.is_repeat ? 0 : 1;
+    if (is_affordable && collector_.suppresses(unlisted, tenant)) {
       ++noted_.suppressed_count;
       suppressed += count;
-    } else if (collector_.severity_of(finding) == Severity::error && !is_old(finding)) {
+    } else if (collector_.severity_of(unlisted) == Severity::error && !is_old(unlisted)) {
       errors += count;
-      note_unlisted_error(key, finding.code, finding.position);
-    } else if (finding.is_repeat) {
-      note_repeat(key, finding, tenant);
-    } else if (has_room_beside_old() && !is_old(finding)) {
-      note_by_code(key, finding, tenant, "run tempo-admission check --base for the details");
+      note_unlisted_error(key, unlisted.code, unlisted.position);
+    } else if (unlisted.is_repeat) {
+      note_repeat(key, unlisted, tenant);
+    } else if (has_room_beside_old() && !is_old(unlisted)) {
+      note_by_code(key, unlisted, tenant, "run tempo-admission check --base for the details");
       ++listed;
     }
   }
@@ -118,49 +106,48 @@ void TenantFindings::note_unlisted(
 
 // A finding is listed for the first tenant that has it, where it may be left out. Its words may
 // name that tenant, so the next one gets the catalog's.
-void TenantFindings::note_repeat(const std::string& key, const tempo::UnlistedFinding& finding,
+void TenantFindings::note_repeat(const std::string& key, const tempo::UnlistedFinding& unlisted,
                                  std::string_view tenant) {
-  if (suppressed_.empty() || suppressed_.erase({finding.position, std::string(finding.code)}) == 0)
+  if (suppressed_.empty() ||
+      suppressed_.erase({unlisted.position, std::string(unlisted.code)}) == 0)
     return;
-  note_by_code(key, finding, tenant,
+  note_by_code(key, unlisted, tenant,
                "fix the value that this tenant shares through an alias, or suppress the finding "
                "for this tenant");
 }
 
-void TenantFindings::note_by_code(const std::string& key, const tempo::UnlistedFinding& finding,
+void TenantFindings::note_by_code(const std::string& key, const tempo::UnlistedFinding& unlisted,
                                   std::string_view tenant, const char* hint) {
-  const FindingInfo* info = find_finding(finding.code);
+  const FindingInfo* info = find_finding(unlisted.code);
   keep(key,
-       {.code = std::string(finding.code),
+       {.code = std::string(unlisted.code),
         .severity = Severity::warning,
-        .message = std::string(info != nullptr ? info->meaning : finding.code),
+        .message = std::string(info != nullptr ? info->meaning : unlisted.code),
         .path = std::string(tenant),
-        .position = finding.position,
+        .position = unlisted.position,
         .hint = hint,
         .tenant_name = std::string(tenant)},
-       {.only_warns = true});
+       {Evidence::advice});
 }
 
 void TenantFindings::note_unlisted_error(const std::string& key, std::string_view code,
                                          Position position) {
   if (unlisted_error_) return;
-  unlisted_error_ = Finding{
-      .rule = rule_.name,
-      .mode = rule_.mode,
-      .key = key,
-      .what = {.code = std::string(code),
+  unlisted_error_ =
+      finding(collector_.mode_of(rule_.mode, shared_), key,
+              {.code = std::string(code),
                .message = "an error that is not described because there are too many findings",
                .path = {},
                .position = position,
-               .hint = "fix the other findings first, or look up the code"}};
+               .hint = "fix the other findings first, or look up the code"});
 }
 
-void TenantFindings::keep(const std::string& key, Diagnostic&& what, const Handling& handling) {
+void TenantFindings::keep(const std::string& key, Diagnostic&& what, EvidenceSet evidence) {
   if (what.code == code::yaml_too_costly.code) covers_spent_effort_ = true;
   if (withholds_edits_) tempo::withhold_edits(what);
   std::pair place_and_code(what.position, what.code);
   if (collector_.follows_from_name(what) ||
-      !collector_.add({rule_.name, rule_.mode, key, std::move(what)}, noted_, handling)) {
+      !collector_.add(finding(rule_.mode, key, std::move(what), evidence), noted_)) {
     suppressed_.insert(std::move(place_and_code));
     return;
   }
@@ -201,7 +188,7 @@ void TenantFindings::end_list() {
        diagnostic(code::tenants_more_findings, {},
                   is_cut_ ? "and more findings" : "and " + counted(more_, "more finding"),
                   "fix these first"),
-       {.only_warns = true});
+       {Evidence::advice});
   if (noted_.findings.size() == listed) return;
   noted_.findings.back().omitted = Omitted{more_errors_, more_ - more_errors_, is_cut_};
   // Old findings give way first, so while one is listed, no new one is left out.
@@ -210,7 +197,7 @@ void TenantFindings::end_list() {
 }
 
 void mark_as_old(Diagnostic& what) {
-  what.is_tolerated = std::exchange(what.severity, Severity::warning) == Severity::error;
+  what.is_tolerated = what.severity == Severity::error;
   what.is_old = true;
   // Prepended, because a hint may end in YAML to paste.
   what.hint.insert(0, what.hint.empty() ? old_fault : std::string(old_fault) + "; ");

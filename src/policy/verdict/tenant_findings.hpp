@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <array>
-#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -33,30 +32,20 @@ class TenantFindings {
   // The order in which surplus findings are dropped; those that stop Tempo never are.
   enum Weight : std::uint8_t { of_old, of_warning, of_error, heaviest };
 
-  // `cap` raises the number of findings that are kept.
-  TenantFindings(const Model& model, const TextRule& rule,
-                 std::optional<std::chrono::sys_seconds> now = std::nullopt, std::size_t cap = 0,
-                 std::string_view namespace_name = {})
-      : rule_(rule), cap_(std::max(max_findings, cap)), collector_(model, now, namespace_name) {}
+  // `cap` raises the number of findings that are kept. All findings get the `shared` evidence.
+  TenantFindings(const FindingCollector& collector, const TextRule& rule, std::size_t cap = 0,
+                 EvidenceSet shared = {})
+      : rule_(rule), cap_(std::max(max_findings, cap)), collector_(collector), shared_(shared) {}
 
   // Makes room for so many findings in all.
   void reserve(std::size_t count) { noted_.findings.reserve(count); }
-  void note(const std::string& key, Diagnostic what);
+  void note(const std::string& key, Diagnostic what, EvidenceSet evidence = {});
   void note_all(const std::string& key, Diagnostics faults);
   // What must not be crowded out by other findings, whatever its severity; a few for each key.
   void note_always(const std::string& key, Diagnostics faults);
-  // A finding that existed before this change: reported as a warning.
-  void note_old(const std::string& key, Diagnostic what);
   // For a limit in a lower mode than the rule's. Such findings have a cap of their own, so that
   // they crowd out no other. Returns whether there is room for more.
-  bool note_in_mode(Mode mode, bool is_old, const std::string& key, Diagnostic what);
-  // The same for what only warns, in any mode. It shares the cap of the old findings.
-  bool warn_in_mode(Mode mode, const std::string& key, Diagnostic what);
-  // note_old() if the finding is old, else note().
-  void note_old_if(bool is_old, const std::string& key, Diagnostic what) {
-    if (is_old) return note_old(key, std::move(what));
-    note(key, std::move(what));
-  }
+  bool note_in_mode(Mode mode, const std::string& key, Diagnostic what, EvidenceSet evidence = {});
   // Says that the file is for a Tempo that is not known here: further findings have no edits.
   void withhold_edits() { withholds_edits_ = true; }
   // True if no further error would be kept: the verdict is known, and looking for more of them only
@@ -75,6 +64,12 @@ class TenantFindings {
                      const std::function<bool(const tempo::UnlistedFinding&)>& is_old,
                      const std::function<std::string_view(std::uint32_t)>& tenant_name = {});
 
+  // The rule's finding with the shared evidence, not yet weighed.
+  [[nodiscard]] Finding finding(Mode mode, std::string key, Diagnostic what,
+                                EvidenceSet evidence = {}) const {
+    evidence.add(shared_);
+    return {rule_.name, mode, std::move(key), std::move(what), evidence};
+  }
   [[nodiscard]] const FindingCollector& collector() const { return collector_; }
   // Adds the findings that the policy has turned off to the decision; call it once.
   void hand_over_suppressed(Decision& decision);
@@ -91,21 +86,21 @@ class TenantFindings {
   }
   // Records an error that was not kept, so that the verdict includes it.
   void note_unlisted_error(const std::string& key, std::string_view code, Position position);
-  void note_repeat(const std::string& key, const tempo::UnlistedFinding& finding,
+  void note_repeat(const std::string& key, const tempo::UnlistedFinding& unlisted,
                    std::string_view tenant);
   // Notes a warning in the words of the catalog.
-  void note_by_code(const std::string& key, const tempo::UnlistedFinding& finding,
+  void note_by_code(const std::string& key, const tempo::UnlistedFinding& unlisted,
                     std::string_view tenant, const char* hint);
   [[nodiscard]] bool has_room_beside_old() const {
     return kept_[of_old] > 0 && kept_[of_warning] < cap_;
   }
   void end_list();
-  void keep_apart(Finding finding, const Handling& handling, std::size_t& count);
-  void keep(const std::string& key, Diagnostic&& what, const Handling& handling);
+  void keep(const std::string& key, Diagnostic&& what, EvidenceSet evidence);
 
   const TextRule& rule_;
   std::size_t cap_;
   FindingCollector collector_;
+  EvidenceSet shared_;
   std::set<std::pair<Position, std::string>> suppressed_;  // with their codes; of the current file
   struct {
     std::vector<Finding> findings;
@@ -124,7 +119,7 @@ class TenantFindings {
   std::optional<Finding> unlisted_error_;  // the first
 };
 
-// Makes a warning of a finding that existed before this change.
+// Says in the finding that it existed before this change.
 void mark_as_old(Diagnostic& what);
 
 // Builds a diagnostic of severity error for a requirement of the policy.

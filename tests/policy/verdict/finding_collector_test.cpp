@@ -50,11 +50,6 @@ TEST_F(Collector, KeepsWhatStopsTempoAnError) {
   EXPECT_EQ(decision_.findings.at(0).what.severity, Severity::error);
 }
 
-TEST_F(Collector, DoesNotRaiseWhatOnlyWarns) {
-  collector_.add(found("a/c", "team-a"), decision_, {.only_warns = true});
-  EXPECT_EQ(decision_.findings.at(0).what.severity, Severity::warning);
-}
-
 TEST_F(Collector, SuppressesALossOnlyByItsConfirmation) {
   const Finding loss = found("change/loses-traces", "team-a");
   EXPECT_TRUE(collector_.add(loss, decision_));

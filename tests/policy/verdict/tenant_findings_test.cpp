@@ -18,7 +18,7 @@ class Cap : public testing::Test {
  protected:
   Model model;
   TextRule rule;
-  TenantFindings findings{model, rule};
+  TenantFindings findings{FindingCollector(model, std::nullopt), rule};
 
   void note(int count, const std::string& code, Severity severity, bool tempo_rejects = false) {
     for (int i = 0; i < count; ++i) findings.note("k", what(code, severity, tempo_rejects));
@@ -36,7 +36,7 @@ TEST_F(Cap, KeepsAHundredWithoutAWord) {
 }
 
 TEST_F(Cap, IsLiftedForThoseWhoFixEverything) {
-  TenantFindings all(model, rule, std::nullopt, 1000);
+  TenantFindings all(FindingCollector(model, std::nullopt), rule, 1000);
   for (int i = 0; i < 300; ++i) all.note("k", what("a/w", Severity::warning, false));
   EXPECT_THAT(all.take(), testing::SizeIs(300));
 }
@@ -73,7 +73,7 @@ TEST_F(Cap, AddsWhatOthersCounted) {
 }
 
 TEST_F(Cap, TellsAnOldFaultAsAWarning) {
-  findings.note_old("k", what("a/t", Severity::error, true));
+  findings.note("k", what("a/t", Severity::error, true), {Evidence::old});
   const auto all = findings.take();
   EXPECT_EQ(all[0].what.severity, Severity::warning);
   EXPECT_TRUE(all[0].what.tempo_rejects);
@@ -82,7 +82,7 @@ TEST_F(Cap, TellsAnOldFaultAsAWarning) {
 TEST_F(Cap, SaysThatAFaultIsOldInFrontOfABlockToPaste) {
   auto old = what("a/e", Severity::error);
   old.hint = "the same:\na: 1\n";
-  findings.note_old("k", old);
+  findings.note("k", old, {Evidence::old});
   const auto all = findings.take();
   EXPECT_EQ(all.front().what.hint, "already present before this change; the same:\na: 1\n");
   EXPECT_EQ(all.front().what.severity, Severity::warning);

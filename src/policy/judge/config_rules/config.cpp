@@ -116,7 +116,8 @@ class ConfigJudge {
   }
 
   void note(const Diagnostic& what, bool is_old) {
-    findings_.note_old_if(is_old && config_map_.has_ratchet(), text_->key, what);
+    findings_.note(text_->key, what,
+                   evidence_if(is_old && config_map_.has_ratchet(), Evidence::old));
   }
 
   // What stops Tempo is old only while the text is; anything else while what it is about is.
@@ -158,8 +159,9 @@ class ConfigJudge {
     // Returns whether there is room for more.
     const auto report = [&](const Diagnostic& what, bool was_there) {
       if (mode < config_map_.rule.mode)
-        return findings_.note_in_mode(mode, was_there && config_map_.has_ratchet(), text_->key,
-                                      what);
+        return findings_.note_in_mode(
+            mode, text_->key, what,
+            evidence_if(was_there && config_map_.has_ratchet(), Evidence::old));
       note(what, was_there);
       return !findings_.is_full();
     };

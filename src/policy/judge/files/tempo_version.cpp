@@ -138,11 +138,13 @@ ChosenVersion by_label(const TempoSettings& settings, std::string_view label) {
     auto chosen = without_label(settings);
     if (chosen.from == VersionSource::unknown && settings.versions.empty())
       chosen.is_foreign = true;
+    chosen.doubted = label.substr(0, max_label);
     chosen.doubt = settings.versions.empty() ? unreadable_label(label, chosen)
                                              : not_allowed(settings, label, chosen);
     return chosen;
   }
   auto chosen = chosen_from(VersionSource::label, *parsed);
+  chosen.doubted = label.substr(0, max_label);
   chosen.doubt =
       is_of_unknown_chart(label) ? unknown_chart(label) : doubt_about(*parsed, label_text(label));
   if (settings.versions.empty() || is_of_unknown_chart(label)) return chosen;
@@ -154,6 +156,7 @@ ChosenVersion by_image(const TempoSettings& settings, const tempo::ParsedVersion
                        const std::string& tag, std::optional<std::string_view> label) {
   auto chosen = chosen_from(VersionSource::image, image);
   chosen.doubt = doubt_about(image, "the image is Tempo " + tag);
+  chosen.doubted = tag;
   if (!label || is_of_unknown_chart(*label)) return chosen;
   auto labelled = by_label(settings, *label);
   const bool is_same =
@@ -162,11 +165,14 @@ ChosenVersion by_image(const TempoSettings& settings, const tempo::ParsedVersion
     if (chosen.version == minor_of(chosen.version)) return labelled;
     labelled.version = chosen.version;
     labelled.later = chosen.later;
-    if (!labelled.doubt || labelled.doubt->severity != Severity::error)
+    if (!labelled.doubt || labelled.doubt->severity != Severity::error) {
       labelled.doubt = chosen.doubt;
+      labelled.doubted = tag;
+    }
     return labelled;
   }
   const auto remark = tempo::remark_if_later(image);
+  chosen.doubted = tag + ' ' + labelled.doubted;
   if (labelled.doubt && labelled.doubt->severity == Severity::error)
     chosen.doubt = not_allowed(settings, *label, chosen);
   else if (labelled.from == VersionSource::label)
@@ -196,14 +202,15 @@ std::optional<tempo::ParsedVersion> image_of(const Setup& setup) {
   return parsed ? std::optional(*parsed) : std::nullopt;
 }
 
-void take_patch(const tempo::ParsedVersion& release, const std::string& source,
-                ChosenVersion& chosen) {
+void take_patch(const tempo::ParsedVersion& release, std::string_view written,
+                const std::string& source, ChosenVersion& chosen) {
   const bool are_known = release.fit == tempo::ParsedVersion::Fit::known && !chosen.is_foreign;
   if (!are_known || minor_of(release.version) != chosen.version) return;
   chosen.version = release.version;
   if (release.later != tempo::Later::patch) return;
   chosen.later = release.later;
   chosen.doubt = doubt_about(release, source);
+  chosen.doubted = written;
 }
 
 }  // namespace
@@ -219,9 +226,9 @@ ChosenVersion choose_version(const VersionFacts& facts, const TextRule& rule,
   auto fixed = fixed_version(facts, rule);
   if (!fixed && image) return by_image(settings, *image, setup.image_tag, label);
   if (!fixed) return label ? by_label(settings, *label) : without_label(settings);
-  if (image) take_patch(*image, "the image is Tempo " + setup.image_tag, *fixed);
+  if (image) take_patch(*image, setup.image_tag, "the image is Tempo " + setup.image_tag, *fixed);
   if (const auto parsed = tempo::parse_version(label.value_or("")))
-    take_patch(*parsed, label_text(label.value_or("")), *fixed);
+    take_patch(*parsed, label.value_or(""), label_text(label.value_or("")), *fixed);
   return *std::move(fixed);
 }
 

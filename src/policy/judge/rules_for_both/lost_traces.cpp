@@ -216,9 +216,9 @@ class UpdateComparison {
     const bool is_in_request =
         alone_.after.block_of(cause.tenant) != nullptr ||
         (!review_.is_of_copy && alone_.before.block_of(cause.tenant) != nullptr);
-    // Only the settings of tempo.yaml have a field.
     const auto is_in_own_file = [&](const Setting* one) {
-      return one->field.empty() != after_.has_config();
+      const bool is_of_config = !one->field.empty();  // A tenant's setting has no field.
+      return is_of_config == after_.has_config();
     };
     return {.before = review_.is_of_copy || !is_in_own_file(cause.before),
             .after = cause.rests_on_neighbour() && !is_in_own_file(cause.after),
@@ -288,9 +288,7 @@ void add_loss(Loss loss, std::string_view key, ConfigMapUnderRule& judged) {
   Finding& finding = loss.finding;
   finding.rule = judged.rule.name;
   finding.key = key;
-  // A guess at whose object this is must not refuse anything.
-  if (judged.is_unlabelled) finding.mode = under_ceiling(finding.mode, Mode::warn);
-  finding.is_of_unlabelled = judged.is_unlabelled;
+  finding.evidence.add(evidence_if(judged.is_unlabelled, Evidence::unlabelled));
   judged.findings.collector().add(std::move(finding), judged.decision, loss.handling);
 }
 
@@ -343,9 +341,9 @@ void warn_of_half_upgrade(const Review& review, Decision& decision) {
       code::change_not_known, {},
       "a 2.x compactor keeps 14 days on the tempo.yaml of this upgrade, once it restarts",
       "roll back or finish the upgrade, or scale that workload to 0");
-  FindingCollector(review.model, review.now)
-      .add({refusal->rule, review.model.loss_mode, refusal->key, std::move(what)}, decision,
-           {.only_warns = true});
+  review.collector().add(
+      {refusal->rule, review.model.loss_mode, refusal->key, std::move(what), {Evidence::advice}},
+      decision);
 }
 
 }  // namespace tempo_admission::policy

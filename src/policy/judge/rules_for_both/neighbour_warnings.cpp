@@ -15,6 +15,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/finding_identity.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/effective_config.hpp"
@@ -95,8 +96,9 @@ void warn_beside_neighbour(std::span<ConfigMapUnderRule* const> judged) {
     if (neighbour.warnings.findings.size() == max_warnings_beside) return;
     if (own.findings.collector().suppresses(what)) continue;
     hide_neighbour(own.review, what);
-    own.findings.collector().add({own.rule.name, own.rule.mode, written.text->key, std::move(what)},
-                                 neighbour.warnings, {.only_warns = true});
+    own.findings.collector().add(
+        {own.rule.name, own.rule.mode, written.text->key, std::move(what), {Evidence::advice}},
+        neighbour.warnings);
   }
 }
 

@@ -24,6 +24,7 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/chosen_version.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/setup.hpp"
@@ -189,12 +190,13 @@ class RetentionJudge {
   bool note(RetentionFinding found) {
     Diagnostic& what = found.what;
     what.tenant_name = found.tenant;
+    EvidenceSet evidence = evidence_if(found.is_old, Evidence::old);
+    evidence.add(evidence_if(found.is_advice, Evidence::advice));
     if (found.is_old) mark_as_old(what);
-    const Handling handling{.only_warns = what.severity == Severity::warning,
-                            .path = retention_path};
     Decision& decision = judged_.decision;
-    if (!judged_.findings.collector().add({judged_.rule.name, limit_.mode, key_, std::move(what)},
-                                          decision, handling))
+    if (!judged_.findings.collector().add(
+            judged_.findings.finding(limit_.mode, key_, std::move(what), evidence), decision,
+            {.path = retention_path}))
       return true;
     const bool is_error = decision.findings.back().what.severity == Severity::error;
     if ((is_error ? errors_ : warnings_)++ >= cap_) decision.findings.pop_back();

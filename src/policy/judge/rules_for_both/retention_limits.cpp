@@ -156,8 +156,10 @@ class RetentionCheck {
     if (auto what =
             fault_of(limit_, of_process, "a tenant whose overrides set no retention would keep")) {
       what->severity = Severity::warning;
-      report_({*std::move(what), all_unlisted,
-               stored_ != nullptr && stored_->of_process.is_same(of_process)});
+      report_({.what = *std::move(what),
+               .tenant = all_unlisted,
+               .is_old = stored_ != nullptr && stored_->of_process.is_same(of_process),
+               .is_advice = true});
     }
   }
 
@@ -199,7 +201,8 @@ class RetentionCheck {
                                       ? "tenants without overrides keep"
                                       : "tenant " + in_quotes(block.tenant) + " keeps";
     auto what = fault_of(limit_, retention, who_keeps);
-    if (!what && !is_own && !retention.is_known() && needs_more_than_default()) {
+    const bool is_advice = !what && !is_own && !retention.is_known() && needs_more_than_default();
+    if (is_advice) {
       what = tenant_fault(code::tenants_required_field,
                           who_keeps + " traces for a time that is not known: " + retention.missing,
                           {}, {}, limit_.reason);
@@ -208,7 +211,7 @@ class RetentionCheck {
     if (!what) return true;
     what->path = std::string(block.tenant);
     if (!is_own) place_at(block, *what);
-    return report_({*std::move(what), block.tenant, is_old(retention, block.tenant)});
+    return report_({*std::move(what), block.tenant, is_old(retention, block.tenant), is_advice});
   }
 
   const Limit& limit_;

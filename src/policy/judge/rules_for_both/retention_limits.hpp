@@ -15,6 +15,7 @@ struct RetentionFinding {
   Diagnostic what;
   std::string_view tenant;  // "*" for all that have no block of their own
   bool is_old = false;      // the stored object gives them the same retention
+  bool is_advice = false;   // nothing shows that a tenant gets such a retention
 };
 
 // Takes one finding; returns false if no more are wanted.

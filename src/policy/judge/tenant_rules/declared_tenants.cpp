@@ -116,14 +116,14 @@ class DeclaredJudge {
   }
 
   void note_content(const std::string& key, const Diagnostic& what) {
-    findings_.note_old_if(are_errors_old(), key, what);
+    findings_.note(key, what, evidence_if(are_errors_old(), Evidence::old));
   }
 
   void judge_content(const tempo::DeclaredTenantsJudgement& judgement) {
     for (const auto* text : new_texts_)
       if (text->fault) note_content(text->key, *text->fault);
     for (const auto& what : judgement.diagnostics)
-      findings_.note_old_if(is_old(what), judgement.keys[what.part], what);
+      findings_.note(judgement.keys[what.part], what, evidence_if(is_old(what), Evidence::old));
     findings_.note_unlisted(
         new_texts_.front()->key, judgement, config_map_.readings.after.effort(),
         [&](const auto& finding) { return is_old(finding); },
@@ -149,7 +149,9 @@ class DeclaredJudge {
       return note_content(key, yaml::too_costly(effort, {}));
     check_names(config_map_.rule, names, [&](const Diagnostic& what) {
       // A revocation has no new name.
-      findings_.note_old_if(are_errors_old() || revocation_despite(what) != nullptr, key, what);
+      findings_.note(
+          key, what,
+          evidence_if(are_errors_old() || revocation_despite(what) != nullptr, Evidence::old));
       if (!effort.spend(steps_of(for_finding), "describing what is wrong"))
         note_content(key, yaml::too_costly(effort, {}));
       const bool is_last = findings_.is_full() || effort.is_spent();
@@ -171,7 +173,7 @@ class DeclaredJudge {
       const auto old = stored.find(key);
       const bool is_stored = old != stored.end() && old->second == written;
       for (const auto& what : config_map_.readings.after.secrets(key, written, is_base64))
-        findings_.note_old_if(is_stored, std::string(key), what);
+        findings_.note(std::string(key), what, evidence_if(is_stored, Evidence::old));
     }
   }
 

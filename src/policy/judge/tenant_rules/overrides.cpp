@@ -55,7 +55,7 @@ void check_size(ConfigMapUnderRule& config_map) {
                              {}, {}, std::move(hint));
     what.severity = Severity::warning;
     const bool is_tolerated = is_no_larger && config_map.findings.collector().is_error(info);
-    config_map.findings.note_old_if(is_tolerated, key, std::move(what));
+    config_map.findings.note(key, std::move(what), evidence_if(is_tolerated, Evidence::old));
   };
   if (is_near(bytes, data_limit_bytes))
     note(code::overrides_configmap_limit, "a ConfigMap can hold 1048576",
@@ -153,8 +153,7 @@ class OverridesJudge {
     const Review& review = config_map_.review;
     EvidenceSet evidence{Evidence::outage};
     if (review.history != nullptr && review.history->is_undo()) evidence.add(Evidence::undo);
-    if (before == nullptr ||
-        enforcement_of(evidence, review.model, review.write()) != Enforcement::confirm)
+    if (before == nullptr || findings_.collector().enforcement_of(evidence) != Enforcement::confirm)
       return {};
     auto lost = tenants_that_lose_their_rate(*before, after);
     std::erase_if(lost, [&](const tempo::Tenant* one) {
@@ -165,16 +164,12 @@ class OverridesJudge {
     return lost;
   }
 
-  void raise_if_rate_is_lost(Diagnostic& what, const tempo::Tenant* tenant) {
-    if (what.code == code::overrides_no_rate_limit.code && lost_rates_.erase(tenant) > 0)
-      what.severity = Severity::error;
-  }
-
   void note_unreadable(const ConfigMapText& text, bool is_same_text) {
     const auto answer = text.fault->tempo_rejects ? std::optional(false) : std::nullopt;
     verdict_.add(answer, answer);
     verdict_.loaded_by = {};
-    findings_.note_old_if(is_same_text && config_map_.has_ratchet(), text.key, *text.fault);
+    findings_.note(text.key, *text.fault,
+                   evidence_if(is_same_text && config_map_.has_ratchet(), Evidence::old));
   }
 
   // Under a rule that protects something, every new file pays for being compared, even the first
@@ -205,11 +200,15 @@ class OverridesJudge {
                           const tempo::Tenant* tenant) {
     Diagnostic advised = with_way_out(config_map_, what).value_or(what);
     if (tenant != nullptr) advised.tenant_name = tenant->name;
-    raise_if_rate_is_lost(advised, tenant);
-    const bool is_old = ratchet.is_old(what, tenant) ||
-                        (findings_.collector().severity_of(advised) == Severity::warning &&
-                         ratchet.was_warned_of(what, tenant));
-    findings_.note_old_if(is_old, text.key, std::move(advised));
+    const bool loses_rate =
+        what.code == code::overrides_no_rate_limit.code && lost_rates_.erase(tenant) > 0;
+    EvidenceSet evidence = evidence_if(loses_rate, Evidence::outage);
+    const bool is_old =
+        ratchet.is_old(what, tenant) ||
+        (findings_.collector().severity_of(advised, evidence) == Severity::warning &&
+         ratchet.was_warned_of(what, tenant));
+    if (is_old) evidence.add(Evidence::old);
+    findings_.note(text.key, std::move(advised), evidence);
   }
 
   void note_content(const ConfigMapText& text, const tempo::OverridesJudgement& judgement,
@@ -228,7 +227,8 @@ class OverridesJudge {
       // A field that seems lost may be misspelled, and its value must not give way to the default.
       if (judgement.tempo_accepts == false) what.edits.clear();
       what.is_old = was_there;
-      findings_.note_old_if(was_there && ratchet.tolerates_again(what), text.key, what);
+      findings_.note(text.key, what,
+                     evidence_if(was_there && ratchet.tolerates_again(what), Evidence::old));
     }
     const auto names = names_of(judgement.tenants);
     if (!can_afford_checks(names, limits, judgement))
@@ -259,11 +259,11 @@ class OverridesJudge {
       goes_on = goes_on && check_limits(limits, tenant, effort, [&](Diagnostic what) {
                   what.tenant_name = tenant.name;
                   const bool is_old = ratchet.is_old(what, &tenant);
-                  return findings_.note_in_mode(mode, is_old, text.key, std::move(what)) &&
+                  return findings_.note_in_mode(mode, text.key, std::move(what),
+                                                evidence_if(is_old, Evidence::old)) &&
                          effort.spend(steps_of(for_finding), "describing what is wrong");
                 });
-    if (effort.is_spent())
-      findings_.note_in_mode(mode, false, text.key, yaml::too_costly(effort, {}));
+    if (effort.is_spent()) findings_.note_in_mode(mode, text.key, yaml::too_costly(effort, {}));
   }
 
   // With all the errors that are kept, the verdict is known.

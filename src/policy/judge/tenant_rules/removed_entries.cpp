@@ -17,6 +17,7 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/field.hpp"
@@ -79,7 +80,7 @@ void warn_in_mode(Mode mode, ConfigMapUnderRule& config_map, const FileDiff& dif
     what.hint = "keep the entry, unless the tenant sends no more spans";
     what.position = {};
     what.tenant_name = entry.name;
-    return config_map.findings.warn_in_mode(mode, diff.key, std::move(what)) &&
+    return config_map.findings.note_in_mode(mode, diff.key, std::move(what), {Evidence::advice}) &&
            effort.spend(steps_of(for_finding), comparing);
   };
   for (const TenantPair& pair : diff.pairs) {
