@@ -9,8 +9,10 @@ add_room(policy
     ${CMAKE_CURRENT_BINARY_DIR}/embedded_text.cpp
     answer/audit_annotations.cpp
     answer/caller_warnings.cpp
+    answer/conclusion.cpp
     answer/denial.cpp
     answer/finding_text.cpp
+    answer/hidden_values.cpp
     answer/refusal_note.cpp
     answer/writer_warnings.cpp
     assumptions.cpp
@@ -26,7 +28,6 @@ add_room(policy
     judge/config_map.cpp
     judge/config_map_under_rule.cpp
     judge/config_rules/config.cpp
-    judge/either_reading.cpp
     judge/files/change_record.cpp
     judge/files/chart_upgrade.cpp
     judge/files/config_map_text.cpp
@@ -38,6 +39,7 @@ add_room(policy
     judge/files/neighbour.cpp
     judge/files/not_judged.cpp
     judge/files/readings.cpp
+    judge/files/selecting_rules.cpp
     judge/files/tempo_version.cpp
     judge/files/unlabelled.cpp
     judge/files/wanted_config_maps.cpp
@@ -47,10 +49,10 @@ add_room(policy
     judge/rules_for_both/neighbour_warnings.cpp
     judge/rules_for_both/retention.cpp
     judge/rules_for_both/retention_limits.cpp
-    judge/secret.cpp
     judge/tenant_rules/declared_tenants.cpp
     judge/tenant_rules/kept_elsewhere.cpp
     judge/tenant_rules/overrides.cpp
+    judge/tenant_rules/owners_and_immutability.cpp
     judge/tenant_rules/removed_entries.cpp
     judge/tenant_rules/tenant_diff.cpp
     lint/annotation_lint.cpp
@@ -113,6 +115,7 @@ add_room(policy
     tenants/tenant_fields.cpp
     tenants/tenant_names.cpp
     unknown_values.cpp
+    verdict/either_reading.cpp
     verdict/finding_collector.cpp
     verdict/tenant_findings.cpp
     webhooks/key_condition.cpp

@@ -3,7 +3,6 @@
 
 #include <string>
 #include <tuple>
-#include <vector>
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/policy/decision.hpp"
 
@@ -20,9 +19,6 @@ namespace tempo_admission::policy {
 [[nodiscard]] inline auto identity_in_text(const Finding& finding) {
   return std::tuple_cat(identity_across_rules(finding), std::tie(finding.rule));
 }
-
-// Each rule that selects a file finds Tempo's errors in it. Only the strictest keeps each.
-void drop_repeats_of_other_rules(std::vector<Finding>& findings);
 
 // Equal if the same value of the same field has the same problem in two states of a file. It leaves
 // out the wording, the position and the indexes of lists, which change with unrelated edits.

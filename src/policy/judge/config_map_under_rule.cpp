@@ -73,13 +73,13 @@ void ConfigMapUnderRule::note_lowered() {
   findings.note_all(rule.keys.front(), check_lowered(model.tempo, stored_version, new_version));
 }
 
-void ConfigMapUnderRule::judge_diff(FileDiff& diff) {
+void ConfigMapUnderRule::check_diff(FileDiff& diff) {
   check_changes(rule, diff, request, announced(), findings, readings.after.effort());
   std::ranges::move(diff.changes, std::back_inserter(decision.changes));
 }
 
-void ConfigMapUnderRule::judge_leaving(const WayOfLeaving& way,
-                                       const std::optional<std::vector<std::string>>& tenants) {
+void ConfigMapUnderRule::check_way_of_leaving(
+    const WayOfLeaving& way, const std::optional<std::vector<std::string>>& tenants) {
   findings.note_all(rule.keys.front(), check_leaving(rule, way, tenants, request, announced()));
 }
 

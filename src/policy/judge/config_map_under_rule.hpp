@@ -118,16 +118,16 @@ struct ConfigMapUnderRule {
   // For a request that changes a file of the rule: warns if it also lowers the label.
   void note_lowered();
   // Checks the diff against the rule, and moves its changes to the decision.
-  void judge_diff(FileDiff& diff);
+  void check_diff(FileDiff& diff);
   // See check_leaving().
-  void judge_leaving(const WayOfLeaving& way,
-                     const std::optional<std::vector<std::string>>& tenants);
+  void check_way_of_leaving(const WayOfLeaving& way,
+                            const std::optional<std::vector<std::string>>& tenants);
 };
 
 // The judges of per-tenant overrides, of declared tenants, and of tempo.yaml. Their table is in
 // text_kinds.hpp.
-void judge_overrides_rule(ConfigMapUnderRule& config_map);
-void judge_declared_rule(ConfigMapUnderRule& config_map);
-void judge_config_rule(ConfigMapUnderRule& config_map);
+void check_overrides(ConfigMapUnderRule& config_map);
+void check_declared_tenants(ConfigMapUnderRule& config_map);
+void check_tempo_yaml(ConfigMapUnderRule& config_map);
 
 }  // namespace tempo_admission::policy

@@ -44,19 +44,9 @@ struct Review : Question {
   return setup.likely_expand_env;
 }
 
-// A ConfigMap: adds hits, findings, tenant changes and Tempo's verdict to the decision. The same in
-// both phases.
+// A ConfigMap or a Secret: adds hits, findings, tenant changes and Tempo's verdict to the decision.
+// The same in both phases.
 void judge_config_map(const Review& review, Decision& decision);
-
-// Joins what the same rules found in the same object with and without -config.expand-env. The
-// result has an error if and only if both have one, for the same reason or for different ones; any
-// other error becomes a warning. A finding of only one reading names that reading and has no edits.
-[[nodiscard]] Decision for_either_reading(Decision literal, Decision expanded,
-                                          const FindingCollector& collector);
-
-// A Secret with a file that Tempo reads its configuration from: the same, but no finding repeats or
-// quotes what is in it.
-void judge_secret(const Review& review, Decision& decision);
 
 // A Service: adds hits, findings, the patch and the patch that was not sent to the decision. Does
 // nothing for operations other than CREATE and UPDATE.

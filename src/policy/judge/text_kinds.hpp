@@ -29,7 +29,7 @@ struct WebhookForm {
 struct TextKind {
   std::string_view section;  // of the policy file
   WebhookForm webhook;
-  void (*judge)(ConfigMapUnderRule& config_map);
+  void (*check)(ConfigMapUnderRule& config_map);
   // Of the same files in Secrets, for rules that ask for it; without a name, none is judged there.
   WebhookForm secrets_webhook = {};
 };
@@ -42,7 +42,7 @@ inline constexpr std::array<TextKind, 3> text_kinds{{
                  .condition = "has-overrides",
                  .may_fail_closed = true,
                  .key = "overrides.yaml"},
-     .judge = judge_overrides_rule},
+     .check = check_overrides},
     {.section = "tenants",
      .webhook = {.name = "tenants.tempo-admission.io",
                  .resource = "configmaps",
@@ -51,13 +51,13 @@ inline constexpr std::array<TextKind, 3> text_kinds{{
                  .key = "tenants.yaml",
                  .label = "tempo-admission.io/tenants",
                  .label_value = "true"},
-     .judge = judge_declared_rule},
+     .check = check_declared_tenants},
     {.section = "configs",
      .webhook = {.name = "config.tempo-admission.io",
                  .resource = "configmaps",
                  .condition = "has-config",
                  .key = "tempo.yaml"},
-     .judge = judge_config_rule,
+     .check = check_tempo_yaml,
      // A Secret is only looked at: what could change it never sees it.
      .secrets_webhook = {.name = "config-secrets.tempo-admission.io",
                          .resource = "secrets",

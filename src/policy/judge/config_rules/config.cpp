@@ -267,7 +267,7 @@ class ConfigJudge {
 
 }  // namespace
 
-void judge_config_rule(ConfigMapUnderRule& config_map) {
+void check_tempo_yaml(ConfigMapUnderRule& config_map) {
   ConfigJudge(config_map).judge();
 }
 

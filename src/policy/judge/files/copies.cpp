@@ -2,10 +2,8 @@
 
 #include <algorithm>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
-#include <utility>
 
 #include "policy/judge/review.hpp"
 #include "policy/model/object_filter.hpp"
@@ -14,9 +12,6 @@
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/object.hpp"
-#include "tempo_admission/policy/decision.hpp"
-#include "tempo_admission/policy/finding_identity.hpp"
-#include "tempo_admission/policy/loss.hpp"
 
 namespace tempo_admission::policy {
 namespace {
@@ -33,17 +28,6 @@ bool has_own_rule(const Review& review, std::string_view name, std::string_view 
   return std::ranges::any_of(review.rules, [&](const TextRule& rule) {
     return matches_any(rule.filter.names, name) && !matches_any(rule.filter.names, original);
   });
-}
-
-// A position is always in the new file, so the path of a finding that has one is the copy's.
-void say_only_the_code(std::string_view original, Finding& finding) {
-  Diagnostic& what = finding.what;
-  std::string path = what.position.known() ? what.path : "";
-  forget_values(what);
-  what.path = std::move(path);
-  what.hint = "to see the values, apply the change to '" + std::string(original) +
-              "' with kubectl apply --dry-run=server";
-  finding.omitted.reset();
 }
 
 }  // namespace
@@ -91,27 +75,6 @@ Diagnostic original_not_read(const Review& review, const std::string& why) {
       review.fetched.is_allowed
           ? "lost traces are reported only when that ConfigMap is updated"
           : "to catch lost traces early, set readConfigMaps.enabled in the webhook's chart");
-}
-
-void forget_original(std::string_view original, const Decision& creation, Decision& update) {
-  std::set<decltype(identity_in_text({}))> own;
-  for (const Finding& finding : creation.findings) own.insert(identity_in_text(finding));
-  for (const SuppressedFinding& one : creation.suppressed)
-    own.insert(identity_in_text(one.finding));
-  // The rule about losses knows what it must not show.
-  const auto forget = [&](Finding& finding) {
-    if (!is_about_loss(finding.what) && !own.contains(identity_in_text(finding)))
-      say_only_the_code(original, finding);
-  };
-  for (Finding& finding : update.findings) forget(finding);
-  for (SuppressedFinding& one : update.suppressed) forget(one.finding);
-  const auto repeats = std::ranges::unique(update.findings, [](const auto& a, const auto& b) {
-    return identity_in_text(a) == identity_in_text(b) && a.what.severity == b.what.severity &&
-           a.what.hint == b.what.hint;
-  });
-  update.findings.erase(repeats.begin(), repeats.end());
-  update.tempo_version = creation.tempo_version;
-  update.tempo_version_from = creation.tempo_version_from;
 }
 
 }  // namespace tempo_admission::policy

@@ -14,7 +14,6 @@
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/object.hpp"
-#include "tempo_admission/policy/decision.hpp"
 
 namespace tempo_admission::policy {
 
@@ -30,10 +29,6 @@ namespace tempo_admission::policy {
 
 // configmap/not-read for the creation of a copy.
 [[nodiscard]] Diagnostic original_not_read(const Review& review, const std::string& why);
-
-// Leaves nothing of the original in `update`, the decision on the copy as its update. `creation` is
-// the decision on the same files without it, so what both say is not from the original.
-void forget_original(std::string_view original, const Decision& creation, Decision& update);
 
 // Whether it is a declaration that a hook of tempo-tenants stores and deletes, only to ask about a
 // secretNamespace. It is judged in full, but grants nothing: `provision` does not follow it.

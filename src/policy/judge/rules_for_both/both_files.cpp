@@ -8,6 +8,7 @@
 #include <utility>
 
 #include <limits>
+#include "policy/answer/hidden_values.hpp"
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/tempo_container.hpp"

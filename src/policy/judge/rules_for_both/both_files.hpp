@@ -14,10 +14,6 @@
 
 namespace tempo_admission::policy {
 
-// The message of configmap/defaults-lost where it can cost traces, as in a migration to Tempo 3.
-inline constexpr const char* escapes_disabled_compaction =
-    "the defaults' compaction_disabled misses this tenant, so its traces still expire";
-
 struct BothFiles {
   const FindingCollector& collector;  // only asked what is suppressed
   const ReadConfig& config;

@@ -244,7 +244,7 @@ void check_still_read(ConfigMapUnderRule& config_map) {
     const auto tenants = stored_tenants(config_map);
     const auto key = key_with_tenants(config_map);
     if (key.empty() || (tenants && tenants->empty())) return;
-    return config_map.judge_leaving(by_config(rule, config, *now, key), tenants);
+    return config_map.check_way_of_leaving(by_config(rule, config, *now, key), tenants);
   }
 }
 

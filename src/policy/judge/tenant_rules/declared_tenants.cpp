@@ -191,7 +191,7 @@ class DeclaredJudge {
       diff.unread = FileDiff::Unread::removed;
     else
       diff.unread = FileDiff::Unread::replaced;
-    config_map_.judge_diff(diff);
+    config_map_.check_diff(diff);
     note_leaving(is_known ? diff.removed : before.tenants, is_known);
   }
 
@@ -229,7 +229,7 @@ class DeclaredJudge {
     const bool is_readable = is_known && std::ranges::none_of(old_texts_, [](const auto* text) {
                                return text->fault.has_value();
                              });
-    config_map_.judge_leaving(*way, is_readable ? std::optional(removed) : std::nullopt);
+    config_map_.check_way_of_leaving(*way, is_readable ? std::optional(removed) : std::nullopt);
   }
 
   // A pod can mount any key under any name. What we cannot read may be any tenant, which counts if
@@ -263,7 +263,7 @@ class DeclaredJudge {
 }  // namespace
 
 // Tempo does not read this file, so it has no verdict on it.
-void judge_declared_rule(ConfigMapUnderRule& config_map) {
+void check_declared_tenants(ConfigMapUnderRule& config_map) {
   DeclaredJudge(config_map).judge();
 }
 

@@ -69,7 +69,7 @@ class OverridesJudge {
  public:
   explicit OverridesJudge(ConfigMapUnderRule& config_map) : config_map_(config_map) {}
 
-  void judge() {
+  void check_keys() {
     if (config_map_.is_selected) check_size(config_map_);
     config_map_.choose_versions();
     read_legacy_setting(config_map_);
@@ -78,24 +78,24 @@ class OverridesJudge {
     std::optional<WayOfLeaving> leaving;
     for (const auto& key : rule.keys) {
       for (const auto& text : config_map_.new_texts(key))
-        judge_text(text, read_as(text.key, config_map_.stored_texts(key)));
+        check_file(text, read_as(text.key, config_map_.stored_texts(key)));
       TenantDiff& diff = diffs.emplace_back(diff_tenants(config_map_, key));
       for (FileDiff& file : diff.files) {
-        config_map_.judge_diff(file);
+        config_map_.check_diff(file);
         warn_of_removed_entries(config_map_, file);
       }
       if (!diff.too_costly.empty())
         findings_.note(diff.too_costly, yaml::too_costly(after_.effort(), {}));
       if (auto way = find_leaving(key, diff); !leaving) leaving = std::move(way);
     }
-    judge_keys_together(diffs, leaving);
+    check_keys_together(diffs, leaving);
   }
 
  private:
-  void judge_keys_together(const std::vector<TenantDiff>& diffs,
+  void check_keys_together(const std::vector<TenantDiff>& diffs,
                            const std::optional<WayOfLeaving>& leaving) {
     if (protects_fields(config_map_.rule))
-      for (FileDiff& file : added_tenants(diffs)) config_map_.judge_diff(file);
+      for (FileDiff& file : added_tenants(diffs)) config_map_.check_diff(file);
     if (std::ranges::any_of(diffs, &TenantDiff::has_new_content)) config_map_.note_lowered();
     check_named_file_stays(config_map_);
     if (!leaving) return check_still_read(config_map_);
@@ -104,7 +104,7 @@ class OverridesJudge {
       lost.emplace();
       for (const auto& diff : diffs) lost->insert(lost->end(), diff.lost.begin(), diff.lost.end());
     }
-    config_map_.judge_leaving(*leaving, lost);
+    config_map_.check_way_of_leaving(*leaving, lost);
   }
 
   // How the update takes tenants out of the rule while the ConfigMap keeps them, if it does.
@@ -122,24 +122,27 @@ class OverridesJudge {
   }
 
   // `old` is the stored file that it replaces, if there is one.
-  void judge_text(const ConfigMapText& text, const ConfigMapText* old) {
+  void check_file(const ConfigMapText& text, const ConfigMapText* old) {
     const bool is_same_text = old && old->is_same(text);
     if (text.fault) return note_unreadable(text, is_same_text);
     const auto& judgement = config_map_.read_new(text);
     const bool is_same_version = config_map_.keeps_version();
-    const tempo::OverridesJudgement* before = nullptr;
-    if (old && !(is_same_text && is_same_version)) before = &config_map_.read_stored(*old);
+    // A new file, and one that Tempo reads as before, have nothing else to be compared with.
+    const bool is_changed = old != nullptr && !(is_same_text && is_same_version);
+    const tempo::OverridesJudgement& before =
+        is_changed ? config_map_.read_stored(*old) : judgement;
 
     // A stored file that was not read to the end leaves nothing to compare with.
-    const bool is_comparable = is_same_text || !before || before->is_complete;
+    const bool is_comparable = is_same_text || !is_changed || before.is_complete;
     const Ratchet ratchet({.is_on = config_map_.has_ratchet() && old != nullptr && is_comparable,
                            .is_same_text = is_same_text,
                            .is_same_version = is_same_version,
-                           .before = before ? *before : judgement,
+                           .before = before,
                            .after = judgement});
     verdict_.add(judgement.tempo_accepts, judgement.tempo_runs);
     verdict_.note_versions(judgement);
-    lost_rates_ = refused_rates(before, judgement);
+    lost_rates_.clear();
+    if (is_changed) lost_rates_ = refused_rates(before, judgement);
     note_content(text, judgement, ratchet);
     for (const Mode mode : {Mode::warn, Mode::audit})
       note_limits_in(mode, text, judgement, ratchet);
@@ -149,13 +152,12 @@ class OverridesJudge {
 
   // The tenants whose missing rate is an error in this update.
   [[nodiscard]] std::set<const tempo::Tenant*> refused_rates(
-      const tempo::OverridesJudgement* before, const tempo::OverridesJudgement& after) const {
+      const tempo::OverridesJudgement& before, const tempo::OverridesJudgement& after) const {
     const Review& review = config_map_.review;
     EvidenceSet evidence{Evidence::outage};
     if (review.history != nullptr && review.history->is_undo()) evidence.add(Evidence::undo);
-    if (before == nullptr || findings_.collector().enforcement_of(evidence) != Enforcement::confirm)
-      return {};
-    auto lost = tenants_that_lose_their_rate(*before, after);
+    if (findings_.collector().enforcement_of(evidence) != Enforcement::confirm) return {};
+    auto lost = tenants_that_lose_their_rate(before, after);
     std::erase_if(lost, [&](const tempo::Tenant* one) {
       Diagnostic what = lost_rate(*one);
       lower_to_warning(what);
@@ -285,8 +287,8 @@ class OverridesJudge {
 
 }  // namespace
 
-void judge_overrides_rule(ConfigMapUnderRule& config_map) {
-  OverridesJudge(config_map).judge();
+void check_overrides(ConfigMapUnderRule& config_map) {
+  OverridesJudge(config_map).check_keys();
 }
 
 }  // namespace tempo_admission::policy

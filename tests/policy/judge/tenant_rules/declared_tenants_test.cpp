@@ -5,7 +5,7 @@
 #include "policy/packed.hpp"
 #include "policy/review.hpp"
 
-namespace tempo_admission::policy::judge_declared_rule_test {
+namespace tempo_admission::policy::check_declared_tenants_test {
 namespace {
 
 constexpr const char* good = R"(tenants:
@@ -280,4 +280,4 @@ TEST(DeclaredTenants, AreProtectedFromBeingEmptied) {
 }
 
 }  // namespace
-}  // namespace tempo_admission::policy::judge_declared_rule_test
+}  // namespace tempo_admission::policy::check_declared_tenants_test

@@ -1,6 +1,4 @@
-// One decision for a Tempo that may run with or without -config.expand-env (`expandEnv: auto`).
-// Knows nothing of how each reading was judged.
-#include "policy/judge/review.hpp"
+#include "policy/verdict/either_reading.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -14,6 +12,7 @@
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
+#include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/tempo/findings.hpp"
 
@@ -72,10 +71,24 @@ void join_verdicts(Decision& joint, const Decision& other) {
   }
 }
 
-}  // namespace
+// They hold whether or not Tempo expands variables.
+Decision take_losses(Decision& decision) {
+  Decision losses;
+  for (Finding& one : std::exchange(decision.findings, {}))
+    (is_about_loss(one.what) ? losses : decision).findings.push_back(std::move(one));
+  for (SuppressedFinding& one : std::exchange(decision.suppressed, {}))
+    (is_about_loss(one.finding.what) ? losses : decision).suppressed.push_back(std::move(one));
+  decision.suppressed_count -= losses.suppressed.size();
+  return losses;
+}
 
-Decision for_either_reading(Decision literal, Decision expanded,
-                            const FindingCollector& collector) {
+bool finds_an_error(const Decision& decision) {
+  return std::ranges::any_of(decision.findings, [](const Finding& finding) {
+    return finding.what.severity == Severity::error;
+  });
+}
+
+Decision joined_readings(Decision literal, Decision expanded, const FindingCollector& collector) {
   const auto with_flag = only_in(expanded, literal);
   const auto without_flag = only_in(literal, expanded);
   const Mode refused_with = strictest_error(with_flag);
@@ -97,6 +110,20 @@ Decision for_either_reading(Decision literal, Decision expanded,
     literal.suppressed_count = expanded.suppressed_count;
   }
   join_verdicts(literal, expanded);
+  return literal;
+}
+
+}  // namespace
+
+Decision for_either_reading(Decision literal, Decision expanded, Search search,
+                            const FindingCollector& collector) {
+  Decision losses = take_losses(expanded);
+  // A reading that was cut short may have missed its reason to refuse.
+  if (search == Search::complete || !finds_an_error(literal))
+    literal = joined_readings(std::move(literal), std::move(expanded), collector);
+  std::ranges::move(losses.findings, std::back_inserter(literal.findings));
+  std::ranges::move(losses.suppressed, std::back_inserter(literal.suppressed));
+  literal.suppressed_count += losses.suppressed.size();
   return literal;
 }
 

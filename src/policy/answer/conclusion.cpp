@@ -1,0 +1,94 @@
+#include "policy/answer/conclusion.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/finding_identity.hpp"
+#include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/tempo/secret.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// Each rule that selects a file finds Tempo's errors in it. Only the strictest keeps each.
+void drop_repeats_of_other_rules(std::vector<Finding>& findings) {
+  // A rule with the ratchet may only warn of what another refuses.
+  const auto identity = [](const Finding& one) {
+    return std::pair(identity_across_rules(one), one.what.severity);
+  };
+  std::map<decltype(identity(findings.front())), const Finding*> strictest;
+  for (const Finding& finding : findings) {
+    const Finding*& best = strictest[identity(finding)];
+    if (best == nullptr || finding.mode > best->mode) best = &finding;
+  }
+  std::vector<Finding> kept;
+  for (const Finding& finding : findings)
+    if (strictest[identity(finding)]->rule == finding.rule) kept.push_back(finding);
+  findings = std::move(kept);
+}
+
+// Findings are collected per object, but people read them per rule.
+void order_findings(const Policy& policy, Decision& decision) {
+  std::ranges::stable_sort(decision.findings, {}, [&](const Finding& finding) {
+    return std::ranges::find(policy.rules(), finding.rule, &Policy::RuleName::name);
+  });
+}
+
+void note_would_deny(const Policy& policy, Decision& decision) {
+  for (auto& hit : decision.rules)
+    hit.would_deny = std::ranges::any_of(decision.findings, [&](const Finding& finding) {
+      return hit.rule < policy.rules().size() && denies_if_enforced(finding) &&
+             finding.rule == policy.rules()[hit.rule].name;
+    });
+}
+
+// Whoever made the message: denials, warnings, the audit record, the log and reports repeat it.
+void redact(Finding& finding) {
+  for (auto* text : {&finding.what.message, &finding.what.path, &finding.what.hint,
+                     &finding.missing, &finding.confirmation, &finding.owners_entry})
+    tempo::redact(*text);
+}
+
+}  // namespace
+
+void append_part(Decision& part, Decision& decision) {
+  decision.rules.push_back(part.rules.front());
+  // That Tempo is newer concerns the object, whatever the number of its files.
+  std::erase_if(part.findings, [&](const Finding& found) {
+    return found.what.code == code::tempo_version_newer.code &&
+           std::ranges::any_of(decision.findings, [&](const Finding& known) {
+             return known.what.message == found.what.message && known.mode >= found.mode &&
+                    known.what.severity >= found.what.severity;
+           });
+  });
+  if (decision.findings.empty())
+    decision.findings = std::move(part.findings);
+  else
+    std::ranges::move(part.findings, std::back_inserter(decision.findings));
+  std::ranges::move(part.suppressed, std::back_inserter(decision.suppressed));
+  decision.suppressed_count += part.suppressed_count;
+  std::ranges::move(part.changes, std::back_inserter(decision.changes));
+  if (!part.tempo_version) return;
+  decision.tempo_version = part.tempo_version;
+  decision.tempo_version_from = part.tempo_version_from;
+}
+
+void conclude(const Policy& policy, Decision& decision) {
+  for (auto& finding : decision.findings) redact(finding);
+  for (auto& suppressed : decision.suppressed) redact(suppressed.finding);
+  if (decision.findings.empty()) return;
+  note_would_deny(policy, decision);
+  if (decision.rules.size() > 1) {
+    order_findings(policy, decision);
+    drop_repeats_of_other_rules(decision.findings);
+  }
+  decision.allowed = std::ranges::none_of(decision.findings, denies);
+  if (!decision.allowed) decision.patch.clear();
+}
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,77 @@
+#include "policy/answer/hidden_values.hpp"
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/catalog/findings.hpp"
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/finding_identity.hpp"
+#include "tempo_admission/policy/loss.hpp"
+#include "tempo_admission/tempo/field_tree.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// A position is always in the new file, so the path of a finding that has one is the copy's.
+void say_only_the_code(std::string_view original, Finding& finding) {
+  Diagnostic& what = finding.what;
+  std::string path = what.position.known() ? what.path : "";
+  forget_values(what);
+  what.path = std::move(path);
+  what.hint = "to see the values, apply the change to '" + std::string(original) +
+              "' with kubectl apply --dry-run=server";
+  finding.omitted.reset();
+}
+
+}  // namespace
+
+std::string_view meaning_of(const Diagnostic& what) {
+  if (what.detail == Detail::escapes_disabled_compaction) return escapes_disabled_compaction;
+  const FindingInfo* const info = find_finding(what.code);
+  return info == nullptr ? "a problem in a Secret" : info->meaning;
+}
+
+void forget_values(Diagnostic& what) {
+  what.path = tempo::without_unknown_names(what.path);
+  what.message = meaning_of(what);
+  what.hint.clear();
+  if (!what.edits.empty() || !what.no_edits_because.empty())
+    what.no_edits_because = "a Secret is never edited";
+  what.edits.clear();
+}
+
+void forget_secret(Decision& decision) {
+  for (auto& finding : decision.findings) {
+    forget_values(finding.what);
+    finding.confirmation.clear();
+  }
+  for (auto& suppressed : decision.suppressed) forget_values(suppressed.finding.what);
+  decision.changes.clear();
+}
+
+void forget_original(std::string_view original, const Decision& creation, Decision& update) {
+  std::set<decltype(identity_in_text({}))> own;
+  for (const Finding& finding : creation.findings) own.insert(identity_in_text(finding));
+  for (const SuppressedFinding& one : creation.suppressed)
+    own.insert(identity_in_text(one.finding));
+  // The rule about losses knows what it must not show.
+  const auto forget = [&](Finding& finding) {
+    if (!is_about_loss(finding.what) && !own.contains(identity_in_text(finding)))
+      say_only_the_code(original, finding);
+  };
+  for (Finding& finding : update.findings) forget(finding);
+  for (SuppressedFinding& one : update.suppressed) forget(one.finding);
+  const auto repeats = std::ranges::unique(update.findings, [](const auto& a, const auto& b) {
+    return identity_in_text(a) == identity_in_text(b) && a.what.severity == b.what.severity &&
+           a.what.hint == b.what.hint;
+  });
+  update.findings.erase(repeats.begin(), repeats.end());
+  update.tempo_version = creation.tempo_version;
+  update.tempo_version_from = creation.tempo_version_from;
+}
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,21 @@
+// Takes out of a decision what its reader may not see: a Secret's values, and those of a copy's
+// original.
+#pragma once
+
+#include <string_view>
+
+#include "tempo_admission/policy/decision.hpp"
+
+namespace tempo_admission::policy {
+
+// The message of configmap/defaults-lost where it can cost traces, as in a migration to Tempo 3.
+inline constexpr const char* escapes_disabled_compaction =
+    "the defaults' compaction_disabled misses this tenant, so its traces still expire";
+
+void forget_secret(Decision& decision);
+
+// Leaves nothing of the original in `update`, the decision on the copy as its update. `creation` is
+// the decision on the same files without it, so what both say is not from the original.
+void forget_original(std::string_view original, const Decision& creation, Decision& update);
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,102 @@
+#include "policy/judge/tenant_rules/owners_and_immutability.hpp"
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <string_view>
+#include <utility>
+
+#include "policy/judge/config_map_under_rule.hpp"
+#include "policy/judge/text_kinds.hpp"
+#include "policy/model/text_rule.hpp"
+#include "policy/tenants/change_control.hpp"
+#include "policy/verdict/tenant_findings.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/object.hpp"
+#include "tempo_admission/policy/decision.hpp"
+
+namespace tempo_admission::policy {
+namespace {
+
+// What the update itself is refused for is not repeated.
+void add_unless_known(TenantFindings& findings, std::string_view consequence, Decision& decision) {
+  for (auto& finding : findings.take()) {
+    const bool is_known = std::ranges::any_of(decision.findings, [&](const Finding& known) {
+      return known.rule == finding.rule && known.what.code == finding.what.code;
+    });
+    if (is_known) continue;
+    finding.what.message.insert(0, consequence);
+    decision.findings.push_back(std::move(finding));
+  }
+}
+
+bool becomes_immutable(const kube::AdmissionRequest& request) {
+  const auto is_immutable = [](const kube::Object& object) {
+    return object.json()["immutable"].boolean().value_or(false);
+  };
+  return request.operation == kube::Operation::update && is_immutable(request.object) &&
+         !is_immutable(request.old_object);
+}
+
+kube::JsonValue owners_of(const kube::Object& object) {
+  return object.metadata()["ownerReferences"];
+}
+
+// What the garbage collector looks an owner up by: if one of these changes, it finds another
+// object, or none. The version of the group is not among them.
+using OwnerIdentity = std::array<std::string_view, 4>;
+
+OwnerIdentity identity_of(kube::JsonValue owner) {
+  const auto version = owner["apiVersion"].string_or_empty();
+  const auto slash = version.find('/');
+  return {slash == version.npos ? "" : version.substr(0, slash), owner["kind"].string_or_empty(),
+          owner["name"].string_or_empty(), owner["uid"].string_or_empty()};
+}
+
+// True if the new object has an owner that the stored one did not have.
+bool gains_owner(const kube::AdmissionRequest& request) {
+  if (request.operation != kube::Operation::update) return false;
+  const auto owners = owners_of(request.object);
+  if (!owners.is(kube::JsonType::array)) return false;
+  std::set<OwnerIdentity> stored;
+  for (const auto& [index, owner] : owners_of(request.old_object))
+    stored.insert(identity_of(owner));
+  for (const auto& [index, owner] : owners)
+    if (!stored.contains(identity_of(owner))) return true;
+  return false;
+}
+
+// A new owner is judged as the deletion that it can cause, as the same caller would send it. When
+// the owner is gone, the garbage collector deletes the ConfigMap, and then nobody can be asked who
+// wanted that.
+void check_new_owner(ConfigMapUnderRule& config_map) {
+  auto request = config_map.request;
+  request.operation = kube::Operation::remove;
+  request.object = {};
+  ConfigMapUnderRule deleted{config_map.review, config_map.rule, request, config_map.readings};
+  deleted.was_selected = true;
+  kind_of(deleted.rule.format).check(deleted);
+  add_unless_known(deleted.findings, "a new ownerReference lets Kubernetes delete this ConfigMap: ",
+                   config_map.decision);
+}
+
+// An immutable ConfigMap can never be changed again, so only allowed changers may make it
+// immutable.
+void check_freeze(ConfigMapUnderRule& config_map) {
+  TenantFindings findings(config_map.review.collector(), config_map.rule);
+  findings.note_all(config_map.rule.keys.front(),
+                    check_changer(config_map.rule, config_map.request));
+  add_unless_known(findings, "immutable: true blocks all later changes: ", config_map.decision);
+}
+
+}  // namespace
+
+void check_owners_and_immutability(ConfigMapUnderRule& config_map) {
+  if (!config_map.was_selected) return;
+  if (judges_deletion(config_map.rule) && gains_owner(config_map.request))
+    check_new_owner(config_map);
+  if (becomes_immutable(config_map.request)) check_freeze(config_map);
+}
+
+}  // namespace tempo_admission::policy

@@ -1,0 +1,18 @@
+// One decision for a Tempo that may run with or without -config.expand-env (`expandEnv: auto`).
+// Knows nothing of how each reading was judged.
+#pragma once
+
+#include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/finding_collector.hpp"
+
+namespace tempo_admission::policy {
+
+enum class Search : bool { complete, cut_short };
+
+// Joins what the same rules found in the same object with and without -config.expand-env. The
+// result has an error if and only if both have one, for the same reason or for different ones; any
+// other error becomes a warning. A finding of only one reading names that reading and has no edits.
+[[nodiscard]] Decision for_either_reading(Decision literal, Decision expanded, Search search,
+                                          const FindingCollector& collector);
+
+}  // namespace tempo_admission::policy
