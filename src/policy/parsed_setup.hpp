@@ -79,19 +79,24 @@ class ParsedSetup {
   }
 
  private:
-  // The newest of the whole alternatives that this Tempo loads, else the newest; or else all parts.
+  // A tempo.yaml comes either in parts, which Tempo merges, or as whole alternatives.
   [[nodiscard]] std::vector<const Text*> config_texts() {
     std::vector<const Text*> whole;
     std::vector<const Text*> parts;
     for (const Text& text : setup_.texts)
       if (text.format == TextFormat::config) (text.is_whole ? whole : parts).push_back(&text);
-    if (whole.size() < 2) return whole.empty() ? parts : whole;
+    if (whole.empty()) return parts;
+    return {whole.size() == 1 ? whole.front() : newest_that_loads(whole)};
+  }
+
+  // The alternatives are in the order of their age. If none loads, the newest stands for them.
+  [[nodiscard]] const Text* newest_that_loads(const std::vector<const Text*>& whole) {
     const auto loaded = std::find_if(whole.rbegin(), whole.rend(), [&](const Text* text) {
       // Tempo 2.8 to 2.10 also load what a chart writes for Tempo 3, which has no compactor.
       if (version_ < tempo::Version::v3_0 && text->made_for >= tempo::Version::v3_0) return false;
       return contents_of(*text).is_decoded || !refuses(*text, others_);
     });
-    return {loaded == whole.rend() ? whole.back() : *loaded};
+    return loaded == whole.rend() ? whole.back() : *loaded;
   }
 
   // Nobody reads the findings here, and wording them is most of the work.

@@ -47,6 +47,8 @@ struct TenantFiles {
   Diagnostics remarks;
   bool has_tenants_chart = false;  // some of the values are for tempo-tenants
 
+  // The tempo.yaml of the newest release that the chart may have. There must be one.
+  [[nodiscard]] const TenantFile& newest_config() const { return configs.back().back(); }
   [[nodiscard]] bool is_only_tenants_chart() const { return has_tenants_chart && configs.empty(); }
 };
 

@@ -45,14 +45,22 @@ std::string list_failure(const check::StoredKind& kind,
          (kind.kind == "ServiceMonitor" ? ", or give --skip-service-monitors" : "");
 }
 
+// The API lists the whole cluster under this namespace.
+constexpr const char* whole_cluster = "";
+
+bool is_needed(const check::StoredKind& kind, const ScanCommand& command,
+               const check::StoredObjects& objects) {
+  if (kind.kind.ends_with("Monitor") && command.skips_service_monitors) return false;
+  if (kind.is_of_network() && !objects.has_tokens()) return false;
+  if (kind.is_optional() && (command.plans_upgrade || command.options.wants_parts)) return false;
+  return kind.kind != "Namespace" || !command.webhook.namespaces.requirements.empty();
+}
+
 std::set<std::string> namespaces_for(const check::StoredKind& kind, const ScanCommand& command,
                                      const check::StoredObjects& objects) {
-  if (kind.kind.ends_with("Monitor") && command.skips_service_monitors) return {};
-  if (kind.is_of_network() && !objects.has_tokens()) return {};
-  if (kind.is_optional() && (command.plans_upgrade || command.options.wants_parts)) return {};
-  if (kind.kind != "Namespace") return scanned_namespaces(command);
-  if (command.webhook.namespaces.requirements.empty()) return {};
-  return {""};
+  if (!is_needed(kind, command, objects)) return {};
+  if (kind.kind == "Namespace") return {whole_cluster};
+  return scanned_namespaces(command);
 }
 
 // Returns why objects could not be listed. The roles of earlier releases lack some kinds, which is
@@ -61,7 +69,7 @@ Lines list_all(client::ApiServer& api, const ScanCommand& command, check::Stored
                Progress& progress) {
   const client::Deadline deadline = client::Deadline::clock::now() + command.timeout;
   std::set<std::string> without_objects = scanned_namespaces(command);
-  without_objects.erase("");
+  without_objects.erase(whole_cluster);
   Lines failures;
   for (const check::StoredKind& kind : check::stored_kinds) {
     for (const std::string& name : namespaces_for(kind, command, objects)) {
@@ -92,7 +100,7 @@ Lines list_all(client::ApiServer& api, const ScanCommand& command, check::Stored
 
 std::set<std::string> scanned_namespaces(const ScanCommand& command) {
   std::set<std::string> namespaces(command.namespaces.begin(), command.namespaces.end());
-  if (namespaces.empty() || namespaces.contains("")) return {""};
+  if (namespaces.empty() || namespaces.contains(whole_cluster)) return {whole_cluster};
   return namespaces;
 }
 

@@ -133,6 +133,8 @@ class ValuesResolver {
   }
 
  private:
+  // Otherwise the user has named the files, and they say themselves which releases they are.
+  [[nodiscard]] bool are_releases_discovered() const { return !options_.installations.empty(); }
   [[nodiscard]] std::vector<const Installation*> releases();
   [[nodiscard]] std::vector<const yaml::Value*> resources();
   [[nodiscard]] helm::Settings settings_for(const Installation& installation,
@@ -164,9 +166,8 @@ class ValuesResolver {
   std::string why_empty_ = "no tenants in these values: nothing to judge";
 };
 
-// Without installations, the files say themselves which releases they are.
 std::vector<const Installation*> ValuesResolver::releases() {
-  if (!options_.installations.empty())
+  if (are_releases_discovered())
     return {options_.installations.begin(), options_.installations.end()};
   std::vector<std::string> names;
   for (const auto& file : files_.files()) names.push_back(file.name);
@@ -184,7 +185,7 @@ void ValuesResolver::add_releases() {
   move_limits_to_readers(made, source_);
   for (MadeRelease& release : made) add_release(std::move(release));
   known_.report.files += files_.files().size() - read_.named.failures.size();
-  if (!options_.installations.empty()) return;
+  if (are_releases_discovered()) return;
   add_resources();
   if (!why_empty_.empty() && known_.failures.empty() && known_.report.not_judged.empty())
     known_.notes.push_back(why_empty_);
@@ -199,7 +200,7 @@ helm::Settings ValuesResolver::settings_for(const Installation& installation,
                           .image_tag = installation.tempo_version};
   // Without --values, --chart is for the files that may be values of Tempo, and this one is not.
   const bool is_declaration = helm::has_short_form(values) && helm::has_form_of_declaration(values);
-  if (is_declaration && !options_.installations.empty()) settings.chart = {};
+  if (is_declaration && are_releases_discovered()) settings.chart = {};
   if (options_.tempo.upgraded_from && options_.tempo.version)
     settings.upgrade_to = to_string(options_.tempo.version->version);
   return settings;
@@ -227,7 +228,7 @@ void ValuesResolver::apply_chart(const Installation& installation, bool is_share
   }
   helm::TenantFiles& made = read_.made.emplace_back(helm::tenant_files(
       values, read_.documents.texts(), settings_for(installation, values.merged)));
-  if (merged.is_enabled && !options_.installations.empty())
+  if (merged.is_enabled && are_releases_discovered())
     known_.exposed_services[&installation] =
         discovery::services_of_release({.installation = installation,
                                         .values = values,
@@ -322,11 +323,11 @@ void ValuesResolver::add_notes(const helm::TenantFiles& made) {
     remark.position.line -= file.lines_before;
     say_once(describe(file.name, remark), known_.notes);
   }
-  if (!options_.installations.empty()) return;
+  if (are_releases_discovered()) return;
   for (const std::string& charts : made.assumed)
     say_once("read as values of " + charts + "; name another version with --chart", known_.notes);
   // Where the chart's release is known, its tempo.yaml has a verdict, which says enough.
-  const bool knows_release = !made.configs.empty() && !made.configs.back().back().chart.empty();
+  const bool knows_release = !made.configs.empty() && !made.newest_config().chart.empty();
   if (!made.files.empty() || !made.objects.empty() || knows_release)
     why_empty_.clear();
   else if (!made.configs.empty() && !why_empty_.empty())
@@ -337,7 +338,7 @@ void ValuesResolver::add_notes(const helm::TenantFiles& made) {
 // A tag that is not a version counts as the chart's Tempo, unless the user has named another.
 void ValuesResolver::note_assumed_tempo(const helm::TenantFiles& made) {
   if (made.configs.empty()) return;
-  const helm::TenantFile& config = made.configs.back().back();
+  const helm::TenantFile& config = made.newest_config();
   const auto image = std::ranges::find_if(config.tempo.images, [](const helm::Image& one) {
     return one.position.known() && !tempo::parse_version(one.tag);
   });
@@ -356,7 +357,7 @@ void ValuesResolver::note_assumed_tempo(const helm::TenantFiles& made) {
 // With --values, a note says the same.
 bool ValuesResolver::is_chart_guessed(const Installation& installation,
                                       const helm::TenantFiles& made) const {
-  return !options_.installations.empty() && !made.configs.empty() && options_.chart.name.empty() &&
+  return are_releases_discovered() && !made.configs.empty() && options_.chart.name.empty() &&
          !helm::is_in_table(installation.chart.name);
 }
 
@@ -370,8 +371,7 @@ void ValuesResolver::list(const InputGroup& group, const helm::TenantFiles& made
                     "comment such as '# tempo-admission/chart: " +
                         std::string(made.configs.front().back().tempo.chart) + "@VERSION'",
                     GapKind::file});
-  if (gaps.empty() && !made.configs.empty() &&
-      helm::is_after_records(made.configs.back().back().chart))
+  if (gaps.empty() && !made.configs.empty() && helm::is_after_records(made.newest_config().chart))
     gaps.push_back({{},
                     "the templates of this chart's release are not known here, so new keys are not "
                     "checked; try --render",
@@ -381,10 +381,10 @@ void ValuesResolver::list(const InputGroup& group, const helm::TenantFiles& made
   if (!made.unread.empty()) listed.is_complete = false;
   for (const helm::UnreadValue& value : made.unread) add_not_judged(value, group);
   if (made.configs.empty()) {
-    if (options_.installations.empty() || made.has_tenants_chart) report.installations.pop_back();
+    if (!are_releases_discovered() || made.has_tenants_chart) report.installations.pop_back();
     return;
   }
-  const helm::TenantFile& config = made.configs.back().back();
+  const helm::TenantFile& config = made.newest_config();
   const auto label = deciding_label(config);
   listed.tempo_version = label.empty() ? config.tempo.image_tag : label;
 }
