@@ -154,9 +154,12 @@ void read_scope(const Section& section, Limit& limit) {
 }
 
 Limit read_limit(const Location& location, const LimitedFields& fields) {
-  const Section section(
-      location, {"path", "min", "max", "allowed", "required", "forbidden", "pattern", "tenants",
-                 "except", "namespaces", "mode", "placeholders", "reason", "exception", "until"});
+  Words demands;
+  for (const Demand& demand : limit_demands) demands.push_back(demand.key);
+  Words keys{"path",         "tenants", "except",    "namespaces", "mode",
+             "placeholders", "reason",  "exception", "until"};
+  keys.insert(keys.begin() + 1, demands.begin(), demands.end());
+  const Section section(location, keys);
   Limit limit;
   if (const auto path = section.require("path"))
     limit.path = read_path(*path, fields, PathOf::field_or_section);
@@ -169,7 +172,6 @@ Limit read_limit(const Location& location, const LimitedFields& fields) {
   section.read("required", limit.required, read_bool);
   section.read("forbidden", limit.forbidden, read_bool);
   read_scope(section, limit);
-  const Words demands{"min", "max", "allowed", "required", "forbidden", "pattern"};
   const auto is_made = [&](std::string_view demand) { return section.find(demand) != nullptr; };
   if (std::ranges::none_of(demands, is_made) && location.is(yaml::NodeKind::mapping))
     location.error(code::policy_missing_key, "a limit must have one of " + joined(demands));

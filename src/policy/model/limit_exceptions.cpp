@@ -69,7 +69,7 @@ std::vector<Limit> limits_at(std::optional<std::chrono::sys_seconds> now,
                              std::vector<Limit> limits) {
   std::erase_if(limits, [&](const Limit& one) { return is_past(one.until, now); });
   for (const Bound bound : {&Limit::min, &Limit::max}) apply_exceptions(bound, limits);
-  std::erase_if(limits, [](const Limit& one) { return !one.demands_something(); });
+  std::erase_if(limits, [](const Limit& one) { return !demands_something(one); });
   return limits;
 }
 

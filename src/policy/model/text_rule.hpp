@@ -4,6 +4,8 @@
 
 #include <re2/re2.h>
 
+#include <algorithm>
+#include <array>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -51,10 +53,6 @@ struct Limit {
   // places.
   tempo::VersionSet versions = tempo::VersionSet::all();
 
-  [[nodiscard]] bool demands_something() const {
-    return min || max || !allowed.empty() || pattern || required || forbidden;
-  }
-
   // A pattern alone judges the text as written. A string is set whatever a reference in it
   // becomes, and so is a list that has one as an item.
   [[nodiscard]] bool refuses_placeholder(const tempo::FieldValue& value) const {
@@ -62,6 +60,28 @@ struct Limit {
     return !placeholders_allowed && (min || max || !allowed.empty() || (required && !is_set));
   }
 };
+
+// A key by which a limit demands something of a value.
+struct Demand {
+  std::string_view key;
+  bool (*is_made_by)(const Limit& limit);
+};
+
+// tests/functional/policy/test_every_key.py holds each of these to the schema, to a refusal, and to
+// a row of `policy validate`.
+inline constexpr auto limit_demands = std::to_array<Demand>({
+    {"min", [](const Limit& limit) { return limit.min.has_value(); }},
+    {"max", [](const Limit& limit) { return limit.max.has_value(); }},
+    {"allowed", [](const Limit& limit) { return !limit.allowed.empty(); }},
+    {"required", [](const Limit& limit) { return limit.required; }},
+    {"forbidden", [](const Limit& limit) { return limit.forbidden; }},
+    {"pattern", [](const Limit& limit) { return limit.pattern != nullptr; }},
+});
+
+[[nodiscard]] inline bool demands_something(const Limit& limit) {
+  return std::ranges::any_of(limit_demands,
+                             [&](const Demand& demand) { return demand.is_made_by(limit); });
+}
 
 // The path of the entries of `retention`, which limit how long tenants keep their traces, wherever
 // Tempo takes that from.

@@ -60,7 +60,7 @@ std::optional<Inheritance> inheritance_in(const ConfigMapUnderRule& config_map,
 // none.
 std::vector<Limit> limits_on_values(std::vector<Limit> limits) {
   for (Limit& limit : limits) limit.required = limit.required && !limit.tenants.empty();
-  std::erase_if(limits, [](const Limit& limit) { return !limit.demands_something(); });
+  std::erase_if(limits, [](const Limit& limit) { return !demands_something(limit); });
   return limits;
 }
 
