@@ -24,6 +24,8 @@ add_room_test(policy
     ordinary_updates_test.cpp
     padded_files_test.cpp
     services/service_test.cpp
+    services/added_annotations_test.cpp
+    services/annotation_plan_test.cpp
     verdict/finding_collector_test.cpp
     model/limit_value_test.cpp
     load/load_policy_test.cpp
