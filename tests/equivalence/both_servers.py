@@ -1,6 +1,7 @@
 """A plugin of pytest: each server of a test gets a twin of the build OLD, which must answer and log the same."""
 
 import os
+import signal
 from unittest import mock
 
 from support import program
@@ -30,6 +31,18 @@ def post_to_both(server, phase, body, connection=None, seconds=10):
     return new
 
 
+def signal_both(server, number):
+    """Returns when both have loaded the same policy, if that is what the signal asks for."""
+    def reloads(one):
+        return one.metric("tempo_admission_reloads_total", what="policy")
+
+    for one in (server, server.twin):
+        before = reloads(one)
+        one.process.send_signal(number)
+        if number == signal.SIGHUP:
+            program.wait_until(lambda one=one, before=before: reloads(one) > before, "the policy is loaded")
+
+
 def decisions(server):
     """Two workers write the log, so its order means nothing."""
     return sorted(str({key: value for key, value in line.items() if key not in VOLATILE}) for line in server.lines("admission decision"))
@@ -46,6 +59,7 @@ def end_both(server, *_):
 
 
 program.Serve.__init__, program.Serve.post, program.Serve.__exit__ = start_both, post_to_both, end_both
+program.Serve.signal = signal_both
 
 
 def pytest_terminal_summary(terminalreporter):
