@@ -20,7 +20,8 @@ def outcome(program, given):
 def main():
     if not IS_REPEATABLE:
         os.execv(os.environ["NEW"], [os.environ["NEW"], *ARGUMENTS])
-    given = sys.stdin.buffer.read() if any(one == "-" or one.endswith("=-") for one in ARGUMENTS) else b""
+    reads_input = ARGUMENTS[0] == "review" or any(one == "-" or one.endswith("=-") for one in ARGUMENTS)
+    given = sys.stdin.buffer.read() if reads_input else b""
     old, new = outcome("OLD", given), outcome("NEW", given)
     if old != new:  # An answer may have the time in it.
         old, new = outcome("OLD", given), outcome("NEW", given)

@@ -1,9 +1,17 @@
 {{- /* One file, because the CA that Helm makes goes into both Secrets and both configurations. */ -}}
-{{- /* Helm renders this file first. It drops a key that is left empty, and the schema could only say that it is missing. */ -}}
+{{- /* Helm renders this file first. It drops a key that is left empty, together with its default. The schema cannot require such keys,
+because editors also hold a file of changes to it. */ -}}
 {{- if not .Values.mode }}
 {{- fail "mode is empty: write audit, warn, enforce or \"off\", or remove the key" }}
 {{- else if not .Values.failurePolicy }}
 {{- fail "failurePolicy is empty: write Ignore or Fail, or remove the key" }}
+{{- end }}
+{{- range list "timeoutSeconds" "policy" "namespaceSelector" "objectSelector" "certificates" "image" "commonLabels" "containerPort" "metricsPort"
+      "hostNetwork" "service" "workers" "podAnnotations" "podLabels" "podDisruptionBudget" "serviceAccount" "networkPolicy" "serviceMonitor"
+      "prometheusRule" "dashboard" }}
+{{- if not (hasKey $.Values .) }}
+{{- fail (printf "%s is empty: write a value, or remove the key" .) }}
+{{- end }}
 {{- end }}
 {{- $caBundle := "" }}
 {{- if eq .Values.certificates.source "secret" }}
