@@ -9,6 +9,13 @@
 #include <utility>
 
 namespace tempo_admission::policy {
+namespace {
+
+bool has_same_doubt(const ChosenVersion& a, const ChosenVersion& b) {
+  return a.doubt && b.doubt && a.doubt->code == b.doubt->code && a.doubted == b.doubted;
+}
+
+}  // namespace
 
 // Tenants without a label are for the Tempo of their tempo.yaml. A doubt would quote its label.
 ChosenVersion ConfigMapUnderRule::version_of(const kube::Object& object,
@@ -29,9 +36,7 @@ void ConfigMapUnderRule::choose_versions() {
   if (new_version.is_foreign) findings.withhold_edits();
   const auto& doubt = new_version.doubt;
   if (!doubt || !is_selected) return;
-  const bool is_old = was_selected && has_ratchet() && stored_version.doubt &&
-                      stored_version.doubt->code == doubt->code &&
-                      stored_version.doubted == new_version.doubted;
+  const bool is_old = was_selected && has_ratchet() && has_same_doubt(stored_version, new_version);
   Diagnostic what = *doubt;
   what.is_old = is_old;
   findings.note(rule.keys.front(), std::move(what),
