@@ -15,7 +15,8 @@ namespace {
 std::string record_of_two_keys() {
   const Policy policy = policy_of(policy_text(
       "mode: enforce\nservices: [{name: r, selector: {}, annotations: {owner: a, zone: b}}]\n"));
-  const Json object = service("querier");
+  Json object = service("querier");
+  object["metadata"]["managedFields"] = Json::parse(R"([{"manager": "helm", "fieldsV1": {}}])");
   return patched(object, mutate(policy, create(object)).patch)["metadata"]["annotations"].at(
       std::string(added_annotation));
 }

@@ -38,6 +38,7 @@ class Planned {
 
   Decision handed_out() {
     Decision decision;
+    decision.rules.emplace_back();
     std::move(*plan).hand_out(decision);
     return decision;
   }
