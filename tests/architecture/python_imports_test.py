@@ -10,6 +10,7 @@ PROGRAMS = {
     "bench/burst.py",
     "bench/provision.py",
     "bench/scan.py",
+    "bench/unrelated.py",
     "tests/architecture/records_test.py",
     "tests/budgets/rollout_ratio.py",
     "tests/package/installed_test.py",

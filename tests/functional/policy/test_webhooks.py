@@ -106,7 +106,7 @@ def test_a_policy_of_ones_own_gets_webhooks_of_its_own(policy):
     assert webhook["rules"][0]["operations"] == ["CREATE", "UPDATE", "DELETE"]
     assert webhook["objectSelector"] == {"matchLabels": {"tier": "gold"}}
     condition, = webhook["matchConditions"]
-    assert "'limits.yaml.gz' in oldObject.?binaryData" in condition["expression"]
+    assert condition["expression"].startswith("['limits.yaml', 'limits.yaml.gz'].exists(")
     for word in ("name", "annotations", "user"):
         assert word not in condition["expression"]
 
