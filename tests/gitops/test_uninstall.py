@@ -5,7 +5,7 @@ import re
 
 from harness.documented import Reader, shell_blocks
 from harness.documented_steps import INSTALL
-from harness.installation import NAMESPACE, Installation
+from harness.installation import NAME, NAMESPACE, Installation
 from harness.objects import GOOD_OVERRIDES, SERVES_METRICS, service, tenants
 from harness.processes import wait_until
 from harness.reports import report_api
@@ -44,7 +44,8 @@ def test_uninstalling_as_the_page_says_leaves_nothing(whole_cluster, folder, req
     reader = Reader(cluster, installation.folder / "reader", installation.port)
     with report_api(cluster, "reports"):
         before = cluster.everything()
-        reader.type(shell_blocks(INSTALL["2. Install in audit mode"])[0].splitlines()[0] + "\n--values charts/tempo-admission/recommended-values.yaml "
+        reader.type(f"helm install {NAME} charts/tempo-admission --namespace {NAMESPACE} --create-namespace "
+                    "--values charts/tempo-admission/recommended-values.yaml "
                     "--set mode=enforce,failurePolicy=Fail,certificates.source=cert-manager,policyCheck.enabled=false "
                     f"--set scan.enabled=true,scan.reports=true --set-json 'policy.services={json.dumps([RULE])}' --wait")
         installation.run_pods()

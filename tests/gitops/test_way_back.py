@@ -41,8 +41,8 @@ def earlier_chart(folder):
 
 
 def manifests(chart, namespace, values):
-    return subprocess.run([tool("helm"), "template", NAME, chart, "--namespace", namespace, *KUBERNETES, "--api-versions=cert-manager.io/v1",
-                           "--values=-"], input=json.dumps(values), text=True, capture_output=True, check=True).stdout
+    return subprocess.check_output([tool("helm"), "template", NAME, chart, "--namespace", namespace, *KUBERNETES, "--values=-",
+                                    "--api-versions=cert-manager.io/v1"], input=json.dumps(values), text=True)
 
 
 def failure_policies(configurations):
@@ -58,7 +58,7 @@ class Deployer:
         self.cluster, self.namespace = cluster, cluster.create_namespace("back")
 
     def configurations(self):
-        return json.loads(self.cluster.kubectl("get", ",".join(CONFIGURATIONS), NAME, "-o", "json", "--show-managed-fields").stdout)["items"]
+        return [self.cluster.api.get(kind, None, NAME).body for kind in CONFIGURATIONS]
 
     def names(self):
         return {(one["kind"], webhook["name"]) for one in self.configurations() for webhook in one["webhooks"]}

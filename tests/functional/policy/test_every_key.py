@@ -48,7 +48,8 @@ DEMAND_NOTHING_OF_OVERRIDES = {
     "tempoVersion", "forwarders", "ratchet", "declared", "limits", "tenantIds", "changes",
     *(f"limits.{key}" for key in ("path", "tenants", "except", "namespaces", "mode", "placeholders", "reason", "exception", "until"))}
 NONSENSE = {"qqqqqqqqqqqq": 1}
-WITH_NONSENSE = {"": NONSENSE, "limits.": limit(max=1, **NONSENSE), "tenantIds.": {"tenantIds": NONSENSE}, "changes.": {"changes": NONSENSE}}
+WITH_NONSENSE = {"": NONSENSE, "limits.": limit(max=1, **NONSENSE),
+                 "tenantIds.": {"tenantIds": NONSENSE}, "changes.": {"changes": NONSENSE}}
 
 
 def values_file(folder, rule):

@@ -98,7 +98,8 @@ def test_a_config_map_is_guarded_by_its_name_and_key(answer, name, text, is_allo
 def test_each_rule_without_a_selector_gets_a_webhook_whatever_its_name(policy):
     file = policy(yaml.safe_dump({"tenants": [BY_HAND | {"name": name} for name in ("a--b", "a_b", "a.b")]}))
     _, validating = yaml.safe_load_all(run("policy", "webhooks", "--policy", file).stdout)
-    assert {webhook["name"].removesuffix(".by-name.tempo-admission.io") for webhook in validating["webhooks"]} == {"a--b", "a--b.2", "a---b"}
+    stems = {webhook["name"].removesuffix(".by-name.tempo-admission.io") for webhook in validating["webhooks"]}
+    assert stems == {"a--b", "a--b.2", "a---b"}
 
 
 def test_an_error_is_reported_once_by_the_strictest_rule(answer):
