@@ -4,7 +4,6 @@
 #include <cstddef>
 #include <string>
 #include <string_view>
-#include <utility>
 
 #include "admission/config_checksum.hpp"
 #include "admission/pod_template.hpp"
