@@ -24,7 +24,7 @@ from harness.control_plane import ControlPlane  # type: ignore[import-not-found]
 
 Json = dict[str, Any]
 
-ROUNDS, WRITES = 21, 50
+ROUNDS, WRITES = 9, 150
 NONE = "no webhooks"
 TEMPO = {"app.kubernetes.io/name": "tempo"}
 LABELS = {"app.kubernetes.io/name": "shop", "app.kubernetes.io/managed-by": "Helm", "helm.sh/chart": "shop-1.2.3"}
