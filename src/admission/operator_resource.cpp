@@ -115,8 +115,6 @@ std::set<std::string> findings_in(const check::CheckReport& report) {
 void take_findings(check::CheckReport report, const std::set<std::string>& old, Rollout& rollout) {
   const auto in_review = [&](policy::Finding found) {
     if (old.contains(policy::identity_across_states(found.what))) {
-      found.what.is_old = true;
-      found.what.is_tolerated = found.what.severity == Severity::error;
       found.evidence.add({policy::Evidence::old, policy::Evidence::protects_no_pod});
       rollout.collector().weigh(found);
     }

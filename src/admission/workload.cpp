@@ -219,13 +219,13 @@ void add_unread_files(Rollout& rollout, const Change& change, const MountedVerdi
           diagnostic(code::configmap_not_read, {}, subject + " was not checked, because " + why),
           {Evidence::advice});
   }
-  if (!policy::has_strict_updates(rollout.policy) || policy::checks_secrets(rollout.policy)) return;
+  if (policy::checks_secrets(rollout.policy)) return;
   for (const std::string& name : verdict.secrets)
     rollout.add(pod_field,
                 diagnostic(code::configmap_not_read, {},
                            "Tempo's file in the Secret " + in_quotes(name) + " is not checked",
                            "set secrets: true in the policy's rule 'config'"),
-                {Evidence::advice});
+                {Evidence::unchecked_secret});
 }
 
 Diagnostic would_not_start(const MountedFinding& reason, const Workload& after,

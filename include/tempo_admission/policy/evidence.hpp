@@ -18,8 +18,13 @@ enum class Evidence : std::uint8_t {
   one_reading,       // it holds only with -config.expand-env, or only without it
   unlabelled,        // no rule selects the object, whose files only look like Tempo's
   advice,            // it is worth knowing, but shows nothing that this write breaks
+  unchecked_secret,  // it only says that a file in a Secret is under no rule
+
   // What the write does.
   old,               // it keeps what the stored object had, and the ratchet is on
+  no_worse,          // the same, but a warning is worth repeating
+  kept_by_edit,      // it edits a tenant that had this, and such an edit must correct its errors
+  old_annotation,    // it keeps what the stored Service had, of which every writer is warned
   outage,            // by the stored object, it makes Tempo refuse all spans of a tenant
   undo,              // it only takes back what the last change gave
   confirmed,         // an entry of the suppressions names this very change

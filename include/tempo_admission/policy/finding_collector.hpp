@@ -44,17 +44,19 @@ class FindingCollector {
       : model_(model), now_(now), namespace_name_(namespace_name), write_(write) {}
 
   // Gives the finding the severity and the mode that its evidence allows, and so decides its
-  // action_of(). add() calls this; so does whoever learns more about a finding that was added.
+  // action_of(). It also decides whether the finding counts as old. add() calls this; so does
+  // whoever learns more about a finding that was added.
   void weigh(Finding& finding) const;
 
-  // Adds a Finding, or an entry with a `finding`. Returns false if it is suppressed instead. A
-  // result that names its namespace needs none in the collector.
+  // Adds a Finding, or an entry with a `finding`. Returns false if it is suppressed or dropped
+  // instead. A result that names its namespace needs none in the collector.
   template <class Result>
   bool add(typename decltype(Result::findings)::value_type entry, Result& result,
            const Handling& handling = {}) const {
     std::string_view namespace_name = namespace_name_;
     if constexpr (requires { result.namespace_name; }) namespace_name = result.namespace_name;
     Finding& finding = finding_in(entry);
+    if (drops(finding.evidence)) return false;
     weigh(finding);
     const Suppression* suppression = suppression_of(finding.what, namespace_name, handling);
     if (suppression == nullptr) {
@@ -87,6 +89,7 @@ class FindingCollector {
  private:
   static Finding& finding_in(Finding& finding) { return finding; }
   static Finding& finding_in(auto& entry) { return entry.finding; }
+  [[nodiscard]] bool drops(EvidenceSet evidence) const;
   [[nodiscard]] const Suppression* suppression_of(const Diagnostic& what,
                                                   std::string_view namespace_name,
                                                   const Handling& handling) const;

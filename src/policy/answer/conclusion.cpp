@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
+#include <string>
 #include <utility>
 #include <vector>
 
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/finding_identity.hpp"
 #include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/tempo/secret.hpp"
@@ -47,6 +49,13 @@ void note_would_deny(const Policy& policy, Decision& decision) {
     });
 }
 
+// The words come first, because a hint may end in YAML to paste.
+void say_if_old(Finding& finding) {
+  if (!finding.evidence.has(Evidence::old)) return;
+  std::string& hint = finding.what.hint;
+  hint = "already present before this change" + (hint.empty() ? "" : "; " + hint);
+}
+
 // Whoever made the message: denials, warnings, the audit record, the log and reports repeat it.
 void redact(Finding& finding) {
   for (auto* text : {&finding.what.message, &finding.what.path, &finding.what.hint,
@@ -58,6 +67,8 @@ void redact(Finding& finding) {
 
 void append_part(Decision& part, Decision& decision) {
   decision.rules.push_back(part.rules.front());
+  for (Finding& finding : part.findings) say_if_old(finding);
+  for (SuppressedFinding& one : part.suppressed) say_if_old(one.finding);
   // That Tempo is newer concerns the object, whatever the number of its files.
   std::erase_if(part.findings, [&](const Finding& found) {
     return found.what.code == code::tempo_version_newer.code &&

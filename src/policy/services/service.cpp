@@ -201,7 +201,7 @@ class ServiceJudge {
                          std::optional<std::string_view> value) {
     const bool is_old =
         value ? write_.already_differed(claim, *value) : write_.already_lacked(claim);
-    if (is_old) finding.evidence.add(Evidence::old);
+    if (is_old) finding.evidence.add(Evidence::old_annotation);
     note(std::move(finding));
   }
 

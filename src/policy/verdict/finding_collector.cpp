@@ -18,12 +18,15 @@ namespace tempo_admission::policy {
 namespace {
 
 enum class Outcome : std::uint8_t {
-  counts,      // with the severity of its code
-  as_loss,     // it is an error if the policy refuses change/loses-traces
-  as_unknown,  // it counts only if the policy refuses change/not-known, and else warns
-  warns,       // whatever that severity is, and it no longer says that Tempo would stop
-  tolerated,   // it warns, and still says whether Tempo would stop
-  unenforced   // it counts, in no higher mode than warn
+  counts,       // with the severity of its code
+  as_loss,      // it is an error if the policy refuses change/loses-traces
+  as_unknown,   // it counts only if the policy refuses change/not-known, and else warns
+  warns,        // whatever that severity is, and it no longer says that Tempo would stop
+  tolerated,    // it is old: it warns, and still says whether Tempo would stop
+  old_error,    // it is tolerated if it would be an error, and else counts
+  old_warning,  // it is tolerated if it would be a warning, and else counts
+  dropped,      // it is not reported
+  unenforced    // it counts, in no higher mode than warn
 };
 
 struct EvidenceRow {
@@ -35,34 +38,50 @@ constexpr auto evidence_table = [] {
   using enum Outcome;
   // clang-format off
   return std::to_array<EvidenceRow>({
-      //                            without strictUpdates   with strictUpdates
-      //                            stored      dry run     stored      dry run
-      {Evidence::workload,          counts,     warns,      counts,     warns},
-      {Evidence::neighbour,         as_unknown, as_unknown, counts,     warns},
-      {Evidence::incomplete,        warns,      warns,      counts,     counts},
-      {Evidence::unverifiable,      counts,     counts,     as_loss,    as_loss},
-      {Evidence::unread_neighbour,  counts,     counts,     as_loss,    counts},
-      {Evidence::one_reading,       warns,      warns,      warns,      warns},
-      {Evidence::unlabelled,        unenforced, unenforced, unenforced, unenforced},
-      {Evidence::advice,            warns,      warns,      warns,      warns},
-      {Evidence::old,               tolerated,  tolerated,  tolerated,  tolerated},
-      {Evidence::outage,            counts,     counts,     as_loss,    as_loss},
-      {Evidence::undo,              warns,      warns,      warns,      warns},
-      {Evidence::confirmed,         counts,     counts,     counts,     counts},
-      {Evidence::protects_no_pod,   warns,      warns,      warns,      warns},
-      {Evidence::awaits_config_map, counts,     counts,     counts,     counts},
+      //                            without strictUpdates     with strictUpdates
+      //                            stored       dry run      stored       dry run
+      {Evidence::workload,          counts,      warns,       counts,      warns},
+      {Evidence::neighbour,         as_unknown,  as_unknown,  counts,      warns},
+      {Evidence::incomplete,        warns,       warns,       counts,      counts},
+      {Evidence::unverifiable,      counts,      counts,      as_loss,     as_loss},
+      {Evidence::unread_neighbour,  counts,      counts,      as_loss,     counts},
+      {Evidence::one_reading,       warns,       warns,       warns,       warns},
+      {Evidence::unlabelled,        unenforced,  unenforced,  unenforced,  unenforced},
+      {Evidence::advice,            warns,       warns,       warns,       warns},
+      {Evidence::unchecked_secret,  dropped,     dropped,     warns,       warns},
+      {Evidence::old,               tolerated,   tolerated,   tolerated,   tolerated},
+      {Evidence::no_worse,          old_error,   old_error,   old_error,   old_error},
+      {Evidence::kept_by_edit,      old_warning, old_warning, old_warning, old_warning},
+      {Evidence::old_annotation,    warns,       warns,       warns,       warns},
+      {Evidence::outage,            counts,      counts,      as_loss,     as_loss},
+      {Evidence::undo,              warns,       warns,       warns,       warns},
+      {Evidence::confirmed,         counts,      counts,      counts,      counts},
+      {Evidence::protects_no_pod,   warns,       warns,       warns,       warns},
+      {Evidence::awaits_config_map, counts,      counts,      counts,      counts},
   });
   // clang-format on
 }();
 
-// Whether the table has this outcome for any of the evidence.
-bool leads_to(Outcome wanted, EvidenceSet evidence, const Model& model, Write write) {
-  return !evidence.empty() && std::ranges::any_of(evidence_table, [&](const EvidenceRow& row) {
-    const Outcome stored = model.has_strict_updates ? row.strict : row.lenient;
-    const Outcome dry_run = model.has_strict_updates ? row.strict_dry_run : row.lenient_dry_run;
-    return evidence.has(row.evidence) && (write == Write::stored ? stored : dry_run) == wanted;
-  });
-}
+// What the table says to all the evidence of one finding.
+class Outcomes {
+ public:
+  Outcomes(EvidenceSet evidence, const Model& model, Write write) {
+    if (evidence.empty()) return;
+    for (const EvidenceRow& row : evidence_table) {
+      if (!evidence.has(row.evidence)) continue;
+      const Outcome stored = model.has_strict_updates ? row.strict : row.lenient;
+      const Outcome dry_run = model.has_strict_updates ? row.strict_dry_run : row.lenient_dry_run;
+      bits_ |= bit_of(write == Write::stored ? stored : dry_run);
+    }
+  }
+
+  [[nodiscard]] bool has(Outcome outcome) const { return (bits_ & bit_of(outcome)) != 0; }
+
+ private:
+  static unsigned bit_of(Outcome outcome) { return 1U << static_cast<unsigned>(outcome); }
+
+  unsigned bits_ = 0;
+};
 
 Severity severity_in_policy(const Model& model, const auto& what, Severity otherwise) {
   if (what.stops_tempo()) return Severity::error;
@@ -80,23 +99,39 @@ std::string_view path_without_tenant(const Diagnostic& what) {
 }  // namespace
 
 void FindingCollector::weigh(Finding& finding) const {
+  Diagnostic& what = finding.what;
+  const Outcomes outcomes(finding.evidence, model_, write_);
+  const Severity severity = severity_of(what, finding.evidence);
+  const bool is_old =
+      outcomes.has(Outcome::tolerated) ||
+      outcomes.has(severity == Severity::error ? Outcome::old_error : Outcome::old_warning);
+  if (is_old) {
+    finding.evidence.add(Evidence::old);
+    what.is_old = true;
+    what.is_tolerated |= severity_of(what) == Severity::error;
+  }
   finding.mode = mode_of(finding.mode, finding.evidence);
-  finding.what.severity = severity_of(finding.what, finding.evidence);
-  if (leads_to(Outcome::warns, finding.evidence, model_, write_)) lower_to_warning(finding.what);
+  what.severity = is_old ? Severity::warning : severity;
+  if (outcomes.has(Outcome::warns)) lower_to_warning(what);
+}
+
+bool FindingCollector::drops(EvidenceSet evidence) const {
+  return Outcomes(evidence, model_, write_).has(Outcome::dropped);
 }
 
 // Any reason to only warn wins over a reason to confirm.
 Enforcement FindingCollector::enforcement_of(EvidenceSet evidence) const {
-  const auto has = [&](Outcome outcome) { return leads_to(outcome, evidence, model_, write_); };
-  if (has(Outcome::tolerated) || has(Outcome::warns) ||
-      (has(Outcome::as_unknown) && !is_error(code::change_not_known)))
+  const Outcomes outcomes(evidence, model_, write_);
+  if (outcomes.has(Outcome::tolerated) || outcomes.has(Outcome::warns) ||
+      (outcomes.has(Outcome::as_unknown) && !is_error(code::change_not_known)))
     return Enforcement::warn;
-  const bool needs_confirmation = has(Outcome::as_loss) && is_error(code::change_loses_traces);
+  const bool needs_confirmation =
+      outcomes.has(Outcome::as_loss) && is_error(code::change_loses_traces);
   return needs_confirmation ? Enforcement::confirm : Enforcement::by_severity;
 }
 
 Mode FindingCollector::mode_of(Mode of_rule, EvidenceSet evidence) const {
-  const bool is_unenforced = leads_to(Outcome::unenforced, evidence, model_, write_);
+  const bool is_unenforced = Outcomes(evidence, model_, write_).has(Outcome::unenforced);
   return is_unenforced ? under_ceiling(of_rule, Mode::warn) : of_rule;
 }
 

@@ -11,8 +11,6 @@
 namespace tempo_admission::policy {
 namespace {
 
-constexpr const char* old_fault = "already present before this change";
-
 int weight(const Finding& finding) {
   if (finding.what.stops_tempo()) return TenantFindings::heaviest;
   if (finding.what.severity == Severity::error) return TenantFindings::of_error;
@@ -41,14 +39,6 @@ std::size_t drop_over_cap(std::vector<Finding>& findings, std::size_t cap) {
 
 }  // namespace
 
-void TenantFindings::note(const std::string& key, Diagnostic what, EvidenceSet evidence) {
-  if (evidence.has(Evidence::old)) {
-    what.severity = collector_.severity_of(what);
-    mark_as_old(what);
-  }
-  keep(key, std::move(what), evidence);
-}
-
 void TenantFindings::note_all(const std::string& key, Diagnostics faults) {
   if (faults.size() > max_findings) leave_rest();
   for (auto& what : faults) note(key, std::move(what));
@@ -64,7 +54,6 @@ void TenantFindings::note_always(const std::string& key, Diagnostics faults) {
 
 bool TenantFindings::note_in_mode(Mode mode, const std::string& key, Diagnostic what,
                                   EvidenceSet evidence) {
-  if (evidence.has(Evidence::old)) mark_as_old(what);
   std::size_t& count = evidence.empty() ? errors_apart_ : warnings_apart_;
   if (count < cap_ && collector_.add(finding(mode, key, std::move(what), evidence), noted_)) {
     always_.push_back(std::move(noted_.findings.back()));
@@ -119,7 +108,7 @@ void TenantFindings::note_repeat(const std::string& key, const tempo::UnlistedFi
 void TenantFindings::note_by_code(const std::string& key, const tempo::UnlistedFinding& unlisted,
                                   std::string_view tenant, const char* hint) {
   const FindingInfo* info = find_finding(unlisted.code);
-  keep(key,
+  note(key,
        {.code = std::string(unlisted.code),
         .severity = Severity::warning,
         .message = std::string(info != nullptr ? info->meaning : unlisted.code),
@@ -142,7 +131,7 @@ void TenantFindings::note_unlisted_error(const std::string& key, std::string_vie
                .hint = "fix the other findings first, or look up the code"});
 }
 
-void TenantFindings::keep(const std::string& key, Diagnostic&& what, EvidenceSet evidence) {
+void TenantFindings::note(const std::string& key, Diagnostic what, EvidenceSet evidence) {
   if (what.code == code::yaml_too_costly.code) covers_spent_effort_ = true;
   if (withholds_edits_) tempo::withhold_edits(what);
   std::pair place_and_code(what.position, what.code);
@@ -184,7 +173,7 @@ void TenantFindings::end_list() {
   const std::string key = noted_.findings.empty() ? "" : noted_.findings.back().key;
   const auto listed = noted_.findings.size();
   kept_ = {};  // the cap must not hide the finding about the cap
-  keep(key,
+  note(key,
        diagnostic(code::tenants_more_findings, {},
                   is_cut_ ? "and more findings" : "and " + counted(more_, "more finding"),
                   "fix these first"),
@@ -194,13 +183,6 @@ void TenantFindings::end_list() {
   // Old findings give way first, so while one is listed, no new one is left out.
   noted_.findings.back().what.is_old =
       more_errors_ == 0 && std::ranges::count(noted_.findings, of_old, weight) > 0;
-}
-
-void mark_as_old(Diagnostic& what) {
-  what.is_tolerated = what.severity == Severity::error;
-  what.is_old = true;
-  // Prepended, because a hint may end in YAML to paste.
-  what.hint.insert(0, what.hint.empty() ? old_fault : std::string(old_fault) + "; ");
 }
 
 Diagnostic tenant_fault(const FindingInfo& info, std::string message, std::string path,

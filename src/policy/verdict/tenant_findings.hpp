@@ -95,7 +95,6 @@ class TenantFindings {
     return kept_[of_old] > 0 && kept_[of_warning] < cap_;
   }
   void end_list();
-  void keep(const std::string& key, Diagnostic&& what, EvidenceSet evidence);
 
   const TextRule& rule_;
   std::size_t cap_;
@@ -118,9 +117,6 @@ class TenantFindings {
   std::vector<Finding> always_;
   std::optional<Finding> unlisted_error_;  // the first
 };
-
-// Says in the finding that it existed before this change.
-void mark_as_old(Diagnostic& what);
 
 // Builds a diagnostic of severity error for a requirement of the policy.
 [[nodiscard]] Diagnostic tenant_fault(const FindingInfo& info, std::string message,

@@ -78,6 +78,9 @@ const auto rows = std::to_array<Row>({
     {"RaisedAdvice", raising, a_warning, {advice}, warn, warn},
     {"Old", strict, stops_tempo, {old}, warn, warn},
     {"OldAndRaised", raising, a_warning, {old}, warn, warn},
+    {"NoWorseAndRaised", raising, a_warning, {no_worse}, warn, warn},
+    {"AnErrorThatAnEditKeeps", strict, an_error, {kept_by_edit}, refuse, refuse},
+    {"AnOldAnnotationAndRaised", raising, a_warning, {old_annotation}, warn, warn},
     {"AnOutage", strict, a_warning, {outage}, refuse, refuse},
     {"AnOutageWithoutStrictUpdates", lenient, a_warning, {outage}, warn, warn},
     {"ConfirmedWithoutItsEntry", strict, an_error, {confirmed}, refuse, refuse},
@@ -101,6 +104,16 @@ TEST_P(AFinding, DoesThis) {
 
 INSTANTIATE_TEST_SUITE_P(Table, AFinding, testing::ValuesIn(rows),
                          [](const auto& test) { return test.param.name; });
+
+TEST(Evidence, MakesAFindingOldByTheSeverityThatThePolicyGivesIt) {
+  const auto is_old = [](const char* policy, Evidence evidence) {
+    return weighed({"", policy, a_warning, {evidence}, warn, warn}, Write::stored).what.is_old;
+  };
+  EXPECT_TRUE(is_old(raising, no_worse));
+  EXPECT_FALSE(is_old(lenient, no_worse));
+  EXPECT_TRUE(is_old(lenient, kept_by_edit));
+  EXPECT_FALSE(is_old(raising, kept_by_edit));
+}
 
 TEST(Evidence, LeavesTemposVerdictToAnOldFindingButNotToAnUncertainOne) {
   const auto still_stops_tempo = [](Evidence evidence) {

@@ -1,4 +1,5 @@
 #include "policy/verdict/tenant_findings.hpp"
+#include "policy/answer/conclusion.hpp"
 
 #include <gmock/gmock.h>
 
@@ -83,7 +84,12 @@ TEST_F(Cap, SaysThatAFaultIsOldInFrontOfABlockToPaste) {
   auto old = what("a/e", Severity::error);
   old.hint = "the same:\na: 1\n";
   findings.note("k", old, {Evidence::old});
-  const auto all = findings.take();
+  Decision part;
+  part.rules.emplace_back();
+  part.findings = findings.take();
+  Decision decision;
+  append_part(part, decision);
+  const auto& all = decision.findings;
   EXPECT_EQ(all.front().what.hint, "already present before this change; the same:\na: 1\n");
   EXPECT_EQ(all.front().what.severity, Severity::warning);
 }

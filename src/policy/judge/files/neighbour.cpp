@@ -100,7 +100,8 @@ Neighbour::Neighbour(const Review& review, const NeighbourName& named)
       paired_by(named.paired_by),
       stored(review.fetched, name),
       rule(rule_for_neighbour(review, named.format)),
-      effort(review.model.text_steps / share_of_neighbour) {
+      effort(review.model.text_steps / share_of_neighbour),
+      is_guarded(review.model.has_strict_updates) {
   const auto read = review.fetched.config_maps.find(name);
   is_absent = read != review.fetched.config_maps.end() && read->second.is_absent;
 }

@@ -50,6 +50,9 @@ struct Neighbour {
   FetchedObject stored;
   TextRule rule;  // has the format and the keys of its file
   Effort effort;
+  // A later write of it, or of a workload that mounts it, is refused if it harms beside this
+  // object.
+  bool is_guarded;
   bool is_absent = false;  // the API server has no such ConfigMap
   bool is_unread = false;  // it has no file that can be read
   bool is_missed = false;  // the answer may have been another one with the file

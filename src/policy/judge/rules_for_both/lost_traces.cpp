@@ -164,10 +164,11 @@ class UpdateComparison {
   }
 
   [[nodiscard]] bool may_neighbour_decide(const std::vector<LossCause>& causes) const {
-    const bool may_refute = review_.model.has_strict_updates && after_.has_config();
-    return review_.neighbour != nullptr && std::ranges::any_of(causes, [&](const LossCause& cause) {
-             return cause.is_about_retention() && (may_refute || !cause.is_certain());
-           });
+    if (review_.neighbour == nullptr) return false;
+    const bool may_refute = review_.neighbour->is_guarded && after_.has_config();
+    return std::ranges::any_of(causes, [&](const LossCause& cause) {
+      return cause.is_about_retention() && (may_refute || !cause.is_certain());
+    });
   }
 
   // A webhook that reads ConfigMaps should know what replaces a known retention. If the loss is
@@ -208,7 +209,7 @@ class UpdateComparison {
     return joined_with_neighbour(
         std::move(alone),
         loss_causes_between(both.before, both.after, review_.request.namespace_name),
-        review_.model.has_strict_updates ? NeighbourIs::guarded : NeighbourIs::unguarded);
+        neighbour.is_guarded ? NeighbourIs::guarded : NeighbourIs::unguarded);
   }
 
   [[nodiscard]] LossCause::Hidden fetched_parts_of(const LossCause& cause) const {

@@ -192,7 +192,6 @@ class RetentionJudge {
     what.tenant_name = found.tenant;
     EvidenceSet evidence = evidence_if(found.is_old, Evidence::old);
     evidence.add(evidence_if(found.is_advice, Evidence::advice));
-    if (found.is_old) mark_as_old(what);
     Decision& decision = judged_.decision;
     if (!judged_.findings.collector().add(
             judged_.findings.finding(limit_.mode, key_, std::move(what), evidence), decision,

@@ -54,8 +54,7 @@ void check_size(ConfigMapUnderRule& config_map) {
     auto what = tenant_fault(info, "the data takes " + std::to_string(bytes) + " bytes; " + limit,
                              {}, {}, std::move(hint));
     what.severity = Severity::warning;
-    const bool is_tolerated = is_no_larger && config_map.findings.collector().is_error(info);
-    config_map.findings.note(key, std::move(what), evidence_if(is_tolerated, Evidence::old));
+    config_map.findings.note(key, std::move(what), evidence_if(is_no_larger, Evidence::no_worse));
   };
   if (is_near(bytes, data_limit_bytes))
     note(code::overrides_configmap_limit, "a ConfigMap can hold 1048576",
@@ -205,11 +204,10 @@ class OverridesJudge {
     const bool loses_rate =
         what.code == code::overrides_no_rate_limit.code && lost_rates_.erase(tenant) > 0;
     EvidenceSet evidence = evidence_if(loses_rate, Evidence::outage);
-    const bool is_old =
-        ratchet.is_old(what, tenant) ||
-        (findings_.collector().severity_of(advised, evidence) == Severity::warning &&
-         ratchet.was_warned_of(what, tenant));
-    if (is_old) evidence.add(Evidence::old);
+    if (ratchet.is_old(what, tenant))
+      evidence.add(Evidence::old);
+    else if (!what.from_policy && ratchet.was_warned_of(what, tenant))
+      evidence.add(Evidence::kept_by_edit);
     findings_.note(text.key, std::move(advised), evidence);
   }
 
