@@ -8,6 +8,7 @@
 
 #include "admission/rollout.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
+#include "tempo_admission/kube/deletion.hpp"
 #include "tempo_admission/policy/decide.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/modes.hpp"
@@ -33,7 +34,7 @@ Kind kind_of(const kube::AdmissionRequest& request) {
 std::optional<Rollout> rollout_of(const policy::Policy& policy, const policy::Question& question) {
   const policy::Policy& local = in_namespace(policy, question);
   const auto rule = policy::rollout_rule_for(local, question);
-  if (!rule) return std::nullopt;
+  if (!rule || only_serves_deletion(question.request)) return std::nullopt;
   return Rollout{local, question, *rule};
 }
 

@@ -5,6 +5,7 @@ add_room(kube
     annotations.cpp
     chart_range.cpp
     config_map_request.cpp
+    deletion.cpp
     json_patch.cpp
     json_text.cpp
     json_value.cpp

@@ -9,6 +9,7 @@
 #include "policy/judge/files/held_files.hpp"
 #include "policy/judge/review.hpp"
 #include "policy/model/model.hpp"
+#include "tempo_admission/kube/deletion.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/policy/rollouts.hpp"
@@ -38,6 +39,7 @@ Decision decide(const Policy& policy, const Question& question) {
   const bool is_object = question.holder.is == Holder::Is::object;
   if (!request.sub_resource.empty() || (is_object && is_exempt(model.exempt, request)))
     return decision;
+  if (only_serves_deletion(request)) return decision;
   Review review{question, model};
   std::vector<TextRule> rules;
   if (!question.holder.keys.empty()) review.rules = rules = rules_for_holder(model, question);

@@ -39,8 +39,7 @@ void ConfigMapUnderRule::choose_versions() {
   const bool is_old = was_selected && has_ratchet() && has_same_doubt(stored_version, new_version);
   Diagnostic what = *doubt;
   what.is_old = is_old;
-  findings.note(rule.keys.front(), std::move(what),
-                evidence_if(is_old && doubt->severity == Severity::error, Evidence::old));
+  findings.note(rule.keys.front(), std::move(what), evidence_if(is_old, Evidence::no_worse));
 }
 
 // A namespace that is only a guess excludes no limit, as it excludes no rule. Nor does it lift a

@@ -58,6 +58,16 @@ bool note_unreadable_labels(const Review& review, Decision& decision) {
   return true;
 }
 
+// `scrape` and `port` are the values of Prometheus' annotations, or empty.
+bool scrapes_memberlist(std::string_view scrape, std::string_view port,
+                        const kube::Object& service) {
+  if (!port.empty()) return port == memberlist_port && scrape != "false";
+  return scrape == "true" &&
+         std::ranges::any_of(service.service_ports(), [](const kube::ServicePort& one) {
+           return one.target_port.value_or(one.port) == memberlist_port_number;
+         });
+}
+
 class ServiceJudge {
  public:
   ServiceJudge(ServiceWrite& write, const AnnotationPlan& plan, Decision& decision)
@@ -72,15 +82,9 @@ class ServiceJudge {
     for (const Claim& demand : write_.wanted().demands()) check_presence(demand);
     for (const Deviation& deviation : plan_.deviations())
       if (!is_settled(deviation.claim)) report(deviation);
-    if (const auto& overflow = plan_.overflow())
-      note(annotation_finding(*overflow->rule, code::service_annotations_too_large, {},
-                              "the annotations would take " + std::to_string(overflow->bytes) +
-                                  " bytes; Kubernetes allows 262144",
-                              "nothing was added"));
+    if (const auto& overflow = plan_.overflow()) report(*overflow);
     check_memberlist();
-    for (AnnotationFault& fault : faults_)
-      note(annotation_finding(rule_that_gives(fault.key), *fault.info, fault.key,
-                              std::move(fault.message), std::move(fault.hint)));
+    report_well_known();
     for (const Addition& addition : plan_.additions())
       if (!is_settled(addition.claim)) report(addition);
   }
@@ -149,6 +153,34 @@ class ServiceJudge {
     note_with_ratchet(not_added(write_, addition, info), addition.claim, addition.replaced);
   }
 
+  void report(const Overflow& overflow) {
+    const bool is_no_larger =
+        write_.service().annotations().total_bytes() <= write_.stored().annotations().total_bytes();
+    note(annotation_finding(*overflow.rule, code::service_annotations_too_large, {},
+                            "the annotations would take " + std::to_string(overflow.bytes) +
+                                " bytes; Kubernetes allows 262144",
+                            "nothing was added"),
+         old_if(is_no_larger && write_.was_under(*overflow.rule)));
+  }
+
+  void report_well_known() {
+    if (faults_.empty()) return;
+    const kube::Object& stored = write_.stored();
+    const std::vector<AnnotationFault> of_stored = lint_annotations(stored, stored);
+    for (AnnotationFault& fault : faults_) {
+      const auto is_same = [&](const AnnotationFault& old) {
+        return old.info == fault.info && old.key == fault.key;
+      };
+      const ServiceRule& rule = rule_that_gives(fault.key);
+      const bool is_old =
+          std::ranges::any_of(of_stored, is_same) && write_.was_under(rule) &&
+          stored.annotations().find(fault.key) == write_.service().annotations().find(fault.key);
+      note(annotation_finding(rule, *fault.info, fault.key, std::move(fault.message),
+                              std::move(fault.hint)),
+           old_if(is_old));
+    }
+  }
+
   // What nobody can read is not also called another value.
   [[nodiscard]] bool is_worth_a_warning(const Deviation& deviation) {
     if (deviation.claim.only_keeps && !write_.is_live_load_balancer()) return false;
@@ -173,19 +205,21 @@ class ServiceJudge {
   void check_memberlist() {
     const auto port = plan_.value_after(scraped_port_key);
     const auto scrape = plan_.value_after(kube::scrape_annotation);
-    if (scrape == "false") return;
-    const auto is_memberlist = [](const kube::ServicePort& one) {
-      return one.target_port.value_or(one.port) == memberlist_port_number;
+    if (!scrapes_memberlist(scrape, port, write_.service())) return;
+    const ServiceRule& rule = rule_that_gives(scraped_port_key);
+    const auto stored = [&](std::string_view key) {
+      return write_.stored().annotations().find(key).value_or("");
     };
-    const bool is_among_all = port.empty() && scrape == "true" &&
-                              std::ranges::any_of(write_.wanted().ports(), is_memberlist);
-    if (port != memberlist_port && !is_among_all) return;
+    const bool is_old =
+        write_.was_under(rule) && scrapes_memberlist(stored(kube::scrape_annotation),
+                                                     stored(scraped_port_key), write_.stored());
     note(annotation_finding(
-        rule_that_gives(scraped_port_key), code::service_scrapes_memberlist,
-        port.empty() ? kube::scrape_annotation : scraped_port_key,
-        "port 7946 speaks memberlist, not HTTP: each scrape logs an error in Tempo and the "
-        "target is down",
-        "set prometheus.io/scrape: \"false\"; the pods serve their metrics on the HTTP port"));
+             rule, code::service_scrapes_memberlist,
+             port.empty() ? kube::scrape_annotation : scraped_port_key,
+             "port 7946 speaks memberlist, not HTTP: each scrape logs an error in Tempo and the "
+             "target is down",
+             "set prometheus.io/scrape: \"false\"; the pods serve their metrics on the HTTP port"),
+         old_if(is_old));
   }
 
   [[nodiscard]] const ServiceRule& rule_that_gives(std::string_view key) const {
@@ -194,15 +228,19 @@ class ServiceJudge {
     return *write_.wanted().hits().front();
   }
 
-  void note(Finding finding) { write_.review().collector().add(std::move(finding), decision_); }
+  static EvidenceSet old_if(bool is_old) { return evidence_if(is_old, Evidence::old_annotation); }
+
+  void note(Finding finding, EvidenceSet evidence = {}) {
+    finding.evidence = evidence;
+    write_.review().collector().add(std::move(finding), decision_);
+  }
 
   // A raised severity refuses only what the stored Service did not have.
   void note_with_ratchet(Finding finding, const Claim& claim,
                          std::optional<std::string_view> value) {
     const bool is_old =
         value ? write_.already_differed(claim, *value) : write_.already_lacked(claim);
-    if (is_old) finding.evidence.add(Evidence::old_annotation);
-    note(std::move(finding));
+    note(std::move(finding), old_if(is_old));
   }
 
   ServiceWrite& write_;

@@ -53,9 +53,12 @@ bool ServiceWrite::follows_rule(const Claim& claim, std::string_view value) cons
   return std::ranges::count(review_.model.services, rule, &ServiceRule::name) > 0;
 }
 
+bool ServiceWrite::was_under(const ServiceRule& rule) {
+  return !counts_as_new() && std::ranges::count(wanted_of_stored().hits(), &rule) > 0;
+}
+
 bool ServiceWrite::already_lacked(const Claim& claim) {
-  return !counts_as_new() && !stored().annotations().contains(claim.annotation->key) &&
-         std::ranges::count(wanted_of_stored().hits(), claim.rule) > 0;
+  return !stored().annotations().contains(claim.annotation->key) && was_under(*claim.rule);
 }
 
 // A value that stays can still break the rule anew, if the write changes what the template reads.

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "policy/judge/review.hpp"
+#include "policy/model/service_rule.hpp"
 #include "policy/services/added_annotations.hpp"
 #include "policy/services/wanted_annotations.hpp"
 #include "tempo_admission/kube/annotations.hpp"
@@ -39,8 +40,9 @@ class ServiceWrite {
   // True if a rule of this policy has added the value, so that it may change with the rule.
   [[nodiscard]] bool follows_rule(const Claim& claim, std::string_view value) const;
 
-  // These two are true if the stored Service broke the claim in the same way. To refuse it for that
-  // would also keep controllers from removing a finalizer.
+  // True if the rule selected the stored Service too, and no load balancer is created.
+  [[nodiscard]] bool was_under(const ServiceRule& rule);
+  // These two are true if the stored Service broke the claim in the same way.
   [[nodiscard]] bool already_lacked(const Claim& claim);
   [[nodiscard]] bool already_differed(const Claim& claim, std::string_view value);
 

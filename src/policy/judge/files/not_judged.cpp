@@ -15,6 +15,7 @@
 #include "policy/judge/text_kinds.hpp"
 #include "policy/model/model.hpp"
 #include "tempo_admission/base/words.hpp"
+#include "tempo_admission/kube/deletion.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/tempo/recognition.hpp"
 
@@ -57,6 +58,7 @@ bool holds_tenants(std::string_view key, std::string_view text, bool is_in_tempo
 bool holds_files(const Policy& policy, const Question& question) {
   const kube::AdmissionRequest& request = question.request;
   return request.sub_resource.empty() && !is_copy(policy, question) &&
+         !only_serves_deletion(request) &&
          (request.is_core("ConfigMap") || request.is_core("Secret"));
 }
 

@@ -1,8 +1,6 @@
 #include "policy/judge/tenant_rules/owners_and_immutability.hpp"
 
 #include <algorithm>
-#include <array>
-#include <set>
 #include <string_view>
 #include <utility>
 
@@ -12,7 +10,7 @@
 #include "policy/tenants/change_control.hpp"
 #include "policy/verdict/tenant_findings.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
-#include "tempo_admission/kube/json_value.hpp"
+#include "tempo_admission/kube/deletion.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/decision.hpp"
 
@@ -37,34 +35,6 @@ bool becomes_immutable(const kube::AdmissionRequest& request) {
   };
   return request.operation == kube::Operation::update && is_immutable(request.object) &&
          !is_immutable(request.old_object);
-}
-
-kube::JsonValue owners_of(const kube::Object& object) {
-  return object.metadata()["ownerReferences"];
-}
-
-// What the garbage collector looks an owner up by: if one of these changes, it finds another
-// object, or none. The version of the group is not among them.
-using OwnerIdentity = std::array<std::string_view, 4>;
-
-OwnerIdentity identity_of(kube::JsonValue owner) {
-  const auto version = owner["apiVersion"].string_or_empty();
-  const auto slash = version.find('/');
-  return {slash == version.npos ? "" : version.substr(0, slash), owner["kind"].string_or_empty(),
-          owner["name"].string_or_empty(), owner["uid"].string_or_empty()};
-}
-
-// True if the new object has an owner that the stored one did not have.
-bool gains_owner(const kube::AdmissionRequest& request) {
-  if (request.operation != kube::Operation::update) return false;
-  const auto owners = owners_of(request.object);
-  if (!owners.is(kube::JsonType::array)) return false;
-  std::set<OwnerIdentity> stored;
-  for (const auto& [index, owner] : owners_of(request.old_object))
-    stored.insert(identity_of(owner));
-  for (const auto& [index, owner] : owners)
-    if (!stored.contains(identity_of(owner))) return true;
-  return false;
 }
 
 // A new owner is judged as the deletion that it can cause, as the same caller would send it. When
