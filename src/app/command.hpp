@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <variant>
@@ -40,6 +41,7 @@ struct PolicyChoice {
   std::string values_dir;     // directory of fromFile entries; empty: not allowed
   std::string own_namespace;  // of the webhook itself: exempt, whatever the policy says
   ValueFiles values = ValueFiles::read;
+  std::map<std::string, std::string> fetched_values = {};  // by file; they replace `values_dir`
   // Rules for tenants judge each ConfigMap that has their key, whatever its labels.
   bool judges_all_config_maps = false;
 };

@@ -15,6 +15,7 @@
 #include "app/cluster_access.hpp"
 #include "app/command.hpp"
 #include "app/policy_source.hpp"
+#include "tempo_admission/base/base64.hpp"
 #include "tempo_admission/base/result.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/check/stored_objects.hpp"
@@ -24,6 +25,7 @@
 #include "tempo_admission/kube/label_selector.hpp"
 #include "tempo_admission/kube/object.hpp"
 #include "tempo_admission/policy/policy.hpp"
+#include "tempo_admission/policy/service_annotations.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 namespace tempo_admission::app {
@@ -92,17 +94,29 @@ class ServingContainer {
   // The ConfigMap and the key; empty unless a whole ConfigMap is mounted as the file's directory.
   [[nodiscard]] std::pair<std::string, std::string> source_of(const std::string& path) const {
     const auto slash = path.rfind('/');
-    for (const auto& [i, mount] : container_["volumeMounts"])
-      for (const auto& [j, volume] : pod_["volumes"])
-        if (mount["mountPath"].string() == path.substr(0, slash) &&
-            mount["name"].string() == volume["name"].string() &&
-            volume["configMap"]["items"].size_hint() == 0)
-          return {std::string(volume["configMap"]["name"].string_or_empty()),
-                  path.substr(slash + 1)};
-    return {};
+    const kube::JsonValue source = volume_at(path.substr(0, slash))["configMap"];
+    if (source["items"].size_hint() > 0) return {};
+    return {std::string(source["name"].string_or_empty()), path.substr(slash + 1)};
+  }
+
+  [[nodiscard]] std::string path_of_values_secret() const {
+    const kube::JsonValue volume = volume_at(setting("--values-dir", "TEMPO_ADMISSION_VALUES_DIR"));
+    const std::string_view name = volume["secret"]["secretName"].string_or_empty();
+    if (name.empty()) return {};
+    return collection_path({"", "Secret", "secrets"}, std::string(namespace_name_)) + '/' +
+           client::percent_encoded(name);
   }
 
  private:
+  [[nodiscard]] kube::JsonValue volume_at(std::string_view directory) const {
+    for (const auto& [i, mount] : container_["volumeMounts"])
+      for (const auto& [j, volume] : pod_["volumes"])
+        if (mount["mountPath"].string() == directory &&
+            mount["name"].string() == volume["name"].string())
+          return volume;
+    return {};
+  }
+
   kube::JsonValue pod_;
   std::string_view namespace_name_;
   kube::JsonValue container_;
@@ -202,6 +216,23 @@ class WebhookFinder {
   std::deque<kube::JsonReader> readers_;
 };
 
+Result<ReadyPolicy> compiled_with_secret(client::ApiServer& api, const InstalledPolicy& installed,
+                                         client::Deadline deadline) {
+  if (installed.values_secret.empty()) return failure("the webhook takes them from no Secret");
+  const auto answer = api.send({.target = installed.values_secret}, deadline);
+  if (!answer || !answer->is_success())
+    return failure("cannot read the webhook's Secret: " +
+                   (answer ? client::refusal_text(*answer) : answer.error().message));
+  PolicyChoice choice = installed.choice;
+  choice.values = ValueFiles::read;
+  kube::JsonReader reader;
+  for (const auto& [file, value] : reader.read({answer->body}).value_or(kube::JsonValue())["data"])
+    choice.fetched_values.emplace(file, decode_base64(value.string_or_empty()).value_or(""));
+  auto ready = compile_policy(installed.text, choice);
+  if (!ready) return failure("the policy does not load with the webhook's Secret");
+  return *std::move(ready);
+}
+
 }  // namespace
 
 Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& api,
@@ -237,7 +268,8 @@ Result<std::optional<InstalledPolicy>> find_installed_policy(client::ApiServer& 
       *text,
       *std::move(ready),
       std::move(choice),
-      std::move(webhook)};
+      std::move(webhook),
+      container.path_of_values_secret()};
 }
 
 // A file of such a name wins.
@@ -257,6 +289,18 @@ Result<InstalledPolicy> require_installed_policy(client::ApiServer& api, std::st
   return failure((found ? "no such webhook is registered" : found.error().message) +
                  "; give --policy your policy file, your Helm values, or "
                  "installed:NAME of a webhook configuration");
+}
+
+void fetch_exact_values(client::ApiServer& api, InstalledPolicy& installed,
+                        client::Deadline deadline) {
+  const std::vector<std::string> files = policy::files_of_exact_values(installed.ready.policy);
+  if (files.empty() || installed.choice.values == ValueFiles::read) return;
+  if (auto ready = compiled_with_secret(api, installed, deadline))
+    installed.ready = *std::move(ready);
+  else
+    installed.ready.warnings.push_back("Services are not compared with the exact values in " +
+                                       joined(files) + " (" + ready.error().message +
+                                       "); give --values-dir");
 }
 
 }  // namespace tempo_admission::app

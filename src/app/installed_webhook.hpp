@@ -23,6 +23,8 @@ struct InstalledPolicy {
   ReadyPolicy ready;  // without the webhook's --mode, as it will be enforced
   PolicyChoice choice;
   check::InstalledWebhook webhook;
+  std::string
+      values_secret;  // the path in the API of the Secret with its --values-dir; may be empty
 };
 
 // `name` is that of the ValidatingWebhookConfiguration; it may be empty if there is one. `given`
@@ -40,5 +42,10 @@ struct InstalledPolicy {
                                                                std::string_view name,
                                                                const PolicyChoice& given,
                                                                client::Deadline deadline);
+
+// Gives the policy the values on which its rules insist, from the webhook's Secret. If there are no
+// such values, it reads nothing. If it cannot read them, it adds a warning to the policy.
+void fetch_exact_values(client::ApiServer& api, InstalledPolicy& installed,
+                        client::Deadline deadline);
 
 }  // namespace tempo_admission::app

@@ -41,11 +41,8 @@ Result<std::string> read_value(const std::string& directory, std::string_view na
   if (!stays_below(relative)) {
     return failure("'" + std::string(name) + "' must be the name of a file in --values-dir");
   }
-  auto value = read_input((std::filesystem::path(directory) / relative).string(), value_limit_bytes,
-                          FileKind::regular);
-  // Editors and "kubectl create secret --from-file" keep the newline at the end of the file.
-  if (value && value->ends_with('\n')) value->pop_back();
-  return value;
+  return read_input((std::filesystem::path(directory) / relative).string(), value_limit_bytes,
+                    FileKind::regular);
 }
 
 std::vector<std::string> version_warnings(const PolicyChoice& choice) {
@@ -87,7 +84,11 @@ Result<ReadyPolicy, Lines> compile_policy(const PolicyText& text, const PolicyCh
   std::map<std::string, std::string> file_of_value;
   options.read_value = [&](std::string_view name) -> Result<std::string> {
     if (choice.values == ValueFiles::left_out) return std::string();
-    auto value = read_value(choice.values_dir, name);
+    const auto fetched = choice.fetched_values.find(std::string(name));
+    auto value = fetched != choice.fetched_values.end() ? fetched->second
+                                                        : read_value(choice.values_dir, name);
+    // Editors and "kubectl create secret --from-file" keep the newline at the end of the file.
+    if (value && value->ends_with('\n')) value->pop_back();
     if (value) file_of_value.emplace(*value, name);
     return value;
   };

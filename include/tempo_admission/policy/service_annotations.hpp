@@ -29,6 +29,9 @@ inline constexpr std::string_view added_annotation = "tempo-admission.io/added";
 [[nodiscard]] std::optional<std::string> why_no_rule_selects(const Policy& policy,
                                                              const Question& question);
 
+// The files from which rules with `exact` take their values.
+[[nodiscard]] std::vector<std::string> files_of_exact_values(const Policy& policy);
+
 // By the name label, or by one of the charts in `recognize`.
 [[nodiscard]] bool is_recognized(const Policy& policy, const kube::Object& object);
 

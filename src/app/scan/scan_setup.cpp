@@ -27,6 +27,7 @@ Result<ScanSetup, Lines> as_installed(ScanCommand command, const std::string& na
                                         client::Deadline::clock::now() + command.timeout);
   if (!found) return tl::unexpected(Lines{found.error().message});
   InstalledPolicy& installed = *found;
+  fetch_exact_values(api, installed, client::Deadline::clock::now() + command.timeout);
   auto unsent = unsent_rules(api, installed, client::Deadline::clock::now() + command.timeout);
   installed.webhook.annotates = command.webhook.annotates;
   if (command.webhook.mode) installed.webhook.mode = command.webhook.mode;

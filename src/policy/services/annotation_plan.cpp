@@ -65,7 +65,8 @@ void AnnotationPlan::plan(const Claim& claim) {
   if (!wanted) return deviations_.push_back({claim, present, std::move(wanted)});
   if (!present) return add_or_put_back(claim, *std::move(wanted));
   if (*present == *wanted) return;
-  if (write_.follows_service(claim, *present) || write_.follows_rule(claim, *present))
+  if (write_.follows_service(claim, *present) || write_.follows_rule(claim, *present) ||
+      write_.renews_own_value(claim, *present))
     additions_.push_back({claim, *std::move(wanted), present});
   else
     deviations_.push_back({claim, present, std::move(wanted)});
@@ -128,15 +129,26 @@ std::string_view AnnotationPlan::value_after(std::string_view key) const {
   return write_.service().annotations().find(key).value_or("");
 }
 
+// Its entry must follow, whoever owns the record, or the next restore would not know the value.
+bool AnnotationPlan::writes_recorded_key(const Claim& claim) const {
+  return claim.is_enforced() && addition_of(claim) != nullptr &&
+         write_.service().annotations().contains(added_annotation) &&
+         write_.record().has(claim.annotation->key);
+}
+
 // A value without an owner that equals the rule's is taken for ours.
 bool AnnotationPlan::belongs_in_record(const Claim& claim) const {
   const auto& key = claim.annotation->key;
   return claim.is_enforced() && write_.wanted().value_of(claim).value_or("") == value_after(key) &&
-         kube::author_of_annotation(write_.service(), key) == kube::Author::webhook;
+         (kube::author_of_annotation(write_.service(), key) == kube::Author::webhook ||
+          writes_recorded_key(claim));
 }
 
 // The record alone is no reason to change a live load balancer.
 bool AnnotationPlan::may_write_record() const {
+  if (std::ranges::any_of(additions_,
+                          [&](const Addition& one) { return writes_recorded_key(one.claim); }))
+    return true;
   return kube::author_of_annotation(write_.service(), added_annotation) == kube::Author::webhook &&
          !(additions_.empty() && write_.is_live_load_balancer()) &&
          std::ranges::any_of(write_.wanted().claims(), &Claim::is_enforced);

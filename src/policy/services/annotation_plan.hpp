@@ -63,6 +63,7 @@ class AnnotationPlan {
   [[nodiscard]] std::size_t bytes_after_patch() const;
   [[nodiscard]] std::optional<std::string> new_record() const;
   [[nodiscard]] bool may_write_record() const;
+  [[nodiscard]] bool writes_recorded_key(const Claim& claim) const;
   [[nodiscard]] bool belongs_in_record(const Claim& claim) const;
 
   ServiceWrite& write_;

@@ -12,6 +12,7 @@
 #include "policy/model/value_template.hpp"
 #include "policy/services/added_annotations.hpp"
 #include "policy/services/wanted_annotations.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/annotations.hpp"
 #include "tempo_admission/kube/object.hpp"
@@ -55,6 +56,17 @@ std::vector<std::string> leftover_annotations(const Policy& policy, const Questi
     if (is_ours && is_left(key)) keys.emplace_back(key);
   }
   return keys;
+}
+
+std::vector<std::string> files_of_exact_values(const Policy& policy) {
+  std::vector<std::string> files;
+  for (const ServiceRule& rule : policy.model().services)
+    for (const AnnotationRule& annotation : rule.annotations) {
+      const auto* injected = std::get_if<InjectedValue>(&annotation.value);
+      if (rule.is_exact && injected != nullptr && !is_one_of(injected->file, files))
+        files.push_back(injected->file);
+    }
+  return files;
 }
 
 bool is_recognized(const Policy& policy, const kube::Object& object) {

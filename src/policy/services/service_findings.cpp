@@ -1,5 +1,6 @@
 #include "policy/services/service_findings.hpp"
 
+#include <algorithm>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -67,6 +68,22 @@ Finding with_repair(Finding finding, const ServiceWrite& write, const Claim& cla
   return finding;
 }
 
+// The write that passes in place of one that `exact` refuses.
+std::string way_to_exact_value(ServiceWrite& write, const Deviation& deviation) {
+  const Claim& claim = deviation.claim;
+  if (!deviation.wanted) {
+    const bool is_required = std::ranges::any_of(write.wanted().demands(), [&](const Claim& one) {
+      return one.rule->required && one.annotation->key == claim.annotation->key;
+    });
+    return std::string("give the Service what the value needs") +
+           (is_required ? "" : ", or remove the annotation in the same write");
+  }
+  const bool is_hidden = std::holds_alternative<InjectedValue>(claim.annotation->value);
+  if (!is_hidden) return "set the annotation to that value";
+  return claim.only_keeps ? "ask the owner of the policy for that value"
+                          : "leave the annotation out, and the webhook adds it";
+}
+
 }  // namespace
 
 Finding annotation_finding(const ServiceRule& rule, const FindingInfo& info, std::string_view key,
@@ -86,6 +103,10 @@ Finding different_value(ServiceWrite& write, const Deviation& deviation, Purpose
                               : " cannot have the value of the rule: " + wanted.error().message;
   Finding finding = claim_finding(claim, code::service_different_value,
                                   of_service(write, claim) + how, claim.rule->reason);
+  if (purpose == Purpose::refusal) {
+    std::string& hint = finding.what.hint;
+    hint += (hint.empty() ? "" : "; ") + way_to_exact_value(write, deviation);
+  }
   if (purpose == Purpose::refusal || !wanted) return finding;
   return with_repair(std::move(finding), write, claim, *wanted);
 }

@@ -20,7 +20,7 @@ namespace tempo_admission::policy {
                                          std::string hint);
 
 // The Service has another value than the claim gives it. With `refusal`, the hint is the rule's
-// reason, and otherwise it says how to repair the value.
+// reason and a write that passes. Otherwise it says how to repair the stored value.
 enum class Purpose : std::uint8_t { advice, refusal };
 [[nodiscard]] Finding different_value(ServiceWrite& write, const Deviation& deviation,
                                       Purpose purpose);

@@ -6,6 +6,7 @@
 #include "policy/model/service_rule.hpp"
 #include "policy/services/added_annotations.hpp"
 #include "policy/services/wanted_annotations.hpp"
+#include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/annotations.hpp"
 #include "tempo_admission/policy/service_annotations.hpp"
 
@@ -51,6 +52,23 @@ bool ServiceWrite::follows_rule(const Claim& claim, std::string_view value) cons
   if (!added.has(key)) return stored().present() && built_in_value(claim) == value;
   const std::string_view rule = added.rule_of(key, value);
   return std::ranges::count(review_.model.services, rule, &ServiceRule::name) > 0;
+}
+
+bool ServiceWrite::renews_own_value(const Claim& claim, std::string_view value) {
+  // A writer can forge the record, so it may cause a patch, but must not excuse a final object.
+  if (review_.phase == kube::Phase::validate && claim.is_enforced()) return false;
+  const auto& key = claim.annotation->key;
+  const AddedAnnotations added = record();
+  const std::string_view rule = added.rule_of(key, value);
+  if (rule.empty() || review_.terms.is_stored) return false;
+  // A rule that this policy lacks may belong to another installation of the webhook.
+  if (!claim.is_exact)
+    return !stored().present() &&
+           std::ranges::count(review_.model.services, rule, &ServiceRule::name) > 0;
+  const bool changes_balancer =
+      is_live_load_balancer() &&
+      wanted_.value_of(claim) != stored().annotations().find(key).value_or("");
+  return !changes_balancer && !already_differed(claim, value);
 }
 
 bool ServiceWrite::was_under(const ServiceRule& rule) {

@@ -40,6 +40,11 @@ class ServiceWrite {
   // True if a rule of this policy has added the value, so that it may change with the rule.
   [[nodiscard]] bool follows_rule(const Claim& claim, std::string_view value) const;
 
+  // True if the record shows that the webhook once wrote the value, and the write creates the
+  // Service or would be refused for that value. Field managers say nothing here, because whoever
+  // restores a backup owns all of its fields.
+  [[nodiscard]] bool renews_own_value(const Claim& claim, std::string_view value);
+
   // True if the rule selected the stored Service too, and no load balancer is created.
   [[nodiscard]] bool was_under(const ServiceRule& rule);
   // These two are true if the stored Service broke the claim in the same way.
