@@ -49,6 +49,7 @@ add_room(policy
     judge/rules_for_both/neighbour_warnings.cpp
     judge/rules_for_both/retention.cpp
     judge/rules_for_both/retention_limits.cpp
+    judge/tenant_rules/binding_limits.cpp
     judge/tenant_rules/declared_tenants.cpp
     judge/tenant_rules/kept_elsewhere.cpp
     judge/tenant_rules/overrides.cpp
@@ -109,6 +110,7 @@ add_room(policy
     tenants/field_limits.cpp
     tenants/limits_cost.cpp
     tenants/lost_rates.cpp
+    tenants/max_change.cpp
     tenants/ratchet.cpp
     tenants/revocation.cpp
     tenants/tenant_changes.cpp

@@ -1,10 +1,12 @@
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/files/neighbour.hpp"
+#include "policy/judge/tenant_rules/binding_limits.hpp"
 #include "policy/model/limit_exceptions.hpp"
 #include "tempo_admission/policy/modes.hpp"
 #include "tempo_admission/tempo/version.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <utility>
 
@@ -78,7 +80,9 @@ void ConfigMapUnderRule::note_lowered() {
 }
 
 void ConfigMapUnderRule::check_diff(FileDiff& diff) {
-  check_changes(rule, diff, request, announced(), findings, readings.after.effort());
+  BindingLimits limits(*this);
+  check_changes(rule, diff, request, announced(), std::bind_front(&BindingLimits::of, &limits),
+                findings, readings.after.effort());
   std::ranges::move(diff.changes, std::back_inserter(decision.changes));
 }
 

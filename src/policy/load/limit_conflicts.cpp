@@ -228,7 +228,7 @@ void warn_of_first_objection(const PlacedLimit& own, Peers peers, const Model& m
 
 // The limits under `retention` bound the same value as those on a tenant's own retention.
 std::pair<TextFormat, std::string_view> bounded_by(const PlacedLimit& placed) {
-  if (placed.rule == nullptr) return {TextFormat::overrides, "compaction.block_retention"};
+  if (placed.rule == nullptr) return {TextFormat::overrides, retention_field};
   return {placed.rule->format, placed.limit.path};
 }
 

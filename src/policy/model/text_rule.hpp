@@ -86,6 +86,7 @@ inline constexpr auto limit_demands = std::to_array<Demand>({
 // The path of the entries of `retention`, which limit how long tenants keep their traces, wherever
 // Tempo takes that from.
 inline constexpr std::string_view retention_path = "retention";
+inline constexpr std::string_view retention_field = "compaction.block_retention";  // of an entry
 
 enum class NameCharset : std::uint8_t { any, tempo, admin_api, dns_label };
 enum class WildcardTenant : std::uint8_t { allowed, required, forbidden };

@@ -1,13 +1,13 @@
 #include "policy/tenants/change_control.hpp"
 
 #include <algorithm>
-#include <cmath>
 #include <map>
 #include <utility>
 
 #include "policy/model/limit_value.hpp"
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/field_limits.hpp"
+#include "policy/tenants/max_change.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
@@ -41,14 +41,14 @@ class ChangeFindings {
       : key_(key), findings_(findings), effort_(effort) {}
 
   [[nodiscard]] bool wants(const FindingInfo& info) {
-    return !is_over_budget_ && noted_[info.code] <= max_findings;
+    return !effort_.is_spent() && noted_[info.code] <= max_findings;
   }
 
   void note(const std::string& tenant, Diagnostic what) {
     what.tenant_name = tenant;
     if (findings_.collector().suppresses(what))
-      is_over_budget_ = !effort_.spend(
-          steps_of(for_finding + 2 * findings_.collector().instructions()), "leaving findings out");
+      effort_.spend(steps_of(for_finding + 2 * findings_.collector().instructions()),
+                    "leaving findings out");
     else if (++noted_[find_finding(what.code)->code] > max_findings)
       findings_.leave_rest();
     findings_.note(key_, std::move(what));
@@ -59,7 +59,6 @@ class ChangeFindings {
   TenantFindings& findings_;
   Effort& effort_;
   std::map<std::string_view, std::size_t> noted_;  // by code
-  bool is_over_budget_ = false;
 };
 
 // The fields that a tenant gets before and after.
@@ -112,31 +111,26 @@ std::optional<double> number_of(const tempo::Field* field) {
   return field ? std::optional<double>(number_in(field->value)) : std::nullopt;
 }
 
-// False for what Tempo takes for "no limit", or for the value in its own configuration.
-bool is_amount(std::string_view path, double number) {
-  const auto zero = zero_means(path);
-  if (zero == ZeroMeans::global) return number != 0;
-  return number > 0 || (zero != ZeroMeans::unlimited && zero != ZeroMeans::unlimited_if_written);
+std::optional<Diagnostic> check_max_change(const MaximumChange& most, const FieldsPair& pair,
+                                           const FindLimits& limits_of) {
+  if (!exceeds_percentage(most, pair.before, pair.after)) return std::nullopt;
+  auto step = step_in_place_of(most, pair.before, pair.after, limits_of(pair.tenant, most.path));
+  if (!step) return std::nullopt;
+  Diagnostic what =
+      change_fault(code::tenants_change_too_large, pair, most.path,
+                   "may change by at most " + std::to_string(most.percent) + " % at a time");
+  what.hint = *std::move(step);
+  return what;
 }
 
-// For a new field no percentage is defined. So a field must stay, whatever the percentage: else it
-// could go, and come back with any value. What the environment provides may be any number, and so
-// may NaN. From a limit to none is further than any percentage.
-bool changes_too_much(const MaximumChange& most, const FieldsPair& pair) {
-  const auto before = number_of(pair.before.find(most.path));
-  if (!before) return false;
-  if (!pair.after.placeholders_of(most.path).empty()) return true;
-  const auto after = number_of(pair.after.find(most.path));
-  if (!after) return true;
-  if (is_amount(most.path, *before) != is_amount(most.path, *after)) return true;
-  const bool is_unchanged = *after == *before || (std::isnan(*after) && std::isnan(*before));
-  const auto allowed = std::abs(*before) * static_cast<double>(most.percent);
-  return !is_unchanged && !(std::abs(*after - *before) * 100 <= allowed);
-}
-
-Diagnostic too_large_change(const MaximumChange& most, const FieldsPair& pair) {
-  return change_fault(code::tenants_change_too_large, pair, most.path,
-                      "may change by at most " + std::to_string(most.percent) + " % at a time");
+// A stored value that breaks a limit blocks every edit of its entry, so the entry itself must go.
+Diagnostic changed_immutable(const std::string& path, const FieldsPair& pair,
+                             const tempo::Tenant& stored, const FindLimits& limits_of) {
+  Diagnostic what = change_fault(code::tenants_immutable_field, pair, path, "must not change");
+  const auto is_broken = [&](const Limit* limit) { return breaks(*limit, stored, pair.before); };
+  if (std::ranges::any_of(limits_of(stored, path), is_broken))
+    what.hint = "the stored value breaks a limit, so remove the entry, and then add it again";
+  return what;
 }
 
 bool is_meant(const MaximumChange& most, const tempo::Tenant& tenant) {
@@ -177,7 +171,7 @@ bool may_leave(const TextRule& rule, const std::optional<std::vector<std::string
 }
 
 void check_field_changes(const TextRule& rule, const std::vector<TenantPair>& pairs,
-                         ChangeFindings& found) {
+                         const FindLimits& limits_of, ChangeFindings& found) {
   if (!protects_fields(rule)) return;
   for (const auto& tenants : pairs) {
     if (!tenants.before || !tenants.after) continue;
@@ -186,29 +180,33 @@ void check_field_changes(const TextRule& rule, const std::vector<TenantPair>& pa
     const FieldsPair pair{*tenants.after, before, after};
     for (const auto& path : rule.changes.immutable)
       if (differ(pair, path) && found.wants(code::tenants_immutable_field))
-        found.note(pair.tenant.name,
-                   change_fault(code::tenants_immutable_field, pair, path, "must not change"));
-    for (const auto& most : rule.changes.maximum)
-      if (is_meant(most, pair.tenant) && changes_too_much(most, pair) &&
-          found.wants(code::tenants_change_too_large))
-        found.note(pair.tenant.name, too_large_change(most, pair));
+        found.note(pair.tenant.name, changed_immutable(path, pair, *tenants.before, limits_of));
+    for (const auto& most : rule.changes.maximum) {
+      if (!is_meant(most, pair.tenant) || !found.wants(code::tenants_change_too_large)) continue;
+      if (auto what = check_max_change(most, pair, limits_of))
+        found.note(pair.tenant.name, *std::move(what));
+    }
   }
 }
 
-// An entry inherits nothing, so it need not repeat the fields of the wildcard's.
-void check_first_entries(const ChangeRules& rules, const FileDiff& diff, ChangeFindings& found) {
+// An entry need not repeat a field of the wildcard's, unless the tenant would have no limit without
+// it.
+void check_first_entries(const ChangeRules& rules, const FileDiff& diff,
+                         const FindLimits& limits_of, ChangeFindings& found) {
   if (rules.maximum.empty() || diff.stored_wildcard == nullptr) return;
   const TenantFields before(*diff.stored_wildcard);
   for (const tempo::Tenant* tenant : diff.first_entries) {
     const TenantFields after(*tenant);
     const FieldsPair pair{*tenant, before, after};
     for (const auto& most : rules.maximum) {
-      if (!is_meant(most, *tenant) || all_of(after, most.path).empty() ||
-          !changes_too_much(most, pair) || !found.wants(code::tenants_change_too_large))
+      const bool is_compared =
+          zero_means(most.path) == ZeroMeans::unlimited || !all_of(after, most.path).empty();
+      if (!is_meant(most, *tenant) || !is_compared || !found.wants(code::tenants_change_too_large))
         continue;
-      Diagnostic what = too_large_change(most, pair);
-      what.hint = "the tenant has had the value of the entry \"*\" so far; start near that value";
-      found.note(tenant->name, std::move(what));
+      auto what = check_max_change(most, pair, limits_of);
+      if (!what) continue;
+      what->hint.insert(0, "the tenant has had the value of the entry \"*\" so far; ");
+      found.note(tenant->name, *std::move(what));
     }
   }
 }
@@ -307,17 +305,17 @@ Diagnostics check_changer(const TextRule& rule, const kube::AdmissionRequest& re
 
 void check_changes(const TextRule& rule, const FileDiff& diff,
                    const kube::AdmissionRequest& request, AnnouncedRemovals& announced,
-                   TenantFindings& findings, Effort& effort) {
+                   const FindLimits& limits_of, TenantFindings& findings, Effort& effort) {
   const auto note = [&](Diagnostics faults) { findings.note_all(diff.key, std::move(faults)); };
   if (diff.needs_changer) note(check_changer(rule, request));
   if (diff.unread == FileDiff::Unread::removed) note(check_unread_removal(rule, request));
   if (diff.unread == FileDiff::Unread::replaced)
     findings.note_always(diff.key, check_unread_change(rule, request));
   ChangeFindings of_tenants(diff.key, findings, effort);
-  check_field_changes(rule, diff.pairs, of_tenants);
+  check_field_changes(rule, diff.pairs, limits_of, of_tenants);
   if (diff.hides_tenants) check_hidden_changes(rule.changes, diff.pairs, of_tenants);
-  check_field_changes(rule, diff.moved, of_tenants);
-  check_first_entries(rule.changes, diff, of_tenants);
+  check_field_changes(rule, diff.moved, limits_of, of_tenants);
+  check_first_entries(rule.changes, diff, limits_of, of_tenants);
   if (diff.removed.empty()) return;
   if (diff.removes_all) note(check_deletion(rule, diff.removed, request, announced));
   if (request.operation == kube::Operation::update)

@@ -1,6 +1,7 @@
 // Who may change tenants, and which updates and deletions are allowed.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -20,10 +21,14 @@ namespace tempo_admission::policy {
 [[nodiscard]] Diagnostics check_changer(const TextRule& rule,
                                         const kube::AdmissionRequest& request);
 
+// Returns the limits of one tenant that concern a field or a section.
+using FindLimits =
+    std::function<std::vector<const Limit*>(const tempo::Tenant& tenant, std::string_view path)>;
+
 // Notes everything in the diff that the rule does not allow.
 void check_changes(const TextRule& rule, const FileDiff& diff,
                    const kube::AdmissionRequest& request, AnnouncedRemovals& announced,
-                   TenantFindings& findings, Effort& effort);
+                   const FindLimits& limits_of, TenantFindings& findings, Effort& effort);
 
 // How an update takes tenants out of a rule while the ConfigMap keeps them.
 struct WayOfLeaving {

@@ -147,12 +147,6 @@ Complaints check_value(const Limit& limit, const tempo::FieldValue& value) {
   return out;
 }
 
-bool is_for(const Limit& limit, const tempo::Tenant& tenant) {
-  if (tenant.name_has_placeholder) return true;  // it may become any name
-  const bool is_chosen = limit.tenants.empty() || matches_any(limit.tenants, tenant.name);
-  return is_chosen && !matches_any(limit.except, tenant.name);
-}
-
 // Judges one tenant by one limit.
 class LimitCheck {
  public:
@@ -267,6 +261,12 @@ bool limits_names(const TextRule& rule) {
 
 }  // namespace
 
+bool is_for(const Limit& limit, const tempo::Tenant& tenant) {
+  if (tenant.name_has_placeholder) return true;  // it may become any name
+  const bool is_chosen = limit.tenants.empty() || matches_any(limit.tenants, tenant.name);
+  return is_chosen && !matches_any(limit.except, tenant.name);
+}
+
 ZeroMeans zero_means(std::string_view path) {
   constexpr std::string_view in_config = "overrides.defaults.";  // of tempo.yaml
   if (path.starts_with(in_config)) path.remove_prefix(in_config.size());
@@ -290,6 +290,11 @@ Diagnostics check_hidden_tenants(const TextRule& rule, const std::vector<Limit>&
       code::tenants_placeholder,
       "the tenants depend on the environment (${...}), so " + unknown + " cannot be checked",
       "overrides", {})};
+}
+
+bool breaks(const Limit& limit, const tempo::Tenant& tenant, const TenantFields& fields) {
+  const LimitReport stop_at_first = [](const Diagnostic&) { return false; };
+  return !LimitCheck(limit, tenant, fields, stop_at_first).run();
 }
 
 bool check_limits(const std::vector<Limit>& limits, const tempo::Tenant& tenant, Effort& effort,

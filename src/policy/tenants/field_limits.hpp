@@ -3,9 +3,11 @@
 
 #include <cstdint>
 #include <functional>
+#include <span>
 #include <vector>
 
 #include "policy/model/text_rule.hpp"
+#include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
 
@@ -30,6 +32,13 @@ enum class ZeroMeans : std::uint8_t {
 [[nodiscard]] Diagnostics check_hidden_tenants(const TextRule& rule,
                                                const std::vector<Limit>& limits);
 
+// By the limit's `tenants` and `except`.
+[[nodiscard]] bool is_for(const Limit& limit, const tempo::Tenant& tenant);
+
+// `fields` are those of the tenant.
+[[nodiscard]] bool breaks(const Limit& limit, const tempo::Tenant& tenant,
+                          const TenantFields& fields);
+
 // Takes one finding; returns false if no more are wanted.
 using LimitReport = std::function<bool(Diagnostic)>;
 
@@ -41,6 +50,6 @@ bool check_limits(const std::vector<Limit>& limits, const tempo::Tenant& tenant,
 
 // What check_limits() takes for all of these tenants, without its findings.
 [[nodiscard]] std::uint64_t steps_for_limits(const std::vector<Limit>& limits,
-                                             const std::vector<tempo::Tenant>& tenants);
+                                             std::span<const tempo::Tenant> tenants);
 
 }  // namespace tempo_admission::policy

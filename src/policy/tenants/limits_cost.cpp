@@ -57,7 +57,7 @@ std::uint64_t for_long_value(const std::vector<Limit>& limits, const tempo::Fiel
 }  // namespace
 
 std::uint64_t steps_for_limits(const std::vector<Limit>& limits,
-                               const std::vector<tempo::Tenant>& tenants) {
+                               std::span<const tempo::Tenant> tenants) {
   if (limits.empty()) return 0;
   const LimitsCost cost(limits);
   std::uint64_t instructions = 0;

@@ -14,9 +14,9 @@ TEST(LimitsCost, IsNothingWithoutLimits) {
 TEST(LimitsCost, CountsTheKeysThatAreSearchedForANull) {
   const std::vector<Limit> limits(10);
   tempo::Tenant tenant;
-  const auto without_keys = steps_for_limits(limits, {tenant});
+  const auto without_keys = steps_for_limits(limits, {&tenant, 1});
   tenant.written_keys.resize(50);
-  EXPECT_GT(steps_for_limits(limits, {tenant}), without_keys);
+  EXPECT_GT(steps_for_limits(limits, {&tenant, 1}), without_keys);
 }
 
 }  // namespace

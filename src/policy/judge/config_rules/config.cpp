@@ -168,7 +168,7 @@ class ConfigJudge {
     for (const auto& limit : config_map_.limits_in(mode)) {
       if (!limit.versions.contains(new_config().contents.version)) continue;
       const auto one = asked_by(limit);
-      if (!effort.spend(steps_of(for_config_limit) + steps_for_limits({limit}, {one}),
+      if (!effort.spend(steps_of(for_config_limit) + steps_for_limits({limit}, {&one, 1}),
                         "checking the limits")) {
         report(yaml::too_costly(effort, {}), is_same_text_ && config_map_.keeps_version());
         return;

@@ -23,7 +23,6 @@ namespace tempo_admission::policy {
 namespace {
 
 constexpr std::string_view all_unlisted = "*";
-constexpr std::string_view retention_field = "compaction.block_retention";
 
 std::int64_t nanoseconds_of(const tempo::FieldValue& bound) {
   return std::get<std::int64_t>(bound.value);

@@ -73,7 +73,7 @@ void warn_in_mode(Mode mode, ConfigMapUnderRule& config_map, const FileDiff& dif
   auto inherited = limits.empty() ? std::nullopt : inheritance_in(config_map, diff, limits);
   if (!inherited) return;
   tempo::Tenant& entry = inherited->entry;
-  const auto steps = steps_for_limits(limits, {entry}) + steps_of(for_tenant);
+  const auto steps = steps_for_limits(limits, {&entry, 1}) + steps_of(for_tenant);
   const LimitReport warn = [&](Diagnostic what) {
     what.message = "without its entry, tenant " + in_quotes(entry.name) + " gets " +
                    inherited->source + ", in which " + what.message;

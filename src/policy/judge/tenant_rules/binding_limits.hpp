@@ -1,0 +1,31 @@
+// The limits to which the `changes` of a rule give way: those of all rules that check the same
+// file, and those under `retention`. A limit in a lower mode is only being tried, and relaxes
+// nothing.
+#pragma once
+
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "policy/judge/config_map_under_rule.hpp"
+#include "policy/model/text_rule.hpp"
+#include "tempo_admission/tempo/tenant.hpp"
+
+namespace tempo_admission::policy {
+
+// Borrows the ConfigMap, and charges the effort for its new files.
+class BindingLimits {
+ public:
+  explicit BindingLimits(const ConfigMapUnderRule& config_map) : config_map_(config_map) {}
+
+  // Those of the tenant at, above or below the path. They live as long as this does.
+  [[nodiscard]] std::vector<const Limit*> of(const tempo::Tenant& tenant, std::string_view path);
+
+ private:
+  [[nodiscard]] std::vector<Limit> of_all_tenants() const;
+
+  const ConfigMapUnderRule& config_map_;
+  std::optional<std::vector<Limit>> all_;  // Few writes need them.
+};
+
+}  // namespace tempo_admission::policy

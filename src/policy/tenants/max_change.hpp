@@ -1,0 +1,25 @@
+// Decides whether a number of a tenant may change by so much in one write. A limit wins over
+// `maxChange`, because the two together could leave a tenant no value to go to.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "policy/model/text_rule.hpp"
+#include "policy/tenants/tenant_fields.hpp"
+
+namespace tempo_admission::policy {
+
+// By the percentage alone.
+[[nodiscard]] bool exceeds_percentage(const MaximumChange& most, const TenantFields& before,
+                                      const TenantFields& after);
+
+// Requires exceeds_percentage(). Returns the hint for the refusal, or nullopt if the change passes
+// because of the `limits`, which are those of this tenant on this field.
+[[nodiscard]] std::optional<std::string> step_in_place_of(const MaximumChange& most,
+                                                          const TenantFields& before,
+                                                          const TenantFields& after,
+                                                          const std::vector<const Limit*>& limits);
+
+}  // namespace tempo_admission::policy
