@@ -76,7 +76,7 @@ Decision& apply_rule(ConfigMapUnderRule unjudged, JudgedByRule& by_rule) {
   note_spent_effort(config_map);
   part.findings = config_map.findings.take();
   config_map.findings.hand_over_suppressed(part);
-  note_retention(config_map);
+  if (!config_map.checks_only_changes()) note_retention(config_map);
   check_owners_and_immutability(config_map);
   return part;
 }
@@ -127,7 +127,8 @@ bool is_last_reading(const Review& review, const ReviewReadings& readings) {
 
 void apply_rules_for_both_files(const Review& review, JudgedByRule& by_rule) {
   std::vector<ConfigMapUnderRule*> judged;
-  for (auto& [i, one] : by_rule) judged.push_back(&one);
+  for (auto& [i, one] : by_rule)
+    if (!one.checks_only_changes()) judged.push_back(&one);
   if (review.request.old_object.present()) note_lost_traces(judged);
   warn_beside_neighbour(judged);
 }

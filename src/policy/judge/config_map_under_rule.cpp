@@ -8,10 +8,16 @@
 #include <algorithm>
 #include <functional>
 #include <iterator>
+#include <string_view>
 #include <utility>
 
 namespace tempo_admission::policy {
 namespace {
+
+bool may_have_field(const ChosenVersion& tempo, const Limit& limit) {
+  const auto has_field = [&](tempo::Version version) { return limit.versions.contains(version); };
+  return has_field(tempo.version) || std::ranges::any_of(tempo.others, has_field);
+}
 
 bool has_same_doubt(const ChosenVersion& a, const ChosenVersion& b) {
   return a.doubt && b.doubt && a.doubt->code == b.doubt->code && a.doubted == b.doubted;
@@ -30,14 +36,15 @@ ChosenVersion ConfigMapUnderRule::version_of(const kube::Object& object,
 }
 
 void ConfigMapUnderRule::choose_versions() {
-  new_version = version_of(is_selected ? request.object : request.old_object, rule);
+  new_version = version_of(is_selected ? request.object : request.old_object,
+                           checks_only_changes() ? *later_rule : rule);
   const bool has_stored = was_selected || (is_unlabelled && request.old_object.present());
   stored_version = has_stored ? version_of(request.old_object, stored_rule()) : new_version;
   decision.tempo_version = new_version.version;
   decision.tempo_version_from = new_version.from;
   if (new_version.is_foreign) findings.withhold_edits();
   const auto& doubt = new_version.doubt;
-  if (!doubt || !is_selected) return;
+  if (!doubt || !is_selected || checks_only_changes()) return;
   const bool is_old = was_selected && has_ratchet() && has_same_doubt(stored_version, new_version);
   Diagnostic what = *doubt;
   what.is_old = is_old;
@@ -68,11 +75,15 @@ std::vector<Limit> ConfigMapUnderRule::limits_in(Mode mode) const {
 
 std::vector<Limit> ConfigMapUnderRule::tenant_limits_in(Mode mode) const {
   std::vector<Limit> limits = limits_in(mode);
-  std::erase_if(limits, [this](const Limit& one) {
-    const auto has_field = [&](tempo::Version version) { return one.versions.contains(version); };
-    return !has_field(new_version.version) && std::ranges::none_of(new_version.others, has_field);
-  });
+  std::erase_if(limits, [this](const Limit& one) { return !may_have_field(new_version, one); });
   return limits;
+}
+
+std::vector<std::string_view> ConfigMapUnderRule::newly_limited_fields() const {
+  std::vector<std::string_view> paths;
+  for (const Limit& limit : rule.limits)
+    if (!may_have_field(stored_version, limit)) paths.emplace_back(limit.path);
+  return paths;
 }
 
 void ConfigMapUnderRule::note_lowered() {

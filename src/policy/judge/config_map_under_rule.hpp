@@ -5,6 +5,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "policy/judge/files/readings.hpp"
@@ -52,6 +53,9 @@ struct ConfigMapUnderRule {
   // The rule that had the stored object, if a new version of its chart moves it to this one. The
   // files are then compared as in any update, but no error is old.
   const TextRule* earlier_rule = nullptr;
+  // The rule to which such a write moves the object. That rule checks the new files, and this one
+  // only who changes what in them.
+  const TextRule* later_rule = nullptr;
   ChosenVersion new_version = {};
   ChosenVersion stored_version = {};  // the same if the rule did not select the stored object
   const Model& model = review.model;
@@ -63,6 +67,7 @@ struct ConfigMapUnderRule {
   [[nodiscard]] const TextRule& stored_rule() const {
     return earlier_rule != nullptr ? *earlier_rule : rule;
   }
+  [[nodiscard]] bool checks_only_changes() const { return later_rule != nullptr; }
   [[nodiscard]] bool has_ratchet() const { return rule.ratchet && earlier_rule == nullptr; }
   // The label, the key or the whole object was removed: in each case its tenants are lost.
   [[nodiscard]] bool is_removed() const { return was_selected && !is_selected; }
@@ -109,6 +114,8 @@ struct ConfigMapUnderRule {
   [[nodiscard]] std::vector<Limit> limits_in(Mode mode) const;
   // The same without the limits on a field that the new object's Tempo lacks.
   [[nodiscard]] std::vector<Limit> tenant_limits_in(Mode mode) const;
+  // The paths of the limits on fields that the stored object's Tempo lacks.
+  [[nodiscard]] std::vector<std::string_view> newly_limited_fields() const;
   // For the limits in a lower mode than the rule's, which must not use up what the others need.
   [[nodiscard]] Effort spare_effort() const { return Effort(readings.after.effort().left() / 4); }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "policy/tenants/tenant_fields.hpp"
 #include "policy/tenants/tenant_names.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/finding_identity.hpp"
@@ -19,15 +20,21 @@ Ratchet::Ratchet(const RatchetView& view) : view_(view) {
 
 bool Ratchet::is_old(const Diagnostic& fault, const tempo::Tenant* tenant) const {
   if (!view_.is_on) return false;
-  if (!fault.from_policy && !view_.is_same_version &&
-      !old_faults_.contains({fault.code, fault.path}))
-    return false;
+  if (!view_.is_same_version && is_caused_by_version(fault, tenant)) return false;
   if (view_.is_same_text) return true;
   if (fault.code == code::tenants_too_many.code)
     return view_.after.tenants.size() <= view_.before.tenants.size();
   if (fault.stops_tempo()) return false;
   if (tenant == nullptr) return was_in_stored_file(fault);
   return sameness_of(tenant) >= (fault.from_policy ? same_fields : same_text);
+}
+
+bool Ratchet::is_caused_by_version(const Diagnostic& fault, const tempo::Tenant* tenant) const {
+  if (!fault.from_policy) return !old_faults_.contains({fault.code, fault.path});
+  if (tenant == nullptr || fault.path.size() <= tenant->name.size()) return false;
+  const auto path = std::string_view(fault.path).substr(tenant->name.size() + 1);
+  return std::ranges::any_of(view_.new_fields,
+                             [&](std::string_view field) { return is_at_or_below(path, field); });
 }
 
 // Tenants that depend on the environment are never old: a default in the reference can bring any.

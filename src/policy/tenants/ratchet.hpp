@@ -7,6 +7,7 @@
 #include <string_view>
 #include <unordered_map>
 #include <utility>
+#include <vector>
 
 #include "policy/tenants/tenant_changes.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
@@ -19,6 +20,8 @@ struct RatchetView {
   bool is_same_version = false;
   const tempo::OverridesJudgement& before;  // of the stored file, for its own version
   const tempo::OverridesJudgement& after;
+  std::vector<std::string_view> new_fields =
+      {};  // that have a limit, and that the stored file's Tempo lacks
 };
 
 // A finding that makes Tempo reject the file or crash is old only if the key's value is unchanged;
@@ -43,6 +46,8 @@ class Ratchet {
 
  private:
   enum Sameness : unsigned char { different, same_fields, same_text };
+  [[nodiscard]] bool is_caused_by_version(const Diagnostic& fault,
+                                          const tempo::Tenant* tenant) const;
   [[nodiscard]] bool was_in_stored_file(const Diagnostic& fault) const;
   [[nodiscard]] Sameness sameness_of(const tempo::Tenant* after) const;
 

@@ -133,6 +133,12 @@ class ConfigJudge {
     return was_there && (is_same_text_ || is_unchanged(stored_contents(), contents(), what.path));
   }
 
+  // Requires a stored file.
+  bool applied_before(const Limit& limit) {
+    return (is_same_text_ && config_map_.keeps_version()) ||
+           limit.versions.contains(stored_config().contents.version);
+  }
+
   // What the file does not set is up to its nulls and to the version.
   bool implies_same(std::string_view path) {
     if (!fields_at(contents(), path).empty()) return true;
@@ -175,7 +181,7 @@ class ConfigJudge {
       }
       policy::check_limits({limit}, one, effort, [&](Diagnostic what) {
         what.path.erase(0, one.name.size() + 1);
-        return report(what, is_old(what));
+        return report(what, is_old(what) && applied_before(limit));
       });
     }
   }

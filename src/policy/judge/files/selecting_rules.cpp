@@ -57,7 +57,12 @@ std::optional<ConfigMapUnderRule> under_rule(const Review& review, const TextRul
   if (!was_selected && !is_selected) return std::nullopt;
   ConfigMapUnderRule config_map{review, rule, review.request, readings, was_selected, is_selected};
   for (const TextRule& other : review.rules) {
-    if (!is_selected && upgrade_moves(review, rule, other)) return std::nullopt;
+    if (!is_selected && upgrade_moves(review, rule, other)) {
+      if (!protects_tenants(rule)) return std::nullopt;
+      config_map.is_selected = holds_any_key(rule, review.request.object);
+      config_map.later_rule = &other;
+      break;
+    }
     if (config_map.was_selected || !upgrade_moves(review, other, rule)) continue;
     config_map.was_selected = true;
     config_map.earlier_rule = &other;

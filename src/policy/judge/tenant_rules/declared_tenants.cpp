@@ -72,7 +72,7 @@ class DeclaredJudge {
         config_map_.judges_new() && config_map_.was_selected && same_texts(new_texts_, old_texts_);
     static const tempo::DeclaredTenantsJudgement none;
     const auto& after = config_map_.judges_new() ? readings.after.declared(rule, now) : none;
-    if (!new_texts_.empty()) judge_content(after);
+    if (!new_texts_.empty() && !config_map_.checks_only_changes()) judge_content(after);
     if (is_same_ && !config_map_.is_removed() && !becomes_real(config_map_.request)) return;
     judge_change(config_map_.was_selected ? readings.before.declared(rule, now) : none, after);
   }

@@ -69,7 +69,7 @@ class OverridesJudge {
   explicit OverridesJudge(ConfigMapUnderRule& config_map) : config_map_(config_map) {}
 
   void check_keys() {
-    if (config_map_.is_selected) check_size(config_map_);
+    if (config_map_.is_selected && !config_map_.checks_only_changes()) check_size(config_map_);
     config_map_.choose_versions();
     read_legacy_setting(config_map_);
     const auto& rule = config_map_.rule;
@@ -77,7 +77,11 @@ class OverridesJudge {
     std::optional<WayOfLeaving> leaving;
     for (const auto& key : rule.keys) {
       for (const auto& text : config_map_.new_texts(key))
-        check_file(text, read_as(text.key, config_map_.stored_texts(key)));
+        if (config_map_.checks_only_changes())
+          after_.effort().spend(steps_to_compare(config_map_.read_new(text), rule.changes),
+                                comparing);
+        else
+          check_file(text, read_as(text.key, config_map_.stored_texts(key)));
       TenantDiff& diff = diffs.emplace_back(diff_tenants(config_map_, key));
       for (FileDiff& file : diff.files) {
         config_map_.check_diff(file);
@@ -137,7 +141,8 @@ class OverridesJudge {
                            .is_same_text = is_same_text,
                            .is_same_version = is_same_version,
                            .before = before,
-                           .after = judgement});
+                           .after = judgement,
+                           .new_fields = config_map_.newly_limited_fields()});
     verdict_.add(judgement.tempo_accepts, judgement.tempo_runs);
     verdict_.note_versions(judgement);
     lost_rates_.clear();

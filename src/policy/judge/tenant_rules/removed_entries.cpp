@@ -94,7 +94,8 @@ void warn_in_mode(Mode mode, ConfigMapUnderRule& config_map, const FileDiff& dif
 
 // Warnings must not use up the effort that the verdict needs.
 void warn_of_removed_entries(ConfigMapUnderRule& config_map, const FileDiff& diff) {
-  if (!config_map.is_selected || config_map.rule.limits.empty() || diff.hides_tenants ||
+  if (!config_map.is_selected || config_map.checks_only_changes() ||
+      config_map.rule.limits.empty() || diff.hides_tenants ||
       std::ranges::none_of(diff.pairs, is_removed_tenant))
     return;
   Effort effort = config_map.spare_effort();
