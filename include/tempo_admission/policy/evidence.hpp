@@ -18,6 +18,9 @@ enum class Evidence : std::uint8_t {
   one_reading,       // it holds only with -config.expand-env, or only without it
   unlabelled,        // no rule selects the object, whose files only look like Tempo's
   advice,            // it is worth knowing, but shows nothing that this write breaks
+  retention_limit,   // a limit under `retention`, which no confirmation lifts
+  inherited,         // both files, as the reading that shows the most has them
+  stored_file,       // a file of the other ConfigMap, which a dry run has not replaced
   unchecked_secret,  // it only says that a file in a Secret is under no rule
 
   // What the write does.

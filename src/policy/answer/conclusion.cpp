@@ -49,6 +49,15 @@ void note_would_deny(const Policy& policy, Decision& decision) {
     });
 }
 
+// A confirmation would not let this write pass, and the corrected write needs another one.
+void withhold_confirmations(std::vector<Finding>& findings) {
+  const auto breaks_retention = [](const Finding& one) {
+    return denies(one) && one.evidence.has(Evidence::retention_limit);
+  };
+  if (std::ranges::none_of(findings, breaks_retention)) return;
+  for (Finding& finding : findings) finding.confirmation = finding.owners_entry = {};
+}
+
 // The words come first, because a hint may end in YAML to paste.
 void say_if_old(Finding& finding) {
   if (!finding.evidence.has(Evidence::old)) return;
@@ -93,6 +102,7 @@ void conclude(const Policy& policy, Decision& decision) {
   for (auto& finding : decision.findings) redact(finding);
   for (auto& suppressed : decision.suppressed) redact(suppressed.finding);
   if (decision.findings.empty()) return;
+  withhold_confirmations(decision.findings);
   note_would_deny(policy, decision);
   if (decision.rules.size() > 1) {
     order_findings(policy, decision);

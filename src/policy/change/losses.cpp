@@ -12,13 +12,18 @@
 #include "policy/change/confirmations.hpp"
 #include "policy/change/loss_causes.hpp"
 #include "policy/change/loss_messages.hpp"
+#include "policy/model/limit_bounds.hpp"
+#include "policy/model/limit_exceptions.hpp"
+#include "policy/model/limit_value.hpp"
 #include "policy/model/model.hpp"
+#include "policy/model/text_rule.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/evidence.hpp"
 #include "tempo_admission/policy/finding_collector.hpp"
 #include "tempo_admission/policy/loss.hpp"
+#include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/suppression.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 
@@ -138,6 +143,39 @@ void add_ways_on(const CauseGroup& group, const ChangeContext& context, Finding&
   offer_confirmation(group.causes, *naming, context, finding);
 }
 
+// What must not be shown is not compared either, because the answer would give it away.
+bool may_fall_below(const Limit& limit, const LossCause& cause, const ChangeContext& context) {
+  if (!limit.min || !cause.is_about_retention() || cause.hidden.tenant || cause.hidden.after)
+    return false;
+  if (cause.kind != LossCause::Kind::retention) return true;
+  if (cause.after->is_known() &&
+      static_cast<long double>(cause.after->number) >= number_in(*limit.min))
+    return false;
+  if (!cause.tenant.empty()) return is_under_limit(cause.tenant, limit);
+  return limit.tenants.empty() || !context.sees_all_entries;
+}
+
+// Whoever confirms a loss must learn of a minimum that this review may be unable to enforce.
+void name_minimum(const CauseGroup& group, const std::vector<Limit>& retention,
+                  const ChangeContext& context, Diagnostic& what) {
+  constexpr std::size_t max_named = 3;
+  constexpr std::size_t max_compared = 100;  // Among more tenants, any minimum may apply.
+  const Limit* longest = nullptr;
+  for (const Limit& limit : retention) {
+    const auto may_break = [&](const LossCause& cause) {
+      return may_fall_below(limit, cause, context);
+    };
+    if (limit.mode < Mode::warn || !limit.min ||
+        (longest != nullptr && !is_stricter(limit, *longest, &Limit::min)))
+      continue;
+    if (group.causes.size() > max_compared || std::ranges::any_of(group.causes, may_break))
+      longest = &limit;
+  }
+  if (longest == nullptr || !longest->min) return;
+  what.message += "; the policy requires at least " + longest->min->text;
+  if (!longest->tenants.empty()) what.message += " for " + first_few(longest->tenants, max_named);
+}
+
 Loss loss_of(const CauseGroup& group, const Model& model, const ChangeContext& context) {
   const LossCause& first = group.causes.front();
   const bool is_secret = context.has_secret && first.kind == LossCause::Kind::retention;
@@ -180,8 +218,13 @@ std::vector<Loss> losses_of(const Model& model, const ChangeContext& context,
                             std::vector<LossCause> causes) {
   std::vector<Loss> losses;
   drop_repeated_unknowns(causes);
-  for (const CauseGroup& group : in_groups(causes, model, context))
+  const auto place =
+      context.namespace_name.empty() ? std::nullopt : std::optional(context.namespace_name);
+  const std::vector<Limit> retention = limits_at(place, context.now, model.retention);
+  for (const CauseGroup& group : in_groups(causes, model, context)) {
     losses.push_back(loss_of(group, model, context));
+    if (!context.has_secret) name_minimum(group, retention, context, losses.back().finding.what);
+  }
   std::ranges::stable_partition(losses, [](const Loss& loss) {
     return loss.finding.what.code == code::change_loses_traces.code;
   });

@@ -25,6 +25,7 @@ struct ChangeContext {
   Write write = Write::stored;
   std::string_view config_map = {};  // whose update is reviewed; empty for any other change
   std::string_view release = {};     // to which the reviewed object belongs; empty: not known
+  bool sees_all_entries = true;  // false: any tenant may be among those that a cause does not name
 };
 
 // The findings have the policy's mode for losses, and no rule or key yet.

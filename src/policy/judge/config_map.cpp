@@ -15,6 +15,7 @@
 #include "policy/judge/files/neighbour.hpp"
 #include "policy/judge/files/selecting_rules.hpp"
 #include "policy/judge/files/unlabelled.hpp"
+#include "policy/judge/rules_for_both/inherited_retention.hpp"
 #include "policy/judge/rules_for_both/lost_traces.hpp"
 #include "policy/judge/rules_for_both/neighbour_warnings.hpp"
 #include "policy/judge/rules_for_both/retention.hpp"
@@ -130,6 +131,7 @@ void apply_rules_for_both_files(const Review& review, JudgedByRule& by_rule) {
   for (auto& [i, one] : by_rule)
     if (!one.checks_only_changes()) judged.push_back(&one);
   if (review.request.old_object.present()) note_lost_traces(judged);
+  note_inherited_retention(judged);
   warn_beside_neighbour(judged);
 }
 

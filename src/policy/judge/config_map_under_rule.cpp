@@ -51,16 +51,8 @@ void ConfigMapUnderRule::choose_versions() {
   findings.note(rule.keys.front(), std::move(what), evidence_if(is_old, Evidence::no_worse));
 }
 
-// A namespace that is only a guess excludes no limit, as it excludes no rule. Nor does it lift a
-// bound for all tenants.
 std::vector<Limit> ConfigMapUnderRule::limits_here(std::vector<Limit> limits) const {
-  std::erase_if(limits, [this](const Limit& one) {
-    if (one.mode == Mode::off) return true;
-    if (one.namespaces.empty()) return false;
-    if (!review.holder.has_namespace) return one.is_exception && one.tenants.empty();
-    return !matches_any(one.namespaces, request.namespace_name);
-  });
-  return limits_at(review.now, std::move(limits));
+  return limits_at(review.known_namespace(), review.now, std::move(limits));
 }
 
 std::vector<Limit> ConfigMapUnderRule::limits_in(Mode mode) const {

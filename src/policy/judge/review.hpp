@@ -5,6 +5,7 @@
 #include <optional>
 
 #include <span>
+#include <string_view>
 #include "policy/model/model.hpp"
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/policy/decision.hpp"
@@ -27,6 +28,11 @@ struct Review : Question {
 
   [[nodiscard]] FindingCollector collector() const {
     return {model, now, request.namespace_name, write()};
+  }
+
+  // nullopt if the namespace of the request is only a guess.
+  [[nodiscard]] std::optional<std::string_view> known_namespace() const {
+    return holder.has_namespace ? std::optional(request.namespace_name) : std::nullopt;
   }
 
   // Whether the rule is for the operation of the request.

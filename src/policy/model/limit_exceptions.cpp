@@ -5,12 +5,14 @@
 #include <cstdint>
 #include <iterator>
 #include <optional>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "policy/model/limit_bounds.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
+#include "tempo_admission/policy/policy.hpp"
 #include "tempo_admission/policy/suppression.hpp"
 
 namespace tempo_admission::policy {
@@ -65,8 +67,15 @@ bool may_replace(const Limit& exception, const Limit& general) {
          exception.mode >= general.mode;
 }
 
-std::vector<Limit> limits_at(std::optional<std::chrono::sys_seconds> now,
+std::vector<Limit> limits_at(std::optional<std::string_view> namespace_name,
+                             std::optional<std::chrono::sys_seconds> now,
                              std::vector<Limit> limits) {
+  std::erase_if(limits, [&](const Limit& one) {
+    if (one.mode == Mode::off) return true;
+    if (one.namespaces.empty()) return false;
+    if (!namespace_name) return one.is_exception && one.tenants.empty();
+    return !matches_any(one.namespaces, *namespace_name);
+  });
   std::erase_if(limits, [&](const Limit& one) { return is_past(one.until, now); });
   for (const Bound bound : {&Limit::min, &Limit::max}) apply_exceptions(bound, limits);
   std::erase_if(limits, [](const Limit& one) { return !demands_something(one); });

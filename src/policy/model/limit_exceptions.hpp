@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "policy/model/text_rule.hpp"
@@ -15,9 +16,11 @@ namespace tempo_admission::policy {
 // tenants would be left without a bound.
 [[nodiscard]] bool may_replace(const Limit& exception, const Limit& general);
 
-// Takes the limits of one namespace, and returns those of which a tenant must meet all that apply.
-// Without a time, every dated exception has ended.
-[[nodiscard]] std::vector<Limit> limits_at(std::optional<std::chrono::sys_seconds> now,
+// Returns the limits that hold in the namespace, of which a tenant must meet all that apply.
+// Without a time, every dated exception has ended. A namespace that is not known excludes no limit,
+// and lifts no bound for all tenants.
+[[nodiscard]] std::vector<Limit> limits_at(std::optional<std::string_view> namespace_name,
+                                           std::optional<std::chrono::sys_seconds> now,
                                            std::vector<Limit> limits);
 
 }  // namespace tempo_admission::policy

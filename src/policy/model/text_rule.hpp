@@ -83,6 +83,13 @@ inline constexpr auto limit_demands = std::to_array<Demand>({
                              [&](const Demand& demand) { return demand.is_made_by(limit); });
 }
 
+// A name with a variable may become any name.
+[[nodiscard]] inline bool is_under_limit(std::string_view tenant, const Limit& limit) {
+  if (tenant.find('$') != std::string_view::npos) return true;
+  return (limit.tenants.empty() || matches_any(limit.tenants, tenant)) &&
+         !matches_any(limit.except, tenant);
+}
+
 // The path of the entries of `retention`, which limit how long tenants keep their traces, wherever
 // Tempo takes that from.
 inline constexpr std::string_view retention_path = "retention";

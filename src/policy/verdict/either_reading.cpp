@@ -71,15 +71,19 @@ void join_verdicts(Decision& joint, const Decision& other) {
   }
 }
 
-// They hold whether or not Tempo expands variables.
-Decision take_losses(Decision& decision) {
-  Decision losses;
+// Only the last reading looks for these. They hold whether or not Tempo expands variables.
+bool is_found_once(const Finding& finding) {
+  return is_about_loss(finding.what) || finding.evidence.has(Evidence::inherited);
+}
+
+Decision take_those_found_once(Decision& decision) {
+  Decision once;
   for (Finding& one : std::exchange(decision.findings, {}))
-    (is_about_loss(one.what) ? losses : decision).findings.push_back(std::move(one));
+    (is_found_once(one) ? once : decision).findings.push_back(std::move(one));
   for (SuppressedFinding& one : std::exchange(decision.suppressed, {}))
-    (is_about_loss(one.finding.what) ? losses : decision).suppressed.push_back(std::move(one));
-  decision.suppressed_count -= losses.suppressed.size();
-  return losses;
+    (is_found_once(one.finding) ? once : decision).suppressed.push_back(std::move(one));
+  decision.suppressed_count -= once.suppressed.size();
+  return once;
 }
 
 bool finds_an_error(const Decision& decision) {
@@ -117,13 +121,13 @@ Decision joined_readings(Decision literal, Decision expanded, const FindingColle
 
 Decision for_either_reading(Decision literal, Decision expanded, Search search,
                             const FindingCollector& collector) {
-  Decision losses = take_losses(expanded);
+  Decision once = take_those_found_once(expanded);
   // A reading that was cut short may have missed its reason to refuse.
   if (search == Search::complete || !finds_an_error(literal))
     literal = joined_readings(std::move(literal), std::move(expanded), collector);
-  std::ranges::move(losses.findings, std::back_inserter(literal.findings));
-  std::ranges::move(losses.suppressed, std::back_inserter(literal.suppressed));
-  literal.suppressed_count += losses.suppressed.size();
+  std::ranges::move(once.findings, std::back_inserter(literal.findings));
+  std::ranges::move(once.suppressed, std::back_inserter(literal.suppressed));
+  literal.suppressed_count += once.suppressed.size();
   return literal;
 }
 

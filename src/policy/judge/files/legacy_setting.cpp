@@ -52,7 +52,7 @@ bool is_enabled_by_neighbour(const ConfigMapUnderRule& config_map) {
   const bool comes_first = request.operation == kube::Operation::create &&
                            config_map.review.neighbour->stored.is_absent();
   if (config_map.review.neighbour->is_guarded && (comes_first || request.dry_run)) return true;
-  NeighbourFile config(config_map.review, config_map.readings.after);
+  NeighbourFile& config = neighbour_file(config_map.review, config_map.readings.after);
   if (config.text == nullptr || !mentions_legacy(config.text->text())) return false;
   return config.readings.config_contents(*config.text, config_map.new_version)
       .effective()

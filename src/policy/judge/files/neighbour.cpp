@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -124,9 +125,8 @@ std::optional<Diagnostic> Neighbour::remark() const {
                     "tempo.neighbours of the policy");
 }
 
-NeighbourFile::NeighbourFile(const Review& review, const Readings& read_like)
-    : readings(review, review.neighbour->stored.object(), review.neighbour->effort,
-               read_like.expands_variables() ? Variables::expanded : Variables::literal),
+NeighbourFile::NeighbourFile(const Review& review, Variables variables)
+    : readings(review, review.neighbour->stored.object(), review.neighbour->effort, variables),
       version(choose_version({review.model.tempo, review.setup, review.terms},
                              review.neighbour->rule, review.neighbour->stored.object())) {
   // Flat tenants that are stored have a retention, whatever tempo.yaml says next.
@@ -138,6 +138,13 @@ NeighbourFile::NeighbourFile(const Review& review, const Readings& read_like)
     break;
   }
   review.neighbour->is_unread = text == nullptr;
+}
+
+NeighbourFile& neighbour_file(const Review& review, const Readings& read_like) {
+  const auto variables = read_like.expands_variables() ? Variables::expanded : Variables::literal;
+  std::unique_ptr<NeighbourFile>& file = review.neighbour->files[variables];
+  if (!file) file = std::make_unique<NeighbourFile>(review, variables);
+  return *file;
 }
 
 }  // namespace tempo_admission::policy

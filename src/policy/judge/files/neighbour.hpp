@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -35,6 +37,8 @@ struct NeighbourName {
 // tempo-distributed. nullopt if none says it, or if the review has no use for it.
 [[nodiscard]] std::optional<NeighbourName> neighbour_of(const Review& review);
 
+struct NeighbourFile;
+
 // It has a budget of its own, so that it cannot keep any rule from judging the review's object.
 struct Neighbour {
   Neighbour(const Review& review, const NeighbourName& named);
@@ -57,6 +61,7 @@ struct Neighbour {
   bool is_unread = false;  // it has no file that can be read
   bool is_missed = false;  // the answer may have been another one with the file
   Decision warnings;       // about both files; they hold whether or not Tempo expands variables
+  std::map<Variables, std::unique_ptr<NeighbourFile>> files;  // as far as they have been read
 };
 
 [[nodiscard]] inline bool has_config_elsewhere(const Review& review) {
@@ -66,11 +71,14 @@ struct Neighbour {
 // The neighbour's file, with or without expanding variables. Borrows the review, which must have a
 // neighbour.
 struct NeighbourFile {
-  NeighbourFile(const Review& review, const Readings& read_like);
+  NeighbourFile(const Review& review, Variables variables);
 
   Readings readings;
   ChosenVersion version;                // by its own label
   const ConfigMapText* text = nullptr;  // null if there is none that can be read
 };
+
+// Reads the file once for each way of treating variables. It lives as long as the neighbour.
+[[nodiscard]] NeighbourFile& neighbour_file(const Review& review, const Readings& read_like);
 
 }  // namespace tempo_admission::policy

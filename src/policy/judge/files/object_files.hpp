@@ -58,6 +58,7 @@ class ObjectFiles {
     return {config_, other.tenants_};
   }
 
+  [[nodiscard]] bool has_tenants() const { return tenants_.text != nullptr; }
   [[nodiscard]] bool has_config() const { return config_.text != nullptr; }
 
   [[nodiscard]] bool is_same(const ObjectFiles& other) const {
@@ -141,5 +142,21 @@ class ObjectFiles {
   ObjectFile config_;
   ObjectFile tenants_;
 };
+
+struct FilesOfWrite {
+  ObjectFiles before;
+  ObjectFiles after;
+};
+
+// One of the two rules may be null.
+inline FilesOfWrite files_of_write(const ConfigMapUnderRule* of_config,
+                                   const ConfigMapUnderRule* of_tenants, ReviewReadings& readings) {
+  const auto side = [&](Readings& object, auto version) {
+    return ObjectFiles(file_under(of_config, object, version),
+                       file_under(of_tenants, object, version));
+  };
+  return {side(readings.before, &ConfigMapUnderRule::stored_version),
+          side(readings.after, &ConfigMapUnderRule::new_version)};
+}
 
 }  // namespace tempo_admission::policy

@@ -178,7 +178,7 @@ bool enables_legacy(const ConfigMapUnderRule& config_map, Readings& readings,
 
 bool neighbour_names_key(const ConfigMapUnderRule& config_map, const std::string& key) {
   if (!has_config_elsewhere(config_map.review)) return false;
-  NeighbourFile config(config_map.review, config_map.readings.after);
+  NeighbourFile& config = neighbour_file(config_map.review, config_map.readings.after);
   return tenants_file(config.text, config.readings, config.version) ==
          TenantsFile{.is = TenantsFile::Is::named, .name = key};
 }

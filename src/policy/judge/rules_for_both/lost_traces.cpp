@@ -194,7 +194,7 @@ class UpdateComparison {
     Neighbour& neighbour = *review_.neighbour;
     if (after_.has_config() && !neighbour.is_paired_for(alone_.after.overrides_path)) return alone;
     neighbour.effort.take_rest_of(readings_.before.effort());  // every rule has had its turn
-    NeighbourFile& file = file_.emplace(review_, readings_.after);
+    NeighbourFile& file = neighbour_file(review_, readings_.after);
     const ObjectFile other{&neighbour.rule, &file.readings, &file.version, file.text};
     const ObjectFiles before = before_.beside(other);
     const ObjectFiles after = after_.beside(other);
@@ -231,7 +231,6 @@ class UpdateComparison {
   const ObjectFiles& before_;
   const ObjectFiles& after_;
   const ComparedStates alone_{before_, after_};
-  std::optional<NeighbourFile> file_;
   std::optional<ComparedStates> beside_;
   std::optional<RetentionAndStorage> until_restart_;
   std::optional<RetentionAndStorage> for_tempo_2_;
@@ -285,6 +284,12 @@ ChangeContext context_of(const Review& review, const std::vector<const Diagnosti
           .release = release_of(request)};
 }
 
+bool sees_all_entries(const ObjectFiles& files, const ConfigMapUnderRule& judged) {
+  const Neighbour* neighbour = judged.review.neighbour;
+  return files.has_tenants() ||
+         (neighbour != nullptr && neighbour->stored.object().present() && !neighbour->is_missed);
+}
+
 void add_loss(Loss loss, std::string_view key, ConfigMapUnderRule& judged) {
   Finding& finding = loss.finding;
   finding.rule = judged.rule.name;
@@ -302,13 +307,7 @@ void note_lost_traces(std::span<ConfigMapUnderRule* const> judged) {
   if (any == nullptr || any->request.operation != kube::Operation::update ||
       any->model.loss_mode == Mode::off)
     return;
-  ReviewReadings& readings = any->readings;
-  const auto side = [&](Readings& object, auto version) {
-    return ObjectFiles(file_under(of_config, object, version),
-                       file_under(of_tenants, object, version));
-  };
-  const ObjectFiles before = side(readings.before, &ConfigMapUnderRule::stored_version);
-  const ObjectFiles after = side(readings.after, &ConfigMapUnderRule::new_version);
+  const auto [before, after] = files_of_write(of_config, of_tenants, any->readings);
   if (!may_lose(before, after)) return;
   UpdateComparison comparison(*any, before, after);
   std::vector<LossCause> causes = comparison.causes();
@@ -316,7 +315,9 @@ void note_lost_traces(std::span<ConfigMapUnderRule* const> judged) {
   drop_refused_values(errors, causes);
   if (causes.empty()) return;
   if (after.is_refused()) downgrade_if_losses_only_warn(causes, any->model);
-  for (Loss& loss : losses_of(any->model, context_of(any->review, errors), std::move(causes))) {
+  ChangeContext context = context_of(any->review, errors);
+  context.sees_all_entries = sees_all_entries(after, *any);
+  for (Loss& loss : losses_of(any->model, context, std::move(causes))) {
     ConfigMapUnderRule* own = loss.file == TextFormat::config ? of_config : of_tenants;
     if (own == nullptr) loss.finding.what.position = {};  // it is in the neighbour
     ConfigMapUnderRule& rule = own != nullptr ? *own : *any;

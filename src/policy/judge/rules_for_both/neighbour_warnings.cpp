@@ -83,7 +83,7 @@ void warn_beside_neighbour(std::span<ConfigMapUnderRule* const> judged) {
   if (written.text == nullptr || (stored.text != nullptr && stored.text->is_same(*written.text)))
     return;
 
-  NeighbourFile file(own.review, own.readings.after);
+  NeighbourFile& file = neighbour_file(own.review, own.readings.after);
   if (file.text == nullptr) return;
   const ObjectFiles other =
       ObjectFiles({}, {}).beside({&neighbour.rule, &file.readings, &file.version, file.text});

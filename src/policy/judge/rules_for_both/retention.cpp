@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -11,13 +10,11 @@
 #include "policy/change/retention_and_storage.hpp"
 #include "policy/judge/config_map_under_rule.hpp"
 #include "policy/judge/files/config_map_text.hpp"
+#include "policy/judge/files/neighbour.hpp"
 #include "policy/judge/files/readings.hpp"
 #include "policy/judge/rules_for_both/retention_limits.hpp"
 #include "policy/judge/tenant_rules/tenant_diff.hpp"
-#include "policy/model/model.hpp"
-#include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
-#include "policy/tenants/comparison_cost.hpp"
 #include "policy/verdict/tenant_findings.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
 #include "tempo_admission/base/effort.hpp"
@@ -38,28 +35,6 @@
 
 namespace tempo_admission::policy {
 namespace {
-
-constexpr std::string_view checking_retention = "checking the retention";
-
-// Pays for matching each name twice, and for a finding about each tenant that the limit is for.
-bool pay_for_limit(const Limit& limit, const tempo::Retentions& retentions, const Model& model,
-                   Effort& effort) {
-  constexpr std::uint64_t for_limit = 30'000;  // instructions, rounded up
-  constexpr std::uint64_t for_name = 100;
-  const GlobCost chosen = cost_of(limit.tenants);
-  const GlobCost excepted = cost_of(limit.except);
-  const std::uint64_t for_report = (2 * for_finding) + cost_of(model.suppressions);
-  const auto pays_for = [&](const TenantBlock& block) {
-    const std::uint64_t for_match =
-        for_name + chosen.for_text + excepted.for_text +
-        ((chosen.for_byte + excepted.for_byte + 1) * block.tenant.size());
-    if (!effort.spend(steps_of(2 * for_match), checking_retention)) return false;
-    return !is_under_limit(block.tenant, limit) ||
-           effort.spend(steps_of(for_report), checking_retention);
-  };
-  return effort.spend(steps_of(for_limit), checking_retention) &&
-         std::ranges::all_of(retentions.blocks, pays_for);
-}
 
 // One file of the new or the stored object, with the other file of its Tempo.
 class RetentionFiles {
@@ -182,15 +157,23 @@ class RetentionJudge {
                          "overrides", {}),
             {},
             is_unchanged});
-    check_retention(limit_, format, retentions, stored,
-                    [this](RetentionFinding found) { return note(std::move(found)); });
+    check_retention(limit_, format, retentions, stored, [this](RetentionFinding found) {
+      return (found.is_advice && is_other_file_fetched()) || note(std::move(found));
+    });
+  }
+
+  // Then note_inherited_retention() knows what the advice only suspects.
+  [[nodiscard]] bool is_other_file_fetched() const {
+    const Neighbour* neighbour = judged_.review.neighbour;
+    return neighbour != nullptr && neighbour->stored.object().present();
   }
 
   // Warnings must not crowd out an error, so only errors end the search.
   bool note(RetentionFinding found) {
     Diagnostic& what = found.what;
     what.tenant_name = found.tenant;
-    EvidenceSet evidence = evidence_if(found.is_old, Evidence::old);
+    EvidenceSet evidence{Evidence::retention_limit};
+    evidence.add(evidence_if(found.is_old, Evidence::old));
     evidence.add(evidence_if(found.is_advice, Evidence::advice));
     Decision& decision = judged_.decision;
     if (!judged_.findings.collector().add(
