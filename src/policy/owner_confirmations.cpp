@@ -1,5 +1,6 @@
 #include "tempo_admission/policy/owner_confirmations.hpp"
 
+#include <re2/re2.h>
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
@@ -46,12 +47,20 @@ std::vector<std::string> parts_between(std::string_view separators, std::string_
 
 using EntryValues = std::map<std::string, std::string>;
 
+// Only a closed quote counts, so that an open one cannot hide the keys behind it.
+std::string without_quoted_reason(std::string_view entry) {
+  static const re2::RE2 reason(R"((^|\s)reason=("[^"]*"|'[^']*')(\s|$))");
+  std::string text(entry);
+  re2::RE2::Replace(&text, reason, " reason= ");
+  return text;
+}
+
 // An unknown key is a fault, because a typo must not widen an entry. A reason may have blanks, and
 // is dropped: an answer quotes nothing that was fetched.
 Result<EntryValues> values_in_entry(std::string_view text) {
   EntryValues values;
   std::string key;
-  for (const std::string& word : parts_between(" \t\r\n", text)) {
+  for (const std::string& word : parts_between(" \t\r\n", without_quoted_reason(text))) {
     const auto equals = word.find('=');
     if (equals != word.npos) key = word.substr(0, equals);
     if (key == "reason") continue;

@@ -15,6 +15,7 @@
 
 #include "policy/load/glob_sets.hpp"
 #include "policy/load/policy_reader.hpp"
+#include "policy/load/refusals.hpp"
 #include "policy/model/limit_bounds.hpp"
 #include "policy/model/limit_exceptions.hpp"
 #include "policy/model/limit_value.hpp"
@@ -22,6 +23,7 @@
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
 #include "policy/tenants/field_limits.hpp"
+#include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/policy.hpp"
@@ -176,6 +178,51 @@ std::optional<Objection> is_overruled(const PlacedLimit& own, Peers peers) {
   return std::nullopt;
 }
 
+bool are_rival_exceptions(const PlacedLimit& one, const PlacedLimit& other) {
+  return one.limit.is_exception && other.limit.is_exception && one.rule == other.rule &&
+         may_meet(one.limit, other.limit) && !may_replace(one.limit, other.limit) &&
+         !may_replace(other.limit, one.limit);
+}
+
+std::optional<Objection> yields_to_another_exception(const PlacedLimit& own, Peers peers) {
+  for (const auto& [key, bound] : {std::pair("min", &Limit::min), std::pair("max", &Limit::max)})
+    for (const PlacedLimit* other : peers) {
+      if (other->mode() < own.mode() || !is_stricter(other->limit, own.limit, bound) ||
+          !are_rival_exceptions(own, *other))
+        continue;
+      const auto names = own.limit.tenants.empty() ? &Limit::namespaces : &Limit::tenants;
+      Globs shared = own.limit.*names;
+      std::erase_if(shared, [&](const std::string& glob) {
+        return !may_overlap({glob}, other->limit.*names);
+      });
+      return Objection{first_few(shared, shown_names) + " can also be in an exception with " + key +
+                           ' ' + (other->limit.*bound)->text + ", which wins over " + key + ' ' +
+                           (own.limit.*bound)->text,
+                       "list each name in one exception only"};
+    }
+  return std::nullopt;
+}
+
+// The only way to correct an immutable value is to remove its entry.
+std::optional<Objection> traps_a_stored_value(const PlacedLimit& own) {
+  if (own.rule == nullptr || own.mode() != Mode::enforce) return std::nullopt;
+  const TextRule& rule = *own.rule;
+  const bool is_immutable =
+      std::ranges::any_of(rule.changes.immutable, [&](const std::string& path) {
+        return is_at_or_below(own.limit.path, path) || is_at_or_below(path, own.limit.path);
+      });
+  const bool keeps_wildcard =
+      rule.names.wildcard == WildcardTenant::required && is_under_limit("*", own.limit);
+  if (!is_immutable || !(keeps_wildcard || keeps_last_entry(rule))) return std::nullopt;
+  return Objection{std::string("a stored value that breaks this limit cannot be corrected: the "
+                               "field is immutable, and ") +
+                       (keeps_wildcard ? "the entry \"*\" is required"
+                                       : "deleteProtection keeps the last entry"),
+                   keeps_wildcard
+                       ? "narrow the limit with tenants, or take the field out of immutable"
+                       : "add changes.removalAnnotation"};
+}
+
 std::optional<Objection> replaces_nothing(const PlacedLimit& own, Peers peers) {
   const auto is_replaced = [&](const PlacedLimit* general) {
     return replaces(own, *general, &Limit::min) || replaces(own, *general, &Limit::max);
@@ -223,6 +270,8 @@ void warn_of_first_objection(const PlacedLimit& own, Peers peers, const Model& m
   if (!objection) objection = replaces_nothing(own, peers);
   if (!objection) objection = contradicts_another(own, peers);
   if (!objection) objection = is_overruled(own, peers);
+  if (!objection) objection = yields_to_another_exception(own, peers);
+  if (!objection) objection = traps_a_stored_value(own);
   if (objection) own.location.warning(code::policy_no_effect, objection->message, objection->hint);
 }
 

@@ -124,12 +124,15 @@ void read_exception(const Section& section, Limit& limit) {
   section.read("exception", limit.is_exception, read_bool);
   section.read("until", limit.until, read_date);
   limit.is_exception = limit.is_exception || limit.until;
-  const bool is_narrow =
-      !(limit.tenants.empty() && limit.namespaces.empty()) && limit.except.empty();
-  if (limit.is_exception && !(is_narrow && (section.find("min") || section.find("max"))))
-    section.find(limit.until ? "until" : "exception")
-        ->bad_value(
-            "an exception needs tenants or namespaces, and min or max, and takes no except");
+  if (!limit.is_exception) return;
+  const Location& mark = *section.find(limit.until ? "until" : "exception");
+  if (limit.tenants.empty() && limit.namespaces.empty())
+    mark.bad_value("an exception needs tenants or namespaces",
+                   "name at least one, or remove this limit while nobody needs it");
+  else if (!limit.except.empty())
+    mark.bad_value("an exception takes no except", "narrow its tenants instead");
+  else if (!section.find("min") && !section.find("max"))
+    mark.bad_value("an exception needs min or max");
 }
 
 // Reads to whom a limit applies, and why.

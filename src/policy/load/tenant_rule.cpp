@@ -2,6 +2,7 @@
 
 #include "policy/load/name_globs.hpp"
 #include "policy/load/policy_tree.hpp"
+#include "policy/load/refusals.hpp"
 #include "tempo_admission/base/go_duration.hpp"
 #include "tempo_admission/kube/annotations.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
@@ -125,6 +126,19 @@ void warn_of_unjudged_operations(const Section& section, const TextRule& rule) {
     needs(!rule.allowed_changers.empty(), "allowedChangers", operation);
 }
 
+void warn_of_trapped_names(const Section& section, const TextRule& rule) {
+  const auto is_about_a_name = [](const Refusal& one) {
+    return one.finding != &code::tenants_too_many &&
+           one.finding != &code::tenants_wildcard_required;
+  };
+  if (keeps_last_entry(rule) && std::ranges::any_of(refusals_of_names(rule), is_about_a_name))
+    section.find("deleteProtection")
+        ->warning(code::policy_no_effect,
+                  "a stored file cannot be corrected if tenantIds refuses all of its tenants, "
+                  "because deleteProtection keeps the last one",
+                  "add changes.removalAnnotation");
+}
+
 void read_change_control(const Section& section, TextRule& rule) {
   section.read_restriction("allowedChangers", "lets everybody change the tenants",
                            rule.allowed_changers, read_users);
@@ -138,6 +152,7 @@ void read_change_control(const Section& section, TextRule& rule) {
                "set deleteProtection: true");
   warn_of_unjudged_operations(section, rule);
   section.read("ratchet", rule.ratchet, read_bool);
+  warn_of_trapped_names(section, rule);
   if (judges_deletion(rule) && is_default_reason(rule.reason)) rule.reason.clear();
 }
 

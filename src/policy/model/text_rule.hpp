@@ -147,6 +147,12 @@ struct TextRule : Rule {
          !rule.changes.removal_annotation.empty();
 }
 
+// True if no series of writes can replace the only entry of a file, once that entry has an error.
+[[nodiscard]] inline bool keeps_last_entry(const TextRule& rule) {
+  const bool admits_second_entry = rule.ratchet && rule.max_tenants != 1;
+  return rule.delete_protection && rule.changes.removal_annotation.empty() && !admits_second_entry;
+}
+
 [[nodiscard]] inline bool protects_fields(const TextRule& rule) {
   return !rule.changes.immutable.empty() || !rule.changes.maximum.empty();
 }
