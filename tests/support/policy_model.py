@@ -7,11 +7,14 @@ The model judges only the keys that test_promise.py draws.
 import json
 import re
 from fnmatch import fnmatchcase
+from itertools import product
+from math import inf
 
 WILDCARD = "*"
 LATER_FIELDS = {"metrics_generator.max_cardinality_per_label": "3.0"}  # and the first Tempo that has them
 UNLIMITED_IF_ABSENT = set(LATER_FIELDS)
 RETENTION = "compaction.block_retention"
+SCRAPE, BAD_SCRAPE = "prometheus.io/scrape", "yes"
 
 
 def matches(globs, name):
@@ -60,6 +63,8 @@ def service_breaches(policy, service):
             if value is not None and rule.get("exact") and key not in decided and value != value_for(rule, key, service):
                 found.add((rule["name"], key, value))
             decided.add(key)
+    if "annotation/bad-value" in policy.get("severity", {}) and annotations_of(service).get(SCRAPE) == BAD_SCRAPE:
+        found.add(("well-known", SCRAPE, BAD_SCRAPE))
     return found
 
 
@@ -108,7 +113,7 @@ def limit_breaches(rule, tenant, entry, config_map):
     for path in {limit["path"] for limit in limits}:
         if metadata["labels"]["app.kubernetes.io/version"] < LATER_FIELDS.get(path, ""):
             continue
-        value = entry.get(path, float("inf") if path in UNLIMITED_IF_ABSENT else None)
+        value = entry.get(path, inf if path in UNLIMITED_IF_ABSENT else None)
         found |= {(tenant, path, side, value) for side, bound in bounds_for(limits, path, tenant, metadata["namespace"])
                   if value is not None and is_beyond(value, side, bound)}
     return found
@@ -149,23 +154,42 @@ def state_breaches(policy, config_map):
     return found
 
 
+def range_of(policy, config_map, path, tenant):
+    """The lowest and the highest value that the tenant's limits admit."""
+    bounds = bounds_for(rule_for(policy, config_map).get("limits", []), path, tenant, config_map["metadata"]["namespace"])
+    return (max((bound for side, bound in bounds if side == "min"), default=0),
+            min((bound for side, bound in bounds if side == "max"), default=inf))
+
+
+def changes_too_much(old, new, percent, lowest, highest):
+    goes_to_nearest_bound = new == min(max(old, lowest), highest)
+    rises_from_zero_under_a_cap = old == 0 and lowest <= new <= highest < inf
+    return abs(new - old) * 100 > old * percent and not goes_to_nearest_bound and not rises_from_zero_under_a_cap
+
+
 def change_breaches(policy, stored, config_map):
-    changes, before, found = rule_for(policy, config_map).get("changes", {}), tenants_of(stored), set()
-    for tenant, entry in tenants_of(config_map).items():
-        old = before.get(tenant, before.get(WILDCARD, {}))
+    """A write that takes the ConfigMap from one rule to another is under the `changes` of both."""
+    before, found = tenants_of(stored), set()
+    rules = [rule_for(policy, one) for one in (stored or config_map, config_map)]
+    for rule, (tenant, entry) in product(rules, tenants_of(config_map).items()):
+        changes, old = rule.get("changes", {}), before.get(tenant, before.get(WILDCARD, {}))
+        left = "" if rule is rules[1] else " of the rule that is left"
         if tenant in before:
-            found |= {(tenant, "immutable") for path in changes.get("immutable", []) if old.get(path) != entry.get(path)}
+            found |= {(tenant, f"immutable{left}") for path in changes.get("immutable", []) if old.get(path) != entry.get(path)}
         for most in changes.get("maxChange", []):
             path = most["path"]
-            if path in old and path in entry and abs(entry[path] - old[path]) * 100 > old[path] * most["percent"]:
-                found.add((tenant, "maxChange" if tenant in before else "maxChange of a first entry"))
+            if path in old and changes_too_much(old[path], entry[path], most["percent"], *range_of(policy, config_map, path, tenant)):
+                found.add((tenant, f"maxChange{left}"))
     return found
 
 
 def old_breaches(policy, stored, config_map):
     """Those that the ratchet knows: none if the write brings the ConfigMap under another rule."""
     is_same_rule = stored is not None and rule_for(policy, stored) is rule_for(policy, config_map)
-    return state_breaches(policy, stored) if is_same_rule else set()
+    if not is_same_rule or not rule_for(policy, stored).get("ratchet", True):
+        return set()
+    old, newly_listed = state_breaches(policy, stored), tenants_of(config_map).keys() - tenants_of(stored).keys()
+    return old | {(tenant, *breach[1:]) for breach in old for tenant in newly_listed if breach[:2] == (WILDCARD, "retention")}
 
 
 def new_tenant_breaches(policy, stored, config_map):

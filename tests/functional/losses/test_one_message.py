@@ -71,7 +71,7 @@ def cut(cluster):
 
 def test_a_reason_is_accepted_and_never_repeated(cluster, cut):
     shorter, entry = cut
-    cluster.store(confirmations(f'reason="the disk is full" {entry}'))
+    cluster.store(confirmations(f'reason="the disk is full, see tickets?id=5" {entry}'))
     written = cluster.write(shorter)
     assert written.is_allowed and "disk" not in str(written.warnings) + json.dumps(cluster.server.lines())
     assert codes_in(written) == ["change/loses-traces"] and not written.says_to_restart

@@ -1,5 +1,7 @@
 """A scan predicts the registered webhook, or says that it does not."""
 
+import base64
+
 import pytest
 import yaml
 from fake_api_server import FakeApiServer, status
@@ -82,3 +84,18 @@ def test_a_scan_shows_what_it_would_add_and_why_it_leaves_a_service_alone(api):
     said = api.scan("--policy", "installed").stdout.decode()
     assert "team=tracing, token=<from file token> on querier" in said
     assert "/odd: rule 'component-metrics' needs a TCP port named http-metrics" in said
+
+
+def test_an_exact_value_is_read_from_that_secret_or_the_scan_says_why_not(api):
+    service = querier()
+    service["metadata"]["annotations"] = {"contact": "stale"}
+    installed = webhook("system", "services: [{name: own, selector: {}, exact: true, annotations: {contact: {fromFile: contact}}}]")
+    pod = installed[2]["spec"]["template"]["spec"]
+    pod["volumes"].append({"name": "values", "secret": {"secretName": "contacts"}})
+    pod["containers"][0]["volumeMounts"].append({"name": "values", "mountPath": "/values"})
+    pod["containers"][0]["args"].append("--values-dir=/values")
+    api.store(service, *installed)
+    api.faults["contacts"] = [status(200, {"data": {"contact": base64.b64encode(b"renewed").decode()}}), status(403)]
+    done = api.scan("--policy", "installed")
+    assert b"service/different-value" in done.stdout and b"renewed" not in done.stdout + done.stderr
+    assert b"not compared with the exact values in contact" in api.scan("--policy", "installed").stderr
