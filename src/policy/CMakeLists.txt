@@ -54,12 +54,14 @@ add_room(policy
     judge/tenant_rules/declared_tenants.cpp
     judge/tenant_rules/kept_elsewhere.cpp
     judge/tenant_rules/overrides.cpp
+    judge/tenant_rules/own_tenants.cpp
     judge/tenant_rules/owners_and_immutability.cpp
     judge/tenant_rules/removed_entries.cpp
     judge/tenant_rules/tenant_diff.cpp
     lint/annotation_lint.cpp
     lint/known_annotations.cpp
     lint/value_grammar.cpp
+    load/allowed_names.cpp
     load/chart_values.cpp
     load/config_rule.cpp
     load/effects.cpp

@@ -67,6 +67,7 @@ struct Terms {
   std::size_t max_findings = 0;  // in one file, for those who need them all; 0: as usual
   bool keeps_defaults = false;   // configmap/defaults-lost says what to write
   bool is_stored = false;  // the next write is an update, so the rules for updates judge it, too
+  bool assumes_namespace = false;   // neither the manifest nor the user has named one
   std::string kubectl = "kubectl";  // how commands in hints start, with flags that choose a cluster
   SharedWork work = {};             // its effort replaces the budget for the new files
 };

@@ -39,7 +39,8 @@ void set(yaml::Value& object, const char* key, const std::string& text) {
 
 // As the API server does before it calls a webhook: the object's namespace is that of the request.
 void settle_metadata(yaml::Value& metadata, const std::string& namespace_name, Creation& creation) {
-  if (text_of(metadata, "namespace").empty()) set(metadata, "namespace", namespace_name);
+  creation.lacked_namespace = text_of(metadata, "namespace").empty();
+  if (creation.lacked_namespace) set(metadata, "namespace", namespace_name);
   creation.namespace_name = text_of(metadata, "namespace");
   creation.name = text_of(metadata, "name");
 }

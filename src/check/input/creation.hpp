@@ -26,6 +26,7 @@ struct Creation {
   // that is where to insert the key. Both are 0 if the object has no metadata.
   std::size_t annotations_begin = 0;
   std::size_t annotations_end = 0;
+  bool lacked_namespace = false;
 };
 
 // Sets metadata.namespace to `namespace_name` if it is absent.

@@ -166,6 +166,11 @@ UpgradeStart start_of(const CheckOptions& options, const policy::Question& quest
                        {question.setup.image_tag, label.value_or(question.setup.version_label)});
 }
 
+bool lacks_namespace(const CheckInput& input) {
+  const auto* creation = std::get_if<Creation>(&input.subject->asked);
+  return creation != nullptr && creation->lacked_namespace && input.namespace_name.empty();
+}
+
 bool makes_endpoints(const Creation* creation) {
   return creation != nullptr && is_one_of(creation->kind, {"Service", "ServiceMonitor"});
 }
@@ -177,6 +182,7 @@ void ObjectEvaluator::evaluate(const CheckInput& input, const policy::Question& 
   UpgradeStart start = start_of(options_, question);
   policy::Terms terms = question.terms;
   terms.upgraded_from = start.version;
+  terms.assumes_namespace = lacks_namespace(input) && !options_.names_namespace();
   kube::AdmissionRequest request = question.request;
   if (!input.namespace_name.empty()) request.namespace_name = input.namespace_name;
   const policy::Question asked{.request = request,

@@ -19,6 +19,7 @@
 #include "policy/judge/rules_for_both/lost_traces.hpp"
 #include "policy/judge/rules_for_both/neighbour_warnings.hpp"
 #include "policy/judge/rules_for_both/retention.hpp"
+#include "policy/judge/tenant_rules/own_tenants.hpp"
 #include "policy/judge/tenant_rules/owners_and_immutability.hpp"
 #include "policy/judge/text_kinds.hpp"
 #include "policy/verdict/either_reading.hpp"
@@ -74,6 +75,7 @@ Decision& apply_rule(ConfigMapUnderRule unjudged, JudgedByRule& by_rule) {
   Decision& part = config_map.decision;
   part.rules.push_back({.rule = config_map.model.services.size() + place, .mode = rule.mode});
   kind_of(rule.format).check(config_map);
+  warn_of_unknown_owner(config_map);
   note_spent_effort(config_map);
   part.findings = config_map.findings.take();
   config_map.findings.hand_over_suppressed(part);

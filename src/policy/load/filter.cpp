@@ -96,6 +96,8 @@ bool is_rule_name(std::string_view name) {
   return kube::check_label_value(name) && std::ranges::none_of(name, is_upper);
 }
 
+}  // namespace
+
 std::string glob_fault(std::string_view glob) {
   if (glob.size() > max_glob)
     return "a glob must be at most " + std::to_string(max_glob) + " bytes long";
@@ -103,8 +105,6 @@ std::string glob_fault(std::string_view glob) {
     return "a glob supports only '*' and '?'; '[', '{' and '\\' never match a name";
   return {};
 }
-
-}  // namespace
 
 std::string read_glob(const Location& location) {
   const auto glob = read_string(location);

@@ -2,6 +2,7 @@
 
 #include <charconv>
 
+#include "policy/load/allowed_names.hpp"
 #include "policy/load/glob_sets.hpp"
 #include "policy/load/name_globs.hpp"
 #include "policy/model/limit_value.hpp"
@@ -72,6 +73,10 @@ std::optional<tempo::FieldValue> read_bound(const Location& location, const std:
 Pattern read_pattern(const Location& location) {
   const auto text = read_string(location);
   if (!text) return nullptr;
+  if (const auto form = parse_template(*text); form && !form->literal())
+    location.warning(code::policy_no_effect,
+                     "a template is not filled in here: the pattern matches its braces",
+                     "only tenantIds.allow takes {{ namespace }}");
   re2::RE2::Options options;
   options.set_log_errors(false);
   options.set_max_mem(pattern_memory_bytes);
@@ -268,8 +273,7 @@ TenantNameRules read_tenant_id_rules(const Location& location) {
     section.find("maxLength")->bad_value("maxLength must not be below minLength");
   section.read("pattern", names.pattern, read_pattern);
   section.read("reserved", names.reserved, read_strings);
-  section.read_restriction("allow", "allows every name", names.allow, read_name_globs,
-                           NameOf::tenant);
+  read_allowed_names(section, names);
   section.read("deny", names.deny, read_name_globs, NameOf::tenant);
   section.read("wildcard", names.wildcard, read_choice, Words{"allowed", "required", "forbidden"});
   warn_of_idle_names(section, names);

@@ -79,7 +79,9 @@ std::vector<Refusal> refusals_of_names(const TextRule& rule) {
     all.push_back(of_content(code::tenants_name_pattern,
                              "a tenant name that does not match " + names.pattern->pattern()));
   add_if(!names.reserved.empty(), code::tenants_name_reserved, "a reserved tenant name");
-  add_if(!names.allow.empty(), code::tenants_name_not_allowed, "a tenant name that is not allowed");
+  add_if(!names.allow.empty(), code::tenants_name_not_allowed,
+         names.allow_by_namespace.empty() ? "a tenant name that is not allowed"
+                                          : "a tenant name that is not allowed in its namespace");
   add_if(!names.deny.empty(), code::tenants_name_denied, "a denied tenant name");
   add_if(names.wildcard == WildcardTenant::forbidden, code::tenants_wildcard_forbidden,
          "the entry \"*\"");

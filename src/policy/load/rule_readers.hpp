@@ -26,6 +26,8 @@ struct InheritedMode {
                                 const InheritedMode& inherited, Rule& rule);
 [[nodiscard]] std::optional<std::size_t> read_mode(const Location& location);
 [[nodiscard]] std::optional<std::chrono::sys_days> read_date(const Location& location);
+// What is wrong with a glob, or "".
+[[nodiscard]] std::string glob_fault(std::string_view glob);
 [[nodiscard]] std::string read_glob(const Location& location);
 [[nodiscard]] Globs read_globs(const Location& location);
 // Reads a list whose items are the glob of a user, or {group: GLOB}.

@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "policy/model/object_filter.hpp"
+#include "policy/model/value_template.hpp"
 #include "tempo_admission/policy/text_format.hpp"
 #include "tempo_admission/tempo/declared_tenants.hpp"
 #include "tempo_admission/tempo/overrides.hpp"
@@ -105,7 +106,9 @@ struct TenantNameRules {
   std::optional<std::size_t> max_length;
   Pattern pattern;
   std::vector<std::string> reserved;
-  Globs allow;  // empty: every name
+  Globs allow;  // empty: every name; "*" stands in for {{ namespace }}
+  // The items of `allow` as they are written, if one has {{ namespace }}; otherwise empty.
+  std::vector<ValueTemplate> allow_by_namespace;
   Globs deny;
   WildcardTenant wildcard = WildcardTenant::allowed;
 };

@@ -151,6 +151,13 @@ Result<ValueTemplate> parse_template(std::string_view text) {
   return value;
 }
 
+std::string with_namespace(const ValueTemplate& value, std::string_view name) {
+  std::string text;
+  for (const auto& piece : value.pieces)
+    text += piece.kind == Kind::text ? std::string_view(piece.argument) : name;
+  return text;
+}
+
 Result<std::string> render(const ValueTemplate& value, const TemplateSource& source) {
   std::string text;
   for (const auto& piece : value.pieces) {

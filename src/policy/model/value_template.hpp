@@ -29,6 +29,9 @@ struct ValueTemplate {
 // Error: what is wrong with the braces, the function or the argument.
 [[nodiscard]] Result<ValueTemplate> parse_template(std::string_view text);
 
+// For a template whose only function is {{ namespace }}.
+[[nodiscard]] std::string with_namespace(const ValueTemplate& value, std::string_view name);
+
 // The input of render(); nothing is copied.
 struct TemplateSource {
   std::string_view namespace_name;

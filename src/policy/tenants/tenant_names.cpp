@@ -5,6 +5,7 @@
 #include "policy/verdict/tenant_findings.hpp"
 #include "tempo_admission/base/ascii.hpp"
 #include "tempo_admission/base/effort.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 
 namespace tempo_admission::policy {
@@ -38,7 +39,14 @@ bool fits_charset(NameCharset charset, std::string_view name) {
   return name.find_first_not_of(charset_of(charset).characters) == name.npos;
 }
 
-void check_name(const TenantNameRules& rules, const TenantName& tenant, Diagnostics& out) {
+std::string why_not_allowed(const TenantNameRules& rules, const Globs& allowed) {
+  constexpr std::size_t max_named = 3;
+  if (rules.allow_by_namespace.empty()) return "is not on the list of allowed tenants";
+  return "is not allowed in this namespace, which may have only " + first_few(allowed, max_named);
+}
+
+void check_name(const TenantNameRules& rules, const Globs& allowed, const TenantName& tenant,
+                Diagnostics& out) {
   const auto name = tenant.name;
   const auto note = [&](const FindingInfo& info, const std::string& what) {
     out.push_back(
@@ -59,8 +67,8 @@ void check_name(const TenantNameRules& rules, const TenantName& tenant, Diagnost
     note(code::tenants_name_pattern, "does not match " + rules.pattern->pattern());
   if (std::find(rules.reserved.begin(), rules.reserved.end(), name) != rules.reserved.end())
     note(code::tenants_name_reserved, "is reserved");
-  if (!rules.allow.empty() && !matches_any(rules.allow, name))
-    note(code::tenants_name_not_allowed, "is not on the list of allowed tenants");
+  if (!allowed.empty() && !matches_any(allowed, name))
+    note(code::tenants_name_not_allowed, why_not_allowed(rules, allowed));
   if (matches_any(rules.deny, name))
     note(code::tenants_name_denied, "is on the list of denied tenants");
 }
@@ -82,8 +90,20 @@ void check_wildcard(const TextRule& rule, const std::vector<TenantName>& tenants
 
 }  // namespace
 
-void check_names(const TextRule& rule, const std::vector<TenantName>& tenants,
+Globs allowed_names(const TenantNameRules& rules, std::optional<std::string_view> namespace_name) {
+  if (rules.allow_by_namespace.empty() || !namespace_name) return rules.allow;
+  // No namespace has a longer name, and a review that claims one must not make the globs costly.
+  constexpr std::size_t max_namespace_bytes = 63;
+  Globs globs;
+  for (const ValueTemplate& form : rules.allow_by_namespace)
+    globs.push_back(with_namespace(form, namespace_name->substr(0, max_namespace_bytes)));
+  return globs;
+}
+
+void check_names(const TextRule& rule, std::optional<std::string_view> namespace_name,
+                 const std::vector<TenantName>& tenants,
                  const std::function<bool(const Diagnostic&)>& note) {
+  const Globs allowed = allowed_names(rule.names, namespace_name);
   Diagnostics found;
   const auto pass = [&](std::uint32_t tenant) {
     for (Diagnostic& what : found) what.tenant = tenant;
@@ -98,7 +118,7 @@ void check_names(const TextRule& rule, const std::vector<TenantName>& tenants,
                                    : static_cast<std::uint32_t>(entry - tenants.begin())))
     return;
   for (std::size_t i = 0; i < tenants.size(); ++i) {
-    if (tenants[i].name != wildcard) check_name(rule.names, tenants[i], found);
+    if (tenants[i].name != wildcard) check_name(rule.names, allowed, tenants[i], found);
     if (!pass(static_cast<std::uint32_t>(i))) return;
   }
   if (rule.max_tenants && tenants.size() > *rule.max_tenants) {
@@ -112,14 +132,15 @@ void check_names(const TextRule& rule, const std::vector<TenantName>& tenants,
   pass(no_tenant);
 }
 
-std::uint64_t steps_for_names(const TextRule& rule, const std::vector<TenantName>& tenants) {
+std::uint64_t steps_for_names(const TextRule& rule, std::optional<std::string_view> namespace_name,
+                              const std::vector<TenantName>& tenants) {
   // Instructions, measured with callgrind, rounded up.
   constexpr std::uint64_t for_name = 150;
   constexpr std::uint64_t for_pattern = 600;
   constexpr std::uint64_t for_byte = 60;  // the charset and the pattern
   constexpr std::uint64_t for_entry = 60;
   const auto& names = rule.names;
-  const auto allow = cost_of(names.allow);
+  const auto allow = cost_of(allowed_names(names, namespace_name));
   const auto deny = cost_of(names.deny);
   std::uint64_t bytes = 0;
   for (const auto& tenant : tenants) bytes += tenant.name.size();

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -17,11 +18,18 @@ struct TenantName {
 };
 
 // Passes each problem with a name, or with the set of tenants, to `note` until it returns false.
-void check_names(const TextRule& rule, const std::vector<TenantName>& tenants,
+// Without a namespace, {{ namespace }} matches anything.
+void check_names(const TextRule& rule, std::optional<std::string_view> namespace_name,
+                 const std::vector<TenantName>& tenants,
                  const std::function<bool(const Diagnostic&)>& note);
+
+// The globs of `allow` for a file in this namespace.
+[[nodiscard]] Globs allowed_names(const TenantNameRules& rules,
+                                  std::optional<std::string_view> namespace_name);
 
 // The most that check_names() may take, in steps of an Effort.
 [[nodiscard]] std::uint64_t steps_for_names(const TextRule& rule,
+                                            std::optional<std::string_view> namespace_name,
                                             const std::vector<TenantName>& tenants);
 
 }  // namespace tempo_admission::policy

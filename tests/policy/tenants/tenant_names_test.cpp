@@ -12,7 +12,7 @@ std::vector<std::string> codes(const std::string& rules, const std::vector<Tenan
   const auto policy = policy_of(policy_text(
       "tenants: [{name: r, selector: {}, key: a, format: overrides, " + rules + "}]\n"));
   std::vector<std::string> found;
-  check_names(policy.model().texts.front(), names, [&](const Diagnostic& fault) {
+  check_names(policy.model().texts.front(), "tempo", names, [&](const Diagnostic& fault) {
     found.push_back(fault.code);
     return true;
   });
@@ -67,7 +67,7 @@ TEST(MaxTenants, PointsAtTheFirstOneTooMany) {
   const auto policy = policy_of(policy_text(
       "tenants: [{name: r, selector: {}, key: a, format: overrides, maxTenants: 1}]\n"));
   std::vector<Diagnostic> faults;
-  check_names(policy.model().texts.front(), {{"a", {2, 3}}, {"b", {3, 3}}, {"c", {4, 3}}},
+  check_names(policy.model().texts.front(), "tempo", {{"a", {2, 3}}, {"b", {3, 3}}, {"c", {4, 3}}},
               [&](Diagnostic fault) {
                 faults.push_back(std::move(fault));
                 return true;

@@ -20,6 +20,7 @@
 #include "policy/judge/files/object_files.hpp"
 #include "policy/judge/files/readings.hpp"
 #include "policy/judge/review.hpp"
+#include "policy/judge/tenant_rules/own_tenants.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
@@ -271,6 +272,19 @@ void drop_refused_values(const std::vector<const Diagnostic*>& errors,
   });
 }
 
+// The policy asks for that removal, and the team that makes it knows nothing of the other tenant. A
+// certain loss still counts, and a rule that is only being tried excuses nothing.
+void drop_doubts_about_foreign_entries(std::span<ConfigMapUnderRule* const> judged,
+                                       std::vector<LossCause>& causes) {
+  for (const ConfigMapUnderRule* one : judged) {
+    if (one->rule.mode < one->model.loss_mode) continue;
+    std::erase_if(causes, [&](const LossCause& cause) {
+      return cause.loses_block && !cause.is_certain() &&
+             is_foreign_entry(*one, cause.changed_block);
+    });
+  }
+}
+
 // A write with other errors has no digest, because the corrected one has another.
 ChangeContext context_of(const Review& review, const std::vector<const Diagnostic*>& errors) {
   const kube::AdmissionRequest& request = review.request;
@@ -313,6 +327,7 @@ void note_lost_traces(std::span<ConfigMapUnderRule* const> judged) {
   std::vector<LossCause> causes = comparison.causes();
   const auto errors = other_errors_in(judged);
   drop_refused_values(errors, causes);
+  drop_doubts_about_foreign_entries(judged, causes);
   if (causes.empty()) return;
   if (after.is_refused()) downgrade_if_losses_only_warn(causes, any->model);
   ChangeContext context = context_of(any->review, errors);

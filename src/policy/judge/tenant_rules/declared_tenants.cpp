@@ -9,6 +9,7 @@
 
 #include "policy/judge/files/copies.hpp"
 #include "policy/judge/tenant_rules/kept_elsewhere.hpp"
+#include "policy/judge/tenant_rules/own_tenants.hpp"
 #include "policy/tenants/change_control.hpp"
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/revocation.hpp"
@@ -144,20 +145,23 @@ class DeclaredJudge {
     for (const auto& tenant : judgement.tenants) names.push_back({tenant, {}});
     Effort& effort = config_map_.readings.after.effort();
     // Like overrides, it can be compared once it is the stored one.
-    if (!effort.spend(steps_for_names(config_map_.rule, names), "checking the names of tenants") ||
+    if (!effort.spend(
+            steps_for_names(config_map_.rule, owning_namespace(config_map_.review), names),
+            "checking the names of tenants") ||
         !effort.spend(steps_to_compare(judgement), comparing))
       return note_content(key, yaml::too_costly(effort, {}));
-    check_names(config_map_.rule, names, [&](const Diagnostic& what) {
-      // A revocation has no new name.
-      findings_.note(
-          key, what,
-          evidence_if(are_errors_old() || revocation_despite(what) != nullptr, Evidence::old));
-      if (!effort.spend(steps_of(for_finding), "describing what is wrong"))
-        note_content(key, yaml::too_costly(effort, {}));
-      const bool is_last = findings_.is_full() || effort.is_spent();
-      if (is_last) findings_.leave_rest();
-      return !is_last;
-    });
+    check_names(
+        config_map_.rule, owning_namespace(config_map_.review), names, [&](const Diagnostic& what) {
+          // A revocation has no new name.
+          findings_.note(
+              key, what,
+              evidence_if(are_errors_old() || revocation_despite(what) != nullptr, Evidence::old));
+          if (!effort.spend(steps_of(for_finding), "describing what is wrong"))
+            note_content(key, yaml::too_costly(effort, {}));
+          const bool is_last = findings_.is_full() || effort.is_spent();
+          if (is_last) findings_.leave_rest();
+          return !is_last;
+        });
   }
 
   void look_for_secrets(const kube::StringMap& now, const kube::StringMap& before, bool is_base64) {

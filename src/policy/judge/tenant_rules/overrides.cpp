@@ -10,6 +10,7 @@
 #include "policy/judge/files/legacy_setting.hpp"
 #include "policy/judge/rules_for_both/config_beside.hpp"
 #include "policy/judge/tenant_rules/kept_elsewhere.hpp"
+#include "policy/judge/tenant_rules/own_tenants.hpp"
 #include "policy/judge/tenant_rules/removed_entries.hpp"
 #include "policy/judge/tenant_rules/tenant_diff.hpp"
 #include "policy/tenants/change_control.hpp"
@@ -185,7 +186,8 @@ class OverridesJudge {
                                        const tempo::OverridesJudgement& judgement) {
     const auto& rule = config_map_.rule;
     Effort& effort = after_.effort();
-    return effort.spend(steps_for_names(rule, names), "checking the names of tenants") &&
+    return effort.spend(steps_for_names(rule, owning_namespace(config_map_.review), names),
+                        "checking the names of tenants") &&
            effort.spend(steps_for_limits(limits, judgement.tenants), "checking the limits") &&
            (!protects_tenants(rule) ||
             effort.spend(steps_to_compare(judgement, rule.changes), comparing));
@@ -238,10 +240,11 @@ class OverridesJudge {
     const auto names = names_of(judgement.tenants);
     if (!can_afford_checks(names, limits, judgement))
       return note(yaml::too_costly(after_.effort(), {}), nullptr);
-    check_names(config_map_.rule, names, [&](const Diagnostic& what) {
-      note(what, judgement.tenant_of(what.tenant));
-      return is_to_go_on(text.key);
-    });
+    check_names(config_map_.rule, owning_namespace(config_map_.review), names,
+                [&](const Diagnostic& what) {
+                  note(what, judgement.tenant_of(what.tenant));
+                  return is_to_go_on(text.key);
+                });
     const tempo::Tenant* judged = nullptr;
     const LimitReport report = [&](const Diagnostic& what) {
       note(what, judged);
