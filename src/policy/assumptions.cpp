@@ -49,7 +49,8 @@ std::vector<std::string> limited_fields(const Policy& policy, std::string_view n
         !is_here(rule.filter.namespaces))
       continue;
     for (const auto& limit : rule.limits)
-      if (limit.mode != Mode::off && is_here(limit.namespaces)) paths.push_back(limit.path);
+      if (limit.mode != Mode::off && is_here(limit.namespaces) && !limit.path.empty())
+        paths.push_back(limit.path);
   }
   return paths;
 }

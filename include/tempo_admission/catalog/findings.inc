@@ -401,7 +401,7 @@ FINDING(tenants_placeholder, "tenants/placeholder", error,
 FINDING(tenants_required_field, "tenants/required-field", error,
         "`limits`: a required field is not set", .cause = Cause::missing)
 FINDING(tenants_forbidden_field, "tenants/forbidden-field", error,
-        "`limits`: a field that must not be set", .cause = Cause::forbidden)
+        "`limits`, `allowedFields`: a field that must not be set", .cause = Cause::forbidden)
 FINDING(tenants_pattern_mismatch, "tenants/pattern-mismatch", error,
         "`limits`: a value that does not match `pattern`")
 FINDING(tenants_name_charset, "tenants/name-charset", error,

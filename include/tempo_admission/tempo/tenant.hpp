@@ -26,6 +26,8 @@ struct Tenant {
   std::vector<Field> fields;
   std::vector<WrittenKey> written_keys;    // in the order of the file
   std::vector<std::string> unread_fields;  // their value is wrong
+  // Those that only a release without records here may have. Their values are only for comparing.
+  std::vector<Field> unknown_fields;
   // What ${NAME} provides and is not a Field: the text of a field's value, or of a key or value
   // that may become any fields of the block at this path ("": the whole tenant).
   std::vector<Field> placeholders;

@@ -52,6 +52,8 @@ std::string scope_of(const Limit& limit) {
 
 // "ingestion.rate_limit_bytes max 50MB, for shop"
 std::string bounds_of(const Limit& limit) {
+  if (!limit.allowed_fields.empty())
+    return "allowedFields " + first_few(limit.allowed_fields, shown_names);
   return limit.path + (limit.min ? " min " + limit.min->text : "") +
          (limit.max ? " max " + limit.max->text : "") + scope_of(limit);
 }
@@ -206,8 +208,8 @@ class EffectList {
     for (const auto& [weakening, ways] : grouped(refusals_of(limit), scope))
       add(name, under_ceiling(mode, weakening.ceiling), scope.namespaces,
           has_ended ? Verbs{"has ended: the exception for"} : refusing,
-          limit.path + ' ' + joined(ways, " or ") + scope_of(limit) + reach.words +
-              weakening.words);
+          (limit.allowed_fields.empty() ? limit.path : "a field") + ' ' + joined(ways, " or ") +
+              scope_of(limit) + reach.words + weakening.words);
     for (PolicyEffect& row : std::span(effects_).subspan(first))
       if (row.mode != Mode::off) row.limit = bounds_of(limit);
   }

@@ -48,6 +48,9 @@ std::vector<Refusal> refusals_of(const Limit& limit) {
                              "with a value that does not match " + limit.pattern->pattern()));
   if (limit.required) all.push_back(of_content(code::tenants_required_field, "if it is missing"));
   if (limit.forbidden) all.push_back(of_content(code::tenants_forbidden_field, "if it is set"));
+  if (!limit.allowed_fields.empty())
+    all.push_back(of_content(code::tenants_forbidden_field,
+                             "other than " + first_few(limit.allowed_fields, shown_names)));
   return all;
 }
 

@@ -3,7 +3,10 @@
 #include "policy/load/name_globs.hpp"
 #include "policy/load/policy_tree.hpp"
 #include "policy/load/refusals.hpp"
+#include "policy/tenants/field_limits.hpp"
+#include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/go_duration.hpp"
+#include "tempo_admission/base/words.hpp"
 #include "tempo_admission/kube/annotations.hpp"
 #include "tempo_admission/tempo/config_contents.hpp"
 #include "tempo_admission/tempo/later_release.hpp"
@@ -80,11 +83,38 @@ tempo::DeclaredTenantsSettings read_declared(const Location& location) {
 // Keys that apply to only one of the two formats.
 void check_format(const Section& section, TextFormat format) {
   const bool is_overrides = format == TextFormat::overrides;
-  for (const auto* key : {"limits", "forwarders", "tempoVersion"})
+  for (const auto* key : {"limits", "allowedFields", "forwarders", "tempoVersion"})
     if (const auto location = section.find(key); location && !is_overrides)
       location->bad_value(std::string(key) + " is only valid for the format overrides");
   if (const auto location = section.find("declared"); location && is_overrides)
     location->bad_value("declared is only valid for the format tenants");
+}
+
+// An absent field can break a limit too: under a `max`, it may mean "unlimited".
+void warn_of_unlisted_needs(const Location& location, const Limit& listed,
+                            const std::vector<Limit>& limits) {
+  const auto warn_if_unlisted = [&](const std::string& path, const std::string& why) {
+    const auto is_inside = [&](const std::string& one) { return is_at_or_below(one, path); };
+    if (forbids(listed, path) && std::ranges::none_of(listed.allowed_fields, is_inside))
+      location.warning(code::policy_no_effect, "no tenant may set " + path + ", " + why,
+                       "add it to allowedFields");
+  };
+  for (const char* path : {"ingestion.rate_limit_bytes", "ingestion.burst_size_bytes"})
+    warn_if_unlisted(path, "and Tempo refuses all spans of an entry without it");
+  const tempo::Tenant empty;
+  for (const Limit& limit : limits)
+    if (breaks(limit, empty, TenantFields(empty)))
+      warn_if_unlisted(limit.path, "and a limit refuses an entry without it");
+}
+
+Limit read_allowed_fields(const Location& location, const std::vector<Limit>& limits) {
+  Limit listed;
+  for (const auto& item : read_list(location))
+    listed.allowed_fields.push_back(read_path(item, tenant_fields, PathOf::field_or_section));
+  if (location.is_empty_list())
+    location.bad_value("must list at least one field", "to allow every field, remove the key");
+  warn_of_unlisted_needs(location, listed, limits);
+  return listed;
 }
 
 void read_judging(const Section& section, TextRule& rule) {
@@ -95,6 +125,8 @@ void read_judging(const Section& section, TextRule& rule) {
   // A tenant is the same Go struct as the defaults of tempo.yaml.
   for (auto& limit : rule.limits)
     limit.zero = tempo::config_zero("overrides.defaults." + limit.path);
+  if (const auto p = section.find("allowedFields"))
+    rule.limits.push_back(read_allowed_fields(*p, rule.limits));
   section.read("forwarders", rule.forwarders, read_strings);
   section.read("declared", rule.declared, read_declared);
 }
@@ -192,11 +224,12 @@ std::optional<tempo::ParsedVersion> read_version(const Location& location) {
 TextRule read_tenant_rule(const Location& location, const InheritedMode& inherited) {
   TextRule rule;
   rule.filter.operations.set(static_cast<std::size_t>(kube::Operation::remove));
-  const Section section = read_rule(
-      location,
-      {"key", "keys", "format", "tempoVersion", "limits", "tenantIds", "maxTenants", "forwarders",
-       "allowedChangers", "changes", "deleteProtection", "ratchet", "declared"},
-      inherited, rule);
+  const Section section =
+      read_rule(location,
+                {"key", "keys", "format", "tempoVersion", "limits", "allowedFields", "tenantIds",
+                 "maxTenants", "forwarders", "allowedChangers", "changes", "deleteProtection",
+                 "ratchet", "declared"},
+                inherited, rule);
   rule.keys = read_keys(section);
   section.require("format");
   section.read("format", rule.format, read_choice, Words{"overrides", "tenants"});

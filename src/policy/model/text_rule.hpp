@@ -47,6 +47,8 @@ struct Limit {
   Pattern pattern;
   bool required = false;
   bool forbidden = false;
+  // A rule's `allowedFields` is a limit with only these, and no path. It forbids all other fields.
+  std::vector<std::string> allowed_fields = {};
   std::string reason;
   bool is_exception = false;                        // its min and max replace those of others
   std::optional<std::chrono::sys_days> until = {};  // the last day of an exception, in UTC
@@ -80,7 +82,8 @@ inline constexpr auto limit_demands = std::to_array<Demand>({
 });
 
 [[nodiscard]] inline bool demands_something(const Limit& limit) {
-  return std::ranges::any_of(limit_demands,
+  return !limit.allowed_fields.empty() ||
+         std::ranges::any_of(limit_demands,
                              [&](const Demand& demand) { return demand.is_made_by(limit); });
 }
 

@@ -156,12 +156,36 @@ class LimitCheck {
 
   // Returns false if no more findings are wanted.
   bool run() {
+    if (!limit_.allowed_fields.empty()) return check_unlisted_fields();
     is_set_ = limit_.is_section ? check_section() : check_values();
     if (!check_placeholders() && !is_set_) check_absent();
     return goes_on_;
   }
 
  private:
+  // A map is set by its entries, which are fields of their own.
+  bool check_unlisted_fields() {
+    constexpr std::size_t max_named = 4;
+    const auto check_listed = [&](const std::string& path, Position position) {
+      if (goes_on_ && forbids(limit_, path))
+        note(path, position, code::tenants_forbidden_field,
+             "must not be set; the policy allows only " +
+                 first_few(limit_.allowed_fields, max_named));
+    };
+    for (const auto* fields : {&tenant_.fields, &tenant_.unknown_fields})
+      for (const tempo::Field& field : *fields)
+        if (!field.value.is_map) check_listed(field.path, field.value.position);
+    for (const std::string& path : tenant_.unread_fields) check_listed(path, tenant_.position);
+    for (const tempo::Field& open : tenant_.placeholders) {
+      if (!open.path.empty() && !tempo::is_known_section(open.path))
+        check_listed(open.path, open.value.position);
+      else if (forbids(limit_, open.path))
+        note(open.path.empty() ? limit_.allowed_fields.front() : open.path, open.value.position,
+             code::tenants_placeholder, not_checkable);
+    }
+    return goes_on_;
+  }
+
   bool check_values() {
     if (!tempo::is_header_path(limit_.path)) {
       const auto* field = fields_.find(limit_.path);
@@ -290,6 +314,14 @@ Diagnostics check_hidden_tenants(const TextRule& rule, const std::vector<Limit>&
       code::tenants_placeholder,
       "the tenants depend on the environment (${...}), so " + unknown + " cannot be checked",
       "overrides", {})};
+}
+
+bool forbids(const Limit& limit, std::string_view path) {
+  const auto covers_it = [path](const std::string& listed) {
+    return is_at_or_below(path, listed) || is_same_path(path, listed);
+  };
+  if (limit.allowed_fields.empty()) return limit.forbidden && covers_it(limit.path);
+  return std::ranges::none_of(limit.allowed_fields, covers_it);
 }
 
 bool breaks(const Limit& limit, const tempo::Tenant& tenant, const TenantFields& fields) {

@@ -35,6 +35,9 @@ enum class ZeroMeans : std::uint8_t {
 // By the limit's `tenants` and `except`.
 [[nodiscard]] bool is_for(const Limit& limit, const tempo::Tenant& tenant);
 
+// True if the limit refuses every value of this field, by `forbidden` or by `allowedFields`.
+[[nodiscard]] bool forbids(const Limit& limit, std::string_view path);
+
 // `fields` are those of the tenant.
 [[nodiscard]] bool breaks(const Limit& limit, const tempo::Tenant& tenant,
                           const TenantFields& fields);

@@ -33,6 +33,7 @@ struct LimitsCost {
       for_byte_of_name += chosen.for_byte + except.for_byte;
       if (limit.is_section || tempo::is_header_path(limit.path))
         for_each_field += for_visited_field;
+      for_each_field += limit.allowed_fields.size() * for_visited_field;
     }
   }
   std::uint64_t for_tenant = 0;
@@ -62,8 +63,10 @@ std::uint64_t steps_for_limits(const std::vector<Limit>& limits,
   const LimitsCost cost(limits);
   std::uint64_t instructions = 0;
   for (const auto& tenant : tenants) {
+    const std::size_t written = tenant.fields.size() + tenant.unknown_fields.size() +
+                                tenant.unread_fields.size() + tenant.placeholders.size();
     instructions += cost.for_tenant + tenant.name.size() * cost.for_byte_of_name +
-                    tenant.fields.size() * cost.for_each_field +
+                    written * cost.for_each_field +
                     tenant.placeholders.size() * limits.size() * for_visited_field +
                     tenant.written_keys.size() * limits.size() * for_written_key;
     for (const auto& field : tenant.fields) instructions += for_long_value(limits, field);

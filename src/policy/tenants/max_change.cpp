@@ -121,7 +121,7 @@ std::optional<std::string> step_in_place_of(const MaximumChange& most, const Ten
                                             const TenantFields& after,
                                             const std::vector<const Limit*>& limits) {
   const bool is_literal = after.placeholders_of(most.path).empty();
-  if (std::ranges::any_of(limits, &Limit::forbidden)) {
+  if (std::ranges::any_of(limits, [&](const Limit* limit) { return forbids(*limit, most.path); })) {
     if (is_literal && after.find(most.path) == nullptr) return std::nullopt;
     return "remove the field";
   }

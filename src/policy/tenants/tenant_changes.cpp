@@ -119,6 +119,7 @@ bool has_same_fields(const tempo::Tenant& before, const tempo::Tenant& after) {
   };
   return are_same(before.fields, after.fields) &&
          are_same(before.placeholders, after.placeholders) &&
+         are_same(before.unknown_fields, after.unknown_fields) &&
          before.unread_fields == after.unread_fields;
 }
 

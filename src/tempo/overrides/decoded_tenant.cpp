@@ -18,6 +18,7 @@ using yaml::NodeKind;
 
 namespace {
 
+constexpr std::uint64_t for_shown_node = 1000;  // instructions
 bool has_entries(const FieldSpec& spec) {
   return spec.type == FieldType::section || spec.type == FieldType::sections || is_map(spec.type);
 }
@@ -138,10 +139,24 @@ void DecodedTenant::refuse_name(const FieldSpec& section, const Fault& fault, co
       may_be_new_field(objection_to(unknown_key, unknown), settings_))
     info = &code::overrides_newer_field;
   if (settings_.is_older && unknown.versions.empty()) info = &code::overrides_older_field;
+  if (!info->stops_tempo()) note_unknown(section, entry);
   report_.add(*info, position_of(entry.key), path, [&] {
     const auto cost = search == Search::quick ? for_quick_search : for_thorough_search;
     return effort.spend(steps_of(cost), doing) ? unknown.words() : Message{"unknown field", {}};
   });
+}
+
+void DecodedTenant::note_unknown(const FieldSpec& section, const yaml::GoEntry& entry) {
+  constexpr std::size_t max_name_bytes = 100;
+  if (!entry.value || (entry.value.kind() == NodeKind::scalar && entry.value.is_null())) return;
+  if (!decoding_.charge(entry.value.weight() * for_shown_node) || !charge_strings(entry.value))
+    return;
+  Field& field = tenant_->unknown_fields.emplace_back();
+  field.path = section.path.substr(0, section.path.find('['));
+  field.path.append(field.path.empty() ? "" : ".")
+      .append(entry.key.as_string().substr(0, max_name_bytes));
+  field.value.value = flow_text(entry.value);
+  field.value.position = position_of(entry.key);
 }
 
 void DecodedTenant::refuse_value(const FieldSpec& spec, const Fault& fault, const Path& path) {
@@ -173,7 +188,6 @@ void DecodedTenant::note_unread(const FieldSpec& spec, const Slot& slot, const P
 // What a marked key brings is a part of what is unknown: with another value, it is another change.
 // store() has seen marked values, and go-yaml v3 refuses one after "<<".
 void DecodedTenant::leave_open(const Opening& opening, const Path& /*path*/) {
-  constexpr std::uint64_t for_shown_node = 1000;  // instructions
   if (!opening.value || !decoding_.charge(opening.value.weight() * for_shown_node)) return;
   if (!charge_strings(opening.node) || !charge_strings(opening.value)) return;
   Field field = placeholder(schema_.of(*opening.block)->path, opening.node);

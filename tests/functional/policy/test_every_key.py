@@ -35,6 +35,7 @@ DEMANDS = {
     "tenantIds.allow": ({"tenantIds": {"allow": ["shop"]}}, "name-not-allowed"),
     "tenantIds.deny": ({"tenantIds": {"deny": ["shop"]}}, "name-denied"),
     "tenantIds.wildcard": ({"tenantIds": {"wildcard": "required"}}, "wildcard-required"),
+    "allowedFields": ({"allowedFields": [RATE, "ingestion.burst_size_bytes"]}, "forbidden-field"),
     "maxTenants": ({"maxTenants": 1}, "too-many"),
     "allowedChangers": ({"allowedChangers": ["nobody"]}, "changer-not-allowed", UPDATE),
     "changes.immutable": ({"changes": {"immutable": [RATE]}}, "immutable-field", UPDATE),

@@ -48,9 +48,9 @@ std::vector<const Limit*> BindingLimits::of(const tempo::Tenant& tenant, std::st
     return found;
   std::uint64_t values = 0;
   for (const Limit& limit : *all_) {
-    if (!(is_at_or_below(path, limit.path) || is_at_or_below(limit.path, path)) ||
-        !is_for(limit, tenant))
-      continue;
+    const bool is_about_path = forbids(limit, path) || is_at_or_below(path, limit.path) ||
+                               is_at_or_below(limit.path, path);
+    if (!is_about_path || !is_for(limit, tenant)) continue;
     found.push_back(&limit);
     values += limit.allowed.size() + 2;
   }

@@ -56,11 +56,13 @@ std::optional<Inheritance> inheritance_in(const ConfigMapUnderRule& config_map,
   return Inheritance{defaults_as_entry(*config, limits), "the defaults of tempo.yaml"};
 }
 
-// A limit for all tenants that demands a field says how to write an entry, and this tenant has
-// none.
+// `allowedFields`, and a limit for all tenants that demands a field, say how to write an entry, and
+// this tenant has none.
 std::vector<Limit> limits_on_values(std::vector<Limit> limits) {
   for (Limit& limit : limits) limit.required = limit.required && !limit.tenants.empty();
-  std::erase_if(limits, [](const Limit& limit) { return !demands_something(limit); });
+  std::erase_if(limits, [](const Limit& limit) {
+    return !demands_something(limit) || !limit.allowed_fields.empty();
+  });
   return limits;
 }
 
