@@ -108,6 +108,7 @@ add_room(policy
     shared_storage.cpp
     stored_declaration.cpp
     tenants/announced_removals.cpp
+    tenants/bound_words.cpp
     tenants/broken_bounds.cpp
     tenants/change_control.cpp
     tenants/field_limits.cpp

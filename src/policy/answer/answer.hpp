@@ -10,6 +10,7 @@
 #include "tempo_admission/kube/admission_review.hpp"
 #include "tempo_admission/kube/status.hpp"
 #include "tempo_admission/policy/decision.hpp"
+#include "tempo_admission/policy/loss.hpp"
 #include "tempo_admission/policy/policy.hpp"
 
 namespace tempo_admission::policy {
@@ -53,5 +54,11 @@ namespace tempo_admission::policy {
 [[nodiscard]] std::vector<std::string> denial_as_warnings(const std::vector<Finding>& findings,
                                                           std::string_view object_name,
                                                           const std::string& owners_command = {});
+
+// True for an error that a demand of the policy makes, where Tempo itself would not object.
+[[nodiscard]] inline bool breaks_a_demand(const Finding& finding) {
+  const Diagnostic& what = finding.what;
+  return what.from_policy && what.severity == Severity::error && !is_about_loss(what);
+}
 
 }  // namespace tempo_admission::policy

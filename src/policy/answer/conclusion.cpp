@@ -7,6 +7,9 @@
 #include <utility>
 #include <vector>
 
+#include "policy/answer/answer.hpp"
+#include "policy/model/model.hpp"
+#include "policy/model/text_rule.hpp"
 #include "tempo_admission/catalog/findings.hpp"
 #include "tempo_admission/policy/decision.hpp"
 #include "tempo_admission/policy/evidence.hpp"
@@ -47,6 +50,17 @@ void note_would_deny(const Policy& policy, Decision& decision) {
       return hit.rule < policy.rules().size() && denies_if_enforced(finding) &&
              finding.rule == policy.rules()[hit.rule].name;
     });
+}
+
+// The reason often says whom to ask, so the first finding that breaks the rule's demands gets it.
+void give_reason_once(const TextRule& rule, std::vector<Finding>& findings) {
+  Finding* first = nullptr;
+  for (Finding& finding : findings) {
+    if (finding.rule != rule.name || !breaks_a_demand(finding)) continue;
+    if (finding.what.hint.ends_with(rule.reason)) return;
+    if (first == nullptr || finding.mode > first->mode) first = &finding;
+  }
+  if (first != nullptr) first->what.hint += (first->what.hint.empty() ? "" : "; ") + rule.reason;
 }
 
 // A confirmation would not let this write pass, and the corrected write needs another one.
@@ -99,6 +113,8 @@ void append_part(Decision& part, Decision& decision) {
 }
 
 void conclude(const Policy& policy, Decision& decision) {
+  for (const TextRule& rule : policy.model().texts)
+    if (!rule.reason.empty()) give_reason_once(rule, decision.findings);
   for (auto& finding : decision.findings) redact(finding);
   for (auto& suppressed : decision.suppressed) redact(suppressed.finding);
   if (decision.findings.empty()) return;

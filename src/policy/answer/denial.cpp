@@ -66,6 +66,15 @@ std::string_view how_to_set_version(const Denying& denying, const Decision& deci
          "policy's rule";
 }
 
+// A team must not take the cluster's limit for Tempo's own. Empty if no demand is broken.
+std::string whose_demand(const Denying& denying) {
+  const auto broken =
+      std::ranges::count_if(denying, [](const Finding* one) { return breaks_a_demand(*one); });
+  if (broken == 0) return {};
+  return std::string(broken == std::ssize(denying) ? "this" : "some of this") +
+         " is the cluster's policy, not a limit of Tempo";
+}
+
 // The confirmation of a loss gets a line of its own, to be pasted.
 std::string lines_of(const Finding& finding, const std::string& said) {
   if (finding.confirmation.empty() || said.find(finding.confirmation) != said.npos)
@@ -87,6 +96,7 @@ std::string message_of(const Denying& denying, const Decision& decision,
     message += "\n  ... and " + std::to_string(denying.size() - max_lines) + " more";
   if (const auto how = how_to_set_version(denying, decision); !how.empty())
     message.append("\n  if another version of Tempo reads this, ").append(how);
+  if (const auto whose = whose_demand(denying); !whose.empty()) message += "\n  " + whose;
   return message;
 }
 
@@ -127,6 +137,9 @@ std::optional<kube::Status> denial_of(const Decision& decision,
          without_deleting_phrases(describe_after_field(field, *denying[i], max_line_bytes)),
          without_deleting_phrases(field)});
   }
+  // For 422, kubectl prints the causes in place of the message.
+  if (const auto whose = whose_demand(denying); status.code == 422 && !whose.empty())
+    status.causes.back().message += "; " + whose;
   status.kind = one_line(request.kind.kind, max_field_bytes);
   status.name = without_deleting_phrases(one_line(name_of(request), max_field_bytes));
   return status;

@@ -157,6 +157,21 @@ void warn_of_unread_retention(const Section& file, const Model& model) {
                     "add one, or write extends: default");
 }
 
+// The default policy says why files are checked, which is not why a demand of the user's refuses.
+// Its reasons come with `extends`, and with every copy of `policy default`.
+bool is_default_reason(const std::string& reason) {
+  static const auto reasons = [] {
+    const auto document = yaml::read(preset("default").value_or("")).value();
+    const PolicyTree policy = tree_of(document.root(), PolicyTree::From::preset);
+    std::set<std::string> all;
+    for (const char* section : {"tenants", "configs"})
+      for (const PolicyTree& rule : policy.find(section)->children)
+        all.emplace(rule.text_of("reason"));
+    return all;
+  }();
+  return reasons.contains(reason);
+}
+
 Diagnostics in_file_order(Diagnostics all, const Diagnostics& more = {}) {
   all.insert(all.end(), more.begin(), more.end());
   std::ranges::stable_sort(all, {}, &Diagnostic::position);
@@ -266,6 +281,8 @@ class Loader {
   void read_texts(std::string_view section, const ReadRule& read_one) {
     for (const auto& location : rule_locations(section)) {
       model_->texts.push_back(read_one(location, inherited_));
+      if (std::string& reason = model_->texts.back().reason; is_default_reason(reason))
+        reason.clear();
       add_name(model_->texts.back(), location, section);
       text_locations_.push_back(location);
     }

@@ -131,16 +131,6 @@ void read_judging(const Section& section, TextRule& rule) {
   section.read("declared", rule.declared, read_declared);
 }
 
-// The default policy says why files are checked, which is not why a user or a deletion is refused.
-// Its reasons come with `extends`, and with every copy of `policy default`.
-bool is_default_reason(std::string_view reason) {
-  const auto document = yaml::read(preset("default").value_or("")).value();
-  PolicyTree policy = tree_of(document.root(), PolicyTree::From::preset);
-  return std::ranges::any_of(policy.find("tenants")->children, [&](const PolicyTree& rule) {
-    return rule.text_of("reason") == reason;
-  });
-}
-
 void warn_of_unjudged_operations(const Section& section, const TextRule& rule) {
   const auto needs = [&](bool is_set, const std::string& key, kube::Operation operation) {
     if (!is_set || covers(rule.filter, operation)) return;
@@ -185,7 +175,6 @@ void read_change_control(const Section& section, TextRule& rule) {
   warn_of_unjudged_operations(section, rule);
   section.read("ratchet", rule.ratchet, read_bool);
   warn_of_trapped_names(section, rule);
-  if (judges_deletion(rule) && is_default_reason(rule.reason)) rule.reason.clear();
 }
 
 }  // namespace

@@ -38,6 +38,15 @@ Limit split_off(Bound bound, Limit& general, const Globs& excepted) {
   return part;
 }
 
+void note_end_of(const Limit& exception, std::chrono::sys_days last_day,
+                 std::vector<Limit>& limits) {
+  for (Limit& general : limits) {
+    const bool shares_a_bound = (exception.min && general.min) || (exception.max && general.max);
+    if (shares_a_bound && may_replace(exception, general))
+      general.ended_exceptions.push_back({exception.tenants, last_day});
+  }
+}
+
 void apply_exceptions(Bound bound, std::vector<Limit>& limits) {
   std::vector<const Limit*> exceptions;
   for (const Limit& limit : limits)
@@ -76,10 +85,25 @@ std::vector<Limit> limits_at(std::optional<std::string_view> namespace_name,
     if (!namespace_name) return one.is_exception && one.tenants.empty();
     return !matches_any(one.namespaces, *namespace_name);
   });
+  for (const Limit& one : limits)
+    if (one.until && is_past(one.until, now)) note_end_of(one, *one.until, limits);
   std::erase_if(limits, [&](const Limit& one) { return is_past(one.until, now); });
   for (const Bound bound : {&Limit::min, &Limit::max}) apply_exceptions(bound, limits);
   std::erase_if(limits, [](const Limit& one) { return !demands_something(one); });
   return limits;
+}
+
+GlobCost cost_of_names(const Limit& limit) {
+  GlobCost sum;
+  const auto add = [&sum](const Globs& globs) {
+    const GlobCost cost = cost_of(globs);
+    sum.for_text += cost.for_text;
+    sum.for_byte += cost.for_byte;
+  };
+  add(limit.tenants);
+  add(limit.except);
+  for (const EndedException& one : limit.ended_exceptions) add(one.tenants);
+  return sum;
 }
 
 }  // namespace tempo_admission::policy

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
 
 namespace tempo_admission::policy {
@@ -22,5 +23,8 @@ namespace tempo_admission::policy {
 [[nodiscard]] std::vector<Limit> limits_at(std::optional<std::string_view> namespace_name,
                                            std::optional<std::chrono::sys_seconds> now,
                                            std::vector<Limit> limits);
+
+// What it takes at most to match the name of a tenant with all globs of the limit.
+[[nodiscard]] GlobCost cost_of_names(const Limit& limit);
 
 }  // namespace tempo_admission::policy

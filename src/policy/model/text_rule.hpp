@@ -27,6 +27,11 @@ namespace tempo_admission::policy {
 
 using Pattern = std::shared_ptr<const re2::RE2>;  // matched against the whole string
 
+struct EndedException {
+  Globs tenants;  // empty: every tenant
+  std::chrono::sys_days last_day;
+};
+
 // One entry of `limits`: the allowed values of one field. Bounds are inclusive and in the unit in
 // which Tempo reads the field.
 struct Limit {
@@ -50,8 +55,9 @@ struct Limit {
   // A rule's `allowedFields` is a limit with only these, and no path. It forbids all other fields.
   std::vector<std::string> allowed_fields = {};
   std::string reason;
-  bool is_exception = false;                        // its min and max replace those of others
-  std::optional<std::chrono::sys_days> until = {};  // the last day of an exception, in UTC
+  bool is_exception = false;                          // its min and max replace those of others
+  std::optional<std::chrono::sys_days> until = {};    // the last day of an exception, in UTC
+  std::vector<EndedException> ended_exceptions = {};  // that replaced this limit; see limits_at()
   // Those that have the field. A limit on a setting that has moved is one of these for each of its
   // places.
   tempo::VersionSet versions = tempo::VersionSet::all();

@@ -8,6 +8,7 @@
 #include <variant>
 
 #include "policy/model/limit_value.hpp"
+#include "policy/tenants/bound_words.hpp"
 #include "policy/tenants/broken_bounds.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "policy/verdict/tenant_findings.hpp"
@@ -79,12 +80,15 @@ void check_range(const Limit& limit, const tempo::FieldValue& value, Complaints&
                                                      limit.max->text + " is allowed");
     if (limit.max || sign == 0) return;
   }
+  const auto beside = [&](const tempo::FieldValue& bound) {
+    return value.secret ? value.text : in_unit_of(bound, number_in(value).value_or(0), value.text);
+  };
   if (limit.min && !(compare(value, *limit.min) >= 0))
     out.emplace_back(&code::tenants_below_minimum,
-                     "is " + value.text + "; at least " + limit.min->text + " is required");
+                     "is " + beside(*limit.min) + "; at least " + limit.min->text + " is required");
   if (limit.max && !(compare(value, *limit.max) <= 0))
     out.emplace_back(&code::tenants_above_maximum,
-                     "is " + value.text + "; at most " + limit.max->text + " is allowed");
+                     "is " + beside(*limit.max) + "; at most " + limit.max->text + " is allowed");
 }
 
 const std::vector<std::string>* list_in(const tempo::FieldValue& value) {
@@ -265,6 +269,7 @@ class LimitCheck {
         tenant_fault(info, path + " " + what, tenant_.name + "." + path, position, limit_.reason);
     if (const auto* field = fields_.find(path); field != nullptr && !field->value.secret)
       fault.offending_value = field->value.text.substr(0, max_compared_bytes);
+    add_scope_of_bound(limit_, tenant_.name, fault);
     goes_on_ = report_(fault);
   }
 

@@ -5,6 +5,7 @@
 #include <string>
 #include <variant>
 
+#include "policy/model/limit_exceptions.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/effort.hpp"
 
@@ -26,11 +27,10 @@ constexpr std::size_t max_short = 16;  // bytes or items that are included in th
 struct LimitsCost {
   explicit LimitsCost(const std::vector<Limit>& limits) {
     for (const auto& limit : limits) {
-      const auto chosen = cost_of(limit.tenants);
-      const auto except = cost_of(limit.except);
+      const auto names = cost_of_names(limit);
       for_tenant += for_limit + (limit.pattern ? for_pattern : 0) +
-                    limit.allowed.size() * for_item + chosen.for_text + except.for_text;
-      for_byte_of_name += chosen.for_byte + except.for_byte;
+                    limit.allowed.size() * for_item + names.for_text;
+      for_byte_of_name += names.for_byte;
       if (limit.is_section || tempo::is_header_path(limit.path))
         for_each_field += for_visited_field;
       for_each_field += limit.allowed_fields.size() * for_visited_field;

@@ -8,9 +8,11 @@
 #include <utility>
 #include <vector>
 #include "policy/change/retention_and_storage.hpp"
+#include "policy/model/limit_exceptions.hpp"
 #include "policy/model/model.hpp"
 #include "policy/model/object_filter.hpp"
 #include "policy/model/text_rule.hpp"
+#include "policy/tenants/bound_words.hpp"
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/verdict/tenant_findings.hpp"
 #include "tempo_admission/base/diagnostic.hpp"
@@ -32,11 +34,13 @@ std::int64_t nanoseconds_of(const tempo::FieldValue& bound) {
   return std::get<std::int64_t>(bound.value);
 }
 
-std::string how_long(const Setting& retention) {
+std::string how_long(const Setting& retention, const tempo::FieldValue& bound) {
   if (retention.layer != nullptr && retention.layer->is_secret)
     return "for a time that is set in a Secret";
   if (retention.number == for_ever) return "for ever";
-  return "for " + in_largest_unit(static_cast<std::uint64_t>(retention.number), units_for_people);
+  return "for " + in_unit_of(bound, static_cast<long double>(retention.number),
+                             in_largest_unit(static_cast<std::uint64_t>(retention.number),
+                                             units_for_people));
 }
 
 // Empty for a duration in the tenant's own block.
@@ -71,17 +75,17 @@ std::optional<Diagnostic> fault_of(const Limit& limit, const Setting& retention,
                  "for a time that cannot be checked" +
                      (shown == Shown::value ? ": " + retention.missing : ""));
   if (!retention.is_known()) return std::nullopt;
-  const auto kept = [&] {
-    return shown == Shown::value ? how_long(retention) + source_of(retention)
+  const auto kept = [&](const tempo::FieldValue& bound) {
+    return shown == Shown::value ? how_long(retention, bound) + source_of(retention)
                                  : "as long as tempo.yaml says";
   };
   if (limit.max && retention.number > nanoseconds_of(*limit.max))
     return fault(
         retention.number == for_ever ? code::tenants_unlimited : code::tenants_above_maximum,
-        kept() + "; at most " + limit.max->text + " is allowed");
+        kept(*limit.max) + "; at most " + limit.max->text + " is allowed");
   if (limit.min && retention.number < nanoseconds_of(*limit.min))
     return fault(code::tenants_below_minimum,
-                 kept() + "; at least " + limit.min->text + " is required");
+                 kept(*limit.min) + "; at least " + limit.min->text + " is required");
   return std::nullopt;
 }
 
@@ -151,11 +155,22 @@ std::string how_to_set(std::string_view tenant, const tempo::Retentions& retenti
   return advice + ", or give the limit 'namespaces' if this Tempo has no such tenant";
 }
 
+// The result borrows both arguments.
+RetentionReport with_scope_of(const Limit& limit, const RetentionReport& report) {
+  return [&](RetentionFinding found) {
+    add_scope_of_bound(limit, found.tenant, found.what);
+    return report(std::move(found));
+  };
+}
+
 class RetentionCheck {
  public:
   RetentionCheck(const Limit& limit, const tempo::Retentions& retentions,
                  const tempo::Retentions* stored, const RetentionReport& report)
-      : limit_(limit), retentions_(retentions), stored_(stored), report_(report) {}
+      : limit_(limit),
+        retentions_(retentions),
+        stored_(stored),
+        report_(with_scope_of(limit, report)) {}
 
   // If the overrides are not at hand, their block "*" may hide this retention. It is refused all
   // the same: no other review would see it, and then a value within the limit harms nobody.
@@ -251,14 +266,14 @@ class RetentionCheck {
   const Limit& limit_;
   const tempo::Retentions& retentions_;
   const tempo::Retentions* stored_;
-  const RetentionReport& report_;
+  RetentionReport report_;
   const Setting& fallback_ = retentions_.retention_with(nullptr);
 };
 
 class InheritanceCheck {
  public:
   InheritanceCheck(const Limit& limit, const RetentionChange& change, const RetentionReport& report)
-      : limit_(limit), change_(change), report_(report) {}
+      : limit_(limit), change_(change), report_(with_scope_of(limit, report)) {}
 
   void run() const {
     if (check_heirs_of_config() && change_.before != nullptr)
@@ -341,7 +356,7 @@ class InheritanceCheck {
 
   const Limit& limit_;
   const RetentionChange& change_;
-  const RetentionReport& report_;
+  RetentionReport report_;
   const tempo::Retentions& after_ = change_.after;
 };
 
@@ -376,13 +391,11 @@ bool pay_for_limit(const Limit& limit, const tempo::Retentions& retentions, cons
                    Effort& effort) {
   constexpr std::uint64_t for_limit = 30'000;  // instructions, rounded up
   constexpr std::uint64_t for_name = 100;
-  const GlobCost chosen = cost_of(limit.tenants);
-  const GlobCost excepted = cost_of(limit.except);
+  const GlobCost names = cost_of_names(limit);
   const std::uint64_t for_report = (2 * for_finding) + cost_of(model.suppressions);
   const auto pays_for = [&](const TenantBlock& block) {
     const std::uint64_t for_match =
-        for_name + chosen.for_text + excepted.for_text +
-        ((chosen.for_byte + excepted.for_byte + 1) * block.tenant.size());
+        for_name + names.for_text + ((names.for_byte + 1) * block.tenant.size());
     if (!effort.spend(steps_of(2 * for_match), checking_retention)) return false;
     return !is_under_limit(block.tenant, limit) ||
            effort.spend(steps_of(for_report), checking_retention);

@@ -1,0 +1,54 @@
+#include "policy/tenants/bound_words.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <chrono>
+#include <cmath>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "policy/model/limit_value.hpp"
+#include "policy/model/model.hpp"
+#include "policy/model/object_filter.hpp"
+#include "policy/model/text_rule.hpp"
+#include "policy/tenants/broken_bounds.hpp"
+#include "tempo_admission/base/ascii.hpp"
+#include "tempo_admission/base/diagnostic.hpp"
+#include "tempo_admission/tempo/field.hpp"
+
+namespace tempo_admission::policy {
+
+// It rounds away from the bound, so that the two never look equal.
+std::string in_unit_of(const tempo::FieldValue& bound, long double number,
+                       const std::string& text) {
+  double count = 0;
+  const std::string_view written = bound.text;
+  const std::string_view unit(std::from_chars(written.begin(), written.end(), count).ptr,
+                              written.end());
+  const long double limit = number_in(bound).value_or(0);
+  if (count <= 0 || limit <= 0 || unit.empty() || !std::ranges::all_of(unit, is_letter))
+    return text;
+  const long double thousandths = number * 1000 / std::round(limit / count);
+  constexpr long double most_shown = 1e15;
+  if (std::isnan(thousandths) || thousandths < 1 || thousandths > most_shown) return text;
+  const long double rounded = number > limit ? std::ceil(thousandths) : std::floor(thousandths);
+  const auto whole = static_cast<std::uint64_t>(rounded);
+  std::string decimals = '.' + std::to_string(1000 + (whole % 1000)).substr(1);
+  decimals.erase(decimals.find_last_not_of(".0") + 1);
+  return (rounded == thousandths ? "" : "about ") + std::to_string(whole / 1000) + decimals +
+         std::string(unit) + text.substr(std::min(text.find(' '), text.size()));
+}
+
+void add_scope_of_bound(const Limit& limit, std::string_view tenant, Diagnostic& fault) {
+  if (!is_about_bound(fault)) return;
+  if (!limit.namespaces.empty()) fault.message += " in this namespace";
+  std::optional<std::chrono::sys_days> last_day;
+  for (const EndedException& one : limit.ended_exceptions)
+    if (one.tenants.empty() || matches_any(one.tenants, tenant))
+      last_day = std::max(last_day.value_or(one.last_day), one.last_day);
+  if (last_day) fault.message += "; its exception ended on " + text_of_day(*last_day);
+}
+
+}  // namespace tempo_admission::policy
