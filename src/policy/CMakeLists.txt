@@ -45,6 +45,7 @@ add_room(policy
     judge/files/wanted_config_maps.cpp
     judge/rules_for_both/both_files.cpp
     judge/rules_for_both/config_beside.cpp
+    judge/rules_for_both/default_limits.cpp
     judge/rules_for_both/inherited_retention.cpp
     judge/rules_for_both/lost_traces.cpp
     judge/rules_for_both/neighbour_warnings.cpp

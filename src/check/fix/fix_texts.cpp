@@ -28,9 +28,20 @@ std::string_view why_taken_back(const Fixed& fixed) {
              : "this edit, or one near it, would cause another error";
 }
 
+bool has_no_rate_to_copy(const CheckResult& result, const Diagnostic& what) {
+  return what.code == code::overrides_no_rate_limit.code &&
+         std::ranges::none_of(result.findings, [](const ReportedFinding& other) {
+           return other.finding.what.code == code::configmap_defaults_lost.code &&
+                  !other.finding.what.edits.empty();
+         });
+}
+
 // "" if a finding of this kind is never fixed.
 std::string_view why_left(const CheckOptions& options, const Fixed& fixed,
                           const CheckResult& result, const ReportedFinding& found) {
+  if (options.tempo.keeps_defaults && has_no_rate_to_copy(result, found.finding.what))
+    return "the rate is written as 0, or its default is not known without Tempo's version and all "
+           "of tempo.yaml";
   if (found.finding.what.edits.empty()) return found.finding.what.no_edits_because;
   if (result.kind == "Secret") return "a Secret is never edited";
   if (found.is_fixable()) return why_taken_back(fixed);

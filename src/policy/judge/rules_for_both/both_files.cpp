@@ -9,6 +9,7 @@
 
 #include <limits>
 #include "policy/answer/hidden_values.hpp"
+#include "policy/judge/rules_for_both/default_limits.hpp"
 #include "policy/tenants/comparison_cost.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/tempo_container.hpp"
@@ -225,13 +226,50 @@ std::string_view why_not_copied(const BothFiles& files, std::string_view path) {
   return {};
 }
 
+// A written 0 shuts the tenant out on purpose.
+bool has_forgotten_its_rate(const tempo::Tenant& tenant) {
+  bool lacks_one = false;
+  for (const char* path : {"ingestion.rate_limit_bytes", "ingestion.burst_size_bytes"}) {
+    const tempo::Field* field = tenant.field(path);
+    if (field != nullptr && is_zero(field->value)) return false;
+    lacks_one = lacks_one || !sets(tenant, path);
+  }
+  return lacks_one;
+}
+
 // Each edit is only a request, "PATH: VALUE" below the key at its position: the user's file may be
 // written otherwise than this text. A null that is written there stays.
+void request_copy(const BothFiles& files, const WrittenDefault& lost, const tempo::Tenant& tenant,
+                  Diagnostic& what) {
+  const auto [section, at] = key_around(tenant, lost.path);
+  if (section == lost.path) return;
+  if (const auto why = why_not_copied(files, lost.path); !why.empty()) {
+    what.no_edits_because = why;
+    return;
+  }
+  const bool takes_flat = !lost.flat_name.empty() && is_flat(tenant);
+  const auto name =
+      takes_flat ? lost.flat_name : lost.path.substr(section.empty() ? 0 : section.size() + 1);
+  what.edits.push_back({at, at, std::string(name) + ": " + lost.text, true});
+}
+
+// Only an entry that takes no spans gets Tempo's own defaults, so that no working tenant gets a new
+// cap.
+std::vector<WrittenDefault> built_in_defaults_for(const tempo::Tenant& tenant,
+                                                  const BothFiles& files) {
+  if (files.defaults == nullptr || !has_forgotten_its_rate(tenant)) return {};
+  std::vector<WrittenDefault> lost = files.defaults->built_in();
+  std::erase_if(lost, [&](const WrittenDefault& one) { return sets(tenant, one.path); });
+  return lost;
+}
+
 void check_defaults(const BothFiles& files, const std::vector<std::string_view>& set,
                     const tempo::Tenant& tenant, Diagnostics& found) {
   std::vector<std::string_view> lost;
   for (const auto path : set)
     if (!sets(tenant, path)) lost.push_back(path);
+  std::vector<WrittenDefault> copied = built_in_defaults_for(tenant, files);
+  for (const WrittenDefault& one : copied) lost.push_back(one.path);
   if (lost.empty()) return;
   found.push_back(warning_of(code::configmap_defaults_lost,
                              "the defaults in tempo.yaml have " + first_few(lost, files.max_named) +
@@ -244,19 +282,15 @@ void check_defaults(const BothFiles& files, const std::vector<std::string_view>&
     found.back().hint = "set compaction.compaction_disabled: true in the tenant";
   }
   found.back().offending_value = first_few(lost, files.max_named);
-  for (const auto& [path, written] : files.config.contents.defaults) {
-    const auto& [flat_name, text] = written;
-    const auto [section, at] = key_around(tenant, path);
-    if (section == path || !is_one_of(path, lost)) continue;
-    if (const auto why = why_not_copied(files, path); !why.empty()) {
-      found.back().no_edits_because = why;
-      continue;
-    }
-    const bool takes_flat = !flat_name.empty() && is_flat(tenant);
-    const auto name =
-        takes_flat ? flat_name : path.substr(section.empty() ? 0 : section.size() + 1);
-    found.back().edits.push_back({at, at, name + ": " + text, true});
-  }
+  for (const auto& [path, written] : files.config.contents.defaults)
+    if (is_one_of(path, lost)) copied.push_back({path, written.first, written.second});
+  std::ranges::sort(copied, {}, &WrittenDefault::path);
+  for (const WrittenDefault& one : copied) request_copy(files, one, tenant, found.back());
+}
+
+void check_unlisted_tenants(const BothFiles& files, Diagnostics& found) {
+  if (files.defaults == nullptr) return;
+  if (auto what = files.defaults->above_limits(files.tenants)) found.push_back(*std::move(what));
 }
 
 // Instructions to look up the tenant's forwarders.
@@ -294,6 +328,7 @@ Diagnostics check_both_files(const BothFiles& files, Effort& effort) {
   if (is_read) check_processors(files, found);
   if (is_read) check_trace_sizes(files, found);
   check_multitenancy(files, found);
+  check_unlisted_tenants(files, found);
   const bool knows_forwarders = are_forwarders_known(files.config);
   for (const auto& tenant : files.tenants) {
     if (tenant.is_null) continue;  // an error of its own
@@ -315,18 +350,21 @@ Diagnostics check_against_setup(const ConfigMapUnderRule& config_map, std::strin
   ReadConfig config{{}, config_contents(text->bytes, settings, version.others)};
   config.as_tenant.fields = std::move(config.contents.fields);
   config.as_tenant.placeholders = std::move(config.contents.placeholders);
-  const BothFiles files{.collector = config_map.findings.collector(),
-                        .config = config,
-                        .tenants = tenants,
-                        .key = key,
-                        .containers = review.setup.containers,
-                        .is_mounted = review.holder.is_mounted,
-                        .max_named = config.as_tenant.fields.size()};
+  const DefaultLimits default_limits(config_map, config, text);
+  BothFiles files{.collector = config_map.findings.collector(),
+                  .config = config,
+                  .tenants = tenants,
+                  .key = key,
+                  .containers = review.setup.containers,
+                  .is_mounted = review.holder.is_mounted,
+                  .max_named = config.as_tenant.fields.size(),
+                  .defaults = &default_limits};
   Effort unbounded(std::numeric_limits<std::uint64_t>::max());
   Effort& effort = settings.yaml.effort != nullptr ? *settings.yaml.effort : unbounded;
   if (text->is_whole &&
       tempo::judge_config_of_any(text->bytes, settings, version.others).tempo_accepts != false)
     return check_both_files(files, effort);
+  files.defaults = nullptr;  // The part that is not known may set any of them.
   Diagnostics found;
   const auto set = set_by_defaults(config);
   if (!effort.spend(steps_for(files, set.size()), "comparing the tenants with tempo.yaml"))

@@ -12,6 +12,7 @@
 #include "policy/judge/files/legacy_setting.hpp"
 #include "policy/judge/files/neighbour.hpp"
 #include "policy/judge/rules_for_both/both_files.hpp"
+#include "policy/judge/rules_for_both/default_limits.hpp"
 #include "policy/tenants/change_control.hpp"
 #include "policy/tenants/tenant_fields.hpp"
 #include "tempo_admission/base/words.hpp"
@@ -183,6 +184,18 @@ bool neighbour_names_key(const ConfigMapUnderRule& config_map, const std::string
          TenantsFile{.is = TenantsFile::Is::named, .name = key};
 }
 
+Diagnostics check_in_one_object(const ConfigMapUnderRule& config_map, const ReadConfig& config,
+                                const std::string& key, const std::vector<tempo::Tenant>& tenants) {
+  const DefaultLimits default_limits(config_map, config);
+  return check_both_files({.collector = config_map.findings.collector(),
+                           .config = config,
+                           .tenants = tenants,
+                           .key = key,
+                           .containers = config_map.review.setup.containers,
+                           .defaults = &default_limits},
+                          config_map.readings.after.effort());
+}
+
 void mark_old(const Diagnostics& old, bool is_unchanged, std::vector<FindingBeside>& findings) {
   std::set<std::string> known;
   for (const auto& what : old) known.insert(identity_across_states(what));
@@ -209,9 +222,7 @@ std::vector<FindingBeside> check_beside_config(const ConfigMapUnderRule& config_
   const auto& containers = config_map.review.setup.containers;
   const auto texts = configs_in(config_map, request.object, after);
   const auto* config = loaded_config(texts, after, config_map.new_version);
-  for (auto& what : config ? check_both_files({config_map.findings.collector(), *config, tenants,
-                                               key, containers},
-                                              after.effort())
+  for (auto& what : config ? check_in_one_object(config_map, *config, key, tenants)
                            : check_against_setup(config_map, key, tenants))
     findings.push_back({std::move(what)});
   if (findings.empty() || !config_map.was_selected) return findings;
